@@ -5,7 +5,7 @@ import { useLive } from '../rpc/live';
 
 /** The local clusters, live. `clusters.ts` knows which one the window shows and what can be done to it. */
 export const useClusterFeed = defineStore('clusterFeed', () => {
-  const feed = useLive((signal) => engine.local.watch({}, { signal }));
+  const feed = useLive((signal) => engine.local.watch({}, { signal }), { batched: true });
   return {
     clusters: computed(() => feed.state.value?.clusters ?? []),
     state: feed.state,

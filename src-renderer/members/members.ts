@@ -13,6 +13,7 @@ export const useMembers = defineStore('members', () => {
   const feed = useLiveOf(
     () => connection.ref,
     (to, signal) => engine.members.watch({ connection: to }, { signal }),
+    { batched: true },
   );
 
   /** Polls every member now; a failure becomes a toast. */

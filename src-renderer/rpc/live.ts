@@ -10,6 +10,7 @@ import {
   type ShallowRef,
   watch,
 } from 'vue';
+import { batchUpdate } from './batch';
 import { connection } from './engine';
 import { failureOf, LinkLost } from './failure';
 import { keepEqual } from './keep-equal';
@@ -27,6 +28,11 @@ export interface LiveState<T> {
 
 type Open<T> = (signal: AbortSignal) => Promise<AsyncIterable<T>>;
 
+interface LiveOptions {
+  /** For states that change in bursts and take long to draw: see `batchUpdate`. The first value is shown at once. */
+  readonly batched?: boolean;
+}
+
 /** Wait before retrying a stream that failed for a reason other than the link. Milliseconds. */
 const RETRY_MS = 1000;
 
@@ -34,10 +40,11 @@ const RETRY_MS = 1000;
  * Follows a live state of the engine until the effect scope ends. Opens it at once, and again after a
  * reconnect or when the stream breaks.
  */
-export function useLive<T>(open: Open<T>): LiveState<T> {
+export function useLive<T>(open: Open<T>, options: LiveOptions = {}): LiveState<T> {
   return useLiveOf(
     () => true,
     (_key, signal) => open(signal),
+    options,
   );
 }
 
@@ -49,6 +56,7 @@ export function useLive<T>(open: Open<T>): LiveState<T> {
 export function useLiveOf<K, T>(
   key: () => K | null,
   open: (key: K, signal: AbortSignal) => Promise<AsyncIterable<T>>,
+  { batched = false }: LiveOptions = {},
 ): LiveState<T> {
   const state = shallowRef<T | null>(null);
   const error = shallowRef<unknown>(null);
@@ -64,16 +72,24 @@ export function useLiveOf<K, T>(
       stale.value = true;
       const now = key();
       if (now === null) return;
-      void followStream((signal) => open(now, signal), abort.signal, {
-        value: (value) => {
-          state.value = keepEqual(state.value, value);
-          error.value = null;
-          stale.value = false;
-        },
-        broken: (reason) => {
-          stale.value = true;
+      const { signal } = abort;
+      let latest: T | null = null;
+      const show = (isStale: boolean, reason: unknown) => {
+        const update = () => {
+          if (signal.aborted) return;
+          state.value = keepEqual(state.value, latest);
           error.value = reason;
+          stale.value = isStale;
+        };
+        if (batched && state.value !== null) batchUpdate(state, update);
+        else update();
+      };
+      void followStream(() => open(now, signal), signal, {
+        value: (value) => {
+          latest = value;
+          show(false, null);
         },
+        broken: (reason) => show(true, reason),
       });
     },
     { immediate: true },
