@@ -22,6 +22,7 @@ import { toggled, useTheme } from './shell/look/theme';
 import TopBar from './shell/TopBar.vue';
 import TourTip from './shell/TourTip.vue';
 import { reportUnexpected } from './shell/unexpected';
+import UiHint from './ui/overlays/UiHint.vue';
 import UiPalette from './ui/overlays/UiPalette.vue';
 import UiToasts from './ui/overlays/UiToasts.vue';
 const settings = useSettings();
@@ -98,6 +99,7 @@ followAddress();
     />
     <component :is="each" v-for="(each, index) in always" :key="index" />
     <ShortcutList />
+    <UiHint />
     <UiToasts />
   </div>
 </template>

@@ -30,7 +30,6 @@ function dock() {
     attachTo: document.body,
     global: {
       provide: { [areasKey]: areas },
-      stubs: { UiTooltip: { props: ['text'], template: '<slot />' } },
     },
   });
 }

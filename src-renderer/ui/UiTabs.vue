@@ -3,7 +3,6 @@ import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
 import type { Component } from 'vue';
 import UiColourMark from './UiColourMark.vue';
 import UiEndpoint from './UiEndpoint.vue';
-import UiTooltip from './buttons/UiTooltip.vue';
 
 interface Tab {
   readonly id: string;
@@ -11,7 +10,7 @@ interface Tab {
   readonly icon?: Component | undefined;
   /** CSS colour of a mark before the label. */
   readonly mark?: string | undefined;
-  /** More about the tab, under the pointer. */
+  /** More about the tab, as its hint. */
   readonly hint?: string | undefined;
 }
 
@@ -31,15 +30,12 @@ const model = defineModel<string>({ required: true });
           v-for="tab in tabs"
           :key="tab.id"
           :value="tab.id"
+          :data-hint="tab.hint"
           class="-mb-px flex h-8 items-center gap-1.5 border-b-2 border-transparent px-2 text-sm text-ink-muted hover:text-ink focus-visible:-outline-offset-2 data-[state=active]:border-accent data-[state=active]:text-ink"
         >
           <component :is="tab.icon" v-if="tab.icon" class="size-3.5" aria-hidden="true" />
           <UiColourMark v-if="tab.mark" :colour="tab.mark" />
-          <!-- Around the label alone: around the tab, its state would replace that of the tab. -->
-          <UiTooltip v-if="tab.hint" :text="tab.hint">
-            <span class="flex max-w-52"><UiEndpoint :text="tab.label" /></span>
-          </UiTooltip>
-          <span v-else class="flex max-w-52"><UiEndpoint :text="tab.label" /></span>
+          <span class="flex max-w-52"><UiEndpoint :text="tab.label" /></span>
         </TabsTrigger>
       </TabsList>
       <div class="ml-auto flex items-center gap-1"><slot name="end" /></div>

@@ -72,7 +72,7 @@ function show(connection: RemoteConnection | null) {
       'onUpdate:open': (open: boolean) => void wrapper.setProps({ open }),
     },
     global: {
-      stubs: { UiDialog: plainDialog, UiTooltip: { props: ['text'], template: '<slot />' } },
+      stubs: { UiDialog: plainDialog },
     },
   });
   /** The field whose label has this name. */

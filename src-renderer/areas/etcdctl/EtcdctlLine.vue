@@ -6,7 +6,6 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiBadge from '../../ui/UiBadge.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 import KeyText from '../../values/KeyText.vue';
 import { formatClock, formatNumber } from '../../words/format';
 import { type CommandColumn, resultWords } from './columns';
@@ -32,13 +31,16 @@ const result = computed(() => (row ? resultWords(row) : ''));
           formatClock(row.at)
         }}</span>
         <span v-else-if="column === 'result'" class="cell">
-          <UiTooltip :text="result">
-            <!-- Keyboard users hear why a command failed in the active row. -->
-            <span role="img" :tabindex="row.failure && active ? 0 : undefined" :aria-label="result">
-              <X v-if="row.failure" class="inline size-3.5 text-danger" aria-hidden="true" />
-              <Check v-else class="inline size-3.5 text-ok" aria-hidden="true" />
-            </span>
-          </UiTooltip>
+          <!-- Keyboard users hear why a command failed in the active row. -->
+          <span
+            :data-hint="result"
+            role="img"
+            :tabindex="row.failure && active ? 0 : undefined"
+            :aria-label="result"
+          >
+            <X v-if="row.failure" class="inline size-3.5 text-danger" aria-hidden="true" />
+            <Check v-else class="inline size-3.5 text-ok" aria-hidden="true" />
+          </span>
         </span>
         <span v-else-if="column === 'area'" class="cell text-xs text-ink-muted">{{
           t(`etcdctl.areas.${row.area}`)
@@ -50,9 +52,9 @@ const result = computed(() => (row ? resultWords(row) : ''));
           <span v-if="row.length > row.start.length" class="shrink-0 text-xs text-ink-faint"
             >… {{ t('etcdctl.cut', { n: formatNumber(row.length) }) }}</span
           >
-          <UiTooltip v-if="row.hindrance" :text="t(`etcdctl.hindrance.${row.hindrance}`)">
-            <UiBadge tone="warn">{{ t('etcdctl.notRunnable') }}</UiBadge>
-          </UiTooltip>
+          <UiBadge v-if="row.hindrance" :data-hint="t(`etcdctl.hindrance.${row.hindrance}`)" tone="warn">{{
+            t('etcdctl.notRunnable')
+          }}</UiBadge>
           <span
             class="ml-auto flex shrink-0 gap-0.5"
             :class="active ? '' : 'opacity-0 group-hover:opacity-100 focus-within:opacity-100'"

@@ -28,7 +28,7 @@ vi.mock('../../navigation/terminal-input', () => ({
 vi.mock('../../navigation/dock', () => ({ useDock: () => dock }));
 vi.mock('../../ui/clipboard', () => ({ copyText: (text: string) => copied(text) }));
 
-const stubs = { UiVirtualList: firstRows, UiTooltip: { props: ['text'], template: '<slot />' } };
+const stubs = { UiVirtualList: firstRows };
 
 enableAutoUnmount(afterEach);
 beforeEach(() => {

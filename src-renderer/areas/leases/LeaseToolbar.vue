@@ -7,7 +7,6 @@ import { t } from '../../i18n/text';
 import UiBadge from '../../ui/UiBadge.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiSearchInput from '../../ui/form/UiSearchInput.vue';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 import { formatClock, formatNumber } from '../../words/format';
 import { useLeases } from './store';
 
@@ -50,11 +49,16 @@ const doubt = computed(() => {
       role="status"
       >{{ count }}</span
     >
-    <UiTooltip v-if="doubt !== null" :text="doubt">
-      <span tabindex="0" class="rounded-sm" :aria-label="doubt" role="img">
-        <UiBadge tone="warn" :icon="Clock">{{ t('leases.stale') }}</UiBadge>
-      </span>
-    </UiTooltip>
+    <span
+      v-if="doubt !== null"
+      :data-hint="doubt"
+      tabindex="0"
+      class="rounded-sm"
+      :aria-label="doubt"
+      role="img"
+    >
+      <UiBadge tone="warn" :icon="Clock">{{ t('leases.stale') }}</UiBadge>
+    </span>
     <span class="flex-1"></span>
     <UiSearchInput
       ref="search"

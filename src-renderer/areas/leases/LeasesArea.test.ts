@@ -73,7 +73,6 @@ function area() {
       stubs: {
         UiVirtualList: firstRows,
         UiDialog: plainDialog,
-        UiTooltip: { props: ['text'], template: '<slot />' },
       },
     },
   });

@@ -47,7 +47,7 @@ function panel() {
   return mount(LogsPanel, {
     attachTo: document.body,
     global: {
-      stubs: { UiVirtualList: firstRows, UiTooltip: { props: ['text'], template: '<slot />' } },
+      stubs: { UiVirtualList: firstRows },
     },
   });
 }

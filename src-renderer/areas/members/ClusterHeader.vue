@@ -3,7 +3,6 @@ import type { ClusterParts } from '../../members/cluster-kind';
 import UiBadge from '../../ui/UiBadge.vue';
 import UiMenu from '../../ui/overlays/UiMenu.vue';
 import UiEndpoint from '../../ui/UiEndpoint.vue';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 
 /** The cluster's name, and the menu of its actions. Slot: the actions on the whole cluster. */
 const { parts } = defineProps<{
@@ -18,10 +17,13 @@ const { parts } = defineProps<{
     <h2 class="flex min-w-0 text-lg font-semibold"><UiEndpoint :text="parts.name" /></h2>
     <UiMenu :label="parts.menuLabel" :items="parts.menu" />
     <template v-for="badge in parts.badges" :key="badge.id">
-      <UiTooltip v-if="badge.hint" :text="badge.hint">
-        <UiBadge :tone="badge.tone" :icon="badge.icon" tabindex="0" role="note">{{ badge.text }}</UiBadge>
-      </UiTooltip>
-      <UiBadge v-else :tone="badge.tone" :icon="badge.icon">{{ badge.text }}</UiBadge>
+      <UiBadge
+        :tone="badge.tone"
+        :icon="badge.icon"
+        :data-hint="badge.hint"
+        v-bind="badge.hint ? { tabindex: 0, role: 'note' } : {}"
+        >{{ badge.text }}</UiBadge
+      >
     </template>
     <slot />
   </header>

@@ -18,7 +18,6 @@ function detail(...facts: readonly MemberFact[]) {
   } as const;
   return mount(MemberDetail, {
     props: { view, label: 'Member n2', facts },
-    global: { stubs: { UiTooltip: { inheritAttrs: false, template: '<slot />' } } },
   });
 }
 const folder = { label: 'Folder', value: '/data/n2', copy: 'folder' } as const;

@@ -9,7 +9,6 @@ import {
   type CSSProperties,
 } from 'vue';
 import { t } from '../../i18n/text';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 import { useElementSize } from '../../ui/element-size';
 import { useRowMenu } from '../../ui/list/row-menu';
 import type { MenuItem } from '../../ui/overlays/menu';
@@ -155,15 +154,6 @@ function boxOf(at: Point | undefined, by: Point = { x: 0, y: 0 }): CSSProperties
   return { width: `${width}px`, height: `${height}px`, transform: `translate(${x}px, ${y}px)` };
 }
 
-const hubBox = computed((): CSSProperties => {
-  const { hub, card } = layout.value;
-  const size = `${2 * card.hub}px`;
-  return { width: size, height: size, transform: `translate(${hub.x - card.hub}px, ${hub.y - card.hub}px)` };
-});
-const hubHint = computed(() =>
-  [t('members.ring.termHint'), ...(vacancy === 'noQuorum' ? [t('members.ring.quorumHint')] : [])].join('\n'),
-);
-
 function nameOf({ name, node, role, term }: MemberView): string {
   const said = {
     name,
@@ -199,10 +189,6 @@ function nameOf({ name, node, role, term }: MemberView): string {
           :link-trouble="linkTrouble"
           :line="drag.line.value"
         />
-        <!-- Tooltips do not open on what is drawn in an SVG. -->
-        <UiTooltip v-if="members.length > 1" :text="hubHint">
-          <span class="absolute top-0 left-0 rounded-full" :style="hubBox" aria-hidden="true"></span>
-        </UiTooltip>
         <UiContextMenu :label="t('members.ring.menu')" :items="menu.items.value">
           <ul
             ref="list"

@@ -5,7 +5,6 @@ import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { isLeaderlessByCut, type MemberView } from '../../members/nodes';
 import { lookOf } from '../../members/role-look';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 import UiEndpoint from '../../ui/UiEndpoint.vue';
 import { headlineOf } from './card-figures';
 import type { CardSize } from './ring';
@@ -58,21 +57,25 @@ const trouble = computed(() =>
           :class="view.role === 'down' ? 'text-ink-muted' : 'text-ink'"
           :text="view.name"
         />
-        <UiTooltip v-if="cutFrom.length > 0" :text="cutWords">
-          <Unplug class="size-[0.9em] shrink-0 text-cutoff" :aria-label="cutWords" />
-        </UiTooltip>
-        <UiTooltip v-if="trouble" :text="trouble">
-          <TriangleAlert class="size-[0.9em] shrink-0 text-warn" :aria-label="trouble" />
-        </UiTooltip>
+        <Unplug
+          v-if="cutFrom.length > 0"
+          :data-hint="cutWords"
+          class="size-[0.9em] shrink-0 text-cutoff"
+          :aria-label="cutWords"
+        />
+        <TriangleAlert
+          v-if="trouble"
+          :data-hint="trouble"
+          class="size-[0.9em] shrink-0 text-warn"
+          :aria-label="trouble"
+        />
       </span>
       <span class="block max-h-[2lh] overflow-hidden">
         <span class="block font-medium" :class="look.text">{{ headlineOf(view) }}</span>
         <!-- What has no room is left out whole. The last part is first here, so it is the one that stays. -->
-        <UiTooltip :text="figuresHint">
-          <span class="flex flex-row-reverse flex-wrap justify-end text-ink-muted">
-            <span v-for="part in figures.toReversed()" :key="part" class="whitespace-pre">{{ part }}</span>
-          </span>
-        </UiTooltip>
+        <span :data-hint="figuresHint" class="flex flex-row-reverse flex-wrap justify-end text-ink-muted">
+          <span v-for="part in figures.toReversed()" :key="part" class="whitespace-pre">{{ part }}</span>
+        </span>
       </span>
     </span>
   </div>

@@ -33,6 +33,10 @@ const lines = computed(() => {
   } as const;
 });
 
+const hint = computed(() =>
+  [t('members.ring.termHint'), ...(vacancy === 'noQuorum' ? [t('members.ring.quorumHint')] : [])].join('\n'),
+);
+
 const tones = {
   calm: { ring: 'stroke-stroke', below: '' },
   leader: { ring: 'stroke-leader-line', below: 'fill-ink-muted' },
@@ -45,7 +49,7 @@ const large = computed(() => Math.min(radius * 0.68, (radius * 2.7) / lines.valu
 </script>
 
 <template>
-  <g text-anchor="middle">
+  <g text-anchor="middle" :data-hint="hint">
     <circle
       class="fill-surface transition-[stroke] duration-300"
       :class="tones[lines.tone].ring"

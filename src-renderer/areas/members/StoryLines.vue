@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { StoryLine } from '../../members/cluster-kind';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 
 /** The cluster's latest event as the headline, and how many more failures it tolerates, in a sentence each. */
 const { lines } = defineProps<{ lines: readonly StoryLine[] }>();
@@ -33,12 +32,10 @@ function partsOf({ text, strong = '' }: StoryLine): readonly [string, string, st
         :class="line.tone"
         aria-hidden="true"
       />
-      <component :is="line.hint ? UiTooltip : 'span'" :text="line.hint">
-        <span
-          >{{ line.parts[0] }}<b v-if="line.parts[1]">{{ line.parts[1] }}</b
-          >{{ line.parts[2] }}</span
-        >
-      </component>
+      <span :data-hint="line.hint"
+        >{{ line.parts[0] }}<b v-if="line.parts[1]">{{ line.parts[1] }}</b
+        >{{ line.parts[2] }}</span
+      >
     </p>
   </div>
 </template>

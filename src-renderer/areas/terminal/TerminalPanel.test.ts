@@ -65,7 +65,6 @@ function panel() {
     global: {
       stubs: {
         TerminalScreen: { template: '<div></div>', methods: { focus: () => undefined } },
-        UiTooltip: { props: ['text'], template: '<slot />' },
         UiDialog: plainDialog,
       },
     },

@@ -44,7 +44,7 @@ const moment = (node: string, what: Moment['what'], after: number | null = 400):
 async function panel() {
   const wrapper = mount(TimelinePanel, {
     attachTo: document.body,
-    global: { stubs: { UiVirtualList: firstRows, UiTooltip: { props: ['text'], template: '<slot />' } } },
+    global: { stubs: { UiVirtualList: firstRows } },
   });
   await flushPromises();
   return wrapper;

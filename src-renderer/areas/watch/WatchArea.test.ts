@@ -45,7 +45,6 @@ function area() {
       stubs: {
         UiVirtualList: firstRows,
         UiDialog: plainDialog,
-        UiTooltip: { props: ['text'], template: '<slot />' },
         UiDiff: { props: ['before', 'after'], template: '<p>{{ before }} => {{ after }}</p>' },
         UiCodeEditor: { props: ['modelValue'], template: '<pre>{{ modelValue }}</pre>' },
       },

@@ -5,7 +5,6 @@ import { computed } from 'vue';
 import { failureSentence, failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import UiBadge from '../../ui/UiBadge.vue';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 import { formatClock, formatNumber } from '../../words/format';
 
 /** The state of a watch, in a word or two; the tooltip says why. `stale`: the engine does not tell it now. */
@@ -75,9 +74,13 @@ const shown = computed(() => {
 </script>
 
 <template>
-  <UiTooltip :text="shown.hint">
-    <span tabindex="0" role="status" class="inline-flex rounded-sm" :aria-description="shown.hint">
-      <UiBadge :tone="shown.tone" :icon="shown.icon">{{ shown.text }}</UiBadge>
-    </span>
-  </UiTooltip>
+  <span
+    :data-hint="shown.hint"
+    tabindex="0"
+    role="status"
+    class="inline-flex rounded-sm"
+    :aria-description="shown.hint"
+  >
+    <UiBadge :tone="shown.tone" :icon="shown.icon">{{ shown.text }}</UiBadge>
+  </span>
 </template>

@@ -11,7 +11,6 @@ import UiToggle from '../../ui/buttons/UiToggle.vue';
 import UiListCount from '../../ui/list/UiListCount.vue';
 import UiSearchInput from '../../ui/form/UiSearchInput.vue';
 import UiSelect from '../../ui/form/UiSelect.vue';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 import { formatNumber } from '../../words/format';
 import { changeChoiceNames, useWatchFilter } from './filter';
 import { useWatches } from './watches';
@@ -57,11 +56,14 @@ const mistake = computed(() => {
   <div role="toolbar" :aria-label="t('watch.toolbar')" class="border-b border-line px-3 py-1">
     <div class="flex min-h-7 flex-wrap items-center gap-x-2 gap-y-1">
       <WatchState :watch="watch" :stale="watches.stale" />
-      <UiTooltip :text="t(watch.paused ? 'watch.resumeHint' : 'watch.pauseHint')">
-        <UiButton size="sm" :icon="watch.paused ? Play : Pause" @click="emit('pause')">
-          {{ t(watch.paused ? 'watch.resume' : 'watch.pause') }}
-        </UiButton>
-      </UiTooltip>
+      <UiButton
+        :data-hint="t(watch.paused ? 'watch.resumeHint' : 'watch.pauseHint')"
+        size="sm"
+        :icon="watch.paused ? Play : Pause"
+        @click="emit('pause')"
+      >
+        {{ t(watch.paused ? 'watch.resume' : 'watch.pause') }}
+      </UiButton>
       <UiIconButton :icon="Eraser" size="sm" :label="t('watch.clear')" @click="emit('clear')" />
       <UiToggle
         v-model="follows"

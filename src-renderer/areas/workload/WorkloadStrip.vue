@@ -4,7 +4,6 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
 import { formatMs, formatNumber } from '../../words/format';
 import { useWorkloadActions } from './actions';
 import { useWorkload } from './store';
@@ -82,9 +81,15 @@ const shown = computed(() => {
           <TriangleAlert v-if="headline?.isAlarming" class="size-4 shrink-0" aria-hidden="true" />
           <span class="truncate">{{ headline?.text }}</span>
         </p>
-        <UiTooltip v-if="figures && figures.failed > 0" :text="failuresHint(figures)">
-          <p class="truncate text-sm text-danger" tabindex="0" role="note">{{ failuresText(figures) }}</p>
-        </UiTooltip>
+        <p
+          v-if="figures && figures.failed > 0"
+          :data-hint="failuresHint(figures)"
+          class="truncate text-sm text-danger"
+          tabindex="0"
+          role="note"
+        >
+          {{ failuresText(figures) }}
+        </p>
         <p v-else-if="figures" class="text-sm text-ink-muted">{{ failuresText(figures) }}</p>
       </div>
       <WorkloadTrace class="h-10 min-w-12 flex-1" :steps="figures?.steps ?? []" />

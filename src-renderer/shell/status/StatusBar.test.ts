@@ -45,7 +45,7 @@ function show(state: MembersState | null) {
   members.state = state;
   return mount(StatusBar, {
     global: {
-      stubs: { JobsStatus: true, UiTooltip: { props: ['text'], template: '<slot />' } },
+      stubs: { JobsStatus: true },
     },
   });
 }

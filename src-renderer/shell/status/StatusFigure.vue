@@ -1,19 +1,16 @@
 <script setup lang="ts">
-import UiTooltip from '../../ui/buttons/UiTooltip.vue';
-
 /** A figure of the status bar, explained by its hint. */
 const { hint, tone = '' } = defineProps<{ hint: string; tone?: string | undefined }>();
 </script>
 
 <template>
-  <UiTooltip :text="hint">
-    <span
-      tabindex="0"
-      role="note"
-      class="flex shrink-0 items-center gap-1 rounded-sm"
-      :class="tone"
-      :aria-description="hint"
-      ><slot
-    /></span>
-  </UiTooltip>
+  <span
+    :data-hint="hint"
+    tabindex="0"
+    role="note"
+    class="flex shrink-0 items-center gap-1 rounded-sm"
+    :class="tone"
+    :aria-description="hint"
+    ><slot
+  /></span>
 </template>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import type { Component } from 'vue';
 import UiButton from './UiButton.vue';
-import UiTooltip from './UiTooltip.vue';
 
 /** A button with a word that switches something on and off. */
 const { icon, label, hint } = defineProps<{
@@ -14,9 +13,7 @@ const on = defineModel<boolean>({ required: true });
 </script>
 
 <template>
-  <UiTooltip :text="hint">
-    <UiButton size="sm" variant="ghost" :icon="icon" :aria-pressed="on" @click="on = !on">{{
-      label
-    }}</UiButton>
-  </UiTooltip>
+  <UiButton :data-hint="hint" size="sm" variant="ghost" :icon="icon" :aria-pressed="on" @click="on = !on">{{
+    label
+  }}</UiButton>
 </template>

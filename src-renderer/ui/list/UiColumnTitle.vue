@@ -3,7 +3,6 @@ import { ArrowDown, ArrowUp } from '@lucide/vue';
 import { RovingFocusItem } from 'reka-ui';
 import { computed, useTemplateRef } from 'vue';
 import { t } from '../../i18n/text';
-import UiTooltip from '../buttons/UiTooltip.vue';
 import { scale } from '../scale';
 import type { Column, Sort } from './columns';
 
@@ -49,26 +48,25 @@ function drag(event: PointerEvent): void {
     class="relative flex h-full min-w-0 items-center"
     :class="column.figures ? 'justify-end' : ''"
   >
-    <UiTooltip :text="column.hint ?? label">
-      <RovingFocusItem as-child :tab-stop-id="column.id">
+    <RovingFocusItem as-child :tab-stop-id="column.id">
+      <component
+        :is="column.sorts ? 'button' : 'span'"
+        v-bind="column.sorts ? { type: 'button', 'aria-label': label, 'aria-pressed': isSorted } : {}"
+        :data-hint="column.hint ?? label"
+        class="flex h-full min-w-0 items-center gap-1 rounded-sm focus-visible:-outline-offset-2"
+        :class="[column.sorts ? 'hover:text-ink' : '', isSorted ? 'text-ink' : '']"
+        @click="column.sorts && emit('sort')"
+        @keydown.shift.left.prevent="emit('resize', width() - STEP)"
+        @keydown.shift.right.prevent="emit('resize', width() + STEP)"
+      >
         <component
-          :is="column.sorts ? 'button' : 'span'"
-          v-bind="column.sorts ? { type: 'button', 'aria-label': label, 'aria-pressed': isSorted } : {}"
-          class="flex h-full min-w-0 items-center gap-1 rounded-sm focus-visible:-outline-offset-2"
-          :class="[column.sorts ? 'hover:text-ink' : '', isSorted ? 'text-ink' : '']"
-          @click="column.sorts && emit('sort')"
-          @keydown.shift.left.prevent="emit('resize', width() - STEP)"
-          @keydown.shift.right.prevent="emit('resize', width() + STEP)"
-        >
-          <component
-            :is="sort?.descending ? ArrowDown : ArrowUp"
-            v-if="isSorted"
-            class="size-3 shrink-0"
-            aria-hidden="true"
-          /><span class="truncate">{{ column.title }}</span>
-        </component>
-      </RovingFocusItem>
-    </UiTooltip>
+          :is="sort?.descending ? ArrowDown : ArrowUp"
+          v-if="isSorted"
+          class="size-3 shrink-0"
+          aria-hidden="true"
+        /><span class="truncate">{{ column.title }}</span>
+      </component>
+    </RovingFocusItem>
     <span
       aria-hidden="true"
       :title="t('ui.columns.resize')"

@@ -1,6 +1,4 @@
 <script setup lang="ts">
-import UiTooltip from '../buttons/UiTooltip.vue';
-
 /** How many rows a list has, and how many were dropped and why. */
 const {
   count,
@@ -17,10 +15,15 @@ const {
 <template>
   <p class="shrink-0 text-xs text-ink-muted">
     {{ count }}
-    <UiTooltip v-if="dropped !== null" :text="hint">
-      <span tabindex="0" role="note" class="rounded-sm text-ink-faint" :aria-description="hint">
-        · {{ dropped }}</span
-      >
-    </UiTooltip>
+    <span
+      v-if="dropped !== null"
+      :data-hint="hint"
+      tabindex="0"
+      role="note"
+      class="rounded-sm text-ink-faint"
+      :aria-description="hint"
+    >
+      · {{ dropped }}</span
+    >
   </p>
 </template>

@@ -17,7 +17,6 @@ function show(size: number | null, part: { lease?: string; gone?: boolean } = {}
     props: { of: size === null ? null : of, size, renewed: null, gone: part.gone ?? false },
     global: {
       stubs: {
-        UiTooltip: { props: ['text'], template: '<slot />' },
         PlaceLink: { props: ['area', 'parts'], template: '<a :href="area + parts.lease"><slot /></a>' },
       },
     },

@@ -6,7 +6,6 @@ import { computed } from 'vue';
 import { t, type TextKey } from '../../../i18n/text';
 import UiBadge from '../../../ui/UiBadge.vue';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
-import UiTooltip from '../../../ui/buttons/UiTooltip.vue';
 import { formatBytes, formatNumber } from '../../../words/format';
 
 /** A key's metadata in etcd. `size` is that of the visible value, which may be unsaved. */
@@ -58,15 +57,11 @@ const hints = computed(() =>
 <template>
   <dl class="flex flex-wrap items-center gap-x-4 gap-y-0.5 text-xs">
     <div v-for="[name, figure] in figures" :key="name" class="flex items-center gap-1.5">
-      <UiTooltip :text="t(hintOf[name])">
-        <dt class="text-ink-faint">{{ t(nameOf[name]) }}</dt>
-      </UiTooltip>
+      <dt :data-hint="t(hintOf[name])" class="text-ink-faint">{{ t(nameOf[name]) }}</dt>
       <dd class="font-mono select-text">{{ formatNumber(figure) }}</dd>
     </div>
     <div v-if="of" class="flex items-center gap-1.5">
-      <UiTooltip :text="t('keys.key.leaseHint')">
-        <dt class="text-ink-faint">{{ t('keys.key.lease') }}</dt>
-      </UiTooltip>
+      <dt :data-hint="t('keys.key.leaseHint')" class="text-ink-faint">{{ t('keys.key.lease') }}</dt>
       <dd>
         <span v-if="of.lease !== null && gone" class="text-ink-faint select-text">{{
           t('keys.key.leaseWas', { lease: leaseText(of.lease) })
@@ -83,9 +78,9 @@ const hints = computed(() =>
       </dd>
     </div>
     <div v-if="size !== null" class="flex items-center gap-1.5">
-      <UiTooltip :text="tooLarge ? t('keys.key.sizeOver') : t('keys.key.sizeHint')">
-        <dt class="text-ink-faint">{{ t('keys.key.size') }}</dt>
-      </UiTooltip>
+      <dt :data-hint="tooLarge ? t('keys.key.sizeOver') : t('keys.key.sizeHint')" class="text-ink-faint">
+        {{ t('keys.key.size') }}
+      </dt>
       <dd :class="tooLarge ? 'font-medium text-warn' : ''">
         {{ formatBytes(size) }}
         <span v-if="tooLarge" class="sr-only">{{ t('keys.key.sizeOver') }}</span>
@@ -94,11 +89,15 @@ const hints = computed(() =>
     <div v-if="hints !== ''">
       <dt class="sr-only">{{ t('keys.key.hints') }}</dt>
       <dd class="flex">
-        <UiTooltip :text="hints" stays>
-          <span tabindex="0" role="img" class="rounded-sm text-ink-faint" :aria-label="hints">
-            <CircleQuestionMark class="size-3.5" aria-hidden="true" />
-          </span>
-        </UiTooltip>
+        <span
+          :data-hint="hints"
+          tabindex="0"
+          role="img"
+          class="rounded-sm text-ink-faint"
+          :aria-label="hints"
+        >
+          <CircleQuestionMark class="size-3.5" aria-hidden="true" />
+        </span>
       </dd>
     </div>
     <div v-if="renewed !== null" role="status">

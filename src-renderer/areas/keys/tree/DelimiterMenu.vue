@@ -4,7 +4,6 @@ import { computed, ref, useId, watch } from 'vue';
 import { t, type TextKey } from '../../../i18n/text';
 import type { MenuItem } from '../../../ui/overlays/menu';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import UiTooltip from '../../../ui/buttons/UiTooltip.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
@@ -73,13 +72,11 @@ const items = computed<readonly MenuItem[]>(() => [
         variant="ghost"
         class="max-w-20 min-w-7 px-0! font-mono"
         :aria-label="t('keys.delimiter.label', { sign: shown })"
+        :data-hint="t('keys.delimiter.label', { sign: shown })"
       >
-        <!-- Around the text alone: around the button, its state would replace that of the menu. -->
-        <UiTooltip :text="t('keys.delimiter.label', { sign: shown })">
-          <span class="flex-1 truncate px-1.5 py-1" :class="chosen === '' ? 'font-sans text-sm' : ''">{{
-            shown
-          }}</span>
-        </UiTooltip>
+        <span class="flex-1 truncate px-1.5 py-1" :class="chosen === '' ? 'font-sans text-sm' : ''">{{
+          shown
+        }}</span>
       </UiButton>
     </template>
   </UiMenu>

@@ -23,7 +23,6 @@ it('tells the keyboard, and those who have it read out, what may be read and why
   };
   const wrapper = mount(TreeFooter, {
     props: { status, stale: false, stopped: false, held: false },
-    global: { stubs: { UiTooltip: { props: ['text', 'side'], template: '<slot />' } } },
   });
   const stops = wrapper.findAll('[tabindex="0"]');
   expect(stops.map((each) => each.text()).slice(0, 2)).toEqual([
@@ -47,7 +46,6 @@ it('says that another cluster answers, rather than that the cluster went back', 
   };
   const wrapper = mount(TreeFooter, {
     props: { status, stale: false, stopped: false, held: false },
-    global: { stubs: { UiTooltip: { props: ['text', 'side'], template: '<slot />' } } },
   });
   expect(wrapper.text()).toContain('another cluster answers at this address');
   expect(wrapper.text()).not.toContain('earlier state');
@@ -64,7 +62,6 @@ it('claims no number of keys and no revision while none could be read, and says 
   };
   const wrapper = mount(TreeFooter, {
     props: { status, stale: false, stopped: false, held: false },
-    global: { stubs: { UiTooltip: { props: ['text', 'side'], template: '<slot />' } } },
   });
   expect(wrapper.text()).toContain('The keys could not be read. The name ');
   expect(wrapper.text()).not.toMatch(/\d+ keys|revision/);
@@ -82,7 +79,6 @@ it('promises no reconnection to a cluster that is stopped', async () => {
   };
   const wrapper = mount(TreeFooter, {
     props: { status, stale: false, stopped: false, held: false },
-    global: { stubs: { UiTooltip: { props: ['text', 'side'], template: '<slot />' } } },
   });
   expect(wrapper.text()).toBe('3 keys as of revision 12, reconnecting…');
   await wrapper.setProps({ stopped: true });

@@ -6,7 +6,6 @@ import { inTurn } from '../../../i18n/list';
 import { rangeText } from '../../../i18n/range-text';
 import { t } from '../../../i18n/text';
 import UiProgress from '../../../ui/UiProgress.vue';
-import UiTooltip from '../../../ui/buttons/UiTooltip.vue';
 import { formatClock, formatNumber } from '../../../words/format';
 import { statusWords } from './status-text';
 
@@ -82,23 +81,38 @@ const relisted = computed(() => {
         :class="status.phase.kind === 'live' && !stale ? 'bg-ok' : 'border border-warn'"
         aria-hidden="true"
       ></span>
-      <UiTooltip v-if="hint" :text="hint" side="top">
-        <p tabindex="0" class="min-w-0 truncate rounded-sm" role="status" :aria-description="hint">
-          {{ line }}
-        </p>
-      </UiTooltip>
+      <p
+        v-if="hint"
+        :data-hint="hint"
+        tabindex="0"
+        class="min-w-0 truncate rounded-sm"
+        role="status"
+        :aria-description="hint"
+      >
+        {{ line }}
+      </p>
       <p v-else class="min-w-0 truncate" role="status">{{ line }}</p>
       <span v-if="stale" class="ml-auto shrink-0 text-warn">{{ t('keys.status.stale') }}</span>
     </div>
-    <UiTooltip v-if="granted" :text="granted.ranges">
-      <p tabindex="0" role="note" class="truncate rounded-sm text-warn" :aria-description="granted.ranges">
-        {{ granted.text }}
-      </p>
-    </UiTooltip>
-    <UiTooltip v-if="relisted" :text="relisted.hint">
-      <p tabindex="0" role="note" class="truncate rounded-sm" :aria-description="relisted.hint">
-        {{ relisted.text }}
-      </p>
-    </UiTooltip>
+    <p
+      v-if="granted"
+      :data-hint="granted.ranges"
+      tabindex="0"
+      role="note"
+      class="truncate rounded-sm text-warn"
+      :aria-description="granted.ranges"
+    >
+      {{ granted.text }}
+    </p>
+    <p
+      v-if="relisted"
+      :data-hint="relisted.hint"
+      tabindex="0"
+      role="note"
+      class="truncate rounded-sm"
+      :aria-description="relisted.hint"
+    >
+      {{ relisted.text }}
+    </p>
   </footer>
 </template>

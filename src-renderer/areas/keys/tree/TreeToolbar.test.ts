@@ -22,7 +22,7 @@ function show() {
       canSample: true,
     },
     global: {
-      stubs: { UiMenu: true, DelimiterMenu: true, UiTooltip: { props: ['text'], template: '<slot />' } },
+      stubs: { UiMenu: true, DelimiterMenu: true },
     },
   });
   async function type(text: string) {

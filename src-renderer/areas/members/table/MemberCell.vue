@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
-import UiTooltip from '../../../ui/buttons/UiTooltip.vue';
 import { type Cell, cellText } from './cells';
 
 /**
@@ -33,20 +32,24 @@ watch(text, () => {
 </script>
 
 <template>
-  <UiTooltip v-if="cell.kind === 'too-old'" :text="t('members.table.sinceHint', { version: cell.since })">
-    <span
-      class="rounded-sm text-ink-faint"
-      tabindex="0"
-      role="note"
-      :aria-label="t('members.table.since', { version: cell.since })"
-      >-</span
-    >
-  </UiTooltip>
-  <UiTooltip v-else-if="cell.kind === 'doubtful'" :text="cell.why">
-    <span class="rounded-sm text-warn" tabindex="0" role="note" :aria-description="cell.why">{{
-      t('members.figure.unknown')
-    }}</span>
-  </UiTooltip>
+  <span
+    v-if="cell.kind === 'too-old'"
+    :data-hint="t('members.table.sinceHint', { version: cell.since })"
+    class="rounded-sm text-ink-faint"
+    tabindex="0"
+    role="note"
+    :aria-label="t('members.table.since', { version: cell.since })"
+    >-</span
+  >
+  <span
+    v-else-if="cell.kind === 'doubtful'"
+    :data-hint="cell.why"
+    class="rounded-sm text-warn"
+    tabindex="0"
+    role="note"
+    :aria-description="cell.why"
+    >{{ t('members.figure.unknown') }}</span
+  >
   <span
     v-else-if="cell.kind === 'unknown'"
     class="text-ink-faint"

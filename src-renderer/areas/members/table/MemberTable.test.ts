@@ -23,7 +23,7 @@ function table(state: MembersState | null) {
   return mount(MemberTable, {
     props: { state, views: state ? viewNodes(sampleCluster(), state) : [] },
     global: {
-      stubs: { UiTooltip: { inheritAttrs: false, template: '<slot />' }, UiMenu: true },
+      stubs: { UiMenu: true },
     },
   });
 }
