@@ -74,6 +74,17 @@ describe('the leader', () => {
     expect(leaderOf([silent(a), learner], noNames, notLost)).toBeNull();
   });
 
+  it('is the new one of the log before any member is asked again, unless it is lost by now', () => {
+    const byLog = { memberId: 'b', name: 'node b', term: '3' };
+    expect(leaderOf([silent(a), b, c], noNames, notLost, byLog)).toEqual(byLog);
+    expect(leaderOf([a, silent(b), c], noNames, (row) => row.status?.memberId === 'b', byLog)).toBeNull();
+  });
+
+  it('is not the one of the log once the members name another in a later term', () => {
+    const byLog = { memberId: 'b', name: 'node b', term: '1' };
+    expect(leaderOf([a, b, c], noNames, notLost, byLog)?.name).toBe('node a');
+  });
+
   it('without a row has its name from the member list, or its ID', () => {
     expect(leaderOf([b], new Map([['a', 'n1']]), notLost)?.name).toBe('n1');
     expect(leaderOf([b], noNames, notLost)?.name).toBe('a');

@@ -8,15 +8,19 @@ export type Leader = MembersState['leader'];
  * off with a term of its own, names no leader and does not count. A leader that says itself that it leads no more, whose
  * process is known not to run, or that fell silent just now (`isLost`), does not count either, even if others still name
  * it. `names` maps member IDs to names, for a leader without a row or a name in it.
+ *
+ * `byLog` is the leader that the members' logs name: after an election they do so before any member is asked again.
  */
 export function leaderOf(
   rows: readonly MemberRow[],
   names: ReadonlyMap<string, string>,
   isLost: (row: MemberRow) => boolean,
+  byLog: Leader = null,
 ): Leader {
   // A learner waits for its leader forever, so it names one that is long gone.
   const anyVoter = rows.some(({ status }) => status?.isLearner === false);
-  let best: { memberId: string; term: string } | null = null;
+  const isKnown = rows.some(({ status }) => status !== null && status.memberId === byLog?.memberId);
+  let best: { memberId: string; term: string } | null = isKnown ? byLog : null;
   for (const { status, failure } of rows) {
     if (failure !== null || !status?.leader || status.raftTerm === null) continue;
     if (anyVoter && status.isLearner) continue;

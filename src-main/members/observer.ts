@@ -21,7 +21,7 @@ export interface MemberObserverOptions {
   readonly log: Log;
   /** Our identity and trusted CAs; not needed for plain endpoints without users. */
   readonly credentials?: Credentials;
-  /** Who leads by the members' logs, for when they keep their status to themselves. */
+  /** Who leads by the members' logs: they tell it first, also where members keep their status to themselves. */
   readonly leaderByLog?: () => Leader;
   /** For tests. */
   readonly clock?: Clock;
@@ -160,8 +160,9 @@ export class MemberObserver implements Disposable {
     const clusters = this.#clusters;
     const isLost = (row: MemberRow) => this.#silences.isRecent(row);
     this.#silences.update(rows);
-    const named = clusters === null ? leaderOf(rows, this.#list.names, isLost) : null;
-    const newLeader = named ?? this.#leaderByLog(rows);
+    const byLog = this.#options.leaderByLog?.() ?? null;
+    const named = clusters === null ? leaderOf(rows, this.#list.names, isLost, byLog) : null;
+    const newLeader = named ?? (isHidden(rows, byLog) ? byLog : null);
     const leader = isDeepStrictEqual(newLeader, value.leader) ? value.leader : newLeader;
     this.#watchLeader(rows, leader);
     // Members that ask for a user do not list each other any more, and may be those of a restored cluster.
@@ -169,11 +170,6 @@ export class MemberObserver implements Disposable {
     const isSame = leader === value.leader && clusters === value.clusters && voters === value.voters;
     if (isSame && sameItems(rows, value.rows)) return;
     this.#state.value = { rows, leader, clusters, voters };
-  }
-
-  #leaderByLog(rows: readonly MemberRow[]): Leader {
-    const leader = this.#options.leaderByLog?.() ?? null;
-    return rows.some((row) => row.name === leader?.name && keepsStatus(row)) ? leader : null;
   }
 
   /** A leader that is lost or stops answering will have a successor: polls all fast until it is there. */
@@ -192,6 +188,11 @@ export class MemberObserver implements Disposable {
   #schedule(): void {
     for (const probe of this.#probes.values()) probe.schedule();
   }
+}
+
+/** Whether that member answers, but keeps its status to itself. */
+function isHidden(rows: readonly MemberRow[], leader: Leader): boolean {
+  return rows.some((row) => row.name === leader?.name && keepsStatus(row));
 }
 
 function whatRuns({ url, running }: ObservedEndpoint): unknown {

@@ -4,7 +4,7 @@ import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
 import { processesWith } from '../support/app/leaks';
 import { createByOneClick } from './cluster';
-import { median, print, until } from './measure';
+import { median, print } from './measure';
 import { statusBarSays } from './window';
 
 const ROUNDS = 5;
@@ -44,11 +44,11 @@ async function once(): Promise<{ seen: number; election: number }> {
     if (!process_) throw new Error(`no process of ${leader}`);
     const killedAt = Date.now();
     process.kill(process_.pid, 'SIGKILL');
-    const electedAt = await until(
-      () => earliest(survivors.map(({ log }) => electedIn(log, killedAt))),
-      20_000,
-    );
-    return { seen: (await shown) - electedAt, election: electedAt - killedAt };
+    const shownAt = await shown;
+    // Read only now: reading all the time takes a good part of a core from what is measured.
+    const electedAt = earliest(survivors.map(({ log }) => electedIn(log, killedAt)));
+    if (electedAt === null) throw new Error('no log tells of an election');
+    return { seen: shownAt - electedAt, election: electedAt - killedAt };
   } finally {
     await app.close();
     await home.dispose();

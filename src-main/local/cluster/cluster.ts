@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
 import { errorText, Failure, isFailure } from '../../base/failure';
@@ -491,6 +492,7 @@ export class LocalCluster implements Disposable {
   }
 
   #publish(): void {
-    this.#state.value = this.#snapshot();
+    const now = this.#snapshot();
+    if (!isDeepStrictEqual(now, this.#state.value)) this.#state.value = now;
   }
 }
