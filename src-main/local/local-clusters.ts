@@ -79,6 +79,8 @@ export class LocalClusters implements Disposable {
     const read = await store.readAll();
     const clusters = new LocalClusters(options, store);
     if (read.records.length + read.unreadable.length > 0) await clusters.#adopt(read);
+    // The first thing to do in an empty window is to create a cluster.
+    else clusters.#links.warm();
     return clusters;
   }
 
