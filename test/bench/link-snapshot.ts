@@ -7,7 +7,7 @@ import { putAll } from '../support/etcd/put-all';
 import { until } from '../support/until';
 import { median, print } from './measure';
 
-const ROUNDS = 5;
+const ROUNDS = 9;
 /** MiB. */
 const SIZE = 400;
 const AT_ONCE = 10;
@@ -27,7 +27,8 @@ export async function linkSnapshot(links: Links): Promise<void> {
       for (const node of others) node.start();
       await cluster.healthy();
       follower.start(['--initial-cluster-state=existing', ...flags]);
-      const took = await until('the follower has a snapshot', () => snapshotTook(follower));
+      // The times are in the log. To read it often would take a core from what is measured.
+      const took = await until('the follower has a snapshot', () => snapshotTook(follower), { everyMs: 500 });
       await follower.kill();
       for (const path of [follower.dataFolder, follower.logFile]) await rm(path, { recursive: true });
       return took;

@@ -27,7 +27,6 @@ export class Lane {
   constructor(from: Socket, to: Socket) {
     this.#from = from;
     this.#to = to;
-    to.on('drain', () => this.#release());
     to.once('close', () => clearTimeout(this.#timer));
   }
 
@@ -43,13 +42,14 @@ export class Lane {
     this.#release();
   }
 
-  /** Takes a piece, which is sent after all before it. */
+  /** Takes a piece, which is sent after all before it. Its bytes may be overwritten by the next read. */
   send(bytes: Buffer): void {
     if (this.#rule === null && this.#held.length === 0) {
-      if (!this.#to.write(bytes)) this.#from.pause();
+      this.#to.write(bytes, this.#written);
+      if (this.#isWriting) this.#from.pause();
       return;
     }
-    this.#hold(bytes);
+    this.#hold(Buffer.from(bytes));
     if (this.#heldBytes > MOST_HELD) this.#from.pause();
     if (this.#held.length === 1) this.#release();
   }
@@ -59,6 +59,15 @@ export class Lane {
     this.#isEnding = true;
     if (this.#held.length === 0) this.#to.end();
   }
+
+  /** Whether the receiver has not yet taken all that was written. */
+  get #isWriting(): boolean {
+    return this.#to.writableLength > 0;
+  }
+
+  readonly #written = (error?: Error | null): void => {
+    if (!error) this.#release();
+  };
 
   #hold(bytes: Buffer): void {
     const now = performance.now();
@@ -75,12 +84,12 @@ export class Lane {
     clearTimeout(this.#timer);
     const now = performance.now();
     let [next] = this.#held;
-    for (; next && next.due <= now + 0.5 && !this.#to.writableNeedDrain; [next] = this.#held) {
+    for (; next && next.due <= now + 0.5 && !this.#isWriting; [next] = this.#held) {
       this.#held.shift();
       this.#heldBytes -= next.bytes.length;
-      this.#to.write(next.bytes);
+      this.#to.write(next.bytes, this.#written);
     }
-    if (this.#to.writableNeedDrain) return;
+    if (this.#isWriting) return;
     if (this.#heldBytes <= MOST_HELD) this.#from.resume();
     if (next) this.#timer = setTimeout(() => this.#release(), next.due - now);
     else if (this.#isEnding) this.#to.end();

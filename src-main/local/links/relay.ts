@@ -1,5 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { Lane } from './lane';
+import { readIntoOneBuffer } from './one-buffer';
 import type { LinkRule, Place } from './protocol';
 import { readHead, type RequestHead } from './request-head';
 
@@ -33,11 +34,12 @@ export class Relay {
   /** Ends a connection that sends no request, or not all of one. */
   #patience: ReturnType<typeof setTimeout> | undefined;
 
-  /** `port` is the peer port of the node that `inbound` wants, which listens at `listens`. */
+  /** `port` is the peer port of the node that `accepted` wants, which listens at `listens`. See `readIntoOneBuffer`. */
   constructor(
-    inbound: Socket,
+    accepted: Socket,
     { port, listens, ruleOf }: { port: number; listens: Place; ruleOf: (way: Way) => LinkRule | null },
   ) {
+    const inbound = readIntoOneBuffer(accepted, (bytes) => this.#take(bytes));
     const outbound = connect(
       typeof listens === 'string' ? { path: listens } : { port: listens, host: '127.0.0.1', noDelay: true },
     );
@@ -53,7 +55,6 @@ export class Relay {
       socket.on('close', () => this.close());
     }
     this.#patience = setTimeout(() => this.close(), HEAD_WITHIN_MS);
-    inbound.on('data', (bytes) => this.#take(bytes));
     inbound.on('end', () => this.#requests.end());
     outbound.on('data', (bytes) => this.#answers.send(bytes));
     outbound.on('end', () => this.#answers.end());
@@ -90,8 +91,9 @@ export class Relay {
     this.#unread = this.#unread.length === 0 ? bytes : Buffer.concat([this.#unread, bytes]);
     for (let piece = this.#next(); piece !== null; piece = this.#next()) this.#requests.send(piece);
     clearTimeout(this.#patience);
-    if (this.#unread.length > 0 && !this.#inbound.destroyed)
-      this.#patience = setTimeout(() => this.close(), HEAD_WITHIN_MS);
+    if (this.#unread.length === 0 || this.#inbound.destroyed) return;
+    this.#unread = Buffer.from(this.#unread);
+    this.#patience = setTimeout(() => this.close(), HEAD_WITHIN_MS);
   }
 
   /** The next bytes that can be passed on; null until more have come. */
