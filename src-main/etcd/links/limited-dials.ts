@@ -24,6 +24,7 @@ export function limitDials(): void {
   });
   connector.connect = async function (...to) {
     const [, , options] = to;
+    if (!(DIAL_MS in options)) return connect.apply(this, to);
     const limit = new AbortController();
     limits.set(this, limit.signal);
     let timer: NodeJS.Timeout | undefined;
