@@ -5,6 +5,9 @@ import { vueWithVisibleText } from './visible-templates';
 
 const shared = { '@shared': resolve('src-shared') };
 
+/** Less to parse at each start. Names stay, so that the details of an unexpected error can be read. */
+const minify = { compress: true, mangle: false };
+
 /*
  * Main and preload are CommonJS, because a sandboxed preload must be. The targets are those of the oldest runtime
  * that we test: Electron 33, which has Node 20.18 and Chrome 130. That Node cannot `require` an ES module, and
@@ -24,7 +27,12 @@ export default defineConfig({
           'install-etcd': resolve('src-main/serve/install-etcd.ts'),
         },
         external: ['electron', 'bufferutil', 'utf-8-validate', '@lydell/node-pty'],
-        output: { format: 'cjs', entryFileNames: '[name].js', chunkFileNames: 'chunks/engine-[hash].js' },
+        output: {
+          format: 'cjs',
+          entryFileNames: '[name].js',
+          chunkFileNames: 'chunks/engine-[hash].js',
+          minify,
+        },
       },
     },
   },
@@ -49,6 +57,9 @@ export default defineConfig({
     root: 'src-renderer',
     resolve: { alias: shared },
     plugins: [vueWithVisibleText(), tailwindcss()],
-    build: { target: 'chrome130', rolldownOptions: { input: resolve('src-renderer/index.html') } },
+    build: {
+      target: 'chrome130',
+      rolldownOptions: { input: resolve('src-renderer/index.html'), output: { minify } },
+    },
   },
 });
