@@ -52,7 +52,12 @@ it.each(['electron.vite.config.ts', 'vitest.config.ts'])('%s compiles templates 
 /** Ways to put text into the page that no template sees. What is there now is ours, or visible already. */
 const PAST =
   /\b(?:innerHTML|outerHTML|innerText|textContent|insertAdjacent\w+|createTextNode)\b|document\.title|setAttribute\(/;
-const KNOWN = new Set(['src-renderer/ui/editor/hex.ts', 'src-renderer/areas/terminal/screen.ts']);
+const KNOWN = new Set([
+  // Sets an ID of ours as `aria-describedby`.
+  'src-renderer/ui/overlays/UiHint.vue',
+  'src-renderer/ui/editor/hex.ts',
+  'src-renderer/areas/terminal/screen.ts',
+]);
 
 it('nothing else puts text into the page', () => {
   const files = filesOf('.ts', '.vue').filter((file) => !/\.(?:test|fixture)\.ts$/.test(file));

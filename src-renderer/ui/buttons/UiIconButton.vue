@@ -12,7 +12,7 @@ const {
   disabled,
   busy,
   // Vue would turn an absent boolean into false, which means "a toggle that is off".
-  pressed = undefined,
+  pressed = null,
 } = defineProps<{
   icon: Component;
   label: string;
@@ -20,7 +20,7 @@ const {
   variant?: ButtonVariant | undefined;
   disabled?: boolean | undefined;
   busy?: boolean | undefined;
-  pressed?: boolean | undefined;
+  pressed?: boolean | null | undefined;
 }>();
 </script>
 
@@ -30,7 +30,7 @@ const {
     :class="buttonClass(variant, size, 'icon')"
     :aria-label="label"
     :data-hint="label"
-    :aria-pressed="pressed"
+    :aria-pressed="pressed ?? undefined"
     :aria-busy="busy || undefined"
     :disabled="disabled || busy"
   >

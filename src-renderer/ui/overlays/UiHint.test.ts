@@ -18,7 +18,11 @@ function setUp() {
   ]);
   mount({ render: () => page }, { attachTo: document.body });
 }
-const at = (selector: string) => document.querySelector<HTMLElement>(selector)!;
+function at(selector: string): HTMLElement {
+  const found = document.querySelector<HTMLElement>(selector);
+  if (!found) throw new Error(`No ${selector}`);
+  return found;
+}
 async function point(selector: string, waitMs = 0): Promise<void> {
   at(selector).dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
   vi.advanceTimersByTime(waitMs);
@@ -94,4 +98,13 @@ it('a screen reader gets the hint, unless it is the name already', async () => {
   expect(hint()).toBe('Close');
   expect(at('#close').hasAttribute('aria-describedby')).toBe(false);
   expect(at('#new').hasAttribute('aria-describedby')).toBe(false);
+});
+
+it('the focus that a click gives shows no hint, whichever key was pressed last', async () => {
+  setUp();
+  await focus('#figure', 'Tab');
+  await press('#new');
+  at('#new').focus();
+  await flushPromises();
+  expect(hint()).toBeNull();
 });

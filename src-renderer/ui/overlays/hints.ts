@@ -76,6 +76,7 @@ export class Hints {
   }
 
   #press(target: EventTarget | null): void {
+    this.#isMoving = false;
     const element = hinted(target);
     if (element && !element.closest(CONTROLS)) this.#show(element);
     else this.close();
