@@ -91,7 +91,7 @@ export class LocalCluster implements Disposable {
       insert: (added) => this.#insert(added),
       drop: (node) => this.#drop(node),
       start: (node) => this.#start([node]),
-      stop: (node) => this.#stopNode(node),
+      stop: (node) => this.#stop([node]),
       refuseLastCopy: (node) => joinedCluster(node, this.nodes),
       during: (name, action, work) => this.#busy.onNode(name, action, work),
       reserved: () => new Map([...around.reserved(), ...portsOf(this.record)]),
@@ -240,7 +240,7 @@ export class LocalCluster implements Disposable {
   }
 
   async stopNode(name: string): Promise<void> {
-    await this.#onNode(name, 'stopping', (node) => this.#stopNode(mustLive(node)));
+    await this.#onNode(name, 'stopping', (node) => this.#stop([mustLive(node)]));
   }
 
   /** Works while another action is under way, because a kill is how you end a stop that hangs. Never throws BUSY. */
@@ -264,7 +264,7 @@ export class LocalCluster implements Disposable {
     await this.#onNode(name, 'restarting', async (node) => {
       // A node that cannot start again must not end: it may still hold the last copy of its data.
       await joinedCluster(node, this.nodes);
-      if (node.lives) await this.#stopNode(node);
+      if (node.lives) await this.#stop([node]);
       await this.#start([node]);
     });
   }
@@ -352,18 +352,14 @@ export class LocalCluster implements Disposable {
       const etcd = await ownEtcd(this.#record.etcd, this.#around.resolve);
       this.#lookAtData();
       refuseFor(this.#written, etcd.version);
-      this.#take(etcd);
+      // The system may have put another version at the selected path.
+      this.#record = { ...this.#record, ...withOther(this.#record, etcd) };
     } catch (error) {
       if (isFailure(error)) for (const node of idle) node.fail(error);
       throw error;
     }
     const [failure] = await this.#launch(idle, this.#around.reserved());
     if (failure) throw failure;
-  }
-
-  /** Takes what the selected path leads to now: the system may have put another version there. */
-  #take(etcd: ClusterRecord['etcd']): void {
-    this.#record = { ...this.#record, ...withOther(this.#record, etcd) };
   }
 
   /** Reads the version of the data off the data, unless a process has it open. */
@@ -438,12 +434,9 @@ export class LocalCluster implements Disposable {
 
   async #kill(node: LocalNode): Promise<void> {
     if (!node.lives) return;
-    this.watch.lose(node, 'killed');
-    await node.kill();
-  }
-
-  #stopNode(node: LocalNode): Promise<void> {
-    return this.#stop([node]);
+    const at = new Date().toISOString();
+    this.watch.lose(node, 'killed', at);
+    await node.kill(at);
   }
 
   async #onNode(name: string, action: NodeBusy, work: (node: LocalNode) => Promise<void>): Promise<void> {

@@ -10,7 +10,8 @@ import { reasonOf } from './trouble';
 export type Intent =
   | { readonly kind: 'none' }
   | { readonly kind: 'stop' }
-  | { readonly kind: 'kill' }
+  /** A node is gone when it gets the signal; the system tells of its end some milliseconds later. */
+  | { readonly kind: 'kill'; readonly at: string }
   | { readonly kind: 'fail-disk' }
   | { readonly kind: 'give-up'; readonly reason: Reason };
 
@@ -42,7 +43,7 @@ export function fateOf(intent: Intent, end: End, at: string, run: Run): NodeFate
     case 'stop':
       return { kind: 'stopped' };
     case 'kill':
-      return { kind: 'crashed', signal: 'SIGKILL', byUs: true, at };
+      return { kind: 'crashed', signal: 'SIGKILL', byUs: true, at: intent.at };
     case 'give-up':
       return { kind: 'exited', how: 'given-up', code: null, at, reason: intent.reason };
     case 'fail-disk':

@@ -274,8 +274,8 @@ export class LocalNode {
   }
 
   /** Sends SIGKILL; resolves when the process has ended. Throws NODE_NOT_ENDED. */
-  async kill(): Promise<void> {
-    await this.#end({ kind: 'kill' }, 0);
+  async kill(at = new Date().toISOString()): Promise<void> {
+    await this.#end({ kind: 'kill', at }, 0);
   }
 
   /** Ends a process that will never serve, and shows it as exited for that reason. */
