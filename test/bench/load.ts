@@ -72,7 +72,16 @@ async function offer(writer: BareWriter, signal: AbortSignal): Promise<void> {
 
 /** CPU time used by a process, in user and kernel mode, milliseconds; /proc counts in hundredths of a second. Linux. */
 export function cpuMs(pid: number | undefined): number {
-  const [, fields = ''] = readFileSync(`/proc/${pid ?? 0}/stat`, 'utf8').split(/\) (?=\w )/);
+  return cpuMsIn(`/proc/${pid ?? 0}/stat`);
+}
+
+/** The same of its main thread alone. */
+export function mainThreadCpuMs(pid: number): number {
+  return cpuMsIn(`/proc/${pid}/task/${pid}/stat`);
+}
+
+function cpuMsIn(stat: string): number {
+  const [, fields = ''] = readFileSync(stat, 'utf8').split(/\) (?=\w )/);
   const [user = 0, kernel = 0] = fields.split(' ').slice(11, 13).map(Number);
   return (user + kernel) * 10;
 }

@@ -11,7 +11,18 @@ import { WatchView } from '../support/views/watch-view';
 import { createByOneClick } from './cluster';
 import { framesWhile, framesWhileScrolling } from './frames';
 import { DEFAULT_MAX_TXN_OPS, fill } from './keys';
-import { bareWatcher, cpuMs, EVENTS, KEYS, pause, RATE, rateOf, residentBytes, WITHIN_MS } from './load';
+import {
+  bareWatcher,
+  cpuMs,
+  EVENTS,
+  KEYS,
+  mainThreadCpuMs,
+  pause,
+  RATE,
+  rateOf,
+  residentBytes,
+  WITHIN_MS,
+} from './load';
 import { print, until } from './measure';
 import { statusBarSays } from './window';
 import { BareWriter } from './writer';
@@ -52,13 +63,13 @@ export async function watch(): Promise<void> {
       await delaySince();
       await pause(3000);
       const idle = await delaySince();
-      const cpuBefore = cpuMs(pid);
+      const [cpuBefore, mainBefore] = [cpuMs(pid), mainThreadCpuMs(pid)];
       const pageBusyBefore = await pageCpuMs(page);
       let taken = 0;
       const frames = await framesWhile(page, async () => {
         taken = await rateOf(writer, () => logHolds(page, EVENTS + 1));
       });
-      const cpu = cpuMs(pid) - cpuBefore;
+      const [cpu, main] = [cpuMs(pid) - cpuBefore, mainThreadCpuMs(pid) - mainBefore];
       const pageCpu = (await pageCpuMs(page)) - pageBusyBefore;
       const busy = await delaySince();
 
@@ -76,6 +87,8 @@ export async function watch(): Promise<void> {
       const per = EVENTS / 1000;
       print({ name: `watch.taken.${name}`, value: taken, unit: 'events/s', floor: bare.rate });
       print({ name: `watch.cpu.${name}`, value: cpu / per, unit: 'ms/1000', floor: bare.cpu / per });
+      // Without the thread that carries the same writes from node to node.
+      print({ name: `watch.cpu.main.${name}`, value: main / per, unit: 'ms/1000', floor: bare.cpu / per });
       print({ name: `watch.page.cpu.${name}`, value: pageCpu / per, unit: 'ms/1000', floor: cpu / per });
       print({ name: `watch.frames.p95.${name}`, value: frames.p95, unit: 'ms', floor: still.p95 });
       print({ name: `watch.frames.max.${name}`, value: frames.max, unit: 'ms', floor: still.max });
