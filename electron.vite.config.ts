@@ -24,6 +24,7 @@ export default defineConfig({
         input: {
           desktop: resolve('src-main/desktop/main.ts'),
           serve: resolve('src-main/serve/main.ts'),
+          drill: resolve('src-main/serve/drill.ts'),
           'install-etcd': resolve('src-main/serve/install-etcd.ts'),
         },
         external: ['electron', 'bufferutil', 'utf-8-validate', '@lydell/node-pty'],

@@ -12,6 +12,7 @@ const alias = { '@shared': resolve('src-shared') };
  */
 const PAGE_ALONE = [
   'test/e2e/names.test.ts',
+  'test/e2e/drills/audience.test.ts',
   'test/e2e/bad-input.test.ts',
   'test/e2e/long-lines.test.ts',
   'test/e2e/small-window.test.ts',

@@ -1,6 +1,7 @@
 import type { AreaName } from '@shared/contract/contract';
 import { appArea } from './app/area';
 import { connectionsArea } from './connections/area';
+import { drillsArea } from './drills/area';
 import { etcdctlArea } from './etcdctl/area';
 import type { Ground } from './ground';
 import { jobsArea } from './jobs/area';
@@ -34,6 +35,7 @@ const areas = {
   terminal: terminalArea,
   workload: workloadArea,
   timeline: timelineArea,
+  drills: drillsArea,
   // Opened last and so disposed of first, because jobs use the other areas.
   jobs: jobsArea,
 } satisfies { readonly [Name in AreaName]: OpenArea<Ground, Name> };

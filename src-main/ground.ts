@@ -15,7 +15,10 @@ import { LocalClients } from './local/local-clients';
 import { LocalClusters } from './local/local-clusters';
 import { localShells } from './local/shell';
 import type { SettingsStore } from './settings/settings';
+import { Recordings } from './timeline/recordings';
+import { Timelines } from './timeline/timelines';
 import { Toolchain } from './toolchain/toolchain';
+import { openWorkloads, type Workloads } from './workload/workloads';
 
 export interface GroundOptions {
   /** A folder that only this process uses: see `openDataFolder`. */
@@ -38,6 +41,9 @@ export interface Ground extends GroundOptions {
   readonly remotes: RemoteConnections;
   /** Connections to local and remote clusters alike. */
   readonly connections: Connections;
+  readonly timelines: Timelines;
+  readonly recordings: Recordings;
+  readonly workloads: Workloads;
   /** Records the actions of the windows. */
   readonly commands: CommandLog;
 }
@@ -76,6 +82,8 @@ export async function openGround(options: GroundOptions, parts: DisposableStore)
       log,
     }),
   );
+  const connections = new Connections(localConnections(clusters, clients, toolchain), remotes);
+  const timelines = parts.add(new Timelines(clusters, connections));
   return {
     ...options,
     info: appInfo(options),
@@ -83,7 +91,10 @@ export async function openGround(options: GroundOptions, parts: DisposableStore)
     toolchain,
     clusters,
     remotes,
-    connections: new Connections(localConnections(clusters, clients, toolchain), remotes),
+    connections,
+    timelines,
+    workloads: parts.add(openWorkloads({ ...options, connections, timelines })),
+    recordings: parts.add(new Recordings(join(dataFolder, 'recordings'), timelines)),
     commands,
   };
 }

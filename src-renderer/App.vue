@@ -5,6 +5,7 @@ import { t } from './i18n/text';
 import { useSettings } from './settings/settings';
 import AreaRail from './shell/AreaRail.vue';
 import { useAreas } from './navigation/area';
+import { isPresenting } from './navigation/presenting';
 import { shownArea } from './navigation/shown-area';
 import { commands, listenForShortcuts, runCommand } from './actions/commands';
 import { followAddress } from './navigation/address';
@@ -67,11 +68,12 @@ followAddress();
     >
       {{ t('shell.skip') }}
     </a>
-    <TopBar :theme="theme" @palette="paletteOpen = true" @theme="toggleTheme" />
+    <h1 v-if="isPresenting" class="sr-only">{{ t('members.stage.audience') }}</h1>
+    <TopBar v-else :theme="theme" @palette="paletteOpen = true" @theme="toggleTheme" />
     <LinkBanner />
     <HeldWrites />
     <div class="flex min-h-0 flex-1">
-      <AreaRail />
+      <AreaRail v-if="!isPresenting" />
       <div class="flex min-w-0 flex-1 flex-col">
         <main
           id="main"
@@ -84,11 +86,11 @@ followAddress();
             <component :is="area.component" v-if="area" />
           </ErrorBoundary>
         </main>
-        <TourTip />
-        <BottomDock />
+        <div v-show="!isPresenting" class="contents"><TourTip /></div>
+        <BottomDock v-if="!isPresenting" />
       </div>
     </div>
-    <StatusBar />
+    <StatusBar v-if="!isPresenting" />
     <UiPalette
       v-model:open="paletteOpen"
       :items="items"

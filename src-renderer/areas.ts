@@ -1,4 +1,5 @@
 import { connectionsArea } from './areas/connections/area';
+import { drillsArea } from './areas/drills/area';
 import { etcdctlArea } from './areas/etcdctl/area';
 import { keysArea } from './areas/keys/area';
 import { leasesArea } from './areas/leases/area';
@@ -25,5 +26,6 @@ export const areas: readonly Area[] = [
   logsArea,
   etcdctlArea,
   workloadArea,
+  drillsArea,
   timelineArea,
 ];

@@ -2,3 +2,9 @@
 export function microsOf(iso: string): number {
   return Date.parse(`${iso.slice(0, 19)}Z`) * 1000 + Number(iso.slice(20, 26));
 }
+
+/** The other way round. */
+export function isoOf(micros: number): string {
+  const rest = String(Math.floor(micros % 1000)).padStart(3, '0');
+  return new Date(Math.floor(micros / 1000)).toISOString().replace('Z', `${rest}Z`);
+}

@@ -3,7 +3,10 @@
  * server on the same host, whatever its port. Scripts of one origin (host and port) alone can read the key.
  */
 
-/** The item of `localStorage` that has the key; all tabs share it. */
+/**
+ * The item of `localStorage` that has the key; all tabs share it. The audience's key is in `sessionStorage`, so that it does not
+ * replace the presenter's in the same browser.
+ */
 export const KEY_ITEM = 'quorate.key';
 
 /** The protocol of the WebSocket. The page offers it together with `keyProtocol`; the host chooses this one. */

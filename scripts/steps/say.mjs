@@ -13,6 +13,17 @@ export class StepFailed extends Error {
   }
 }
 
+/** @type {NodeJS.WritableStream} */
+let output = process.stdout;
+
+/**
+ * Prints the lines about steps there from now on.
+ * @param {NodeJS.WritableStream} stream
+ */
+export function sayTo(stream) {
+  output = stream;
+}
+
 /** @param {string} step */
 const label = (step) => step.padEnd(14);
 
@@ -21,7 +32,7 @@ const label = (step) => step.padEnd(14);
  * @param {string} step @param {string} text
  */
 export function say(step, text) {
-  process.stdout.write(`${label(step)}${text}\n`);
+  output.write(`${label(step)}${text}\n`);
 }
 
 /**
@@ -31,14 +42,14 @@ export function say(step, text) {
  * @returns {Promise<T>}
  */
 export async function timed(step, text, work) {
-  process.stdout.write(`${label(step)}${text} ... `);
+  output.write(`${label(step)}${text} ... `);
   const start = performance.now();
   try {
     const result = await work();
-    process.stdout.write(`${seconds(performance.now() - start)}\n`);
+    output.write(`${seconds(performance.now() - start)}\n`);
     return result;
   } catch (error) {
-    process.stdout.write('failed\n');
+    output.write('failed\n');
     throw error;
   }
 }

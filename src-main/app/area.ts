@@ -2,7 +2,9 @@ import type { AppInfo } from '@shared/contract/app';
 import { Failure } from '../base/failure';
 import { folderProblem } from '../base/files/own-folder';
 import type { HostCapabilities } from '../base/host';
+import { LiveValue } from '../base/live';
 import type { Implementer } from '../rpc/implementer';
+import { serveLive } from '../rpc/streams';
 
 /** What does not change while the engine runs. */
 export type EngineInfo = Omit<AppInfo, 'folderProblem'>;
@@ -12,11 +14,15 @@ export function appArea(
   { info, host }: { readonly info: EngineInfo; readonly host: HostCapabilities },
   os: Implementer['app'],
 ) {
+  const stage = new LiveValue<{ cluster: string | null }>({ cluster: null });
   const router = {
     hello: os.hello.handler(() => ({
       ...info,
       folderProblem: folderProblem(info.dataFolder)?.value ?? null,
     })),
+    stage: os.stage.handler(({ signal }) => serveLive(stage, signal)),
+    present: os.present.handler(({ input }) => void (stage.value = input)),
+    audienceLink: os.audienceLink.handler(({ context }) => context.audienceLink ?? null),
     pickFile: os.pickFile.handler(async ({ input }) => {
       if (!host.pickFile)
         throw new Failure('UNSUPPORTED_HERE', { action: 'choose-file', platform: host.kind });

@@ -3,14 +3,14 @@ import { errorText } from '../base/failure';
 import type { Log } from '../base/log';
 import { PAGE_ORIGIN, PAGE_URL } from './page-protocol';
 
-/** The only permission for a page: writing to the clipboard after a click. */
-const ALLOWED = 'clipboard-sanitized-write';
+/** The only permissions for a page: writing to the clipboard after a click, and the whole screen to present. */
+const ALLOWED: ReadonlySet<string> = new Set(['clipboard-sanitized-write', 'fullscreen']);
 
 /** Refuses permissions and devices to every page of the session. */
 export function guardSession(session: Session): void {
-  session.setPermissionRequestHandler((_contents, permission, answer) => answer(permission === ALLOWED));
+  session.setPermissionRequestHandler((_contents, permission, answer) => answer(ALLOWED.has(permission)));
   session.setPermissionCheckHandler(
-    (_contents, permission, origin) => permission === ALLOWED && isOurs(origin),
+    (_contents, permission, origin) => ALLOWED.has(permission) && isOurs(origin),
   );
   session.setDevicePermissionHandler(() => false);
 }

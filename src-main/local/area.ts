@@ -1,14 +1,29 @@
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { Happening, Moment } from '@shared/contract/moments';
 import { Failure } from '../base/failure';
 import type { HostCapabilities } from '../base/host';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import type { LocalClusters } from './local-clusters';
 
+interface Needs {
+  readonly clusters: LocalClusters;
+  readonly timelines: { of(connection: ConnectionRef): { add(moment: Moment): void } };
+  readonly host: HostCapabilities;
+}
+
 /** Registers the area of local clusters. */
-export function localArea(
-  { clusters, host }: { readonly clusters: LocalClusters; readonly host: HostCapabilities },
-  os: Implementer['local'],
-) {
+export function localArea({ clusters, timelines, host }: Needs, os: Implementer['local']) {
+  /** A fault that happens once leaves no state, so the timeline is told. */
+  const flag = (cluster: string, node: string, what: Happening) =>
+    timelines.of({ kind: 'local', cluster }).add({ at: Date.now() * 1000, node, what, line: null });
+  const damage = async (
+    { cluster, node }: { cluster: string; node: string },
+    how: 'lose' | 'useCopy' | 'failDisk',
+  ) => {
+    await clusters.onData(cluster, node, how);
+    flag(cluster, node, { kind: 'damaged', how });
+  };
   const router = {
     watch: os.watch.handler(({ signal }) => serveLive(clusters.state, signal)),
     suggest: os.suggest.handler(({ input }) => clusters.suggest(input.size)),
@@ -45,16 +60,19 @@ export function localArea(
     promoteNode: os.promoteNode.handler(({ input }) => clusters.promoteNode(input.cluster, input.node)),
     moveLeader: os.moveLeader.handler(({ input }) => clusters.moveLeader(input.cluster, input.node)),
     moveNode: os.moveNode.handler(({ input }) => clusters.moveNode(input.cluster, input.node, input.port)),
-    loseData: os.loseData.handler(({ input }) => clusters.onData(input.cluster, input.node, 'lose')),
+    loseData: os.loseData.handler(({ input }) => damage(input, 'lose')),
     keepCopy: os.keepCopy.handler(({ input }) => clusters.onData(input.cluster, input.node, 'keepCopy')),
-    failDisk: os.failDisk.handler(({ input }) => clusters.onData(input.cluster, input.node, 'failDisk')),
-    useCopy: os.useCopy.handler(({ input }) => clusters.onData(input.cluster, input.node, 'useCopy')),
+    failDisk: os.failDisk.handler(({ input }) => damage(input, 'failDisk')),
+    useCopy: os.useCopy.handler(({ input }) => damage(input, 'useCopy')),
     recoverFrom: os.recoverFrom.handler(({ input }) => clusters.recoverFrom(input.cluster, input.node)),
     lookAtSnapshot: os.lookAtSnapshot.handler(({ input }) =>
       clusters.lookAtSnapshot(input.cluster, input.file),
     ),
     restore: os.restore.handler(({ input }) => clusters.restore(input.cluster, input.file)),
-    dropLink: os.dropLink.handler(({ input }) => clusters.dropLink(input.cluster, input.between)),
+    dropLink: os.dropLink.handler(async ({ input: { cluster, between } }) => {
+      await clusters.dropLink(cluster, between);
+      flag(cluster, between[0], { kind: 'dropped', peer: between[1] });
+    }),
     openFolder: os.openFolder.handler(async ({ input }) => {
       const folder = clusters.folderOf(input.cluster, input.node);
       if (!host.openFolder) {

@@ -106,12 +106,12 @@ export class LocalClusters implements Disposable {
   }
 
   /** An unused name, and the first of the ports that a cluster of `size` would get; null when none are free. */
-  async suggest(size: number): Promise<{ name: string; firstPort: number | null }> {
+  async suggest(size: number, stem = 'demo'): Promise<{ name: string; firstPort: number | null }> {
     // Whoever asks is about to create a cluster.
     this.#links.warm();
     const names = new Set([...this.#clusters.values()].map(({ name }) => sameName(name)));
-    let name = 'demo-1';
-    for (let number = 2; names.has(name); number++) name = `demo-${number}`;
+    let name = `${stem}-1`;
+    for (let number = 2; names.has(name); number++) name = `${stem}-${number}`;
     const first = await findPorts(firstPort(), { count: 2 * size, reserved: this.#reserved() }).catch(
       () => null,
     );

@@ -1,4 +1,5 @@
 import type { LogRow } from '@shared/contract/logs';
+import { fieldsText } from './record';
 
 /** A line as stored and searched. */
 export class Entry {
@@ -23,10 +24,6 @@ export class Entry {
   }
 }
 
-function haystackOf({ message, fields, caller }: LogRow): string {
-  const pairs = fields.map(({ name, value }) => {
-    const isText = value.startsWith('"');
-    return `${name}=${isText ? value.slice(1, -1) : value}`;
-  });
-  return [message, ...pairs, caller ?? ''].join('\n').toLowerCase();
+function haystackOf(row: LogRow): string {
+  return [row.message, ...fieldsText(row), row.caller ?? ''].join('\n').toLowerCase();
 }

@@ -84,3 +84,13 @@ function stringOf(json: string): string | null {
   const value: unknown = JSON.parse(json);
   return typeof value === 'string' ? value : null;
 }
+
+/** The text in a field; null when the line has no such field, or no text in it. */
+export function fieldOf({ fields }: LogRecord, name: string): string | null {
+  return stringOf(fields.find((field) => field.name === name)?.value ?? '');
+}
+
+/** The fields as a window shows them: `name=value`, strings without quotes. */
+export function fieldsText({ fields }: LogRecord): readonly string[] {
+  return fields.map(({ name, value }) => `${name}=${value.startsWith('"') ? value.slice(1, -1) : value}`);
+}

@@ -1,4 +1,4 @@
-import type { LogLevel, LogQuery } from '@shared/contract/logs';
+import type { LogLevel, LogQuery, LogRow } from '@shared/contract/logs';
 import type { Disposable } from '../base/lifecycle';
 import { DisposableStore } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
@@ -10,15 +10,8 @@ const SLICE_MS = 6;
 /** Lines between two checks of the clock. */
 const LOOK_EVERY = 256;
 
-/** What a log has: a line, and its position in time. */
-interface Placed {
-  readonly row: { readonly seq: number; readonly node: string };
-  /** Microseconds since 1970. */
-  readonly order: number;
-}
-
 /** A bounded list of lines of one node that grows. A `NodeLog` is one. */
-export interface LineSource<Line extends Placed> {
+export interface LineSource {
   readonly node: string;
   /** `seq` of the first line held. */
   readonly first: number;
@@ -26,16 +19,16 @@ export interface LineSource<Line extends Placed> {
   readonly next: number;
   /** Lines that are no longer held, or were never read. */
   readonly dropped: number;
-  entry(seq: number): Line | undefined;
+  entry(seq: number): Entry | undefined;
   onChange(listener: () => void): Disposable;
 }
 
 /** A log, and the `seq` up to which this view has checked it. */
-interface Cursor<Line extends Placed> {
-  readonly log: LineSource<Line>;
+interface Cursor {
+  readonly log: LineSource;
   seq: number;
   /** The line at `seq`, as of the start of the slice. */
-  head: Line | undefined;
+  head: Entry | undefined;
   /** `log.first` when the view last removed dropped lines. */
   first: number;
 }
@@ -45,13 +38,13 @@ interface Cursor<Line extends Placed> {
  * file. Follows the logs: each line is checked once, when it arrives, and a late one is inserted at its place.
  * 100,000 lines are searched in slices of a few milliseconds, during which the list grows. Does not own the logs.
  */
-export class LogView<Line extends Placed = Entry> implements ListSource<Line['row']> {
-  readonly #matches: (line: Line) => boolean;
-  readonly #cursors: readonly Cursor<Line>[];
+export class LogView implements ListSource<LogRow> {
+  readonly #matches: (line: Entry) => boolean;
+  readonly #cursors: readonly Cursor[];
   readonly #droppedBefore: number;
   readonly #store = new DisposableStore();
   readonly #listeners = new Listeners();
-  #entries: Line[] = [];
+  #entries: Entry[] = [];
   #lost = 0;
   #version = 0;
   #slice: NodeJS.Immediate | null = null;
@@ -59,7 +52,7 @@ export class LogView<Line extends Placed = Entry> implements ListSource<Line['ro
   #told = '';
 
   /** `matches` is asked once for each line. */
-  constructor(logs: readonly LineSource<Line>[], matches: (line: Line) => boolean) {
+  constructor(logs: readonly LineSource[], matches: (line: Entry) => boolean) {
     this.#matches = matches;
     this.#cursors = logs.map((log) => ({ log, seq: log.first, head: undefined, first: log.first }));
     this.#droppedBefore = sum(logs.map((log) => log.first));
@@ -87,12 +80,12 @@ export class LogView<Line extends Placed = Entry> implements ListSource<Line['ro
     return unread + this.#droppedBefore + this.#lost;
   }
 
-  rows(from: number, to: number): readonly Line['row'][] {
+  rows(from: number, to: number): readonly LogRow[] {
     return this.lines(from, to).map((line) => line.row);
   }
 
   /** The same with their positions in time. */
-  lines(from: number, to: number): readonly Line[] {
+  lines(from: number, to: number): readonly Entry[] {
     return this.#entries.slice(Math.max(from, 0), Math.max(to, 0));
   }
 
@@ -143,8 +136,8 @@ export class LogView<Line extends Placed = Entry> implements ListSource<Line['ro
   }
 
   /** The earliest of the unchecked lines. */
-  #earliest(): Cursor<Line> | null {
-    let earliest: Cursor<Line> | null = null;
+  #earliest(): Cursor | null {
+    let earliest: Cursor | null = null;
     let order = Infinity;
     for (const cursor of this.#cursors) {
       const next = cursor.head?.order ?? Infinity;
@@ -155,7 +148,7 @@ export class LogView<Line extends Placed = Entry> implements ListSource<Line['ro
     return earliest;
   }
 
-  #insert(entry: Line): void {
+  #insert(entry: Entry): void {
     const last = this.#entries.at(-1);
     if (!last || last.order <= entry.order) this.#entries.push(entry);
     else this.#entries.splice(indexAfter(this.#entries, entry.order), 0, entry);
@@ -190,7 +183,7 @@ export function matching({
 }
 
 /** The index for an entry of `order`: after all that are not later. */
-function indexAfter(entries: readonly Placed[], order: number): number {
+function indexAfter(entries: readonly Entry[], order: number): number {
   let low = 0;
   let high = entries.length;
   while (low < high) {

@@ -35,11 +35,11 @@ describe.each(['3.4', '3.5', '3.6', '3.7'])('the log of etcd %s', (version) => {
 it.each<[line: string, event: RaftEvent]>([
   [
     '2d33 [logterm: 2, index: 8] sent MsgPreVote request to 646d at term 2',
-    { own: '2d33', kind: 'asks', ballot: 'pre-vote', of: '646d', term: '2' },
+    { own: '2d33', kind: 'asks', ballot: 'pre-vote', peer: '646d', term: '2' },
   ],
   [
     '2d33 [logterm: 1, index: 3, vote: 0] cast MsgVote for 646d [logterm: 1, index: 3] at term 2',
-    { own: '2d33', kind: 'votes', ballot: 'vote', for: '646d', term: '2', granted: true, hearsLeader: false },
+    { own: '2d33', kind: 'votes', ballot: 'vote', peer: '646d', term: '2', refusal: null },
   ],
   [
     '318c [logterm: 2, index: 8, vote: 162f] ignored MsgPreVote from 5309 [logterm: 2, index: 8] at term 2: lease is not expired (remaining ticks: 3)',
@@ -47,10 +47,9 @@ it.each<[line: string, event: RaftEvent]>([
       own: '318c',
       kind: 'votes',
       ballot: 'pre-vote',
-      for: '5309',
+      peer: '5309',
       term: '2',
-      granted: false,
-      hearsLeader: true,
+      refusal: 'hears-leader',
     },
   ],
   [
@@ -59,17 +58,16 @@ it.each<[line: string, event: RaftEvent]>([
       own: '318c',
       kind: 'votes',
       ballot: 'vote',
-      for: '5309',
+      peer: '5309',
       term: '3',
-      granted: false,
-      hearsLeader: false,
+      refusal: 'older-log',
     },
   ],
   [
     '2d33 received MsgVoteResp rejection from 646d at term 3',
-    { own: '2d33', kind: 'hears', ballot: 'vote', from: '646d', term: '3', granted: false },
+    { own: '2d33', kind: 'hears', ballot: 'vote', peer: '646d', term: '3', granted: false },
   ],
-  ['2d33 stepped down to follower since quorum is not active', { own: '2d33', kind: 'cut-off' }],
+  ['2d33 stepped down to follower since quorum is not active', { own: '2d33', kind: 'steps-down' }],
 ])('%s', (line, event) => {
   expect(raftEvent(line)).toEqual(event);
 });

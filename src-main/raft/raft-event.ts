@@ -1,104 +1,90 @@
-import type { Ballot, RaftRole } from '@shared/contract/timeline';
+import type { Ballot, RaftHappening, RaftRole, Refusal } from '@shared/contract/moments';
 
-/**
- * What one line of a node's log says about Raft. `own` is the ID of the node's member. IDs are hex, as etcd writes them.
- */
-export type RaftEvent = { readonly own: string } & (
-  | { readonly kind: 'became'; readonly role: RaftRole; readonly term: string }
-  /** It knows a new leader. */
-  | { readonly kind: 'follows'; readonly leader: string; readonly term: string }
-  | { readonly kind: 'lost'; readonly leader: string; readonly term: string }
-  /** A leader of `term` steps down, because `by` answers in a higher one: it was away and stood for election alone. */
-  | { readonly kind: 'forced'; readonly term: string; readonly by: string }
-  /** A leader steps down by itself: it does not hear from a majority any more. */
-  | { readonly kind: 'cut-off' }
-  /** It asks another for its vote. */
-  | { readonly kind: 'asks'; readonly ballot: Ballot; readonly of: string; readonly term: string }
-  /** It votes, or refuses. `hearsLeader`: it refuses because it heard from a leader just now. */
-  | {
-      readonly kind: 'votes';
-      readonly ballot: Ballot;
-      readonly for: string;
-      readonly term: string;
-      readonly granted: boolean;
-      readonly hearsLeader: boolean;
-    }
-  /** Another's answer arrives. */
-  | {
-      readonly kind: 'hears';
-      readonly ballot: Ballot;
-      readonly from: string;
-      readonly term: string;
-      readonly granted: boolean;
-    }
-  | { readonly kind: 'hands-over'; readonly to: string; readonly term: string }
-);
+/** What one line of a node's log says about Raft. `own` and each `peer` are member IDs in hex, as etcd writes them. */
+export type RaftEvent = { readonly own: string } & RaftHappening;
+
+/** Every line of Raft begins with the ID of the member that writes it. */
+const OWN = /^(?:raft\.node: )?([0-9a-f]{1,16}) (.{1,2000})$/;
+const ID = /([0-9a-f]{1,16})/.source;
+const NUMBER = /(\d{1,20})/.source;
+const wording = ({ source }: RegExp) => new RegExp(source.replaceAll('ID', ID).replaceAll('#', NUMBER));
 
 const ballotOf = (word: string | undefined): Ballot => (word === 'Pre' ? 'pre-vote' : 'vote');
 
-/**
- * The wording is the same from 3.4 to 3.7. `raft.node:` lines come from each node, `became leader` from the leader. Each
- * pattern's first group is the own ID.
- */
-const PATTERNS: readonly (readonly [
-  RegExp,
-  (
-    groups: readonly (string | undefined)[],
-  ) => { [K in RaftEvent['kind']]: Omit<Extract<RaftEvent, { kind: K }>, 'own'> }[RaftEvent['kind']],
-])[] = [
+type Groups = readonly (string | undefined)[];
+
+/** What follows the own ID; the same from 3.4 to 3.7. */
+const PATTERNS: readonly (readonly [RegExp, (groups: Groups, own: string) => RaftHappening | null])[] = [
   [
-    /^([0-9a-f]+) became (follower|pre-candidate|candidate|leader) at term (\d+)$/,
+    wording(/^became (follower|pre-candidate|candidate|leader) at term #$/),
     ([role, term = '']) => ({ kind: 'became', role: role as RaftRole, term }),
   ],
   [
-    /^raft\.node: ([0-9a-f]+) (?:elected leader|changed leader from [0-9a-f]+ to) ([0-9a-f]+) at term (\d+)$/,
-    ([leader = '', term = '']) => ({ kind: 'follows', leader, term }),
+    wording(/^(?:elected leader|changed leader from \w+ to) ID at term #$/),
+    ([peer = '', term = '']) => ({ kind: 'follows', peer, term }),
+  ],
+  [wording(/^lost leader ID at term #$/), ([peer = '', term = '']) => ({ kind: 'lost', peer, term })],
+  [
+    wording(/^\[term: #\] received a MsgAppResp message with higher term from ID /),
+    ([term = '', peer = '']) => ({ kind: 'forced', term, peer }),
+  ],
+  [/^stepped down to follower since quorum is not active$/, () => ({ kind: 'steps-down' })],
+  [
+    wording(/^\[[^\]]*\] sent Msg(Pre)?Vote request to ID at term #$/),
+    ([pre, peer = '', term = '']) => ({ kind: 'asks', ballot: ballotOf(pre), peer, term }),
   ],
   [
-    /^raft\.node: ([0-9a-f]+) lost leader ([0-9a-f]+) at term (\d+)$/,
-    ([leader = '', term = '']) => ({ kind: 'lost', leader, term }),
+    wording(
+      /^\[logterm: #, index: #, vote: ID\] (cast|rejected|ignored) Msg(Pre)?Vote \w+ ID \[logterm: #, index: #\] at term #(: lease)?/,
+    ),
+    voteOf,
   ],
   [
-    /^([0-9a-f]+) \[term: (\d+)\] received a MsgAppResp message with higher term from ([0-9a-f]+) /,
-    ([term = '', by = '']) => ({ kind: 'forced', term, by }),
-  ],
-  [/^([0-9a-f]+) stepped down to follower since quorum is not active$/, () => ({ kind: 'cut-off' })],
-  [
-    /^([0-9a-f]+) \[[^\]]*\] sent Msg(Pre)?Vote request to ([0-9a-f]+) at term (\d+)$/,
-    ([pre, of = '', term = '']) => ({ kind: 'asks', ballot: ballotOf(pre), of, term }),
-  ],
-  [
-    /^([0-9a-f]+) \[[^\]]*\] (cast|rejected|ignored) Msg(Pre)?Vote (?:for|from) ([0-9a-f]+) \[[^\]]*\] at term (\d+)(: lease is not expired)?/,
-    ([how, pre, candidate = '', term = '', lease]) => ({
-      kind: 'votes',
-      ballot: ballotOf(pre),
-      for: candidate,
-      term,
-      granted: how === 'cast',
-      hearsLeader: lease !== undefined,
-    }),
-  ],
-  [
-    /^([0-9a-f]+) received Msg(Pre)?VoteResp (rejection )?from ([0-9a-f]+) at term (\d+)$/,
-    ([pre, rejection, from = '', term = '']) => ({
+    wording(/^received Msg(Pre)?VoteResp (rejection )?from ID at term #$/),
+    ([pre, rejection, peer = '', term = '']) => ({
       kind: 'hears',
       ballot: ballotOf(pre),
-      from,
+      peer,
       term,
       granted: rejection === undefined,
     }),
   ],
   [
-    /^([0-9a-f]+) \[term (\d+)\] starts to transfer leadership to ([0-9a-f]+)$/,
-    ([term = '', to = '']) => ({ kind: 'hands-over', to, term }),
+    wording(/^\[term #\] starts to transfer leadership to ID$/),
+    ([term = '', peer = '']) => ({ kind: 'hands-over', peer, term }),
   ],
+  [/^switched to configuration voters=\(([\w ]*)\)(?: learners=\(([\w ]*)\))?/, membershipOf],
+  [/^\[commit: \d+\] restored snapshot /, () => ({ kind: 'restores-snapshot' })],
 ];
 
 /** Null for lines that say nothing about Raft, which most do not. */
 export function raftEvent(message: string): RaftEvent | null {
+  const [, own, rest = ''] = OWN.exec(message) ?? [];
+  if (own === undefined) return null;
   for (const [pattern, make] of PATTERNS) {
-    const groups = pattern.exec(message);
-    if (groups) return { own: groups[1] ?? '', ...make(groups.slice(2)) };
+    const groups = pattern.exec(rest);
+    const what = groups && make(groups.slice(1), own);
+    if (what) return { own, ...what };
   }
   return null;
+}
+
+function voteOf(groups: Groups): RaftHappening {
+  const [logTerm, index, voted, how, pre, peer = '', peerLogTerm, peerIndex, term = '', lease] = groups;
+  const why = (): Refusal => {
+    if (lease !== undefined) return 'hears-leader';
+    // Raft compares the terms of the last entries first (section 5.4.1 of its paper).
+    const ahead = Number(logTerm) - Number(peerLogTerm) || Number(index) - Number(peerIndex);
+    if (ahead > 0) return 'older-log';
+    return pre === undefined && voted !== '0' ? 'has-voted' : 'unsaid';
+  };
+  return { kind: 'votes', ballot: ballotOf(pre), peer, term, refusal: how === 'cast' ? null : why() };
+}
+
+/** Only this line has its IDs in decimal, before 3.7. */
+function membershipOf([voters = '', learners = '']: Groups, own: string): RaftHappening | null {
+  const isIn = (ids: string) =>
+    ids.split(' ').some((id) => id === own || id === BigInt(`0x${own}`).toString());
+  if (isIn(learners)) return { kind: 'joins', as: 'learner' };
+  return isIn(voters) ? { kind: 'joins', as: 'voter' } : null;
 }

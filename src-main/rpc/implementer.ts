@@ -2,7 +2,9 @@ import { mapEventIterator } from '@orpc/client';
 import { type AnySchema, getEventIteratorSchemaDetails } from '@orpc/contract';
 import { implement } from '@orpc/server';
 import { contract } from '@shared/contract/contract';
+import { Failure } from '../base/failure';
 import type { Log } from '../base/log';
+import { isOpenToAudience } from './audience';
 import { asContractError } from './errors';
 import type { CallContext } from './open-streams';
 import { closing } from './streams';
@@ -14,12 +16,14 @@ import { closing } from './streams';
 export function implementer(log: Log) {
   return implement(contract)
     .$context<CallContext>()
-    .use(async ({ next, path, signal, context, procedure }) => {
+    .use(async ({ next, path, signal, context, procedure }, input) => {
       // After an abort nobody receives the error, and it is usually the cancellation itself.
       const explained = (error: unknown) =>
         signal?.aborted ? error : asContractError(error, path.join('.'), log);
       let ended: (() => void) | undefined;
       try {
+        if (context.isAudience && !isOpenToAudience(path.join('.'), input))
+          throw new Failure('VIEW_ONLY', {});
         if (isStream(procedure['~orpc'].outputSchema)) ended = context.streams.add();
         const result = await next();
         if (!ended) return result;

@@ -3,9 +3,14 @@ import { Failure } from '../base/failure';
 /** Streams that one transport may have open at once. A window with all that it can show has a hundred. */
 export const MOST_STREAMS = 1000;
 
+/** The audience's window has six. */
+const MOST_OF_AUDIENCE = 20;
+
 /** The streams that are open on one transport. */
 export class OpenStreams {
   #count = 0;
+
+  constructor(readonly limit = MOST_STREAMS) {}
 
   get count(): number {
     return this.#count;
@@ -16,7 +21,7 @@ export class OpenStreams {
    * open already.
    */
   add(): () => void {
-    if (this.#count >= MOST_STREAMS) throw new Failure('TOO_MANY_STREAMS', { limit: MOST_STREAMS });
+    if (this.#count >= this.limit) throw new Failure('TOO_MANY_STREAMS', { limit: this.limit });
     this.#count++;
     let isOpen = true;
     return () => {
@@ -29,9 +34,14 @@ export class OpenStreams {
 /** What each call is told of the transport that brought it. */
 export interface CallContext {
   readonly streams: OpenStreams;
+  /** Whether it came by the audience's link. */
+  readonly isAudience?: boolean;
+  readonly audienceLink?: string;
 }
 
 /** For a new transport. */
-export function callContext(): { readonly context: CallContext } {
-  return { context: { streams: new OpenStreams() } };
+export function callContext(about: Omit<CallContext, 'streams'> = {}): { readonly context: CallContext } {
+  return {
+    context: { ...about, streams: new OpenStreams(about.isAudience ? MOST_OF_AUDIENCE : MOST_STREAMS) },
+  };
 }

@@ -25,6 +25,9 @@ export class Access {
   readonly #session = randomBytes(32).toString('base64url');
   /** What a page shows to use the engine; independent of the cookie. */
   readonly key = randomBytes(32).toString('base64url');
+  /** Token and key in one, for those who may only watch: see `isOpenToAudience`. */
+  readonly #audienceKey = randomBytes(16).toString('base64url');
+  readonly audienceLink: string;
   readonly #now: () => number;
   #ticket: { readonly text: string; readonly until: number } | null = null;
   readonly #cookie: string;
@@ -42,6 +45,7 @@ export class Access {
     this.#hosts = new Set(hostNames(address).map(withPort));
     this.#localhost = withPort('localhost');
     this.origin = `http://${withPort(nameOf(address))}`;
+    this.audienceLink = `http://${withPort(outerNameOf(address))}/?token=${this.#audienceKey}`;
   }
 
   /**
@@ -80,7 +84,16 @@ export class Access {
   }
 
   #isKey(text: string | null): boolean {
-    return text !== null && sameText(text, this.key);
+    return text !== null && (sameText(text, this.key) || this.isAudienceKey(text));
+  }
+
+  isAudienceKey(text: string): boolean {
+    return sameText(text, this.#audienceKey);
+  }
+
+  /** Whether a WebSocket may only watch: any does that lacks the presenter's key. */
+  isAudience({ headers }: IncomingMessage): boolean {
+    return !sameText(keyOffered(headers['sec-websocket-protocol']) ?? '', this.key);
   }
 
   /** Whether `token` is the token, or the ticket, which is then used up. */
@@ -137,6 +150,12 @@ function hostNames(address: string): string[] {
 function nameOf(address: string): string {
   if (isAny(address)) return '127.0.0.1';
   return address.includes(':') ? `[${address}]` : address;
+}
+
+/** The name by which other machines reach it, if they can. */
+function outerNameOf(address: string): string {
+  const own = isAny(address) ? Object.values(networkInterfaces()).flat() : [];
+  return own.find((one) => one?.family === 'IPv4' && !one.internal)?.address ?? nameOf(address);
 }
 
 function isAny(address: string): boolean {

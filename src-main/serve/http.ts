@@ -69,7 +69,11 @@ async function answer(
   }
   const token = path === '/' ? given : null;
   if (token !== null && access.admits(token)) {
-    send(response, LET_IN, HTML, signedInPage(access.key), { 'set-cookie': access.sessionCookie });
+    send(response, LET_IN, HTML, signedInPage(access.key, 'local'), { 'set-cookie': access.sessionCookie });
+    return;
+  }
+  if (token !== null && access.isAudienceKey(token)) {
+    send(response, LET_IN, HTML, signedInPage(token, 'session'), { 'set-cookie': access.sessionCookie });
     return;
   }
   if (path === DOOR_SCRIPT_PATH) {

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { version } from '../../package.json';
 import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { DisposableStore } from '../base/lifecycle';
@@ -10,6 +9,7 @@ import { texts } from '../base/texts';
 import { logUnexpected } from '../base/unexpected';
 import { endOf, type Engine, startEngine } from '../engine';
 import { SettingsStore } from '../settings/settings';
+import { headlessHost } from './host';
 import { parseOptions, type ServeOptions } from './options';
 import { startServer } from './server';
 
@@ -28,18 +28,7 @@ async function serve(options: ServeOptions): Promise<void> {
     const log = fileLog(join(folder.path, 'log', 'engine.log'));
     logUnexpected(log);
     const site = await readSite(join(__dirname, '..', 'renderer'));
-    const { terminal } = options;
-    const secrets = () => Promise.resolve(null);
-    const threads = join(__dirname, '..', 'preload');
-    const host = {
-      kind: 'serve',
-      version,
-      openFolder: null,
-      pickFile: null,
-      threads,
-      terminal,
-      secrets,
-    } as const;
+    const host = headlessHost(__dirname, options.terminal);
     const settings = new SettingsStore(folder.path, log);
     const starting = startEngine({ dataFolder: folder.path, settings, host, log });
     store.add(endOf(starting));

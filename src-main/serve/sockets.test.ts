@@ -25,7 +25,7 @@ async function served(router: object) {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   store.defer(() => void server.close());
-  const access = { refusedUpgrade: () => null };
+  const access = { isAudience: () => false, audienceLink: '', refusedUpgrade: () => null };
   const refusals = store.add(new Refusals(silentLog));
   store.add(serveSockets(server, router as unknown as ServedRouter, { access, refusals, log: silentLog }));
   const address = server.address();
@@ -94,7 +94,7 @@ it('refused upgrades are closed although the other side does not, and are logged
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   store.defer(() => void server.close());
-  const access = { refusedUpgrade: () => 'no-session' as const };
+  const access = { isAudience: () => false, audienceLink: '', refusedUpgrade: () => 'no-session' as const };
   const said: unknown[] = [];
   const log = { ...silentLog, warn: (message: string, fields?: object) => said.push([message, fields]) };
   const router = {} as unknown as ServedRouter;

@@ -23,7 +23,11 @@ const CLOSE_MS = 1000;
 export function serveSockets(
   server: Server,
   router: ServedRouter,
-  { access, refusals, log }: { access: Pick<Access, 'refusedUpgrade'>; refusals: Refusals; log: Log },
+  {
+    access,
+    refusals,
+    log,
+  }: { access: Pick<Access, 'refusedUpgrade' | 'isAudience' | 'audienceLink'>; refusals: Refusals; log: Log },
 ): Disposable {
   const store = new DisposableStore();
   const sockets = new WebSocketServer({
@@ -38,10 +42,13 @@ export function serveSockets(
   const handler = new RPCHandler(router, wire);
   const silent = new WeakSet<WebSocket>();
 
-  const accept = (socket: WebSocket) => {
+  const accept = (socket: WebSocket, request: IncomingMessage) => {
     socket.on('error', (error) => log.warn('a connection failed', { reason: error.message }));
     socket.on('pong', () => silent.delete(socket));
-    void handler.upgrade(heldBack(socket), callContext());
+    void handler.upgrade(
+      heldBack(socket),
+      callContext({ isAudience: access.isAudience(request), audienceLink: access.audienceLink }),
+    );
   };
   const upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     const refusal = access.refusedUpgrade(request);

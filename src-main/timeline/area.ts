@@ -1,39 +1,58 @@
-import type { Moment, TimelineQuery } from '@shared/contract/timeline';
-import type { Cluster } from '@shared/contract/local';
-import type { Live } from '../base/live';
-import type { NodeLog } from '../logs/node-log';
+import type { LogLine, MomentRow, TimelineSource } from '@shared/contract/timeline';
+import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
-import { ListViews } from '../rpc/streams';
-import { NodeStates } from './node-states';
-import { Timeline } from './timeline';
+import { ListViews, serveLive } from '../rpc/streams';
+import type { Recordings } from './recordings';
+import { Upload } from './files/upload';
+import type { Timelines } from './timelines';
+import { linesOf, type MomentList, momentsOf, type TimedList } from './views';
 
-/** What runs the nodes. */
-interface Nodes {
-  readonly state: Live<{ readonly clusters: readonly Cluster[] }>;
-  /** Throws NOT_FOUND. */
-  log(cluster: string, node: string): NodeLog;
+interface Needs {
+  readonly timelines: Timelines;
+  readonly recordings: Recordings;
 }
 
-/** Registers the area of the Raft timeline of local clusters. */
-export function timelineArea({ clusters }: { readonly clusters: Nodes }, os: Implementer['timeline']) {
-  const states = new NodeStates(clusters.state);
-  const views = new ListViews<Moment, Timeline>();
-  const timelineOf = ({ cluster, nodes }: TimelineQuery) =>
-    new Timeline(
-      nodes.map((node) => clusters.log(cluster, node)),
-      states.of(cluster),
-      (node) => isRunning(clusters.state.value.clusters, cluster, node),
-    );
+/** Registers the area of Raft timelines, live and recorded. */
+export function timelineArea({ timelines, recordings }: Needs, os: Implementer['timeline']) {
+  const moments = new ListViews<MomentRow, MomentList>();
+  const lines = new ListViews<LogLine, TimedList<LogLine>>();
+  const upload = new Upload();
+  const hold = (source: TimelineSource) =>
+    source.kind === 'recording' ? recordings.hold(source.id) : timelines.hold(source);
+  const find = (list: TimedList<unknown>, at: number) => ({ index: Math.max(0, list.countUpTo(at) - 1) });
   const router = {
-    open: os.open.handler(({ input, signal }) => views.open(timelineOf(input), signal)),
-    rows: os.rows.handler(({ input }) => views.rows(input)),
-    find: os.find.handler(({ input: { view, at } }) => ({ index: views.source(view).indexAt(at) })),
-    lanes: os.lanes.handler(({ input }) => views.source(input.view).lanes(input)),
+    open: os.open.handler(async ({ input, signal }) => moments.open(momentsOf(await hold(input)), signal)),
+    rows: os.rows.handler(({ input }) => moments.rows(input)),
+    find: os.find.handler(({ input }) => find(moments.source(input.view), input.at)),
+    picture: os.picture.handler(({ input }) => moments.source(input.view).timeline.picture(input)),
+    story: os.story.handler(({ input: { view, which } }) => {
+      const { timeline } = moments.source(view);
+      const { stories } = timeline;
+      const wanted = 'index' in which ? which.index : stories.findLastIndex(({ from }) => from <= which.at);
+      const index = Math.max(0, Math.min(wanted, stories.length - 1));
+      const story = stories[index];
+      return story ? { story: timeline.withClients(story), index, of: stories.length } : null;
+    }),
+    lines: {
+      open: os.lines.open.handler(async ({ input, signal }) =>
+        lines.open(linesOf(await hold(input)), signal),
+      ),
+      rows: os.lines.rows.handler(({ input }) => lines.rows(input)),
+      find: os.lines.find.handler(({ input }) => find(lines.source(input.view), input.at)),
+    },
+    recordings: {
+      watch: os.recordings.watch.handler(async ({ signal }) => serveLive(await recordings.list(), signal)),
+      save: os.recordings.save.handler(({ input }) => recordings.save(input.connection, input.name)),
+      upload: os.recordings.upload.handler(({ input }) => upload.add(input)),
+      import: os.recordings.import.handler(({ input, signal }) =>
+        recordings.import(upload.take(input.id), signal),
+      ),
+      remove: os.recordings.remove.handler(({ input }) => recordings.remove(input.id)),
+    },
   };
-  return { router, dispose: () => states.dispose() };
-}
-
-function isRunning(clusters: readonly Cluster[], id: string, name: string): boolean {
-  const node = clusters.find((cluster) => cluster.id === id)?.nodes.find((each) => each.name === name);
-  return node !== undefined && 'pid' in node.state;
+  return {
+    router,
+    retain: (isThere) => timelines.retain(isThere),
+    dispose: () => upload.dispose(),
+  } satisfies Area<unknown>;
 }

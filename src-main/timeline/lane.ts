@@ -1,96 +1,114 @@
-import { type Phase, phases, type Span } from '@shared/contract/timeline';
+import type { Moment } from '@shared/contract/moments';
+import { type Frame, type Phase, phases, type Span } from '@shared/contract/timeline';
+import { phaseOf, standingAfter, UNKNOWN } from '../raft/standing';
+import { countUpTo, insert, spaced } from './in-order';
 
-/** What one node was over time. Times are microseconds since 1970, and only go on. */
+type Look = Omit<Span, 'from' | 'to'>;
+
+interface Turn extends Look {
+  readonly at: number;
+  until: number;
+}
+
+/** What is drawn as a sign of its own, however long the time in view is. */
+const MARKED = new Set<Moment['what']['kind']>([
+  'ends',
+  'pauses',
+  'fault',
+  'dropped',
+  'damaged',
+  'sends-snapshot',
+  'lags',
+]);
+/** Pixels between two such signs, at least. */
+const MARKS_APART = 2;
+
+/** What one node was over time. */
 export class Lane {
-  readonly #starts: number[] = [];
-  readonly #phases: number[] = [];
-  readonly #terms: (string | null)[] = [];
-  /** The spans of each phase, by their index. */
-  readonly #ofPhase: readonly number[][] = phases.map(() => []);
+  readonly #moments: Moment[] = [];
+  readonly #marks: Moment[] = [];
+  readonly #ofPhase = new Map<Phase, Turn[]>();
+  #turns: Turn[] = [];
+  #standing = UNKNOWN;
+  /** Whether a moment came late, so that the turns must be found again. */
+  #isStale = false;
 
-  get phase(): Phase | null {
-    return phases[this.#phases.at(-1) ?? -1] ?? null;
+  add(moment: Moment): void {
+    if (MARKED.has(moment.what.kind)) insert(this.#marks, moment);
+    if (!insert(this.#moments, moment)) this.#isStale = true;
+    if (!this.#isStale) this.#follow(moment);
   }
 
-  get term(): string | null {
-    return this.#terms.at(-1) ?? null;
-  }
-
-  /** From `at` on the node is something else. A time before that of the latest span counts as that one's. */
-  turn(at: number, phase: Phase, term: string | null): void {
-    if (phase === this.phase && term === this.term) return;
-    const rank = phases.indexOf(phase);
-    this.#ofPhase[rank]?.push(this.#starts.length);
-    this.#starts.push(Math.max(at, this.#starts.at(-1) ?? at));
-    this.#phases.push(rank);
-    this.#terms.push(term);
-  }
-
-  /** From `at` on it is again what it was before it was paused. */
-  resume(at: number): void {
-    const before = this.#phases.findLastIndex((rank) => phases[rank] !== 'paused');
-    if (this.phase === 'paused' && before >= 0) this.turn(at, ...this.#look(before));
+  marks({ from, to, pixels }: Frame): readonly Moment[] {
+    return spaced(this.#marks, from, to, (MARKS_APART * Math.max(0, to - from)) / pixels);
   }
 
   /**
-   * What the node was between two times, for a picture of that many pixels. Of what is shorter than a pixel, the rarest
-   * phase is shown, so that a short outage does not vanish. Costs pixels, not spans.
+   * What the node was in a frame, up to `end`. Of what is shorter than a pixel, the rarest phase is shown, so that a short
+   * outage does not vanish. Costs pixels, not spans.
    */
-  spans(from: number, to: number, pixels: number): readonly Span[] {
-    const pixel = (to - from) / pixels;
+  spans(frame: Frame, end: number): Span[] {
+    if (this.#isStale) this.#followAll();
+    const to = Math.min(frame.to, end);
+    const pixel = Math.max(1, (frame.to - frame.from) / frame.pixels);
     const found: Span[] = [];
-    let at = Math.max(from, this.#starts[0] ?? to);
-    while (at < to) {
-      const index = lastUpTo(this.#starts, at);
-      const end = Math.min(to, this.#endOf(index));
-      const isWide = end - at >= pixel || end === to;
-      const next = isWide ? end : Math.min(to, at + pixel);
-      const [phase, term] = this.#look(isWide ? index : this.#rarest(at, next));
-      add(found, { from: at, to: next, phase, term });
+    for (let at = Math.max(frame.from, this.#turns[0]?.at ?? to); at < to;) {
+      const turn = this.#turns[countUpTo(this.#turns, at) - 1];
+      if (!turn) break;
+      const next = Math.min(to, Math.max(turn.until, at + pixel));
+      const isMixed = turn.until < next;
+      const { phase, term, isCutOff } = (isMixed ? this.#rarest(at, next) : null) ?? turn;
+      const span = { from: at, to: next, phase, term: isMixed ? null : term, isCutOff };
+      const last = found.at(-1);
+      if (last && isSame(last, span)) last.to = next;
+      else found.push(span);
       at = next;
     }
     return found;
   }
 
-  #look(index: number): [phase: Phase, term: string | null] {
-    return [phases[this.#phases[index] ?? 0] ?? phases[0], this.#terms[index] ?? null];
+  #followAll(): void {
+    this.#isStale = false;
+    this.#turns = [];
+    this.#ofPhase.clear();
+    this.#standing = UNKNOWN;
+    for (const moment of this.#moments) this.#follow(moment);
   }
 
-  #endOf(index: number): number {
-    return this.#starts[index + 1] ?? Infinity;
+  #follow({ at, what }: Pick<Moment, 'at' | 'what'>): void {
+    // Unless its end was seen, nobody knows what it was since its last line.
+    if (what.kind === 'starts' && what.quietSince !== null)
+      this.#follow({ at: Math.min(at, what.quietSince), what: { kind: 'unseen', why: 'log-ends' } });
+    const standing = standingAfter(this.#standing, what);
+    if (standing === this.#standing) return;
+    this.#standing = standing;
+    const last = this.#turns.at(-1);
+    const { term, isCutOff } = standing;
+    const turn = {
+      at: Math.max(at, last?.at ?? at),
+      until: Infinity,
+      phase: phaseOf(standing),
+      term,
+      isCutOff,
+    };
+    if (last && isSame(last, turn)) return;
+    if (last) last.until = turn.at;
+    this.#turns.push(turn);
+    const alike = this.#ofPhase.get(turn.phase);
+    if (alike) alike.push(turn);
+    else this.#ofPhase.set(turn.phase, [turn]);
   }
 
-  /** The latest span of the rarest phase between two times. */
-  #rarest(from: number, to: number): number {
-    for (const indices of this.#ofPhase) {
-      const latest = indices[lastUpTo(indices, to, (index) => this.#starts[index] ?? 0, true)];
-      if (latest !== undefined && this.#endOf(latest) > from) return latest;
+  #rarest(from: number, to: number): Turn | null {
+    for (const phase of phases) {
+      const turns = this.#ofPhase.get(phase) ?? [];
+      const latest = turns[countUpTo(turns, Math.ceil(to) - 1) - 1];
+      if (latest && latest.until > from) return latest;
     }
-    return lastUpTo(this.#starts, from);
+    return null;
   }
 }
 
-/** Joins a span to the one before where nothing tells them apart. */
-function add(spans: Span[], span: Span): void {
-  const last = spans.at(-1);
-  if (last?.phase === span.phase && last.term === span.term)
-    spans[spans.length - 1] = { ...last, to: span.to };
-  else spans.push(span);
-}
-
-/** The index of the last item that is at most `limit`, or below it; -1 for none. The items are in order. */
-function lastUpTo(
-  items: readonly number[],
-  limit: number,
-  valueOf: (item: number) => number = (item) => item,
-  isBelow = false,
-): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const value = valueOf(items[middle] ?? 0);
-    if (value < limit || (!isBelow && value === limit)) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+function isSame(one: Look, other: Look): boolean {
+  return one.phase === other.phase && one.term === other.term && one.isCutOff === other.isCutOff;
 }

@@ -1,201 +1,158 @@
-import type { Happening, Lanes, Moment, VoteMessage } from '@shared/contract/timeline';
-import { microsOf } from '@shared/micros';
+import { CLUSTER, type ClientNews, type Moment } from '@shared/contract/moments';
+import type { Story, StoryPart } from '@shared/contract/stories';
+import { type Frame, MOST_LANES, type MomentRow, type Picture } from '@shared/contract/timeline';
 import type { Disposable } from '../base/lifecycle';
-import type { ListSource } from '../base/list';
-import { Entry } from '../logs/entry';
-import { type LineSource, LogView } from '../logs/view';
-import { type RaftEvent, raftEvent } from '../raft/raft-event';
+import { Listeners } from '../base/listeners';
+import { withName } from '../raft/log-reader';
+import { Narrator } from '../raft/narrator';
+import { Clients } from './clients';
+import { countUpTo, insert } from './in-order';
 import { Lane } from './lane';
-import type { StateLine } from './node-states';
 
-/** etcd writes this once in each start, since 3.4. */
-const STARTING = /^starting an etcd server$/;
-/** etcd writes this when it is told to stop, since 3.4. */
-const STOPPING = /^received signal; shutting down$/;
-/** What a process writes before it says that it starts, it writes in less time. Microseconds. */
-const STARTS_WITHIN = 1e6;
+/** Moments that a live timeline keeps. An election of three nodes has about 25. */
+const CAPACITY = 50_000;
+/** With more moments in view, votes and silences are too many to tell apart. */
+const MOST_DETAILED = 500;
 
-/** Events in a part of time, at most, whose votes are told one by one. */
-const MOST_SHOWN = 500;
-
-/**
- * What happened in Raft to the nodes of one cluster, in order, by their logs and by what the app did to their processes.
- * Follows both until it is disposed of. Does not own them.
- */
-export class Timeline implements ListSource<Moment> {
-  readonly #logs: ReadonlyMap<string, LineSource<Entry>>;
-  readonly #view: LogView<Entry | StateLine>;
-  readonly #isRunning: (node: string) => boolean;
-  /** The names of members, by their IDs. */
+/** What happened to one cluster, in order, whoever tells it: its logs, the app, or a recording. Times are microseconds since 1970. */
+export class Timeline {
+  readonly clients = new Clients();
+  /** Grows with each change. */
+  version = 1;
+  /** How many old moments made room for new ones. */
+  dropped = 0;
+  readonly #end: number | null;
+  readonly #listeners = new Listeners();
+  readonly #lanes = new Map<string, Lane>();
   readonly #names = new Map<string, string>();
-  /** What the lines say after which a node is something else: to draw the lanes takes no more, and no more reading. */
-  readonly #turns = new WeakMap<Entry, Happening>();
-  #lanes: { readonly version: number; readonly of: ReadonlyMap<string, Lane> } | null = null;
+  #moments: Moment[] = [];
+  /** Has heard all moments; null after one came late. */
+  #narrator: Narrator | null = new Narrator();
 
-  constructor(
-    logs: readonly LineSource<Entry>[],
-    states: LineSource<StateLine>,
-    isRunning: (node: string) => boolean,
-  ) {
-    this.#isRunning = isRunning;
-    this.#logs = new Map(logs.map((log) => [log.node, log]));
-    this.#view = new LogView<Entry | StateLine>([...logs, states], (line) => this.#tells(line));
+  /** `end` is when a recording ends; a live timeline has none. */
+  constructor(end: number | null = null) {
+    this.#end = end;
   }
 
-  get length(): number {
-    return this.#view.length;
+  get end(): number {
+    return this.#end ?? Date.now() * 1000;
   }
 
-  get version(): number {
-    return this.#view.version;
+  get moments(): readonly Moment[] {
+    return this.#moments;
   }
 
-  /** Nobody knows how many of the lines that are gone told something. */
-  get dropped(): number {
-    return 0;
+  /** Moments may come in any order. Those of nodes beyond `MOST_LANES` are left out. */
+  add(told: Moment): void {
+    const moment = withName(told, this.#names);
+    const lane = this.#laneOf(moment.node);
+    if (!lane) return;
+    lane.add(moment);
+    if (insert(this.#moments, moment)) this.#narrator?.hear(moment);
+    else this.#narrator = null;
+    if (this.#end === null && this.#moments.length > CAPACITY) this.#dropOldest();
+    this.#changed();
   }
 
-  rows(from: number, to: number): readonly Moment[] {
-    let [before] = from > 0 ? this.#view.lines(from - 1, from) : [];
-    return this.#view.lines(from, to).map((line) => {
-      const after = before ? line.order - before.order : null;
-      before = line;
-      return { ...this.#momentOf(line), after };
-    });
+  addClients(news: ClientNews): void {
+    this.clients.add(news);
+    this.#changed();
   }
 
-  /** The index of the last moment up to a time, in microseconds since 1970; of the first one where there is none. */
-  indexAt(at: number): number {
-    return Math.max(0, this.#view.indexAfter(at) - 1);
+  /** Calls a member by the name of its node, also in earlier moments. */
+  name(memberId: string, node: string): void {
+    if (this.#names.get(memberId) === node) return;
+    this.#names.set(memberId, node);
+    this.#replace(this.#moments.map((moment) => withName(moment, this.#names)));
+    this.#changed();
   }
 
   onChange(listener: () => void): Disposable {
-    return this.#view.onChange(listener);
+    return this.#listeners.add(listener);
   }
 
-  dispose(): Promise<void> {
-    return this.#view.dispose();
+  rows(from: number, to: number): readonly MomentRow[] {
+    return this.#moments.slice(from, to).map((moment, index) => {
+      const before = this.#moments[from + index - 1];
+      return { ...moment, after: before ? moment.at - before.at : null };
+    });
   }
 
-  /** What each node was between two times, in microseconds since 1970, for a picture of that many pixels. */
-  lanes({
-    from,
-    to,
-    pixels,
-  }: {
-    readonly from: number;
-    readonly to: number;
-    readonly pixels: number;
-  }): Lanes {
-    if (this.#lanes?.version !== this.version) this.#lanes = { version: this.version, of: this.#draw() };
-    const [first] = this.#view.lines(0, 1);
-    const [last] = this.#view.lines(this.length - 1, this.length);
-    const end = Math.min(to, Date.now() * 1000);
-    const shown = this.#view.lines(this.#view.indexAfter(from), this.#view.indexAfter(end));
+  picture(frame: Frame): Picture {
+    const [first, last] = [countUpTo(this.#moments, frame.from), countUpTo(this.#moments, frame.to)];
+    const isDetailed = last - first <= MOST_DETAILED;
+    const votes = isDetailed ? this.#moments.slice(first, last).filter(isVote) : [];
+    const stories = isDetailed
+      ? this.stories.filter(({ from, to }) => from < frame.to && (to ?? Infinity) > frame.from)
+      : [];
     return {
-      first: first?.order ?? null,
-      last: last?.order ?? null,
-      nodes: [...this.#lanes.of].map(([node, lane]) => ({ node, spans: [...lane.spans(from, end, pixels)] })),
-      votes: shown.length > MOST_SHOWN ? [] : shown.flatMap((line) => this.#voteOf(line)),
+      lanes: [...this.#lanes]
+        .filter(([node]) => node !== CLUSTER)
+        .sort(([one], [other]) => one.length - other.length || one.localeCompare(other))
+        .map(([node, lane]) => ({ node, spans: lane.spans(frame, this.end) })),
+      marks: [...[...this.#lanes.values()].flatMap((lane) => lane.marks(frame)), ...votes],
+      silences: stories.flatMap(({ parts }) => parts.flatMap(silenceOf)),
+      clients: this.clients.bars(frame),
     };
   }
 
-  #voteOf(line: Entry | StateLine): readonly VoteMessage[] {
-    const { node: from, what } = this.#momentOf(line);
-    const message = { at: line.order, from };
-    if (what.kind === 'asks') return [{ ...message, to: what.of, ballot: what.ballot, says: 'asks' }];
-    if (what.kind !== 'votes') return [];
-    return [{ ...message, to: what.for, ballot: what.ballot, says: what.granted ? 'yes' : 'no' }];
-  }
-
-  #draw(): ReadonlyMap<string, Lane> {
-    const lanes = new Map([...this.#logs.keys()].map((node) => [node, new Lane()]));
-    for (const line of this.#view.lines(0, this.length)) {
-      const isLogged = line instanceof Entry;
-      const what = isLogged ? this.#turns.get(line) : line.row.what;
-      const lane = lanes.get(isLogged ? line.row.node : line.row.of);
-      if (what && lane) follow(lane, line.order, what);
+  /** The oldest first, without what they cost the clients: see `withClients`. */
+  get stories(): readonly Story[] {
+    if (!this.#narrator) {
+      this.#narrator = new Narrator();
+      for (const moment of this.#moments) this.#narrator.hear(moment);
     }
-    for (const [node, lane] of lanes) if (!this.#isRunning(node)) this.#end(node, lane);
-    return lanes;
+    return this.#narrator.stories;
   }
 
-  /** A node that does not run is not what it was last, also if nobody saw how it ended. */
-  #end(node: string, lane: Lane): void {
-    const log = this.#logs.get(node);
-    const last = log?.entry(log.next - 1);
-    if (last && lane.phase !== null && lane.phase !== 'down') lane.turn(last.order, 'unknown', null);
+  /** Adds what the clients saw, if a workload ran then. */
+  withClients(story: Story): Story {
+    const to = story.to ?? this.end;
+    const seen = this.clients.during({ from: story.from, to });
+    if (!seen) return story;
+    const { outage, failed } = seen;
+    const end = this.#moments.find(({ at, what }) => at >= story.from && what.kind === 'load-ends')?.what;
+    const unchecked = this.#end === null && !end ? 'not-yet' : 'unknown';
+    const lost = (end?.kind === 'load-ends' ? end.check?.missing : null) ?? unchecked;
+    const fact = { kind: 'clients', outage: outage && outage.to - outage.from, failed, lost } as const;
+    const part = { at: Math.max(to, outage?.to ?? to), node: CLUSTER, evidence: null, fact };
+    const parts = [...story.parts];
+    insert(parts, part);
+    return { ...story, parts };
   }
 
-  #tells(line: Entry | StateLine): boolean {
-    if (!(line instanceof Entry)) return true;
-    const event = raftEvent(line.row.message);
-    if (event === null) {
-      if (!STARTING.test(line.row.message) && !STOPPING.test(line.row.message)) return false;
-      this.#turns.set(line, this.#ofProcess(line));
-      return true;
-    }
-    this.#names.set(event.own, line.row.node);
-    if (event.kind === 'became') this.#turns.set(line, event);
-    // A leader says twice that it leads.
-    return event.kind !== 'follows' || event.leader !== event.own;
+  #laneOf(node: string): Lane | undefined {
+    if (!this.#lanes.has(node) && this.#lanes.size <= MOST_LANES) this.#lanes.set(node, new Lane());
+    return this.#lanes.get(node);
   }
 
-  #momentOf(line: Entry | StateLine): Omit<Moment, 'after'> {
-    const at = new Date(line.order / 1000).toISOString();
-    if (!(line instanceof Entry)) return { at, node: line.row.of, what: line.row.what, line: null };
-    const { node, message } = line.row;
-    const event = raftEvent(message);
-    const what = event ? this.#named(event) : this.#ofProcess(line);
-    return { at: line.row.at ?? at, node, what, line: message };
+  /** Keeps each node's last moment of each kind, which tell what it has been since. */
+  #dropOldest(): void {
+    const old = this.#moments.slice(0, CAPACITY / 5);
+    const kept = new Set(
+      new Map(old.map((moment) => [`${moment.what.kind} ${moment.node}`, moment])).values(),
+    );
+    this.dropped += old.length - kept.size;
+    this.#replace([...old.filter((moment) => kept.has(moment)), ...this.#moments.slice(old.length)]);
   }
 
-  /** What a line says that is not about Raft but about the process that writes it: it stops, or it starts. */
-  #ofProcess({ row: { node, seq, message } }: Entry): Happening {
-    if (STOPPING.test(message)) return { kind: 'stops' };
-    return { kind: 'starts', quietSince: this.#lastBefore(node, seq) };
+  #replace(moments: Moment[]): void {
+    this.#moments = moments;
+    this.#narrator = null;
+    this.#lanes.clear();
+    for (const moment of moments) this.#laneOf(moment.node)?.add(moment);
   }
 
-  #named(event: RaftEvent): Happening {
-    const name = (id: string) => this.#names.get(id) ?? id;
-    switch (event.kind) {
-      case 'follows':
-      case 'lost':
-        return { ...event, leader: name(event.leader) };
-      case 'forced':
-        return { ...event, by: name(event.by) };
-      case 'asks':
-        return { ...event, of: name(event.of) };
-      case 'votes':
-        return { ...event, for: name(event.for) };
-      case 'hears':
-        return { ...event, from: name(event.from) };
-      case 'hands-over':
-        return { ...event, to: name(event.to) };
-      case 'became':
-      case 'cut-off':
-        return event;
-    }
-  }
-
-  /** When the process before the one that starts with that line wrote its last line. */
-  #lastBefore(node: string, seq: number): string | null {
-    const log = this.#logs.get(node);
-    const start = log?.entry(seq)?.order ?? 0;
-    let before = seq - 1;
-    while ((log?.entry(before)?.order ?? 0) > start - STARTS_WITHIN) before--;
-    return log?.entry(before)?.row.at ?? null;
+  #changed(): void {
+    this.version++;
+    this.#listeners.tell();
   }
 }
 
-/** What a node is after something happened to it. */
-function follow(lane: Lane, at: number, what: Happening): void {
-  if (what.kind === 'became') lane.turn(at, what.role, what.term);
-  if (what.kind === 'ends' || what.kind === 'stops') lane.turn(at, 'down', null);
-  if (what.kind === 'pauses') lane.turn(at, 'paused', lane.term);
-  if (what.kind === 'resumes') lane.resume(at);
-  if (what.kind !== 'starts') return;
-  if (what.quietSince !== null && lane.phase !== 'down')
-    lane.turn(microsOf(what.quietSince), 'unknown', null);
-  lane.turn(at, 'starting', null);
+function isVote({ what }: Moment): boolean {
+  return what.kind === 'asks' || what.kind === 'votes';
+}
+
+function silenceOf({ at, node, fact }: StoryPart): Picture['silences'] {
+  return fact.kind === 'notices' && fact.after !== null ? [{ node, from: at - fact.after, to: at }] : [];
 }

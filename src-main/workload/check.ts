@@ -1,31 +1,37 @@
-import type { HistoryLine } from './history';
+import { type HistoryLine, seenBy } from './history';
 
-/** An operation that was acknowledged. */
-interface Acknowledged {
+/** An operation that happened, and its revision. */
+interface Placed {
   readonly line: HistoryLine;
   readonly revision: bigint;
 }
 
 /**
  * The operations of a complete history that etcd must not have acknowledged so: those at a revision that is older than one that was
- * acknowledged before they were sent, and reads that saw another value than the latest one at their revision. A write without an
- * answer may have happened at any time, but only once.
+ * acknowledged before they were sent, and reads and swaps that saw another value than the latest one at their revision. A write without an
+ * answer may have happened at any time after it was sent, but only once.
  */
 export function contradictionsIn(lines: readonly HistoryLine[]): readonly HistoryLine[] {
-  const ofKeys = new Map<string, Acknowledged[]>();
-  const unknown = new Set<string | null>();
-  const acknowledged: Acknowledged[] = [];
-  for (const line of lines) {
-    if (line.outcome === 'unknown') unknown.add(line.value);
-    if (line.outcome !== 'ok') continue;
-    const operation = { line, revision: BigInt(line.revision ?? 0) };
-    acknowledged.push(operation);
-    const ofKey = ofKeys.get(line.key);
-    if (ofKey) ofKey.push(operation);
-    else ofKeys.set(line.key, [operation]);
+  const answered = lines.flatMap((line) =>
+    line.outcome === 'ok' ? { line, revision: BigInt(line.revision ?? 0) } : [],
+  );
+  const all = [...seenWrites(lines, answered), ...answered];
+  const ofKeys = new Map<string, Placed[]>(all.map(({ line }) => [line.key, []]));
+  for (const operation of all) ofKeys.get(operation.line.key)?.push(operation);
+  return [...new Set([...outOfOrder(all), ...[...ofKeys.values()].flatMap(untrueReads)])];
+}
+
+/** The writes without an answer whose value somebody saw, each at the latest revision that it can have. */
+function seenWrites(lines: readonly HistoryLine[], answered: readonly Placed[]): readonly Placed[] {
+  const firstSeen = new Map<string | null | undefined, bigint>();
+  for (const { line, revision } of answered) {
+    const at = line.operation === 'get' ? revision : revision - 1n;
+    if (at <= (firstSeen.get(seenBy(line)) ?? at)) firstSeen.set(seenBy(line), at);
   }
-  const untrue = [...ofKeys.values()].flatMap((ofKey) => untrueReads(ofKey, unknown));
-  return [...new Set([...outOfOrder(acknowledged), ...untrue])];
+  return lines.flatMap((line) => {
+    const revision = line.outcome === 'unknown' ? firstSeen.get(line.value) : undefined;
+    return revision === undefined ? [] : { line: { ...line, answeredAt: Number.MAX_VALUE }, revision };
+  });
 }
 
 /** How many keys are gone, or have an older revision than that of their last acknowledged write. */
@@ -36,9 +42,9 @@ export function countMissing(
   return [...latest].filter(([key, revision]) => (found.get(key) ?? 0n) < revision).length;
 }
 
-function outOfOrder(acknowledged: readonly Acknowledged[]): readonly HistoryLine[] {
-  const sent = acknowledged.toSorted((one, other) => one.line.sentAt - other.line.sentAt);
-  const answered = acknowledged.toSorted((one, other) => one.line.answeredAt - other.line.answeredAt);
+function outOfOrder(all: readonly Placed[]): readonly HistoryLine[] {
+  const sent = all.toSorted((one, other) => one.line.sentAt - other.line.sentAt);
+  const answered = all.toSorted((one, other) => one.line.answeredAt - other.line.answeredAt);
   const wrong: HistoryLine[] = [];
   let latest = 0n;
   let next = 0;
@@ -54,28 +60,19 @@ function outOfOrder(acknowledged: readonly Acknowledged[]): readonly HistoryLine
 }
 
 /** `ofKey` are the operations on one key. */
-function untrueReads(
-  ofKey: readonly Acknowledged[],
-  unknown: ReadonlySet<string | null>,
-): readonly HistoryLine[] {
+function untrueReads(ofKey: readonly Placed[]): readonly HistoryLine[] {
   const wrong: HistoryLine[] = [];
-  const past = new Set<string | null>();
   let now: string | null = null;
   for (const { line } of ofKey.toSorted(byRevision)) {
-    const { operation, value } = line;
-    if (value === now) continue;
-    if (operation === 'get' && (past.has(value) || !unknown.has(value))) {
-      wrong.push(line);
-      continue;
-    }
-    past.add(now);
-    now = value;
+    const seen = seenBy(line);
+    if (seen !== undefined && seen !== now) wrong.push(line);
+    if (line.operation === 'put') now = line.value;
   }
   return wrong;
 }
 
 /** A read at the revision of a write sees that. */
-function byRevision(one: Acknowledged, other: Acknowledged): number {
+function byRevision(one: Placed, other: Placed): number {
   if (one.revision !== other.revision) return one.revision < other.revision ? -1 : 1;
   return Number(one.line.operation === 'get') - Number(other.line.operation === 'get');
 }

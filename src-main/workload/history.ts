@@ -25,6 +25,8 @@ export interface HistoryLine {
   readonly key: string;
   /** What was written or read: the value up to its first space, which no other write has. null when there was no key. */
   readonly value: string | null;
+  /** Of a compare-and-swap: the value that it replaced. One that found another value is a read of that. */
+  readonly expected?: string;
   readonly sentAt: number;
   readonly answeredAt: number;
   /** `unknown` is a write that may have happened, or may still happen. */
@@ -33,6 +35,11 @@ export interface HistoryLine {
   readonly revision: string | null;
   /** Why it failed; null when it did not. */
   readonly failure: FailureCode | null;
+}
+
+/** The value that an operation found; undefined for a write that does not compare. */
+export function seenBy({ operation, value, expected }: HistoryLine): string | null | undefined {
+  return operation === 'get' ? value : expected;
 }
 
 /** The last line; missing when the app was killed. */

@@ -1,20 +1,22 @@
-import { WORKLOAD_PREFIX, type WorkloadEnd } from '@shared/contract/workload';
+import { verdictOn, WORKLOAD_PREFIX, type WorkloadCheck, type WorkloadEnd } from '@shared/contract/workload';
 import { prefixEnd } from '@shared/bytes';
 import { Failure, isFailure } from '../base/failure';
 import { pause } from '../base/live';
 import { silentLog } from '../base/log';
 import { keepAliveOnce } from '../etcd/calls/lease';
-import { range } from '../etcd/calls/kv';
+import { hasValue, putOperation, range, rangeOperation } from '../etcd/calls/kv';
 import { kvCalls } from '../etcd/calls/kv-answers';
 import { EtcdClient } from '../etcd/links/client';
 import { openCredentials } from '../etcd/links/credentials';
 import { verdictOf } from '../etcd/links/verdict';
+import { Auditors } from './auditors';
 import { contradictionsIn, countMissing } from './check';
 import { History, type HistoryLine } from './history';
 import { memberFor } from './member-choice';
 import { nameIn, type Operation, Operations, valueOf } from './operations';
-import type { Desk, Order } from './protocol';
+import type { Desk, Order, Progress } from './protocol';
 import { Tally } from './tally';
+import { Trace } from './trace';
 
 /** How long an operation may wait to be sent, and then for its answer. Milliseconds. */
 const PATIENCE_MS = 2000;
@@ -63,6 +65,8 @@ export function serveLoad(desk: Desk): void {
 
 /** An operation's answer. */
 interface Answer {
+  /** A swap that finds another value only reads it. */
+  readonly operation: Operation['kind'];
   readonly revision: bigint;
   readonly value: string | null;
 }
@@ -81,7 +85,10 @@ class Load {
   readonly #lines: HistoryLine[] = [];
   /** The revision of the last acknowledged write of each key. */
   readonly #latest = new Map<string, bigint>();
+  /** The value that each key had in the latest answer: what a swap expects. */
+  readonly #seen = new Map<string, string | null>();
   #startedAt = performance.now();
+  #trace = new Trace(Date.now());
   #why: WorkloadEnd = { kind: 'time' };
   #written = 0;
   #isLeaseOver = false;
@@ -90,8 +97,7 @@ class Load {
     const { id, plan, access, history } = order;
     this.#order = order;
     this.#desk = desk;
-    const { endpoints, ...identity } = access;
-    this.#client = new EtcdClient({ endpoints, credentials: openCredentials(identity), log: silentLog });
+    this.#client = clientOf(access);
     this.#clients = Array.from({ length: plan.clients }, (_, client) => new Operations(plan, client));
     const head = { id, prefix: `${WORKLOAD_PREFIX}${id}/`, plan, startedAt: new Date().toISOString() };
     this.#history = new History(history, { format: 1, ...head });
@@ -105,9 +111,12 @@ class Load {
   }
 
   async run(): Promise<void> {
-    const { minutes, perSecond } = this.#order.plan;
+    const { id, plan, access, isAudited } = this.#order;
+    const { minutes, perSecond } = plan;
+    const auditors = isAudited ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`) : null;
     await this.#client.check();
     this.#startedAt = performance.now();
+    this.#trace = new Trace(Date.now());
     const timers = [
       setTimeout(() => this.end({ kind: 'time' }), minutes * 60_000),
       setInterval(() => this.#tell(), TELL_MS),
@@ -118,14 +127,28 @@ class Load {
     else await this.#keepPace(1000 / perSecond);
     await Promise.all(this.#inFlight);
     for (const timer of timers) clearTimeout(timer);
-    const figures = this.#tally.figures(this.#now);
+    const progress = this.#progress();
+    const check = await this.#check(auditors, BigInt(progress.figures.revision ?? 0));
+    this.#client.dispose();
+    this.#desk.postMessage({ kind: 'ended', why: this.#why, ...progress, check });
+  }
+
+  async #check(auditors: Auditors | null, revision: bigint): Promise<WorkloadCheck> {
     const isComplete = await this.#history.end();
     const missing = await this.#missing();
     // All keys went with the lease, so a read that found none is no contradiction.
     const lines = this.#isLeaseOver ? this.#lines.filter((line) => !foundNothing(line)) : this.#lines;
-    const check = { missing, wrong: isComplete ? contradictionsIn(lines).length : null };
-    this.#client.dispose();
-    this.#desk.postMessage({ kind: 'ended', why: this.#why, figures, check });
+    const wrong = isComplete ? contradictionsIn(lines).length : null;
+    if (!auditors) return { missing, wrong };
+    const audit = {
+      kept: verdictOn(missing === null ? 0 : this.#latest.size, missing ?? 0),
+      order: verdictOn(
+        wrong === null ? 0 : lines.filter(({ outcome }) => outcome === 'ok').length,
+        wrong ?? 0,
+      ),
+      ...(await auditors.end(isComplete ? lines : null, revision)),
+    };
+    return { missing, wrong, audit };
   }
 
   /** null when the keys cannot be read, or when their lease is over and they went with it. */
@@ -179,31 +202,47 @@ class Load {
     if (!operation) return false;
     const endpoint = memberFor(client, this.#client.health.value);
     const sentAt = this.#now;
+    const isWrite = operation.kind !== 'get';
     this.#tally.asked(dueAt);
+    if (isWrite) this.#trace.writeIsDue(dueAt);
     if (sentAt - dueAt > PATIENCE_MS) {
       const late = new Failure('DEADLINE_EXCEEDED', { endpoint, afterMs: PATIENCE_MS });
       this.#tally.failed(sentAt, late.value, false);
+      this.#trace.failed(dueAt, isWrite);
       return false;
     }
     const isKept = this.#history.hasRoom();
-    const sent = { client, endpoint, operation: operation.kind, key: operation.key, sentAt };
+    const swaps = isWrite && this.#order.isAudited && client % 2 === 0;
+    const expected = swaps ? (this.#seen.get(operation.key) ?? null) : null;
+    const sent = {
+      client,
+      endpoint,
+      operation: operation.kind,
+      key: operation.key,
+      sentAt,
+      ...(expected !== null && { expected }),
+    };
     try {
-      const { revision, value } = await this.#ask(endpoint, operation);
+      const { revision, ...did } = await this.#ask(endpoint, operation, expected);
+      this.#seen.set(operation.key, did.value);
       const answeredAt = this.#now;
-      this.#tally.acknowledged(answeredAt, dueAt, operation.kind === 'put' ? revision : 0n);
-      if (operation.kind === 'put') this.#acknowledged(operation.key, revision);
-      const answer = { value, answeredAt, revision: String(revision), failure: null };
+      this.#tally.acknowledged(answeredAt, dueAt, did.operation === 'put' ? revision : 0n);
+      this.#trace.acknowledged(answeredAt, dueAt, isWrite);
+      if (did.operation === 'put') this.#acknowledged(operation.key, revision);
+      const answer = { ...did, answeredAt, revision: String(revision), failure: null };
       if (isKept) this.#keep({ ...sent, ...answer, outcome: 'ok' });
       return true;
     } catch (error) {
       if (!isFailure(error)) throw error;
       const answeredAt = this.#now;
-      const isUnknown = operation.kind === 'put' && mayHaveHappened(error);
+      const isUnknown = isWrite && mayHaveHappened(error);
       this.#tally.failed(answeredAt, error.value, isUnknown);
+      this.#trace.failed(dueAt, isWrite);
       const answer = { value: operation.value, answeredAt, revision: null, failure: error.code };
       if (isKept) this.#keep({ ...sent, ...answer, outcome: isUnknown ? 'unknown' : 'failed' });
       this.#isLeaseOver ||= error.code === 'LEASE_NOT_FOUND';
-      if (lasting.has(error.code)) this.end({ kind: 'failed', failure: error.value });
+      const isExpected = this.#order.isAudited && error.code === 'NO_SPACE';
+      if (lasting.has(error.code) && !isExpected) this.end({ kind: 'failed', failure: error.value });
       return false;
     }
   }
@@ -218,19 +257,30 @@ class Load {
     this.#history.add(line);
   }
 
-  async #ask(endpoint: string, { key: name, value }: Operation): Promise<Answer> {
+  async #ask(endpoint: string, { key: name, value }: Operation, expected: string | null): Promise<Answer> {
     const { id, plan, lease } = this.#order;
     const key = Buffer.from(`${WORKLOAD_PREFIX}${id}/${name}`);
     const options = { deadlineMs: PATIENCE_MS, needsLeader: true };
     if (value === null) {
       const { header, kvs } = await this.#client.callAt(endpoint, kvCalls.range, { key }, options);
-      return { revision: header?.revision ?? 0n, value: nameIn(kvs[0]?.value) };
+      return { operation: 'get', revision: header?.revision ?? 0n, value: nameIn(kvs[0]?.value) };
     }
     this.#written += plan.valueBytes + WRITE_BYTES;
     if (this.#written > MOST_WRITTEN) this.end({ kind: 'size' });
     const put = { key, value: valueOf(value, plan.valueBytes), lease };
-    const { header } = await this.#client.callAt(endpoint, kvCalls.put, put, options);
-    return { revision: header?.revision ?? 0n, value };
+    if (expected === null) {
+      const { header } = await this.#client.callAt(endpoint, kvCalls.put, put, options);
+      return { operation: 'put', revision: header?.revision ?? 0n, value };
+    }
+    const swap = {
+      compare: [hasValue(key, valueOf(expected, plan.valueBytes))],
+      success: [putOperation(put)],
+      failure: [rangeOperation({ key })],
+    };
+    const { header, responses } = await this.#client.callAt(endpoint, kvCalls.txn, swap, options);
+    const [revision, response] = [header?.revision ?? 0n, responses[0]?.response];
+    if (response?.case !== 'responseRange') return { operation: 'put', revision, value };
+    return { operation: 'get', revision, value: nameIn(response.value.kvs[0]?.value) };
   }
 
   /** Without a leader it fails, and leases do not end either. */
@@ -239,8 +289,16 @@ class Load {
   }
 
   #tell(): void {
-    this.#desk.postMessage({ kind: 'figures', figures: this.#tally.figures(this.#now) });
+    this.#desk.postMessage({ kind: 'figures', ...this.#progress() });
   }
+
+  #progress(): Progress {
+    return { figures: this.#tally.figures(this.#now), news: this.#trace.take(this.#now) };
+  }
+}
+
+function clientOf({ endpoints, ...identity }: Order['access']): EtcdClient {
+  return new EtcdClient({ endpoints, credentials: openCredentials(identity), log: silentLog });
 }
 
 function foundNothing({ operation, outcome, value }: HistoryLine): boolean {
@@ -249,5 +307,6 @@ function foundNothing({ operation, outcome, value }: HistoryLine): boolean {
 
 function mayHaveHappened(failure: Failure): boolean {
   const verdict = verdictOf(failure);
-  return verdict === 'unclear' || verdict === 'answered';
+  // etcd applies the write that crosses its quota, and answers it with this error.
+  return failure.code === 'NO_SPACE' || verdict === 'unclear' || verdict === 'answered';
 }

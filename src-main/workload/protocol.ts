@@ -1,3 +1,4 @@
+import type { ClientNews } from '@shared/contract/moments';
 import type { WorkloadCheck, WorkloadEnd, WorkloadFigures, WorkloadPlan } from '@shared/contract/workload';
 import type { Access } from '../etcd/links/credentials';
 
@@ -6,6 +7,8 @@ import type { Access } from '../etcd/links/credentials';
 export interface Order {
   readonly id: string;
   readonly plan: WorkloadPlan;
+  /** Whether half of the writes compare first, `Auditors` run beside it, and it outlasts a full database. */
+  readonly isAudited: boolean;
   /** Where the clients go. */
   readonly access: Access;
   /** The lease that all keys are attached to; the thread keeps it alive. */
@@ -17,15 +20,17 @@ export interface Order {
 /** Sent once each, in this order. */
 export type WorkloadRequest = { readonly kind: 'start'; readonly order: Order } | { readonly kind: 'stop' };
 
-export type WorkloadReport =
-  | { readonly kind: 'figures'; readonly figures: WorkloadFigures }
-  /** The last report. */
-  | {
-      readonly kind: 'ended';
-      readonly why: WorkloadEnd;
-      readonly figures: WorkloadFigures;
-      readonly check: WorkloadCheck;
-    };
+export interface Progress {
+  readonly figures: WorkloadFigures;
+  readonly news: ClientNews;
+}
+
+export type WorkloadReport = Progress &
+  (
+    | { readonly kind: 'figures' }
+    /** The last report. */
+    | { readonly kind: 'ended'; readonly why: WorkloadEnd; readonly check: WorkloadCheck }
+  );
 
 /** Where requests come from, and reports go to: a thread's port. */
 export interface Desk {

@@ -4,6 +4,11 @@ export class Silence {
   #since: number | null = null;
   #longestMs = 0;
 
+  /** When the present one began; null when nobody waits for anything. */
+  get since(): number | null {
+    return this.#since;
+  }
+
   asked(at: number): void {
     this.#waiting++;
     this.#since ??= at;

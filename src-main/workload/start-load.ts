@@ -1,9 +1,9 @@
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
-import type { WorkloadCheck, WorkloadEnd, WorkloadFigures } from '@shared/contract/workload';
+import type { WorkloadCheck, WorkloadEnd } from '@shared/contract/workload';
 import { errorText } from '../base/failure';
 import type { Log } from '../base/log';
 import { serveLoad } from './load';
-import type { Order, WorkloadReport } from './protocol';
+import type { Order, Progress, WorkloadReport } from './protocol';
 
 export interface Ended {
   readonly why: WorkloadEnd;
@@ -24,7 +24,7 @@ export interface LoadOptions {
   /** The built thread; null to run in this one, for tests. */
   readonly thread: string | null;
   readonly log: Log;
-  readonly tell: (figures: WorkloadFigures) => void;
+  readonly tell: (progress: Progress) => void;
 }
 
 /** Runs a workload in a thread of its own. */
@@ -36,7 +36,7 @@ export function startLoad(order: Order, { thread, log, tell }: LoadOptions): Loa
   };
   const ended = new Promise<Ended>((resolve) => {
     worker.on('message', (report: WorkloadReport) => {
-      tell(report.figures);
+      tell(report);
       if (report.kind === 'ended') resolve(report);
     });
     worker.on('error', (error: unknown) => log.error('a workload failed', { reason: errorText(error) }));

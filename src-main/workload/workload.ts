@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { CLUSTER, type Happening } from '@shared/contract/moments';
 import type { WorkloadPlan, WorkloadRun } from '@shared/contract/workload';
 import { Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
@@ -7,8 +8,9 @@ import type { Log } from '../base/log';
 import { grantLease, revokeLease } from '../etcd/calls/lease';
 import type { EtcdClient } from '../etcd/links/client';
 import type { Access } from '../etcd/links/credentials';
+import type { Timeline } from '../timeline/timeline';
 import { placeForHistory } from './history-folder';
-import type { Order } from './protocol';
+import type { Order, Progress } from './protocol';
 import { type Loading, startLoad } from './start-load';
 
 /** When the app crashes, the keys of a workload are gone after this time: their lease ends. Seconds. */
@@ -22,6 +24,7 @@ export interface WorkloadNeeds {
   /** The connection's own client, which refuses writes when the connection is read-only. */
   readonly client: () => EtcdClient;
   readonly access: () => Promise<Access>;
+  readonly timeline: Pick<Timeline, 'add' | 'addClients'>;
   /** Where histories are kept. */
   readonly folder: string;
   /** The built thread; null to run in this one, for tests. */
@@ -50,10 +53,10 @@ export class Workload implements Disposable {
     return this.#state;
   }
 
-  /** Does nothing while one starts or runs. For the failures see the contract. */
-  start(plan: WorkloadPlan): Promise<void> {
+  /** Does nothing while one starts or runs. For the failures see the contract, for `isAudited` see `Order`. */
+  start(plan: WorkloadPlan, { isAudited = false } = {}): Promise<void> {
     if (this.#loading) return Promise.resolve();
-    this.#starting ??= this.#start(plan).finally(() => (this.#starting = null));
+    this.#starting ??= this.#start(plan, isAudited).finally(() => (this.#starting = null));
     return this.#starting;
   }
 
@@ -73,13 +76,13 @@ export class Workload implements Disposable {
     await this.#ended;
   }
 
-  async #start(plan: WorkloadPlan): Promise<void> {
+  async #start(plan: WorkloadPlan, isAudited: boolean): Promise<void> {
     const { client, folder } = this.#needs;
     const access = await this.#accessOf(plan);
     const id = randomBytes(4).toString('hex');
     const history = placeForHistory(folder, id);
     const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS });
-    this.#run({ id, plan, access, lease, history });
+    this.#run({ id, plan, isAudited, access, lease, history });
   }
 
   async #accessOf({ endpoints }: WorkloadPlan): Promise<Access> {
@@ -91,12 +94,17 @@ export class Workload implements Disposable {
 
   #run(order: Order): void {
     const { id, plan, history } = order;
-    const { thread, log } = this.#needs;
+    const { thread, log, timeline } = this.#needs;
     const startedAt = new Date().toISOString();
     this.#state.value = {
       run: { id, plan, startedAt, phase: { kind: 'running' }, figures: null, history },
     };
-    const loading = startLoad(order, { thread, log, tell: (figures) => this.#tell({ figures }) });
+    const tell = ({ figures, news }: Progress) => {
+      timeline.addClients(news);
+      this.#tell({ figures });
+    };
+    this.#mark({ kind: 'load-starts' });
+    const loading = startLoad(order, { thread, log, tell });
     this.#loading = loading;
     this.#ended = this.#afterwards(order.lease, loading);
     if (this.#isDisposed) loading.kill();
@@ -104,6 +112,7 @@ export class Workload implements Disposable {
 
   async #afterwards(lease: bigint, { ended }: Loading): Promise<void> {
     const { why, check } = await ended;
+    this.#mark({ kind: 'load-ends', check });
     this.#tell({ phase: { kind: 'ending' } });
     const removed = await this.#remove(lease);
     this.#loading = null;
@@ -119,6 +128,10 @@ export class Workload implements Disposable {
     } catch (error) {
       return isFailure(error) && error.code === 'LEASE_NOT_FOUND';
     }
+  }
+
+  #mark(what: Happening): void {
+    this.#needs.timeline.add({ at: Date.now() * 1000, node: CLUSTER, what, line: null });
   }
 
   #tell(change: Partial<Pick<WorkloadRun, 'phase' | 'figures'>>): void {

@@ -11,6 +11,8 @@ export interface Command {
   readonly group?: string | undefined;
   /** See `shortcut.ts`. */
   readonly shortcut?: string | undefined;
+  /** Works as well, but is not shown. */
+  readonly otherShortcut?: string | undefined;
   readonly run: () => void;
   /** Whether it makes sense now. If not, it is hidden and its shortcut does nothing. */
   readonly enabled?: (() => boolean) | undefined;
@@ -48,7 +50,9 @@ export function runCommand(id: string): boolean {
 /** Runs the command with this shortcut; false when there is none. */
 export function runShortcut(press: KeyPress): boolean {
   const command = commands.value.find(
-    (each) => each.shortcut !== undefined && isShortcut(each.shortcut, press) && isPossible(each),
+    (each) =>
+      [each.shortcut, each.otherShortcut].some((keys) => keys !== undefined && isShortcut(keys, press)) &&
+      isPossible(each),
   );
   command?.run();
   return command !== undefined;
@@ -59,6 +63,10 @@ export function listenForShortcuts(): void {
   const onKeydown = (event: KeyboardEvent) => {
     if (event.defaultPrevented || event.isComposing) return;
     if (document.querySelector('[role="dialog"][data-state="open"]')) return;
+    // Plain keys, such as Escape and the arrows, belong to the menu that has the focus.
+    const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey && !/^F\d/.test(event.key);
+    if (isPlain && event.target instanceof Element && event.target.closest('[role="menu"], [role="dialog"]'))
+      return;
     if (runShortcut(event)) event.preventDefault();
   };
   window.addEventListener('keydown', onKeydown);

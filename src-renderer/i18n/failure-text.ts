@@ -54,6 +54,7 @@ function bytesAsText(_name: string, value: unknown): unknown {
 /** What happened: the sentence of its code, or one of several where its data changes the wording. */
 function whatKey(failure: FailureValue): TextKey {
   if (failure.code === 'NOT_FOUND') return `failures.NOT_FOUND.${failure.data.what}`;
+  if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.${failure.data.why}`;
   if (failure.code === 'NOT_PERMITTED') return `failures.NOT_PERMITTED.${failure.data.action}`;
   if (failure.code === 'TOO_MANY_GRANTS') return `failures.TOO_MANY_GRANTS.${failure.data.of}`;
   if (failure.code === 'NO_ENDPOINT' && failure.data.endpoints.length === 0)
@@ -98,6 +99,7 @@ function nextKey(failure: FailureValue): TextKey {
   if (failure.code === 'REVISION_COMPACTED' && failure.data.compacted !== null)
     return 'failures.REVISION_COMPACTED.nextFrom';
   if (failure.code === 'ENDPOINT_UNREACHABLE') return nextOf(failure.data.reason);
+  if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.next-${failure.data.why}`;
   if (failure.code === 'UNSUPPORTED_HERE') return instead[failure.data.action];
   if (failure.code === 'NODE_PORT_TAKEN' && failure.data.by !== null)
     return 'failures.NODE_PORT_TAKEN.nextCluster';

@@ -87,6 +87,6 @@ const stopped: RoleLook = {
 };
 
 /** How a node looks. */
-export function lookOf({ role, node }: MemberView): RoleLook {
+export function lookOf({ role, node }: Pick<MemberView, 'role' | 'node'>): RoleLook {
   return role === 'down' && node?.state.kind === 'stopped' ? stopped : looks[role];
 }

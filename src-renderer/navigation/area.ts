@@ -40,6 +40,8 @@ export interface Area {
     /** Called in the view's setup: entries at the top of the cluster's menu. */
     readonly useMenu: () => () => readonly MenuItem[];
   };
+  /** What it adds while a cluster is presented: beside the ring, or below everything. Their prop is `connection`. */
+  readonly onStage?: { readonly beside?: Component; readonly below?: Component };
   /** Shown above the cluster view at all times, for important notices. Renders nothing when there are none. */
   readonly notice?: Component;
 }

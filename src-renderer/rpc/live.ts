@@ -125,6 +125,7 @@ export async function followStream<T>(
       if (isAborted(signal)) return;
       on.broken(error instanceof LinkLost ? null : error);
       if (error instanceof LinkLost) continue;
+      if (failureOf(error)?.code === 'VIEW_ONLY') return;
     }
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
   }

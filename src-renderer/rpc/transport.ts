@@ -29,7 +29,7 @@ function connectPort(): Transport {
 async function connectSocket(): Promise<Transport> {
   const url = new URL('/rpc', location.href);
   url.protocol = url.protocol === 'https:' ? 'wss:' : 'ws:';
-  const key = localStorage.getItem(KEY_ITEM);
+  const key = sessionStorage.getItem(KEY_ITEM) ?? localStorage.getItem(KEY_ITEM);
   const socket = new PageSocket(url, [SOCKET_PROTOCOL, ...(key === null ? [] : [keyProtocol(key)])]);
   const onClose = closeOf(socket);
   const opened = await new Promise<boolean>((resolve) => {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { defineAsyncComponent, onMounted, useTemplateRef, watch } from 'vue';
 import { t } from '../i18n/text';
+import type { Assistant } from './editor/assistant';
 
 /**
  * An editor for text, JSON or hex digits that fills its container, with search (Ctrl+F inside it), undo and
@@ -14,6 +15,7 @@ const {
   describedBy,
   id,
   autofocus,
+  assistant,
 } = defineProps<{
   language?: 'text' | 'json' | 'hex' | undefined;
   readonly?: boolean | undefined;
@@ -23,6 +25,8 @@ const {
   describedBy?: string | undefined;
   id?: string | undefined;
   autofocus?: boolean | undefined;
+  /** Makes the text YAML, with completion and errors. */
+  assistant?: Assistant | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 
@@ -56,6 +60,7 @@ defineExpose({ focus });
       v-model="text"
       :language="language"
       :readonly="readonly ?? false"
+      :assistant="assistant"
       :label="label"
       :invalid="invalid ?? false"
       :described-by="describedBy"

@@ -63,6 +63,11 @@ export function formatMs(ms: number): string {
   return `${formatNumber(Math.floor(seconds / 60))} min ${seconds % 60} s`;
 }
 
+/** The same of microseconds, which it tells as they are below a millisecond: a vote takes less. */
+export function formatMicros(micros: number): string {
+  return micros < 1000 ? `${Math.round(micros)} µs` : formatMs(micros / 1000);
+}
+
 /** Rounded to `digits` after the decimal separator, without zeros at the end. */
 function figure(value: number, digits: 1 | 2): string {
   return upTo[digits].format(value);
@@ -74,6 +79,11 @@ export function formatClock(iso: string, tenths = false): string {
   const two = (value: number) => String(value).padStart(2, '0');
   const clock = `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
   return tenths ? `${clock}.${Math.floor(at.getMilliseconds() / 100)}` : clock;
+}
+
+/** Local date and time of day, `Dec 24, 2026 15:11:16`. */
+export function formatDateTime(iso: string): string {
+  return `${new Date(iso).toLocaleDateString(locale, { dateStyle: 'medium' })} ${formatClock(iso)}`;
 }
 
 /** Share of the allocated bytes that holds no data, in whole percent, rounded up like etcdctl. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { procedure } from './base';
+import { live, procedure } from './base';
 import { failureValue } from './failures';
 
 export const appInfo = v.object({
@@ -22,9 +22,16 @@ export const appInfo = v.object({
 });
 export type AppInfo = v.InferOutput<typeof appInfo>;
 
+const stage = v.object({ cluster: v.nullable(v.string()) });
+
 export const app = {
   /** Identifies the engine and its host. Also the heartbeat of the transport. */
   hello: procedure.output(appInfo),
+  /** The local cluster that a window presents, which the audience's windows show, too. */
+  stage: live(v.object({}), stage),
+  present: procedure.input(stage).output(v.void()),
+  /** An address for those who may only watch; null where the host serves no browsers. */
+  audienceLink: procedure.output(v.nullable(v.string())),
   /** Lets the user choose a file on the engine's machine; null when they cancel. UNSUPPORTED_HERE. */
   pickFile: procedure
     .input(v.object({ title: v.string() }))

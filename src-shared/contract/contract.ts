@@ -1,5 +1,6 @@
 import { app } from './app';
 import { connections } from './connections';
+import { drills } from './drills';
 import { etcdctl } from './etcdctl';
 import { jobs } from './jobs';
 import { keys } from './keys';
@@ -31,6 +32,7 @@ export const contract = {
   jobs,
   workload,
   timeline,
+  drills,
 };
 
 /** The name of an area, the same on both sides. */

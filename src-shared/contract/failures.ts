@@ -37,7 +37,17 @@ const single = {
   BAD_INPUT: v.object({ field: v.string(), reason: inputReason }),
   /** The cluster, node or installation does not exist (any more). */
   NOT_FOUND: v.object({
-    what: v.picklist(['cluster', 'node', 'etcd', 'list', 'connection', 'terminal', 'watch', 'job']),
+    what: v.picklist([
+      'cluster',
+      'node',
+      'etcd',
+      'list',
+      'connection',
+      'terminal',
+      'watch',
+      'job',
+      'recording',
+    ]),
     name: v.string(),
   }),
   /** A cluster with that name exists. */
@@ -170,6 +180,26 @@ const single = {
    * file stays unchanged and is never written.
    */
   FILE_NEWER: v.object({ path: v.string(), version: v.number(), known: v.number() }),
+  /** No node of a drill's cluster is what an action names, such as `n7` or `follower`. */
+  DRILL_NO_TARGET: v.object({ target: v.string() }),
+  /** The cluster of a drill did not become healthy within a minute. */
+  DRILL_NOT_READY: v.object({ name: v.string() }),
+  /** The audience's link does not allow that call. */
+  VIEW_ONLY: v.object({}),
+  /** A line of a recording is wrong, or the file ends there too early. Lines count from 1. */
+  RECORDING_DAMAGED: v.object({ path: v.string(), line: v.number() }),
+  /** The files make no recording. Nothing of them was kept. */
+  IMPORT_REFUSED: v.object({
+    why: v.picklist([
+      'no-json',
+      'no-raft',
+      'too-large',
+      'too-many-nodes',
+      'unreadable',
+      'mixed',
+      'interrupted',
+    ]),
+  }),
   /** The file was damaged, and kept as `aside`; `detail` is the message of the parser or the check. */
   FILE_SET_ASIDE: v.object({ path: v.string(), aside: v.string(), detail: v.string() }),
   /** The endpoint did not answer in time, or there was no connection to it. */

@@ -1,61 +1,15 @@
 import * as v from 'valibot';
-import { list, procedure } from './base';
+import { list, live, procedure } from './base';
+import { bytes } from './bytes';
+import { connectionRef } from './connection-ref';
+import { logLevel } from './logs';
+import { clientSample, count, duration, micros, moment, node, period, term } from './moments';
+import { story } from './stories';
 
-export const raftRole = v.picklist(['follower', 'pre-candidate', 'candidate', 'leader']);
-export type RaftRole = v.InferOutput<typeof raftRole>;
-
-/** A node first asks whether it would win; only then does it raise the term and stand for election. */
-export const ballot = v.picklist(['pre-vote', 'vote']);
-export type Ballot = v.InferOutput<typeof ballot>;
-
-const term = v.string();
-/** The name of a node, or the ID of a member whose name is not known. */
-const node = v.string();
-
-/** What happened to a node, by its own log or, from `ends` on, by what the app did or saw. */
-export const happening = v.variant('kind', [
-  v.object({ kind: v.literal('became'), role: raftRole, term }),
-  v.object({ kind: v.literal('follows'), leader: node, term }),
-  v.object({ kind: v.literal('lost'), leader: node, term }),
-  /** It led and stepped down, because `by` had a higher term. */
-  v.object({ kind: v.literal('forced'), by: node, term }),
-  /** It led and stepped down by itself, because it did not hear from a majority. */
-  v.object({ kind: v.literal('cut-off') }),
-  v.object({ kind: v.literal('asks'), ballot, of: node, term }),
-  /** `hearsLeader`: it refuses because it heard from a leader just now. */
-  v.object({
-    kind: v.literal('votes'),
-    ballot,
-    for: node,
-    term,
-    granted: v.boolean(),
-    hearsLeader: v.boolean(),
-  }),
-  v.object({ kind: v.literal('hears'), ballot, from: node, term, granted: v.boolean() }),
-  v.object({ kind: v.literal('hands-over'), to: node, term }),
-  /** Its process starts. `quietSince`: the last line that it logged before; null when there is none. */
-  v.object({ kind: v.literal('starts'), quietSince: v.nullable(v.string()) }),
-  /** Its process was told to stop, and does. */
-  v.object({ kind: v.literal('stops') }),
-  v.object({ kind: v.literal('ends'), how: v.picklist(['killed', 'stopped', 'crashed', 'exited']) }),
-  /** Messages pass both ways between it and so many of the `of` other nodes: links were cut, or healed. */
-  v.object({ kind: v.literal('reaches'), others: v.number(), of: v.number() }),
-  v.object({ kind: v.literal('pauses') }),
-  v.object({ kind: v.literal('resumes') }),
-]);
-export type Happening = v.InferOutput<typeof happening>;
-
-export const moment = v.object({
-  /** ISO 8601, UTC, with microseconds as far as etcd tells them: 3.4 has milliseconds. */
-  at: v.string(),
-  /** Since the moment before it in the list, whatever node that was of. Microseconds; null for the first. */
-  after: v.nullable(v.number()),
-  node,
-  what: happening,
-  /** The line of etcd's log that says so; null for what the app did or saw. */
-  line: v.nullable(v.string()),
-});
-export type Moment = v.InferOutput<typeof moment>;
+/** Lanes of a timeline, at most. Members that were replaced have their own. */
+export const MOST_LANES = 32;
+/** The files of one import, together. Bytes. */
+export const MOST_IMPORTED = 128 * 2 ** 20;
 
 /** What a node was for a while, the rarest first: where several share a pixel, the first of them is shown. */
 export const phases = [
@@ -65,61 +19,132 @@ export const phases = [
   'pre-candidate',
   'leader',
   'starting',
-  /** It ended, and nobody saw when. */
+  'learner',
   'unknown',
   'follower',
 ] as const;
-export const phase = v.picklist(phases);
-export type Phase = v.InferOutput<typeof phase>;
+export type Phase = (typeof phases)[number];
 
-/** Microseconds since 1970. */
-const micros = v.pipe(v.number(), v.finite());
-
-export const span = v.object({ from: micros, to: micros, phase, term: v.nullable(term) });
+const span = v.object({
+  ...period.entries,
+  phase: v.picklist(phases),
+  term: v.nullable(term),
+  isCutOff: v.boolean(),
+});
 export type Span = v.InferOutput<typeof span>;
 
-/** A message about a vote, as its sender logged it. */
-export const voteMessage = v.object({
-  at: micros,
-  from: node,
-  to: node,
-  ballot,
-  says: v.picklist(['asks', 'yes', 'no']),
+const clientBar = v.object({
+  ...period.entries,
+  writesPerSecond: v.number(),
+  failedPerSecond: v.number(),
+  /** The worst of its samples. */
+  latency: clientSample.entries.latency,
 });
-export type VoteMessage = v.InferOutput<typeof voteMessage>;
+export type ClientBar = v.InferOutput<typeof clientBar>;
 
-export const lanes = v.object({
-  /** When the first moment was, and the latest; null while there is none. */
-  first: v.nullable(micros),
-  last: v.nullable(micros),
-  nodes: v.array(v.object({ node, spans: v.array(span) })),
-  /** None where there are more than a picture can show. */
-  votes: v.array(voteMessage),
+const picture = v.object({
+  lanes: v.array(v.object({ node, spans: v.array(span) })),
+  /** Faults, snapshots and lags, as many as have room; and the votes, unless they are too many to tell apart. */
+  marks: v.array(moment),
+  /** From the loss of a leader until a node stood for election. */
+  silences: v.array(v.object({ ...period.entries, node })),
+  /** null when no workload ever ran. */
+  clients: v.nullable(v.array(clientBar)),
 });
-export type Lanes = v.InferOutput<typeof lanes>;
+export type Picture = v.InferOutput<typeof picture>;
 
-export const timelineQuery = v.object({ cluster: v.string(), nodes: v.array(v.string()) });
-export type TimelineQuery = v.InferOutput<typeof timelineQuery>;
+const time = v.pipe(v.number(), v.finite());
+const frame = v.object({
+  from: time,
+  to: time,
+  pixels: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(10_000)),
+});
+export type Frame = v.InferOutput<typeof frame>;
 
-const moments = list(timelineQuery, moment);
+/** How far a node's clock was ahead of the first node's. */
+const clock = v.object({
+  node,
+  /** null when it exchanged no vote with the others. */
+  ahead: v.nullable(duration),
+  /** Plus or minus; null when messages of only one direction were logged. */
+  error: v.nullable(duration),
+  isCorrected: v.boolean(),
+});
+export type Clock = v.InferOutput<typeof clock>;
+
+/** The first line of a recording's file. */
+export const recordingHead = v.object({
+  recording: v.pipe(v.string(), v.maxLength(200)),
+  origin: v.variant('kind', [
+    v.object({ kind: v.literal('local') }),
+    v.object({ kind: v.literal('remote') }),
+    /** `skipped`: lines that are not etcd's JSON, or of no known node. `clusters`: how many cluster IDs they name. */
+    v.object({
+      kind: v.literal('logs'),
+      clocks: v.pipe(v.array(clock), v.maxLength(MOST_LANES)),
+      skipped: count,
+      clusters: count,
+    }),
+  ]),
+  ...period.entries,
+});
+export type RecordingHead = v.InferOutput<typeof recordingHead>;
+
+const recording = v.object({ id: v.string(), path: v.string(), ...recordingHead.entries });
+export type Recording = v.InferOutput<typeof recording>;
+
+const source = v.variant('kind', [
+  ...connectionRef.options,
+  v.object({ kind: v.literal('recording'), id: v.string() }),
+]);
+export type TimelineSource = v.InferOutput<typeof source>;
+
+/** `after`: since the moment before it; null for the first. */
+const momentRow = v.object({ ...moment.entries, after: v.nullable(duration) });
+export type MomentRow = v.InferOutput<typeof momentRow>;
+
+/** A line of a node's log; `text` is its message and its fields. */
+export const logLine = v.object({ at: micros, node, level: logLevel, text: v.string() });
+export type LogLine = v.InferOutput<typeof logLine>;
+
+const view = v.string();
+/** The index of the last row up to a time; 0 where there is none. */
+const find = procedure.input(v.object({ view, at: time })).output(v.object({ index: count }));
+const ofId = v.object({ id: v.string() });
 
 export const timeline = {
-  /** What happened in Raft to the nodes of a local cluster, in order, by all of their logs and what the app did. */
-  ...moments,
-  /**
-   * What each node was between two times, for a picture of that many pixels: what is shorter than a pixel is merged. `view`
-   * is one of `open`.
-   */
-  lanes: procedure
-    .input(
-      v.object({
-        view: v.string(),
-        from: micros,
-        to: micros,
-        pixels: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(10_000)),
-      }),
-    )
-    .output(lanes),
-  /** The index of the last moment up to a time; 0 where there is none. */
-  find: procedure.input(v.object({ view: v.string(), at: micros })).output(v.object({ index: v.number() })),
+  /** What happened in Raft, in order. Of a remote cluster only what its members' status showed while somebody looked. */
+  ...list(source, momentRow),
+  find,
+  /** What happened between two times, for a picture of that many pixels. Costs pixels, not moments. `view` is one of `open`. */
+  picture: procedure.input(v.object({ view, ...frame.entries })).output(picture),
+  /** A story by its index, or the last one that began up to a time; the nearest one where there is none. Null without any. */
+  story: procedure
+    .input(v.object({ view, which: v.union([v.object({ index: count }), v.object({ at: time })]) }))
+    .output(v.nullable(v.object({ story, index: count, of: count }))),
+  /** All lines of the nodes' logs, in order. Open it again when a node is added. */
+  lines: { ...list(source, logLine), find },
+  recordings: {
+    /** The newest first. */
+    watch: live(v.object({}), v.array(recording)),
+    /** Saves a connection's timeline, its workloads and its logs as one file in the data folder. */
+    save: procedure
+      .input(v.object({ connection: connectionRef, name: recordingHead.entries.recording }))
+      .output(recording),
+    /** Takes the next bytes of a file to import. The caller chooses `id`; another import replaces this one. IMPORT_REFUSED. */
+    upload: procedure
+      .input(
+        v.object({
+          id: v.string(),
+          file: count,
+          name: recordingHead.entries.recording,
+          offset: count,
+          bytes,
+        }),
+      )
+      .output(v.void()),
+    /** Makes a recording of the files that were uploaded: one recording, or logs of etcd. IMPORT_REFUSED, RECORDING_DAMAGED, FILE_NEWER. */
+    import: procedure.input(ofId).output(recording),
+    remove: procedure.input(ofId).output(v.void()),
+  },
 };

@@ -80,6 +80,24 @@ export const workloadEnd = v.variant('kind', [
 ]);
 export type WorkloadEnd = v.InferOutput<typeof workloadEnd>;
 
+/** What became of one promise: how many things were checked, and how many of them were wrong. */
+export const verdict = v.object({
+  outcome: v.picklist(['held', 'broken', 'undecided']),
+  checked: count,
+  wrong: count,
+});
+export type Verdict = v.InferOutput<typeof verdict>;
+
+/** A promise holds only if something was checked, and the check was complete. */
+export function verdictOn(checked: number, wrong: number, isComplete = true): Verdict {
+  const unbroken = isComplete && checked > 0 ? 'held' : 'undecided';
+  return { outcome: wrong > 0 ? 'broken' : unbroken, checked, wrong };
+}
+
+/** The thorough check of a drill's workload. */
+const audit = v.object(v.entriesFromList(['kept', 'order', 'search', 'watch', 'lease', 'lock'], verdict));
+export type Audit = v.InferOutput<typeof audit>;
+
 /** Whether etcd did what it promises, by what the clients were told. */
 export const workloadCheck = v.object({
   /** Keys that lack their last acknowledged write at the end; null when they could not be read. */
@@ -89,6 +107,7 @@ export const workloadCheck = v.object({
    * has room for.
    */
   wrong: v.nullable(count),
+  audit: v.optional(audit),
 });
 export type WorkloadCheck = v.InferOutput<typeof workloadCheck>;
 

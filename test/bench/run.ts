@@ -1,10 +1,12 @@
 import { e2eHost } from '../support/app/app';
 import { bootstrap } from './bootstrap';
 import { failover } from './failover';
+import { kills } from './kills';
 import { lag } from './lag';
 import { link } from './link';
 import { list } from './list';
 import { start } from './start';
+import { timeline } from './timeline';
 import { value } from './value';
 import { watch } from './watch';
 
@@ -12,15 +14,17 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   start,
   bootstrap,
   failover,
+  kills,
   lag,
   link,
   list,
+  timeline,
   value,
   watch,
 };
 
 /** They measure the engine's event loop with a script that Node preloads, which Electron cannot do. */
-const SERVED_ONLY: ReadonlySet<string> = new Set(['lag', 'watch']);
+const SERVED_ONLY: ReadonlySet<string> = new Set(['kills', 'lag', 'watch']);
 
 /** Runs the named benches, or all when none is named, one after the other. Returns the exit code. */
 export async function run(names: readonly string[]): Promise<number> {

@@ -53,6 +53,9 @@ function testEngine() {
   const router = {
     app: {
       hello: os.app.hello.handler(() => info),
+      stage: os.app.stage.handler(({ signal }) => serveLive(new LiveValue({ cluster: null }), signal)),
+      present: os.app.present.handler(() => undefined),
+      audienceLink: os.app.audienceLink.handler(() => null),
       pickFile: os.app.pickFile.handler(() => ({ path: null })),
     },
     settings: {

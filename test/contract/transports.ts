@@ -78,7 +78,7 @@ export interface PageSession {
 export async function session(url: string): Promise<PageSession> {
   const response = await fetch(url, { redirect: 'manual' });
   const cookie = response.headers.get('set-cookie')?.split(';', 1)[0];
-  const key = /<meta name="key" content="([\w-]+)">/.exec(await response.text())?.[1];
+  const key = /<meta name="key" content="([\w-]+)"/.exec(await response.text())?.[1];
   if (cookie === undefined || key === undefined) throw new Error(`no session: ${response.status}`);
   return { cookie, origin: new URL(url).origin, key };
 }

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type App, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
+import { drillScreens } from '../support/drill-screens';
 import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { largeClusterScreens } from '../support/large-cluster-screens';
@@ -80,7 +81,7 @@ describe('a user of assistive technology', () => {
     )(...args);
 
   // Each screen is reached from the one before.
-  it.each([...screens, ...largeClusterScreens])(
+  it.each([...screens, ...drillScreens, ...largeClusterScreens])(
     'can use the screen "$name", in light and dark',
     async ({ show }) => {
       const { page } = app;

@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { Keyboard } from './app/keyboard';
 import type { Screen } from './screens';
+import { openArea } from './views/area';
 import { ClusterView } from './views/cluster-view';
 
 /** Clusters of five and nine nodes in trouble, and the dialogs that break and mend them. */
@@ -8,6 +9,7 @@ export const largeClusterScreens: readonly Screen[] = [
   {
     name: 'five-workload',
     show: async ({ page }) => {
+      await openArea(page, 'Cluster');
       await create(page, 5);
       await button(page, 'Start workload…').click();
       await button(dialogOf(page), 'Start').click();

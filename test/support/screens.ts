@@ -226,7 +226,13 @@ export const screens: readonly Screen[] = [
     },
   },
   { name: 'logs', show: ({ page }) => button(page, 'Logs').click() },
-  { name: 'timeline', show: ({ page }) => button(page, 'Timeline').click() },
+  {
+    name: 'timeline',
+    show: async ({ page }) => {
+      await button(page, 'Timeline').click();
+      await button(page, 'Zoom to this story').click();
+    },
+  },
   { name: 'commands', show: ({ page }) => button(page, 'etcdctl log').click() },
   {
     name: 'settings',
@@ -296,10 +302,10 @@ const sample = [
   ['plain', 'no slash at all'],
 ] as const;
 
-function button(page: Page, name: string) {
+export function button(page: Page, name: string) {
   return page.getByRole('button', { name, exact: true }).first();
 }
 
-async function seen(page: Page, text: string | RegExp): Promise<void> {
+export async function seen(page: Page, text: string | RegExp): Promise<void> {
   await until(`“${text}” is shown`, async () => (await page.getByText(text).count()) > 0);
 }

@@ -5,6 +5,7 @@ import { etcdFolders } from './etcd/etcd';
 import { TestHome } from './app/home';
 import { nodesIn } from './app/cluster-record';
 import { etcdctlAt } from './etcd/etcdctl';
+import { drillScreens } from './drill-screens';
 import { largeClusterScreens } from './large-cluster-screens';
 import { type Screen, screens } from './screens';
 import { ServedApp, WINDOW } from './app/served-app';
@@ -21,11 +22,13 @@ const OF_README = [
   ['cluster-killed', 'dark'],
   ['keys', 'light'],
   ['watch', 'dark'],
+  ['present-killed', 'dark'],
+  ['replay', 'light'],
 ] as const;
 
 /** Takes the pictures of the README, in a window of 1280 x 800, into `folder`. */
 export async function takeScreenshots(folder: string): Promise<void> {
-  await walk(folder, screens, async (page, name) => {
+  await walk(folder, [...screens, ...drillScreens], async (page, name) => {
     for (const [screen, theme] of OF_README)
       if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
   });
@@ -33,7 +36,7 @@ export async function takeScreenshots(folder: string): Promise<void> {
 
 /** Takes every screen in both themes and all sizes into `folder`, for review. */
 export async function takeEveryScreen(folder: string): Promise<void> {
-  await walk(folder, [...screens, ...largeClusterScreens], async (page, name) => {
+  await walk(folder, [...screens, ...drillScreens, ...largeClusterScreens], async (page, name) => {
     for (const size of SIZES) {
       await page.setViewportSize(size);
       for (const theme of THEMES) await take(page, theme, join(folder, `${name}-${size.width}-${theme}.png`));

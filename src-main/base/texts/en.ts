@@ -1,4 +1,5 @@
 import type { FileAction } from '@shared/contract/reasons';
+import { drill } from './en-drill';
 
 /** What the system may refuse, as it stands after "may not". */
 const actions: Readonly<Record<FileAction, string>> = {
@@ -32,6 +33,8 @@ interface Running {
 
 /** The hosts' texts in English: each other language has the same names (`HostTexts`). */
 export const en = {
+  drill,
+
   menu: {
     file: '&File',
     newWindow: 'New Window',

@@ -95,6 +95,16 @@ export function unchangedSince(key: Uint8Array, modRevision: bigint): Compare {
   };
 }
 
+/** Holds while the key has that value. */
+export function hasValue(key: Uint8Array, value: Uint8Array): Compare {
+  return {
+    key,
+    target: Compare_CompareTarget.VALUE,
+    result: Compare_CompareResult.EQUAL,
+    targetUnion: { case: 'value', value },
+  };
+}
+
 export function putOperation(value: MessageInitShape<typeof PutRequestSchema>): Operation {
   return { request: { case: 'requestPut', value } };
 }

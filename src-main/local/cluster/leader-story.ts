@@ -95,11 +95,11 @@ export class LeaderStory {
     const event = raftEvent(message);
     if (!event || at === null || Date.parse(at) < this.#earliest()) return false;
     this.#names.set(event.own, node);
-    if (event.kind === 'follows') return this.#follow(node, { leader: event.leader, term: event.term, at });
+    if (event.kind === 'follows') return this.#follow(node, { leader: event.peer, term: event.term, at });
     if (event.kind === 'became' && event.role === 'leader')
       return this.#follow(node, { leader: event.own, term: event.term, at });
     if (event.kind === 'lost') this.#knowsLeader.set(node, false);
-    else if (event.kind === 'forced') this.#forced.set(event.term, event.by);
+    else if (event.kind === 'forced') this.#forced.set(event.term, event.peer);
     // Its first words: it takes part in Raft, and knows no leader before it says so.
     else if (event.kind === 'became' && !this.#knowsLeader.has(node)) this.#knowsLeader.set(node, false);
     return event.kind === 'lost' || event.kind === 'forced';

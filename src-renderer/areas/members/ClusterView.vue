@@ -4,13 +4,15 @@ const isFolded = ref(false);
 </script>
 
 <script setup lang="ts">
-import { CircleQuestionMark, PanelRight } from '@lucide/vue';
+import { CircleQuestionMark, PanelRight, Presentation } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { ClusterKind } from '../../members/cluster-kind';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
 import { useAreas } from '../../navigation/area';
+import { startPresenting } from '../../navigation/presenting';
 import { link } from '../../rpc/engine';
+import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiFailure from '../../ui/UiFailure.vue';
@@ -19,6 +21,7 @@ import ClusterHeader from './ClusterHeader.vue';
 import MemberDetail from './MemberDetail.vue';
 import MemberRing from './MemberRing.vue';
 import MemberTable from './table/MemberTable.vue';
+import { RING_MOST } from './ring';
 import StoryLines from './StoryLines.vue';
 
 /** A cluster: its members as a ring, the details of the chosen one, and a table of every member's status. */
@@ -35,15 +38,19 @@ const header = computed(() => {
     own.length > 0 ? [...own, { kind: 'separator' as const }, ...parts.value.menu] : parts.value.menu;
   return { ...parts.value, menu };
 });
-
-/** More do not fit into a ring; the table shows them all. */
-const RING_MOST = 9;
 </script>
 
 <template>
   <template v-if="parts && header">
     <!-- What stands in place of the members has its own buttons. -->
-    <ClusterHeader :parts="header"><component :is="kind.headerEnd" v-if="!parts.instead" /></ClusterHeader>
+    <ClusterHeader :parts="header">
+      <template v-if="!parts.instead">
+        <component :is="kind.headerEnd" />
+        <UiButton :icon="Presentation" :data-hint="t('members.stage.presentHint')" @click="startPresenting">{{
+          t('members.stage.present')
+        }}</UiButton>
+      </template>
+    </ClusterHeader>
     <UiEmpty
       v-if="link === 'lost'"
       class="border-t border-line"

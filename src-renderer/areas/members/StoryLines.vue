@@ -3,7 +3,16 @@ import { computed } from 'vue';
 import type { StoryLine } from '../../members/cluster-kind';
 
 /** The cluster's latest event as the headline, and how many more failures it tolerates, in a sentence each. */
-const { lines } = defineProps<{ lines: readonly StoryLine[] }>();
+const { lines, large } = defineProps<{
+  lines: readonly StoryLine[];
+  /** Whether it follows the size of the text around it. */
+  large?: boolean | undefined;
+}>();
+const sizes = computed(() =>
+  large
+    ? ['w-full text-[max(28px,1.3em)]', 'text-[0.8em]']
+    : ['text-[18px] leading-7 @min-[1000px]:text-[20px]', 'text-base leading-5'],
+);
 
 /** Each line with its text in three parts: before what stands out, this, and after it. */
 const shown = computed(() => lines.map((line) => ({ ...line, parts: partsOf(line) })));
@@ -20,10 +29,7 @@ function partsOf({ text, strong = '' }: StoryLine): readonly [string, string, st
       v-for="(line, index) in shown"
       :key="index"
       class="flex min-w-0 items-baseline gap-[0.4em]"
-      :class="[
-        line.icon ? '' : line.tone,
-        index === 0 ? 'text-[18px] leading-7 @min-[1000px]:text-[20px]' : 'text-base leading-5',
-      ]"
+      :class="[line.icon ? '' : line.tone, sizes[Math.min(index, 1)]]"
     >
       <component
         :is="line.icon"

@@ -1,12 +1,23 @@
+import { watch } from 'vue';
 import { registerCommands, type Command } from '../../actions/commands';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
+import { useDock } from '../../navigation/dock';
+import { isPresenting, startPresenting, stopPresenting } from '../../navigation/presenting';
 
 /** Registers the commands for the members of the current connection. */
 export function registerMemberCommands(): void {
   const connection = useConnection();
   const members = useMembers();
+  // The stage needs a cluster, and has no dock.
+  watch(
+    () => connection.ref,
+    (ref) => {
+      if (ref === null) stopPresenting();
+    },
+  );
+  watch(useDock().asked, stopPresenting);
 
   registerCommands((): readonly Command[] => {
     return [
@@ -17,6 +28,15 @@ export function registerMemberCommands(): void {
         shortcut: 'F5',
         enabled: () => connection.ref !== null,
         run: () => void members.refresh(),
+      },
+      {
+        id: 'members.present',
+        title: t(isPresenting.value ? 'members.stage.leave' : 'members.stage.present'),
+        group: t('members.title'),
+        shortcut: 'F11',
+        otherShortcut: isPresenting.value ? 'Escape' : undefined,
+        enabled: () => connection.ref !== null,
+        run: isPresenting.value ? stopPresenting : startPresenting,
       },
     ];
   });

@@ -1,8 +1,19 @@
-import { ChartGantt } from '@lucide/vue';
+import { ChartGantt, History } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
 import type { Area } from '../../navigation/area';
-import TimelinePanel from './TimelinePanel.vue';
 
 export const timelineArea: Area = {
   id: 'timeline',
-  panel: { title: 'shell.panel.timeline', icon: ChartGantt, component: TimelinePanel },
+  view: {
+    place: 'rail',
+    title: 'replay.title',
+    icon: History,
+    component: defineAsyncComponent(() => import('./ReplayArea.vue')),
+  },
+  panel: {
+    title: 'shell.panel.timeline',
+    icon: ChartGantt,
+    component: defineAsyncComponent(() => import('./TimelinePanel.vue')),
+  },
+  onStage: { beside: defineAsyncComponent(() => import('./TimelineStage.vue')) },
 };

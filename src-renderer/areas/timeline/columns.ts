@@ -1,9 +1,10 @@
-import type { Moment } from '@shared/contract/timeline';
+import type { MomentRow } from '@shared/contract/timeline';
+import { isoOf } from '@shared/micros';
 import { t } from '../../i18n/text';
 import { type ListColumns, useColumns } from '../../lists/columns';
 import type { CopiedCell } from '../../lists/copies';
 import type { Column } from '../../ui/list/columns';
-import { formatClockMs, formatMs } from '../../words/format';
+import { formatClockMs, formatMicros } from '../../words/format';
 import { wordsOf } from './words';
 
 export const momentColumns = ['time', 'after', 'node', 'what', 'line'] as const;
@@ -13,7 +14,7 @@ const looks: Readonly<Record<MomentColumn, Omit<Column<string>, 'id' | 'title'>>
   time: { width: 86 },
   after: { width: 76, figures: true },
   node: { width: 48 },
-  what: { width: 260, grows: 1, names: true },
+  what: { width: 160, grows: 1, names: true },
   line: { width: 320, extra: true },
 };
 
@@ -29,14 +30,14 @@ export function useMomentColumns(): ListColumns<MomentColumn> {
 }
 
 /** A cell as it is shown and copied. */
-export function momentCell(moment: Moment, column: MomentColumn): CopiedCell {
+export function momentCell(moment: MomentRow, column: MomentColumn): CopiedCell {
   switch (column) {
     case 'time':
-      return { text: formatClockMs(moment.at), value: moment.at };
+      return { text: formatClockMs(isoOf(moment.at)), value: isoOf(moment.at) };
     case 'after':
       return moment.after === null
         ? { text: '' }
-        : { text: `+${durationOf(moment.after)}`, value: moment.after / 1000 };
+        : { text: `+${formatMicros(moment.after)}`, value: moment.after / 1000 };
     case 'node':
       return { text: moment.node };
     case 'what':
@@ -44,9 +45,4 @@ export function momentCell(moment: Moment, column: MomentColumn): CopiedCell {
     case 'line':
       return { text: moment.line ?? '' };
   }
-}
-
-/** A vote takes less than a millisecond, so microseconds are told as they are. */
-function durationOf(micros: number): string {
-  return micros < 1000 ? `${Math.round(micros)} µs` : formatMs(micros / 1000);
 }

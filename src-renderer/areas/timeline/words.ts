@@ -1,57 +1,62 @@
-import type { Happening, Moment } from '@shared/contract/timeline';
-import { t } from '../../i18n/text';
+import type { Happening, Moment } from '@shared/contract/moments';
+import { t, type TextKey } from '../../i18n/text';
+import { faultText } from '../../words/faults';
+import { formatNumber } from '../../words/format';
 
 /** What happened to a node, as the rest of a sentence that begins with its name. */
 export function wordsOf({ node, what }: Pick<Moment, 'node' | 'what'>): string {
+  const say = (key: TextKey, more = {}) => t(key, { ...what, ...more });
   switch (what.kind) {
     case 'became':
-      return t(`timeline.what.became.${what.role}`, { term: what.term });
-    case 'follows':
-      return t('timeline.what.follows', { leader: what.leader, term: what.term });
+      return say(`timeline.what.became.${what.role}`);
     case 'lost':
-      return what.leader === node
-        ? t('timeline.what.leadsNoMore')
-        : t('timeline.what.lost', { leader: what.leader });
-    case 'forced':
-      return t('timeline.what.forced', { by: what.by });
-    case 'cut-off':
-      return t('timeline.what.cutOff');
+      return say(what.peer === node ? 'timeline.what.leadsNoMore' : 'timeline.what.lost');
     case 'asks':
-      return t(`timeline.what.asks.${what.ballot}`, { of: what.of, term: what.term });
+      return say(`timeline.what.asks.${what.ballot}`);
     case 'votes':
-      return voteOf(what);
+      return say(
+        what.refusal ? `timeline.what.refuses.${what.refusal}` : `timeline.what.votes.${what.ballot}`,
+      );
     case 'hears':
-      if (what.from === node) return t(`timeline.what.own.${what.ballot}`);
-      return what.granted
-        ? t(`timeline.what.gets.${what.ballot}`, { from: what.from })
-        : t(`timeline.what.refused.${what.ballot}`, { from: what.from });
-    case 'hands-over':
-      return t('timeline.what.handsOver', { to: what.to });
+      if (what.peer === node) return say(`timeline.what.own.${what.ballot}`);
+      return say(what.granted ? `timeline.what.gets.${what.ballot}` : `timeline.what.refused.${what.ballot}`);
+    case 'joins':
+      return say(`timeline.what.joins.${what.as}`);
     case 'reaches':
-      return reachOf(what);
+      return say(reachOf(what));
     case 'ends':
-      return t(`timeline.what.ends.${what.how}`);
+      return say(`timeline.what.ends.${what.how}`);
+    case 'damaged':
+      return say(`timeline.what.damaged.${what.how}`);
+    case 'unseen':
+      return say(`timeline.what.unseen.${what.why}`);
+    case 'lags':
+      return say(what.entries > 0 ? 'timeline.what.lags' : 'timeline.what.caughtUp', {
+        entries: formatNumber(what.entries),
+      });
+    case 'fault':
+      return say(what.isOver ? 'timeline.what.faultEnds' : 'timeline.what.fault', {
+        fault: faultText(what.fault),
+      });
+    case 'follows':
+    case 'forced':
+    case 'steps-down':
+    case 'hands-over':
+    case 'sends-snapshot':
+    case 'restores-snapshot':
+    case 'disconnects':
+    case 'dropped':
     case 'starts':
     case 'stops':
     case 'pauses':
     case 'resumes':
-      return t(`timeline.what.${what.kind}`);
+    case 'load-starts':
+    case 'load-ends':
+      return say(`timeline.what.${what.kind}`);
   }
 }
 
-function reachOf({ others, of }: Extract<Happening, { kind: 'reaches' }>): string {
-  if (others === 0) return t('timeline.what.cutOffByUs');
-  return others === of ? t('timeline.what.healed') : t('timeline.what.reaches', { n: others, of });
-}
-
-function voteOf({
-  ballot,
-  for: candidate,
-  term,
-  granted,
-  hearsLeader,
-}: Extract<Happening, { kind: 'votes' }>): string {
-  if (hearsLeader) return t('timeline.what.hearsLeader', { for: candidate });
-  const named = { for: candidate, term };
-  return granted ? t(`timeline.what.votes.${ballot}`, named) : t(`timeline.what.refuses.${ballot}`, named);
+function reachOf({ others, of }: Extract<Happening, { kind: 'reaches' }>): TextKey {
+  if (others === 0) return 'timeline.what.cutOff';
+  return others === of ? 'timeline.what.healed' : 'timeline.what.reaches';
 }

@@ -1,5 +1,26 @@
 /** The failures of files and folders, as `failures.ts` has the others. */
 export default {
+  RECORDING_DAMAGED: {
+    what: 'The recording {path} is damaged or cut short at line {line}.',
+    next: 'Get another copy of the file, or record the run again.',
+  },
+  IMPORT_REFUSED: {
+    'no-json': 'These files have no line of etcd’s JSON log.',
+    'next-no-json':
+      'Unpack compressed files first, and save them as UTF-8. etcd 3.4 writes JSON only with --logger=zap.',
+    'no-raft': 'These logs say nothing about Raft.',
+    'next-no-raft': 'Use logs that cover an election, at log level info.',
+    'too-large': 'These files have more than 128 MiB or 300,000 lines.',
+    'next-too-large': 'Export only the time around the failure, for example with --since and --until.',
+    'too-many-nodes': 'These logs come from more than 32 members.',
+    'next-too-many-nodes': 'Open the logs of one cluster at a time.',
+    unreadable: 'One of these files cannot be read.',
+    'next-unreadable': 'Choose files, not folders. Copy a log first if etcd still writes to it.',
+    mixed: 'One of these files is a recording.',
+    'next-mixed': 'Open a recording on its own.',
+    interrupted: 'The import was interrupted, perhaps by one in another window.',
+    'next-interrupted': 'Open the files again.',
+  },
   SNAPSHOT_UNUSABLE: {
     what: '{path} is not a snapshot of etcd, or it is damaged.',
     because: 'etcd cannot restore {path}: {reason}.',

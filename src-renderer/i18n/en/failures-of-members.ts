@@ -1,5 +1,14 @@
 /** Failures of nodes, and of the members that they are. */
 export default {
+  DRILL_NO_TARGET: {
+    what: 'No node is “{target}” at this step of the drill.',
+    next: 'Change the step, or run the drill with more nodes.',
+  },
+  DRILL_NOT_READY: {
+    what: 'The cluster “{name}” did not become healthy within a minute.',
+    next: 'Check its logs, then close the drill and run it again.',
+  },
+  VIEW_ONLY: { what: 'This link only lets you watch.', next: 'Ask the presenter to do it.' },
   NODE_NOT_RUNNING: {
     what: 'Node {node} has no running process.',
     next: 'Start the node first.',

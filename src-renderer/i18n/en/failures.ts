@@ -19,6 +19,7 @@ export default {
     connection: 'The connection “{name}” no longer exists.',
     terminal: 'The terminal “{name}” no longer exists.',
     watch: 'The watch “{name}” no longer exists.',
+    recording: 'The recording “{name}” no longer exists.',
     job: 'The job “{name}” no longer exists.',
     next: 'It may have been deleted in another window. This view updates automatically.',
   },

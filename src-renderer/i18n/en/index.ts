@@ -1,5 +1,6 @@
 import actions from './actions';
 import connections from './connections';
+import drills from './drills';
 import etcdctl from './etcdctl';
 import failures from './failures';
 import jobs from './jobs';
@@ -16,6 +17,8 @@ import toolchain from './toolchain';
 import ui from './ui';
 import watch from './watch';
 import workload from './workload';
+import replay from './replay';
+import story from './story';
 import timeline from './timeline';
 
 /** How figures are written, as a BCP 47 tag. */
@@ -41,5 +44,8 @@ export const texts = {
   connections,
   jobs,
   workload,
+  drills,
+  story,
+  replay,
   timeline,
 };

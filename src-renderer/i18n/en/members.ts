@@ -203,6 +203,22 @@ export default {
     roundTrip: 'How long the latest answer took, from the call to the reply.',
   },
 
+  stage: {
+    present: 'Present',
+    presentHint: 'Fills the screen with the ring and its story, in large type (F11)',
+    leave: 'End presentation',
+    link: 'Copy audience link',
+    linkHint:
+      'Whoever has it can watch your local clusters until Quorate ends, but cannot change them or read their keys.',
+    copied: 'Link copied.',
+    copiedNear: 'Link copied. It works on this machine. For other devices, start Quorate with --host.',
+    audience: 'Quorate presentation',
+    viewOnly: 'View only',
+    waiting: 'Waiting for the presenter',
+    waitingText: 'The cluster appears here as soon as it is presented.',
+    lost: 'The presenter’s Quorate does not answer',
+    lostText: 'This page keeps trying. If Quorate was restarted, ask for a new link.',
+  },
   command: {
     refresh: 'Refresh member status',
     copyText: 'Copy member table as text',

@@ -1,18 +1,27 @@
 <script setup lang="ts">
-import { type Annotation, Compartment, EditorState, type Extension, Transaction } from '@codemirror/state';
+import {
+  type Annotation,
+  Compartment,
+  EditorState,
+  type Extension,
+  StateEffect,
+  Transaction,
+} from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
+import type { Assistant } from './assistant';
 import { useEditorPhrases } from './phrases';
 import { basics, editing, type EditorLanguage, languageOf, reading } from './setup';
 
 /** The editor behind `UiCodeEditor`: a separate chunk, so that a window without an editor need not load it. */
-const { language, readonly, label, invalid, describedBy, id } = defineProps<{
+const { language, readonly, label, invalid, describedBy, id, assistant } = defineProps<{
   language: EditorLanguage;
   readonly: boolean;
   label: string;
   invalid: boolean;
   describedBy: string | undefined;
   id: string | undefined;
+  assistant?: Assistant | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const host = useTemplateRef<HTMLElement>('host');
@@ -58,6 +67,11 @@ onMounted(() => {
   });
   // Not with the state: CodeMirror would first draw the whole of a long line, for which a browser may need minutes.
   show(text.value, Transaction.addToHistory.of(false));
+});
+onMounted(async () => {
+  if (!assistant) return;
+  const { assistedYaml } = await import('./assisted-yaml');
+  view?.dispatch({ effects: StateEffect.appendConfig.of(assistedYaml(assistant)) });
 });
 onBeforeUnmount(() => view?.destroy());
 

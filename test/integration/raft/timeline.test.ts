@@ -1,81 +1,84 @@
 import { readFileSync } from 'node:fs';
-import type { Moment } from '@shared/contract/timeline';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { LocalClusters } from '../../../src-main/local/local-clusters';
-import { NodeStates } from '../../../src-main/timeline/node-states';
+import { isoOf } from '@shared/micros';
+import { describe, expect, it } from 'vitest';
+import { followStatus } from '../../../src-main/timeline/live/status-feed';
 import { Timeline } from '../../../src-main/timeline/timeline';
+import { electionsIn, runDrill, scriptOf, timeIn, withGround } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, leader, nodeOf, plan } from '../../support/local-clusters';
+import { allNodes, leader, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
 
-describe.each(etcdFolders())('the timeline of a cluster of etcd $version', (etcd) => {
-  let fixture: LocalFixture;
-  let states: NodeStates;
-  let timeline: Timeline;
-  beforeEach(async () => (fixture = await LocalFixture.make(etcd)));
-  afterEach(async () => {
-    await timeline.dispose();
-    states.dispose();
-    await fixture.dispose();
-  });
+/** Microseconds. */
+const AHEAD: Readonly<Record<string, number>> = { n1: 0, n2: 2_500_000, n3: -47_000_000 };
+const PREFIXES: Readonly<Record<string, string>> = {
+  n1: 'Dec 24 10:00:00 db-1 etcd[812]: ',
+  n2: 'etcd-2  | ',
+  n3: '[pod/etcd-3/etcd] ',
+};
 
-  function follow(clusters: LocalClusters, id: string): void {
-    states = new NodeStates(clusters.state);
-    const names = clusterOf(clusters, id).nodes.map(({ name }) => name);
-    timeline = new Timeline(
-      names.map((name) => clusters.log(id, name)),
-      states.of(id),
-      (name) => 'pid' in nodeOf(clusters, id, name).state,
-    );
-  }
-  const moments = () => timeline.rows(0, timeline.length);
-  const of = (node: string, kind: Moment['what']['kind']) =>
-    moments().filter((moment) => moment.node === node && moment.what.kind === kind);
+const storiesOf = (timeline: Timeline) => timeline.stories.map((story) => timeline.withClients(story));
+/** What logs alone can tell of the elections. */
+const votesOf = ({ stories }: Timeline) =>
+  stories.map(({ about, leader, parts }) => ({
+    about,
+    leader,
+    won: parts.flatMap(({ fact }) => (fact.kind === 'wins' ? { ...fact, after: null } : [])),
+  }));
 
-  it('tells how a killed leader was replaced, vote by vote, at the times of the logs', async () => {
-    const clusters = await fixture.open();
-    const id = await clusters.create(plan(3));
-    follow(clusters, id);
-    await allNodes(clusters, id, 'up');
-    const first = await leader(clusters, id);
-    await clusters.killNode(id, first);
-    const next = await leader(clusters, id, first);
+describe.each(etcdFolders())('on etcd $version', { timeout: 180_000 }, (etcd) => {
+  it('a killed leader has the same story live, in its recording, and in a post-mortem of logs with wrong clocks', () =>
+    withGround(etcd, async (ground) => {
+      const { recordings, clusters } = ground;
+      const { timeline, cluster, connection } = await runDrill(ground, await scriptOf('kill-leader'), 3);
+      expect(timeline.stories.map(({ leader, to }) => [leader, to])).toEqual(
+        electionsIn(cluster).map(({ leader, at }) => [leader, at]),
+      );
+      await clusters.stop(cluster.id);
+      const imported = async (name: string, bytes: Buffer) => {
+        const { id, origin } = await recordings.import([{ name, chunks: [bytes] }]);
+        return { origin, ...(await recordings.hold(id)).value };
+      };
 
-    const [killed] = await until('the kill is told', () => of(first, 'ends').length > 0 && of(first, 'ends'));
-    expect(killed?.what).toEqual({ kind: 'ends', how: 'killed' });
-    const [voter = ''] = ['n1', 'n2', 'n3'].filter((name) => name !== first && name !== next);
-    const later = await until('the other follows', () => {
-      const all = moments().filter(({ at }) => at > (killed?.at ?? ''));
-      return all.some(({ node, what }) => node === voter && what.kind === 'follows') && all;
-    });
-    const told = later.map(({ node, what }) => ({ node, ...what }));
-    expect(told).toContainEqual(expect.objectContaining({ node: next, kind: 'became', role: 'candidate' }));
-    expect(told).toContainEqual(
-      expect.objectContaining({ node: next, kind: 'asks', ballot: 'vote', of: voter }),
-    );
-    expect(told).toContainEqual(
-      expect.objectContaining({ node: voter, kind: 'votes', ballot: 'vote', for: next, granted: true }),
-    );
-    expect(told).toContainEqual(expect.objectContaining({ node: voter, kind: 'follows', leader: next }));
+      const { path, from, to } = await recordings.save(connection, 'demo');
+      const replay = await imported('demo.quorate', readFileSync(path));
+      // The last story, that of the stop, has no end.
+      expect(storiesOf(replay.timeline).slice(0, -1)).toEqual(storiesOf(timeline).slice(0, -1));
+      for (const pixels of [50, 5000])
+        expect(replay.timeline.picture({ from, to, pixels })).toEqual(timeline.picture({ from, to, pixels }));
 
-    // As the test itself reads the log of the new leader.
-    const elected = later.find(
-      ({ node, what }) => node === next && what.kind === 'became' && what.role === 'leader',
-    );
-    const lines = readFileSync(nodeOf(clusters, id, next).logFile, 'utf8').split('\n');
-    const line = lines.findLast((each) => /became leader at term/.test(each)) ?? '';
-    expect(line).toContain(elected?.line);
-    expect(Date.parse(elected?.at ?? '')).toBe(Date.parse(/"ts":"([^"]+)"/.exec(line)?.[1] ?? ''));
+      const mixed = cluster.nodes.flatMap(({ name, logFile }) =>
+        readFileSync(logFile, 'utf8')
+          .split('\n')
+          .map(
+            (line) =>
+              (PREFIXES[name] ?? '') +
+              line.replace(/"ts":"[^"]+"/, () => `"ts":"${isoOf(timeIn(line) + (AHEAD[name] ?? 0))}"`),
+          ),
+      );
+      const { origin, timeline: found } = await imported('all.log', Buffer.from(mixed.join('\n')));
+      expect(votesOf(found)).toEqual(votesOf(timeline));
+      const [base, ...others] = origin.kind === 'logs' ? origin.clocks : [];
+      expect(others.filter(({ error }) => error !== null)).not.toEqual([]);
+      for (const { node, ahead, error, isCorrected } of others) {
+        const truth = (AHEAD[node] ?? 0) - (AHEAD[base?.node ?? ''] ?? 0);
+        expect(isCorrected).toBe(true);
+        expect(Math.abs((ahead ?? Infinity) - truth)).toBeLessThanOrEqual(error ?? 1e6);
+      }
+    }));
 
-    const { nodes } = timeline.lanes({
-      from: (Date.now() - 60_000) * 1000,
-      to: Date.now() * 1000,
-      pixels: 5000,
-    });
-    expect(Object.fromEntries(nodes.map(({ node, spans }) => [node, spans.at(-1)?.phase]))).toEqual({
-      [first]: 'down',
-      [next]: 'leader',
-      [voter]: 'follower',
-    });
-  });
+  it('status alone, as of a remote cluster, tells who was lost and who leads, but no votes', () =>
+    withGround(etcd, async ({ clusters }) => {
+      const id = await clusters.create(plan(3));
+      await allNodes(clusters, id, 'up');
+      const timeline = new Timeline();
+      const following = followStatus(clusters.observer(id).state, timeline);
+      const first = await until('a leader is seen', () => timeline.stories.at(-1)?.leader);
+      await clusters.killNode(id, first);
+      const next = await leader(clusters, id, first);
+      const story = await until('the next one is seen', () =>
+        timeline.stories.find((each) => each.leader === next && each.about === first),
+      );
+      expect(story.parts.map(({ fact }) => fact.kind)).toEqual(['no-answer', 'leads']);
+      await following.dispose();
+    }));
 });

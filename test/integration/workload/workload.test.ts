@@ -14,6 +14,7 @@ import { leaseTimeToLive, listLeases } from '../../../src-main/etcd/calls/lease'
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import type { HistoryEnd, HistoryHead, HistoryLine } from '../../../src-main/workload/history';
+import { Timeline } from '../../../src-main/timeline/timeline';
 import { Workload, type WorkloadNeeds } from '../../../src-main/workload/workload';
 import { endpointStatus } from '../../support/etcd/endpoint-status';
 import { etcdFolders, isLast, startCluster, type TestCluster } from '../../support/etcd/etcd';
@@ -51,7 +52,7 @@ async function workloadWith(needs: Pick<WorkloadNeeds, 'client' | 'access' | 'th
   const folder = await mkdtemp(join(tmpdir(), 'quorate-test-workload-'));
   store.defer(() => rm(folder, { recursive: true }));
   const client = needs.client();
-  const workload = store.add(new Workload({ ...needs, folder, log: silentLog }));
+  const workload = store.add(new Workload({ ...needs, timeline: new Timeline(), folder, log: silentLog }));
   const figures = () => workload.state.value.run?.figures ?? null;
   const acknowledged = (count: number) =>
     until(`${count} are acknowledged`, () => (figures()?.acknowledged ?? 0) >= count && figures());

@@ -15,7 +15,7 @@ import UiField from '../../../ui/form/UiField.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import { useToolchain } from '../../../toolchain/toolchain';
 import { useClusters } from '../state/clusters';
-import { useEtcdOptions } from './etcd-options';
+import { useEtcdOptions } from '../../../toolchain/etcd-options';
 import NoEtcd from '../../../toolchain/NoEtcd.vue';
 
 /** Chooses another etcd for a stopped cluster: the remedy when its own is gone, broken or too old for its data. */

@@ -18,7 +18,7 @@ import { useFirstField } from '../../../ui/form/first-field';
 import CreateAdvanced from './CreateAdvanced.vue';
 import CreateSize from './CreateSize.vue';
 import NoEtcd from '../../../toolchain/NoEtcd.vue';
-import { useEtcdOptions } from './etcd-options';
+import { useEtcdOptions } from '../../../toolchain/etcd-options';
 import { emptyDraft, fieldOf, inputOf, isAdvanced, problemsOf, type Draft, type DraftField } from './form';
 
 /** Asks for a new cluster. Everything has a default: Enter makes one. A failure stands beside its field. */

@@ -13,7 +13,8 @@ import { showToast } from '../../../ui/overlays/toast';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
-import { FLAP, troubleText } from './words';
+import { troubleText } from '../../../words/faults';
+import { FLAP } from './words';
 
 /** Every way from one node to another: a click disturbs it, or heals it. */
 const { cluster } = defineProps<{ cluster: Cluster }>();

@@ -6,7 +6,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { formatClock } from '../../../words/format';
 import { useClusters } from '../state/clusters';
-import { faultText } from './words';
+import { faultText } from '../../../words/faults';
 
 /** The faults that last, each with its way back. */
 const clusters = useClusters();

@@ -1,52 +1,13 @@
-import type { LastingFault, LinkFault, LinkTrouble } from '@shared/contract/links';
+import type { LastingFault, LinkFault } from '@shared/contract/links';
 import type { Cluster } from '@shared/contract/local';
 import { groupsOf, worstTrouble } from '@shared/contract/links';
 import { isAlive } from '../../../connection/running';
-import { formatList } from '../../../i18n/list';
-import { t } from '../../../i18n/text';
 import type { LinkWords } from '../../../members/cluster-kind';
 import { quorumOf } from '@shared/etcd/quorum';
-import { formatBytes, formatMs } from '../../../words/format';
+import { troubleText } from '../../../words/faults';
 
 /** How links flap unless the user says otherwise. Milliseconds. */
 export const FLAP = { upMs: 2000, downMs: 1000 };
-
-const flapText = ({ upMs, downMs }: typeof FLAP) =>
-  t('local.faults.flap', { up: formatMs(upMs), down: formatMs(downMs) });
-
-/** What is done to a link, in a few words: "cut", "2 s up, 1 s down", or "200 ms to 220 ms, 10 kB/s". */
-export function troubleText(trouble: LinkTrouble): string {
-  if (trouble.kind === 'cut') return t('local.faults.cut');
-  if (trouble.kind === 'flap') return flapText(trouble);
-  const { delayMs, jitterMs, bytesPerSecond } = trouble;
-  const delay =
-    jitterMs === 0
-      ? formatMs(delayMs)
-      : t('local.faults.jitter', { least: formatMs(delayMs), most: formatMs(delayMs + jitterMs) });
-  const parts = [
-    ...(delayMs + jitterMs > 0 ? [delay] : []),
-    ...(bytesPerSecond === null ? [] : [t('local.faults.rate', { rate: formatBytes(bytesPerSecond) })]),
-  ];
-  return parts.join(', ');
-}
-
-/** A fault as a sentence without an end. */
-export function faultText(fault: LinkFault): string {
-  switch (fault.kind) {
-    case 'cut-off':
-      return fault.flap
-        ? t('local.faults.flapOff', { node: fault.node, flap: flapText(fault.flap) })
-        : t('local.faults.cutOff', { node: fault.node });
-    case 'split':
-      return t('local.faults.split', { groups: fault.groups.map(formatList).join(' | ') });
-    case 'link':
-      return t(fault.bothWays ? 'local.faults.linkBoth' : 'local.faults.link', {
-        from: fault.from,
-        to: fault.to,
-        trouble: troubleText(fault.trouble),
-      });
-  }
-}
 
 /** What cut a node off last, and when; null for nothing. */
 export function cutOffBy({ faults }: Cluster, name: string): LastingFault | null {

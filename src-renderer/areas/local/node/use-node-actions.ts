@@ -25,7 +25,8 @@ import type { NodeAction } from '../state/actions';
 import { useClusters, type NodeQuestion } from '../state/clusters';
 import { actionIcons } from './action-look';
 import { linksHindrance } from '../faults/hindrance';
-import { FLAP, troubleText } from '../faults/words';
+import { troubleText } from '../../../words/faults';
+import { FLAP } from '../faults/words';
 import { actionsFor } from './node-actions';
 
 const nodeActions: readonly NodeAction[] = ['start', 'kill', 'resume', 'pause', 'stop', 'restart'];

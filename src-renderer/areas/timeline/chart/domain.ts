@@ -16,6 +16,11 @@ export function zoomed({ from, to }: Domain, factor: number, share = 0.5): Domai
   return { from: fixed - length * share, to: fixed + length * (1 - share) };
 }
 
+/** Shows a period with that share of it as a margin at both sides. */
+export function around(period: Domain, margin = 0.02): Domain {
+  return zoomed(period, 1 / (1 + 2 * margin));
+}
+
 /** Later by that share of its length, or earlier. */
 export function moved({ from, to }: Domain, by: number): Domain {
   const distance = (to - from) * by;

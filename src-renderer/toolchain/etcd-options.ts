@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue';
-import { t } from '../../../i18n/text';
-import { useToolchain } from '../../../toolchain/toolchain';
+import { t } from '../i18n/text';
+import { useToolchain } from './toolchain';
 
 /** An etcd that a cluster may use, as an option. */
 export interface EtcdOption {

@@ -1,0 +1,80 @@
+import type { DrillNote, DrillProblem } from '@shared/contract/drills';
+import type { FailureValue } from '@shared/contract/failures';
+import type { Span } from '@shared/contract/timeline';
+
+const answer = (isAnswered: boolean) => (isAnswered ? 'answered' : 'not answered');
+
+/** What `npm run drill` says, and the reports of drills as files. */
+export const drill = {
+  usage: (ids: readonly string[]) => `npm run drill -- NAME|FILE.yaml [options]
+
+Runs a drill on a temporary cluster, and prints its report as Markdown.
+
+  --nodes N        3 to 9 nodes, in place of the drill's own number
+  --etcd VERSION   an etcd on PATH or installed by Quorate, such as 3.6; or the path of one
+  --json           print the report as JSON (with "npm run --silent", nothing else is on stdout)
+  --html FILE      also write the report with its timeline as one HTML file
+  --record FILE    also write a recording, to open under Replay
+
+Exit status: 0 when every promise held, 1 when one is broken or not decided, 2 when the drill could not run.
+
+Built in: ${ids.join(', ')}`,
+  wrongSize: '--nodes takes a number from 3 to 9.',
+  notFound: (name: string) =>
+    `“${name}” is neither a built-in drill nor a file that can be read. See --help.`,
+  noEtcd: (wanted: string, found: readonly string[]) =>
+    `There is no etcd ${wanted} (found: ${found.join(', ') || 'none'}). Put one on PATH, or install one in Quorate’s settings.`,
+  problem: ({ kind, line, field, detail }: DrillProblem) =>
+    `Line ${line}: ${
+      {
+        syntax: detail,
+        unknown: `“${field}” is not allowed here.`,
+        missing: `“${field}” is missing.`,
+        value: `“${field}” must be ${detail}.`,
+        length: `The length of “${field}” must be ${detail}.`,
+        'one-action': 'Each action needs a line of its own, which begins with a dash.',
+      }[kind]
+    }`,
+  failed: (failure: FailureValue | null) => {
+    if (failure?.code === 'DRILL_NO_TARGET')
+      return `The drill stopped: no node is “${failure.data.target}” at this step.`;
+    return `The drill stopped: ${failure ? `${failure.code} ${JSON.stringify(failure.data)}` : 'an error in Quorate'}. Run it in the window to see the nodes’ logs.`;
+  },
+  summary: {
+    held: 'Every promise held.',
+    broken: 'A promise was broken.',
+    undecided: 'Not every promise could be decided.',
+  },
+  about: ({
+    nodes,
+    etcd,
+    startedAt,
+  }: {
+    readonly nodes: number;
+    readonly etcd: string;
+    readonly startedAt: string;
+  }) => `${nodes} nodes of etcd ${etcd}, started ${startedAt}.`,
+  promiseTitles: ['Promise', 'Outcome', 'Checked', 'Wrong'],
+  promise: {
+    script: 'The cluster did what the drill expects',
+    kept: 'Each key has its last acknowledged write',
+    order: 'Operations are linearizable, by their revisions',
+    search: 'Each key is linearizable, by a search without revisions',
+    watch: 'A watch got each write once and in order',
+    lease: 'No lease ended early',
+    lock: 'The lock never had two holders',
+  },
+  outcome: { held: 'held', broken: 'BROKEN', undecided: 'not decided' },
+  failoverTitles: ['Leader', 'Detected after', 'Elected after', 'First write after', 'No writes for'],
+  operationTitles: ['Operations tried', 'Acknowledged', 'Failed', 'Outcome unknown', 'Lost'],
+  stepTitles: ['Step', 'What happened'],
+  note: (note: DrillNote) => {
+    if (note.kind === 'did') return `${note.verb} ${note.nodes.join(', ')}`;
+    if (note.kind === 'expected') return `${note.what}: ${note.isMet ? 'as expected' : 'NOT AS EXPECTED'}`;
+    return `${note.running} running: linearizable read ${answer(note.linearizable)}, serializable read ${answer(note.serializable)}`;
+  },
+  span: ({ phase, term, isCutOff }: Span) =>
+    `${phase}${isCutOff ? ', cut off' : ''}${term === null ? '' : ` · term ${term}`}`,
+  writes: 'Writes',
+  failures: 'Failures',
+};

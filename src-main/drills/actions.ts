@@ -1,0 +1,115 @@
+import { type DatabaseTask, type DrillAction, type NodeVerb, nodeVerbs } from '@shared/contract/drill-script';
+import type { DrillNote } from '@shared/contract/drills';
+import type { ClusterNode } from '@shared/contract/local';
+import { put } from '../etcd/calls/kv';
+import { KV } from '../etcd/gen/kv_pb';
+import { defragment, disarm, presentRevision } from '../members/alarm-steps';
+import { PROBE_KEY, type Subject, succeeds } from './subject';
+
+const FLAP = { upMs: 1500, downMs: 1500 };
+const WRITERS = 50;
+/** `fill` writes values of this size, 256 MiB at most. */
+const [FILLER_BYTES, MOST_FILLERS] = [2 ** 18, 1024];
+
+/** Does one action of a drill, and yields what there is to tell of it. Throws as the same action of a user does. */
+export async function* perform(action: DrillAction, subject: Subject): AsyncGenerator<DrillNote> {
+  for (const verb of nodeVerbs) {
+    const target = action[verb];
+    if (target) yield* onNodes(verb, await subject.choose(target), subject);
+  }
+  const { split, heal, write, read, database, expect } = action;
+  if (split) await splitInto(split, subject);
+  if (heal) await subject.clusters.heal(subject.id, null);
+  if (write) await writeOften(write, subject);
+  if (database) await onDatabase(database, subject);
+  if (expect) yield { kind: 'expected', what: expect, isMet: await subject.expect(expect) };
+  for (const node of read ? await subject.choose(read) : []) {
+    const [linearizable, serializable] = await Promise.all([
+      subject.reads(node, false),
+      subject.reads(node, true),
+    ]);
+    yield { kind: 'read', node: node.name, running: subject.running.length, linearizable, serializable };
+  }
+}
+
+async function* onNodes(
+  verb: NodeVerb,
+  chosen: readonly ClusterNode[],
+  subject: Subject,
+): AsyncGenerator<DrillNote> {
+  const { id, clusters, cluster } = subject;
+  const nodes = chosen.filter((node) => isOpenTo(verb, node)).map(({ name }) => name);
+  if (nodes.length === 0) return;
+  const rest = cluster.nodes.map(({ name }) => name).filter((name) => !nodes.includes(name));
+  const act: Readonly<Record<NodeVerb, (node: string) => Promise<unknown>>> = {
+    kill: (node) => clusters.killNode(id, node),
+    stop: (node) => clusters.stopNode(id, node),
+    start: (node) => clusters.startNode(id, node),
+    restart: (node) => clusters.restartNode(id, node),
+    pause: (node) => clusters.pauseNode(id, node),
+    resume: (node) => clusters.resumeNode(id, node),
+    'cut-off': (node) => clusters.disturb(id, { kind: 'cut-off', node }),
+    flap: (node) => clusters.disturb(id, { kind: 'cut-off', node, flap: FLAP }),
+    'fail-disk': (node) => clusters.onData(id, node, 'failDisk'),
+    replace: (node) => clusters.replaceNode(id, node),
+  };
+  if (verb === 'cut-off' && nodes.length > 1 && rest.length > 0)
+    await clusters.disturb(id, { kind: 'split', groups: [nodes, rest] });
+  else {
+    for (const [index, node] of nodes.entries()) {
+      const isInTurn = index > 0 && (verb === 'restart' || verb === 'replace');
+      if (isInTurn && !(await subject.expect('healthy')))
+        yield { kind: 'expected', what: 'healthy', isMet: false };
+      await act[verb](node);
+    }
+  }
+  yield { kind: 'did', verb, nodes };
+}
+
+/** A presenter may have done it by hand already. */
+function isOpenTo(verb: NodeVerb, { state }: ClusterNode): boolean {
+  if (verb === 'resume') return state.kind === 'paused';
+  if (verb === 'kill' || verb === 'stop') return 'pid' in state;
+  return verb !== 'start' || !('pid' in state);
+}
+
+async function splitInto(count: number, subject: Subject): Promise<void> {
+  const names = (await subject.choose('all')).map(({ name }) => name).sort();
+  const groups = Array.from({ length: count }, (_, group) =>
+    names.filter((__, index) => Math.floor((index * count) / names.length) === group),
+  );
+  await subject.clusters.disturb(subject.id, { kind: 'split', groups });
+}
+
+async function writeOften(times: number, { client, signal }: Subject): Promise<void> {
+  let left = times;
+  const writer = async () => {
+    while (left-- > 0) await put(client, { key: PROBE_KEY }, { signal });
+  };
+  await Promise.all(Array.from({ length: WRITERS }, writer));
+}
+
+async function onDatabase(task: DatabaseTask, subject: Subject): Promise<void> {
+  const { id, clusters, client, signal, running } = subject;
+  switch (task) {
+    case 'fill': {
+      const filler = { key: PROBE_KEY, value: Buffer.alloc(FILLER_BYTES, '.') };
+      for (let count = 0; count < MOST_FILLERS; count++)
+        if (!(await succeeds(put(client, filler, { signal })))) return;
+      return;
+    }
+    case 'compact': {
+      const revision = await presentRevision(client, { signal });
+      // Only the member that is asked waits until its space is free. It does so also when it then refuses a repeated request.
+      for (const { clientUrl } of running)
+        await succeeds(client.callAt(clientUrl, KV.method.compact, { revision, physical: true }, { signal }));
+      return;
+    }
+    case 'defragment':
+      for (const { clientUrl } of running) await defragment(client, clientUrl, { signal });
+      return;
+    case 'disarm':
+      await clusters.observer(id).refresh();
+      for (const alarm of subject.alarms) await disarm(client, alarm, { signal });
+  }
+}

@@ -1,0 +1,42 @@
+import { join } from 'node:path';
+import type { DrillRun } from '@shared/contract/drills';
+import { LiveValue } from '../base/live';
+import type { Area } from '../rpc/area';
+import type { Implementer } from '../rpc/implementer';
+import { serveLive } from '../rpc/streams';
+import { Drill, type DrillNeeds } from './drill';
+import { Library } from './library';
+import { readDrill } from './read-drill';
+
+/** Registers the area of drills. */
+export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, os: Implementer['drills']) {
+  const library = new Library(join(needs.dataFolder, 'drills'));
+  const state = new LiveValue<{ run: DrillRun | null }>({ run: null });
+  let drill: Drill | null = null;
+  let closing: Promise<void> | null = null;
+  const publish = () => (state.value = { run: drill?.state.value ?? null });
+  const close = async () => {
+    await drill?.close();
+    drill = null;
+    publish();
+  };
+  const router = {
+    list: os.list.handler(async ({ signal }) => serveLive(await library.list(), signal)),
+    read: os.read.handler(({ input }) => readDrill(input.yaml)),
+    save: os.save.handler(async ({ input }) => ({
+      id: await library.save(input.id, input.before, input.yaml),
+    })),
+    remove: os.remove.handler(({ input }) => library.remove(input.id)),
+    watch: os.watch.handler(({ signal }) => serveLive(state, signal)),
+    start: os.start.handler(({ input }) => {
+      if (drill) return;
+      drill = new Drill(input, needs);
+      drill.state.onChange(publish);
+      publish();
+    }),
+    next: os.next.handler(({ input }) => drill?.next(input.after)),
+    close: os.close.handler(() => (closing ??= close().finally(() => (closing = null)))),
+    report: os.report.handler(({ input }) => drill?.report(input.format) ?? null),
+  };
+  return { router, dispose: () => drill?.dispose() } satisfies Area<unknown>;
+}

@@ -1,0 +1,187 @@
+import { setMaxListeners } from 'node:events';
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { DrillAction, DrillStep } from '@shared/contract/drill-script';
+import type { DrillNote, DrillOrder, DrillRun, ReportFormat } from '@shared/contract/drills';
+import { workloadLimits } from '@shared/contract/workload';
+import { errorText, Failure, isFailure } from '../base/failure';
+import type { Disposable } from '../base/lifecycle';
+import { type Live, LiveValue, pause } from '../base/live';
+import type { Log } from '../base/log';
+import type { Connections } from '../connections/connections';
+import type { LocalClusters } from '../local/local-clusters';
+import type { Timelines } from '../timeline/timelines';
+import type { Workloads } from '../workload/workloads';
+import { perform } from './actions';
+import { reportOf } from './report/report';
+import { reportText } from './report/report-text';
+import { timelineSvg } from './report/timeline-svg';
+import { Subject } from './subject';
+
+export interface DrillNeeds {
+  readonly clusters: LocalClusters;
+  readonly connections: Pick<Connections, 'client'>;
+  readonly timelines: Pick<Timelines, 'of'>;
+  readonly workloads: Pick<Workloads, 'get'>;
+  readonly log: Log;
+}
+
+/** The check must read the keys, whatever the last step left. */
+const RESTORE: readonly DrillAction[] = [{ heal: 'all' }, { resume: 'all' }, { start: 'all' }];
+const LOOK_EVERY_MS = 50;
+
+/** One run of a drill: makes a cluster, puts it under load, takes the steps, and checks what etcd promises. */
+export class Drill implements Disposable {
+  /** Resolves when it has ended, failed or was disposed of. Never rejects. */
+  readonly ended: Promise<void>;
+  readonly #order: DrillOrder;
+  readonly #needs: DrillNeeds;
+  readonly #state: LiveValue<DrillRun>;
+  readonly #abort = new AbortController();
+  #goOn = (): void => undefined;
+  #picture = '';
+
+  constructor(order: DrillOrder, needs: DrillNeeds) {
+    this.#order = order;
+    this.#needs = needs;
+    // Each call that is under way listens.
+    setMaxListeners(0, this.#abort.signal);
+    this.#state = new LiveValue<DrillRun>({
+      title: order.script.title,
+      nodes: order.nodes,
+      startedAt: new Date().toISOString(),
+      cluster: null,
+      steps: order.script.steps.map(({ title, say }) => ({ title, say, notes: [] })),
+      step: 0,
+      phase: { kind: 'preparing' },
+    });
+    this.ended = this.#run().catch((error: unknown) => {
+      if (this.#abort.signal.aborted) return;
+      if (!isFailure(error)) needs.log.error('a drill failed', { reason: errorText(error) });
+      this.#tell({ phase: { kind: 'failed', failure: isFailure(error) ? error.value : null } });
+    });
+  }
+
+  get state(): Live<DrillRun> {
+    return this.#state;
+  }
+
+  /** Goes on after that step. Two windows that ask at once take one step. */
+  next(after: number): void {
+    if (after === this.#state.value.step) this.#goOn();
+  }
+
+  /** Null until it has ended. */
+  report(format: ReportFormat): string | null {
+    const run = this.#state.value;
+    return run.phase.kind === 'ended' ? reportText(format, run, run.phase.report, this.#picture) : null;
+  }
+
+  /** Ends it, and deletes its cluster. Throws as deleting a cluster does. */
+  async close(): Promise<void> {
+    this.dispose();
+    await this.ended;
+    const { clusters } = this.#needs;
+    const own = clusters.state.value.clusters.find(({ id }) => id === this.#state.value.cluster?.id);
+    if (own) await clusters.remove(own.id, own.name);
+  }
+
+  /** Takes no further step. Its cluster stays. */
+  dispose(): void {
+    this.#abort.abort();
+    this.#goOn();
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#abort;
+    const subject = await this.#prepare();
+    const workload = this.#needs.workloads.get({ kind: 'local', cluster: subject.id });
+    await workload.start(
+      { ...this.#order.script.workload, minutes: workloadLimits.minutes.most, endpoints: null },
+      { isAudited: true },
+    );
+    const isConnecting = () =>
+      workload.state.value.run?.phase.kind === 'running' && !workload.state.value.run.figures?.acknowledged;
+    try {
+      while (isConnecting() && !signal.aborted) await pause(LOOK_EVERY_MS, signal);
+      for (const [index, step] of this.#order.script.steps.entries())
+        if (!(await this.#take(index, step, subject))) break;
+      this.#tell({ phase: { kind: 'checking' } });
+      await this.#perform(RESTORE, subject);
+      if (subject.alarms.length === 0) await subject.expect('healthy');
+    } catch (error) {
+      void workload.stop();
+      throw error;
+    }
+    // A workload that somebody stopped, or whose hour is over, has not seen all of the drill.
+    const isWhole = workload.state.value.run?.phase.kind === 'running';
+    await workload.stop();
+    this.#picture = timelineSvg(subject.timeline);
+    const report = reportOf(this.#state.value, isWhole ? workload.state.value.run : null, subject.timeline);
+    this.#tell({ phase: { kind: 'ended', report } });
+  }
+
+  async #prepare(): Promise<Subject> {
+    const { clusters, connections, timelines } = this.#needs;
+    const { script, nodes: size, etcdPath } = this.#order;
+    const { preVote, ...asked } = script.cluster;
+    const tuning = {
+      ...asked,
+      autoCompaction: null,
+      extraFlags: preVote === undefined ? [] : [`--pre-vote=${String(preVote)}`],
+    };
+    const { name } = await clusters.suggest(size, 'drill');
+    const id = await clusters.create({ name, size, etcdPath, tuning, firstPort: null });
+    const connection: ConnectionRef = { kind: 'local', cluster: id };
+    const subject = new Subject(
+      id,
+      clusters,
+      connections.client(connection),
+      timelines.of(connection),
+      this.#abort.signal,
+    );
+    this.#tell({ cluster: { id, etcd: subject.cluster.version } });
+    if (!(await subject.expect('healthy'))) throw new Failure('DRILL_NOT_READY', { name });
+    return subject;
+  }
+
+  /** Whether all went as expected. */
+  async #take(
+    index: number,
+    { do: actions, repeat, seconds }: DrillStep,
+    subject: Subject,
+  ): Promise<boolean> {
+    this.#tell({ step: index, phase: { kind: 'acting' } });
+    const times = repeat === 'per-follower' ? this.#order.nodes - 1 : repeat;
+    for (let time = 0; time < times; time++) if (!(await this.#perform(actions, subject))) return false;
+    subject.signal.throwIfAborted();
+    await new Promise<void>((resolve) => {
+      this.#goOn = resolve;
+      if (!this.#order.isStepwise) void pause(seconds * 1000, subject.signal).then(resolve);
+      this.#tell({ phase: { kind: 'waiting' } });
+    });
+    subject.signal.throwIfAborted();
+    return true;
+  }
+
+  async #perform(actions: readonly DrillAction[], subject: Subject): Promise<boolean> {
+    for (const action of actions) {
+      subject.signal.throwIfAborted();
+      for await (const note of perform(action, subject)) {
+        this.#note(note);
+        if (note.kind === 'expected' && !note.isMet) return false;
+      }
+    }
+    return true;
+  }
+
+  #note(note: DrillNote): void {
+    const { steps, step } = this.#state.value;
+    this.#tell({
+      steps: steps.map((each, index) => (index === step ? { ...each, notes: [...each.notes, note] } : each)),
+    });
+  }
+
+  #tell(change: Partial<DrillRun>): void {
+    this.#state.value = { ...this.#state.value, ...change };
+  }
+}

@@ -1,0 +1,40 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { builtIn, Library } from './library';
+import { readDrill } from './read-drill';
+
+const START = 'title: T\nabout: A\nsteps:\n  - title: One\n';
+const doing = (action: string) => `${START}    say: S\n    do:\n      - ${action}\n`;
+
+it.each([
+  [doing('kill: boss'), { kind: 'value', field: 'kill', line: 7 }],
+  [doing('murder: leader'), { kind: 'unknown', field: 'murder', line: 7 }],
+  [doing('{ kill: leader, start: all }'), { kind: 'one-action', line: 7 }],
+  [
+    `${doing('heal: all')}cluster:\n  extraFlags: [--log-outputs=x]`,
+    { kind: 'unknown', field: 'extraFlags', line: 9 },
+  ],
+  [START, { kind: 'missing', field: 'say', line: 4 }],
+  ['', { kind: 'missing', field: 'title', line: 1 }],
+  ['title: a\ntitle: b', { kind: 'syntax', line: 2 }],
+  ['title: *nowhere', { kind: 'syntax' }],
+])('a wrong drill says what is wrong, and where: %j', async (yaml, problem) => {
+  const { script, problems } = await readDrill(yaml);
+  expect(script).toBeNull();
+  expect(problems[0]).toMatchObject(problem);
+});
+
+it('a save overwrites neither a drill that is built in nor the change of another window', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-test-drills-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const library = new Library(folder);
+  const own = async () => (await library.list()).value.flatMap(({ path, yaml }) => (path ? [yaml] : []));
+  const id = await library.save('kill-leader', builtIn.get('kill-leader') ?? '', 'first');
+  expect(await library.save(id, 'first', 'second')).toBe(id);
+  await library.save(id, 'first', 'of another window');
+  expect(await own()).toEqual(['second', 'of another window']);
+  await library.remove(id);
+  expect(await own()).toEqual(['of another window']);
+});

@@ -1,0 +1,75 @@
+/// <reference types="vite/types/importMeta.d.ts" />
+import { mkdir, readdir, rm } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { type ListedDrill, LONGEST_DRILL } from '@shared/contract/drills';
+import { writeAtomically } from '../base/files/atomic-file';
+import { onDisk } from '../base/files/file-failure';
+import { refuseForeign } from '../base/files/own-folder';
+import { readRegular } from '../base/files/regular-file';
+import { type Live, LiveValue } from '../base/live';
+import { PRIVATE_FOLDER } from '../base/private';
+import { readDrill } from './read-drill';
+
+const files = import.meta.glob<string>('../../resources/drills/*.yaml', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+/** The YAML of each drill that is built in, by its ID. The numbers of their files give the order. */
+export const builtIn: ReadonlyMap<string, string> = new Map(
+  Object.entries(files).map(([path, yaml]) => [basename(path, '.yaml').replace(/^\d+-/, ''), yaml]),
+);
+
+/** The text of a drill's file. Throws as `fileFailure`. */
+export function readDrillFile(path: string): Promise<string> {
+  // A character takes up to three bytes.
+  return onDisk(path, 'read', () => readRegular(path, 3 * LONGEST_DRILL));
+}
+
+/** The drills that are built in, and the user's own: YAML files in one folder, whose names are their IDs. */
+export class Library {
+  readonly #folder: string;
+  readonly #all = new LiveValue<ListedDrill[]>([]);
+
+  constructor(folder: string) {
+    this.#folder = folder;
+  }
+
+  /** Reads the folder again. */
+  async list(): Promise<Live<ListedDrill[]>> {
+    const found: ListedDrill[] = [];
+    const add = async (id: string, yaml: string, path: string | null) =>
+      found.push({ id, yaml, path, title: (await readDrill(yaml)).script?.title ?? id });
+    for (const [id, yaml] of builtIn) await add(id, yaml, null);
+    for (const id of await readdir(this.#folder).catch(() => [])) {
+      const path = join(this.#folder, id);
+      const yaml = /\.ya?ml$/.test(id) ? await readDrillFile(path).catch(() => null) : null;
+      if (yaml !== null) await add(id, yaml, path);
+    }
+    this.#all.value = found;
+    return this.#all;
+  }
+
+  /** Returns the ID under which it is saved: see the contract. Throws as `fileFailure`. */
+  async save(id: string, before: string, yaml: string): Promise<string> {
+    const same = (await this.list()).value.find((each) => each.id === id && each.yaml === before);
+    const path = same?.path ?? join(this.#folder, `drill-${Date.now().toString(36)}.yaml`);
+    refuseForeign(path);
+    await onDisk(path, 'write', async () => {
+      await mkdir(this.#folder, { recursive: true, mode: PRIVATE_FOLDER });
+      writeAtomically(path, yaml);
+    });
+    await this.list();
+    return basename(path);
+  }
+
+  /** Deletes one of the user's own. Throws as `fileFailure`. */
+  async remove(id: string): Promise<void> {
+    const path = this.#all.value.find((each) => each.id === id)?.path;
+    if (!path) return;
+    refuseForeign(path);
+    await onDisk(path, 'delete', () => rm(path, { force: true }));
+    await this.list();
+  }
+}

@@ -1,0 +1,54 @@
+import { drillScript } from '@shared/contract/drill-script';
+import type { DrillProblem, DrillReading } from '@shared/contract/drills';
+import * as v from 'valibot';
+import { errorText } from '../base/failure';
+
+const MOST_PROBLEMS = 20;
+
+/** Reads a drill's YAML, or says what is wrong and where. Loads the parser at the first call. */
+export async function readDrill(yaml: string): Promise<DrillReading> {
+  const { isNode, parseDocument } = await import('yaml');
+  const placed = ([from = 0, to = from]: readonly number[]) => ({
+    from: Math.min(from, yaml.length),
+    to: Math.min(to, yaml.length),
+    line: yaml.slice(0, from).split('\n').length,
+  });
+  const unreadable = (detail: string, at: readonly number[]): DrillReading => ({
+    script: null,
+    problems: [{ kind: 'syntax', field: '', detail, ...placed(at) }],
+  });
+  try {
+    const document = parseDocument(yaml, { prettyErrors: false, uniqueKeys: true, logLevel: 'error' });
+    const [error] = document.errors;
+    if (error) return unreadable(error.message, error.pos);
+    const { success, output, issues } = v.safeParse(drillScript, document.toJS() ?? {}, {
+      abortPipeEarly: true,
+    });
+    if (success) return { script: output, problems: [] };
+    const problems = issues.slice(0, MOST_PROBLEMS).map((issue) => {
+      const path = issue.path?.map(({ key }) => key) ?? [];
+      const [own, around] = [path, path.slice(0, -1)].map((keys) => {
+        const node: unknown = document.getIn(keys, true);
+        return isNode(node) ? node.range : null;
+      });
+      const field = path.findLast((key) => typeof key === 'string') ?? '';
+      return {
+        kind: kindOf(issue),
+        field,
+        detail: issue.expected ?? issue.type,
+        ...placed(own ?? around?.slice(0, 1) ?? []),
+      };
+    });
+    return { script: null, problems };
+  } catch (error) {
+    // Aliases that multiply, or that lead nowhere.
+    return unreadable(errorText(error), []);
+  }
+}
+
+function kindOf({ type, expected, input }: v.BaseIssue<unknown>): DrillProblem['kind'] {
+  if (type === 'entries') return 'one-action';
+  if (type.endsWith('_length')) return 'length';
+  if (expected === 'never') return 'unknown';
+  return input === undefined ? 'missing' : 'value';
+}

@@ -1,0 +1,82 @@
+import {
+  type DrillReport,
+  type DrillRun,
+  failoverFigures,
+  operationFigures,
+  promises,
+  type ReportFormat,
+} from '@shared/contract/drills';
+import { escapeHtml } from '../../base/notice-page';
+import { language, texts } from '../../base/texts';
+
+/** Its first row has the titles. */
+type Table = readonly (readonly string[])[];
+
+const STYLE = [
+  'body{font:15px/1.5 system-ui;color:#1c1d26;background:#fff;max-width:1000px;margin:2rem auto;padding:1rem}',
+  'table{border-collapse:collapse;width:100%;margin-block:2rem}',
+  'th,td{text-align:left;vertical-align:top;padding:.4rem;border-bottom:1px #c9c9d4 solid}',
+].join('');
+
+/** A report as the text of a file. The HTML has the timeline's picture in it, and needs no other file. */
+export function reportText(
+  format: ReportFormat,
+  run: DrillRun,
+  report: DrillReport,
+  picture: string,
+): string {
+  const { title, nodes, startedAt, steps } = run;
+  const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
+  if (format === 'json') return `${JSON.stringify({ ...about, ...report, steps }, null, 2)}\n`;
+  const summary = `${texts.drill.summary[report.outcome]} ${texts.drill.about(about)}`;
+  const tables = tablesOf(run, report).filter((table) => table.length > 1);
+  if (format === 'md') return `${[`# ${plain(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
+  const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;
+  const body = `<h1>${escapeHtml(title)}</h1><p>${escapeHtml(summary)}</p>${picture}${tables.map(htmlOf).join('')}`;
+  return `<!doctype html><html lang="${language}">${head}${body}</html>\n`;
+}
+
+function tablesOf({ steps }: DrillRun, report: DrillReport): readonly Table[] {
+  const words = texts.drill;
+  const ms = (micros: number | null) => (micros === null ? '–' : `${Math.round(micros / 1000)} ms`);
+  return [
+    [
+      words.promiseTitles,
+      ...promises.map((name) => {
+        const { outcome, checked, wrong } = report.promises[name];
+        return [words.promise[name], words.outcome[outcome], String(checked), String(wrong)];
+      }),
+    ],
+    [
+      words.failoverTitles,
+      ...report.failovers.map((each) => [
+        `${each.from} → ${each.to}`,
+        ...failoverFigures.map((name) => ms(each[name])),
+      ]),
+    ],
+    [words.operationTitles, operationFigures.map((name) => String(report.operations[name] ?? '–'))],
+    [words.stepTitles, ...steps.map(({ title, notes }) => [title, notes.map(words.note).join('; ')])],
+  ];
+}
+
+/** With columns that line up, so that it reads well in a terminal, too. */
+function markdownOf(table: Table): string {
+  const [titles = [], ...rows] = table.map((row) => row.map(plain));
+  const widths = titles.map((title, column) =>
+    Math.min(70, Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0))),
+  );
+  return [titles, widths.map((width) => '-'.repeat(width)), ...rows]
+    .map((row) => `| ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |`)
+    .join('\n');
+}
+
+/** A drill may be somebody else's: its texts must be neither markup nor commands to a terminal. */
+function plain(text: string): string {
+  return text.replace(/\p{Cc}/gu, ' ').replace(/[\\|<[`*_]/g, '\\$&');
+}
+
+function htmlOf([titles = [], ...rows]: Table): string {
+  const rowOf = (cells: readonly string[], tag: string) =>
+    `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
+  return `<table>${rowOf(titles, 'th')}${rows.map((row) => rowOf(row, 'td')).join('')}</table>`;
+}

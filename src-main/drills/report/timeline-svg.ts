@@ -1,0 +1,83 @@
+import type { Period } from '@shared/contract/moments';
+import type { Phase } from '@shared/contract/timeline';
+import { escapeHtml } from '../../base/notice-page';
+import { texts } from '../../base/texts';
+import type { Timeline } from '../../timeline/timeline';
+
+const [WIDTH, NAMES, ROW, BAND, LETTER] = [1000, 60, 30, 20, 7];
+/** The colours of the window's light theme. */
+const fills: Readonly<Record<Phase | 'cutOff' | 'writes' | 'ink', string>> = {
+  leader: '#f0b429',
+  follower: '#2d6a94',
+  'pre-candidate': '#a83390',
+  candidate: '#a83390',
+  learner: '#187067',
+  paused: '#5d6778',
+  down: '#b3303a',
+  starting: '#5f6374',
+  unknown: '#5f6374',
+  cutOff: '#7b45b8',
+  writes: '#1f7046',
+  ink: '#1c1d26',
+};
+
+/** All of a timeline as a picture that needs no script: its lanes, and below them the writes and failures. */
+export function timelineSvg(timeline: Timeline): string {
+  const frame = { from: timeline.moments[0]?.at ?? 0, to: timeline.end, pixels: WIDTH / 2 };
+  const { lanes, clients } = timeline.picture(frame);
+  const xOf = (at: number) =>
+    NAMES + Math.round(((at - frame.from) / (frame.to - frame.from)) * (WIDTH - NAMES));
+  const box = ({ from, to }: Period, y: number, height: number, fill: string, title = '') =>
+    element(
+      'rect',
+      { x: xOf(from), y, width: Math.max(1, xOf(to) - xOf(from)), height, fill },
+      title && element('title', {}, escapeHtml(title)),
+    );
+  const label = (text: string, x: number, row: number, fill = fills.ink) =>
+    element('text', { x, y: row * ROW + 14, fill }, escapeHtml(text));
+  const bands = lanes.flatMap(({ node, spans }, row) => [
+    label(node, 0, row),
+    ...spans.map((span) => {
+      const text = texts.drill.span(span);
+      const look = span.isCutOff ? 'cutOff' : span.phase;
+      const hasRoom = xOf(span.to) - xOf(span.from) > text.length * LETTER + 5;
+      const words = hasRoom
+        ? label(text, xOf(span.from) + 5, row, look === 'leader' ? fills.ink : '#fff')
+        : '';
+      return box(span, row * ROW, BAND, fills[look], text) + words;
+    }),
+  ]);
+  const most = Math.max(1, ...(clients ?? []).flatMap((bar) => [bar.writesPerSecond, bar.failedPerSecond]));
+  const bars = (name: string, figure: 'writesPerSecond' | 'failedPerSecond', row: number, fill: string) => [
+    label(name, 0, row),
+    ...(clients ?? []).map((bar) => {
+      const height = Math.ceil((bar[figure] / most) * BAND);
+      return box(bar, row * ROW + BAND - height, height, fill);
+    }),
+  ];
+  const seconds = (frame.to - frame.from) / 1e6;
+  const step = Math.ceil(seconds / 10);
+  const axis = Array.from({ length: Math.round(seconds / step) }, (_, index) =>
+    label(`${index * step} s`, xOf(frame.from + index * step * 1e6), lanes.length + 2),
+  );
+  const parts = [
+    ...bands,
+    ...bars(texts.drill.writes, 'writesPerSecond', lanes.length, fills.writes),
+    ...bars(texts.drill.failures, 'failedPerSecond', lanes.length + 1, fills.down),
+    ...axis,
+  ];
+  return element(
+    'svg',
+    { viewBox: `0 0 ${WIDTH} ${(lanes.length + 3) * ROW}`, 'font-size': 12 },
+    parts.join(''),
+  );
+}
+
+function element(
+  name: string,
+  attributes: Readonly<Record<string, string | number>>,
+  content: string,
+): string {
+  const pairs = Object.entries(attributes).map(([attribute, value]) => ` ${attribute}="${value}"`);
+  return `<${name}${pairs.join('')}>${content}</${name}>`;
+}

@@ -1,0 +1,160 @@
+import type { Expectation, Target } from '@shared/contract/drill-script';
+import type { Cluster, ClusterNode } from '@shared/contract/local';
+import { type Alarm, alarmIn, type MembersState } from '@shared/contract/members';
+import { quorumOf } from '@shared/etcd/quorum';
+import { Failure, isFailure } from '../base/failure';
+import { pause } from '../base/live';
+import { range } from '../etcd/calls/kv';
+import { kvCalls } from '../etcd/calls/kv-answers';
+import type { EtcdClient } from '../etcd/links/client';
+import type { LocalClusters } from '../local/local-clusters';
+import type { Timeline } from '../timeline/timeline';
+
+/** What is expected must come within this time: nine nodes on a busy machine need a good part of it. Milliseconds. */
+const EXPECTED_WITHIN_MS = 60_000;
+const LOOK_EVERY_MS = 100;
+/** A member with a quorum answers within this time. Milliseconds. */
+const ANSWER_MS = 2000;
+/** What a drill writes and reads itself, beside its workload. */
+export const PROBE_KEY = Buffer.from('quorate-drill/probe');
+
+/** The cluster of a drill: who is who in it, and whether it is as expected. Throws NOT_FOUND once it is deleted, and as `signal` does. */
+export class Subject {
+  /** The nodes of the latest action, and who led before it. */
+  #chosen: readonly ClusterNode[] = [];
+  #ledBefore: MembersState['leader'] = null;
+
+  constructor(
+    readonly id: string,
+    readonly clusters: LocalClusters,
+    readonly client: EtcdClient,
+    readonly timeline: Timeline,
+    readonly signal: AbortSignal,
+  ) {}
+
+  get cluster(): Cluster {
+    const found = this.clusters.state.value.clusters.find(({ id }) => id === this.id);
+    if (!found) throw new Failure('NOT_FOUND', { what: 'cluster', name: this.id });
+    return found;
+  }
+
+  get running(): readonly ClusterNode[] {
+    return this.cluster.nodes.filter(({ state }) => 'pid' in state && state.kind !== 'paused');
+  }
+
+  get alarms(): readonly Alarm[] {
+    const errors = new Set(this.#members.rows.flatMap(({ status }) => status?.errors ?? []));
+    return [...errors].flatMap((error) => alarmIn(error) ?? []);
+  }
+
+  get #members(): MembersState {
+    return this.clusters.observer(this.id).state.value;
+  }
+
+  /** The nodes that a target means now; waits for a leader where it needs one. Throws DRILL_NO_TARGET. */
+  async choose(target: Target): Promise<readonly ClusterNode[]> {
+    if (target === 'leader' || target === 'minority') await this.#until(() => this.#members.leader !== null);
+    this.#ledBefore = this.#members.leader ?? this.#ledBefore;
+    this.#chosen = this.#meantBy(target);
+    if (this.#chosen.length === 0) throw new Failure('DRILL_NO_TARGET', { target });
+    return this.#chosen;
+  }
+
+  /** Whether it comes true in time. That writes are refused must be true at once. */
+  async expect(what: Expectation): Promise<boolean> {
+    return what === 'no-writes' ? this.#is(what) : this.#until(() => this.#is(what));
+  }
+
+  /** Whether that node itself answers a read. */
+  reads({ clientUrl }: ClusterNode, serializable: boolean): Promise<boolean> {
+    return succeeds(
+      this.client.callAt(clientUrl, kvCalls.range, { key: PROBE_KEY, serializable }, this.#briefly),
+    );
+  }
+
+  get #briefly() {
+    return { deadlineMs: ANSWER_MS, signal: this.signal };
+  }
+
+  #meantBy(target: Target): readonly ClusterNode[] {
+    const { nodes } = this.cluster;
+    const leader = nodes.filter(({ name }) => name === this.#members.leader?.name);
+    const followers = this.running.filter((node) => !leader.includes(node));
+    const quorum = quorumOf(nodes.length);
+    const groups: Partial<Record<Target, readonly ClusterNode[]>> = {
+      leader,
+      follower: followers.slice(-1),
+      survivor: this.running.slice(0, 1),
+      minority: [...leader, ...followers].slice(0, nodes.length - quorum),
+      majority: [...leader, ...followers].slice(0, quorum),
+      // The leader is last, so that a rolling restart needs one election.
+      all: [...nodes.filter((node) => !leader.includes(node)), ...leader],
+      same: nodes.filter(({ name }) => this.#chosen.some((node) => node.name === name)),
+    };
+    return groups[target] ?? nodes.filter(({ name }) => name === target);
+  }
+
+  async #is(what: Expectation): Promise<boolean> {
+    const { leader } = this.#members;
+    switch (what) {
+      case 'new-leader':
+        return leader !== null && leader.term !== this.#ledBefore?.term;
+      case 'no-leader':
+        return leader === null && this.running.every(({ state }) => state.kind !== 'up');
+      case 'healthy':
+        return this.#isHealthy();
+      case 'writes':
+        return this.#anyWrites(this.running.filter(({ name }) => name === leader?.name));
+      case 'no-writes': {
+        const chosen = this.#meantBy('same').filter((node) => this.running.includes(node));
+        return !(await this.#anyWrites(chosen.length > 0 ? chosen : this.running));
+      }
+      case 'snapshot':
+        return this.timeline.moments.some(
+          ({ node, what }) =>
+            what.kind === 'restores-snapshot' && this.#chosen.some(({ name }) => name === node),
+        );
+      case 'no-space':
+        return this.alarms.some(({ kind }) => kind === 'nospace');
+      case 'history-gone':
+        return range(this.client, { key: PROBE_KEY, revision: 1n }, this.#briefly).then(
+          () => false,
+          (error: unknown) => isFailure(error) && error.code === 'REVISION_COMPACTED',
+        );
+    }
+  }
+
+  /** A linearizable read shows that a node has a leader and has caught up. */
+  async #isHealthy(): Promise<boolean> {
+    const { nodes } = this.cluster;
+    if (nodes.some(({ state, joins, busy }) => state.kind !== 'up' || joins !== null || busy)) return false;
+    return (await Promise.all(nodes.map((node) => this.reads(node, false)))).every(Boolean);
+  }
+
+  async #anyWrites(nodes: readonly ClusterNode[]): Promise<boolean> {
+    const tries = nodes.map(({ clientUrl }) =>
+      succeeds(this.client.callAt(clientUrl, kvCalls.put, { key: PROBE_KEY }, this.#briefly)),
+    );
+    return (await Promise.all(tries)).some(Boolean);
+  }
+
+  async #until(isTrue: () => boolean | Promise<boolean>): Promise<boolean> {
+    for (const end = performance.now() + EXPECTED_WITHIN_MS; performance.now() < end;) {
+      this.signal.throwIfAborted();
+      if (await isTrue()) return true;
+      await pause(LOOK_EVERY_MS, this.signal);
+    }
+    return false;
+  }
+}
+
+/** Whether a call is answered without an expected failure. */
+export async function succeeds(call: Promise<unknown>): Promise<boolean> {
+  try {
+    await call;
+    return true;
+  } catch (error) {
+    if (isFailure(error)) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,80 @@
+import type { Fact, Story, StoryPart } from '@shared/contract/stories';
+import { absenceOf, type Evidence } from './roster';
+
+/** Sentences of one kind in a story, at most. The list of moments has the rest. */
+const MOST_ALIKE: Readonly<Partial<Record<Fact['kind'], number>>> = {
+  notices: 1,
+  refuses: 3,
+  'no-quorum': 1,
+};
+
+/** One story while it is being written. */
+export class Account {
+  readonly story: Story;
+  /** When its cause was seen; null when none was. */
+  #causeAt: number | null = null;
+  /** Rounds that have begun, the latest one included. */
+  #rounds = 0;
+  #raisedTo: string | null = null;
+
+  constructor(kind: Story['kind'], about: string | null, from: number) {
+    this.story = { kind, from, to: null, about, leader: null, parts: [] };
+  }
+
+  has(kind: Fact['kind']): boolean {
+    return this.story.parts.some(({ fact }) => fact.kind === kind);
+  }
+
+  /** The time from the cause to a moment. */
+  after({ at }: Evidence): number | null {
+    return this.#causeAt === null || at < this.#causeAt ? null : at - this.#causeAt;
+  }
+
+  /** Tells a fact from which times count, and with which the story begins. */
+  cause(moment: Evidence, fact: Fact): void {
+    this.story.from = this.#causeAt = moment.at;
+    this.tell(moment, fact);
+  }
+
+  /** Adds a sentence in its place in time, unless the story has one like it. */
+  tell({ at, node, index }: Evidence, fact: Fact): void {
+    const { parts } = this.story;
+    const alike = parts.filter((part) => part.fact.kind === fact.kind);
+    if (alike.length === MOST_ALIKE[fact.kind] || alike.some((part) => part.node === node)) return;
+    const part: StoryPart = { at, node, evidence: index, fact };
+    parts.splice(parts.findLastIndex((each) => each.at <= at) + 1, 0, part);
+  }
+
+  leaves(moment: Evidence): void {
+    this.tell(moment, { kind: 'leaves', how: absenceOf(moment), led: null });
+  }
+
+  returns(moment: Evidence): void {
+    const { kind } = moment.what;
+    const how = kind === 'starts' || kind === 'resumes' ? kind : 'healed';
+    this.tell(moment, { kind: 'returns', how, after: this.after(moment) });
+  }
+
+  /** A node begins a round: with pre-votes, or, where etcd has none, with a new term. */
+  stands(moment: Evidence): void {
+    const { what } = moment;
+    // A node that is handed the leadership stands because it is told to.
+    if (what.kind !== 'became' || this.has('hands-over')) return;
+    const ballot = what.role === 'candidate' ? 'vote' : 'pre-vote';
+    this.tell(moment, { kind: 'notices', ballot, after: this.after(moment) });
+    // One round that fails shows in the refusals.
+    if (this.#rounds > 1) {
+      const fact = { kind: 'in-vain', rounds: this.#rounds, raisedTo: this.#raisedTo } as const;
+      const told = this.story.parts.find((part) => part.fact.kind === fact.kind);
+      if (told) told.fact = fact;
+      else this.tell(moment, fact);
+    }
+    this.#rounds++;
+    if (ballot === 'vote') this.#raisedTo = what.term;
+  }
+
+  end(at: number, leader: string | null): void {
+    this.story.to = at;
+    this.story.leader = leader;
+  }
+}

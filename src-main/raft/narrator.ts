@@ -1,0 +1,233 @@
+import { CLUSTER, type Moment } from '@shared/contract/moments';
+import type { Fact, Story } from '@shared/contract/stories';
+import { MOST_LANES } from '@shared/contract/timeline';
+import { Account } from './account';
+import { absenceOf, type Evidence, isCandidacy, Roster } from './roster';
+
+/** What happened longer before an election is not told as its cause: five default election timeouts. Microseconds. */
+const RECENT = 5e6;
+/** Refusals that are remembered for an election whose story has not begun. */
+const MOST_REFUSALS = 16;
+
+/** One leader's time. */
+interface Reign {
+  readonly node: string;
+  readonly term: string;
+  /** The story of its election. */
+  readonly account: Account;
+  /** What may turn out to have ended it. */
+  omen: { readonly moment: Evidence; readonly fact: Fact } | null;
+}
+
+/** A moment, and what it changed for its node. */
+interface News {
+  readonly moment: Evidence;
+  readonly leaves: boolean;
+  readonly returns: boolean;
+  /** Whether it begins a round. A candidacy after a pre-vote continues one. */
+  readonly stands: boolean;
+}
+
+/**
+ * Tells the stories in a cluster's moments, which it hears in order: each change of leader, each loss of quorum, each node that was
+ * cut off. Every sentence rests on a moment; what nobody saw is left out. Each moment costs the same, however many came before.
+ */
+export class Narrator {
+  /** The oldest first. */
+  readonly stories: Story[] = [];
+  readonly #roster = new Roster();
+  readonly #cutOff = new Map<string, Account>();
+  #refusals: readonly Evidence[] = [];
+  #reign: Reign | null = null;
+  /** The story of the time without a leader, while that lasts. */
+  #vacancy: Account | null = null;
+  /** The node whose requests for votes are being logged. */
+  #asking: Evidence | null = null;
+  #heard = 0;
+
+  hear(told: Moment): void {
+    const moment = { ...told, index: this.#heard++ };
+    const { node, what } = moment;
+    if (node === CLUSTER) return;
+    const seat = this.#roster.of(node);
+    const [wasAbsent, wasAsking] = [seat.absence !== null, seat.standing.role === 'pre-candidate'];
+    this.#countVoters(moment);
+    this.#roster.take(moment);
+    const news = {
+      moment,
+      leaves: !wasAbsent && seat.absence !== null,
+      returns: wasAbsent && seat.absence === null,
+      stands: isCandidacy(moment) && !(wasAsking && seat.standing.role === 'candidate'),
+    };
+    if (what.kind === 'became' && what.role === 'leader') this.#elect(moment, what.term);
+    else if (what.kind === 'follows' && this.#isUntold(what.term))
+      this.#elect({ ...moment, node: what.peer }, what.term);
+    else if (this.#vacancy) this.#withoutLeader(this.#vacancy, news);
+    else this.#withLeader(news);
+    this.#roster.settle(moment);
+    this.#apart(news);
+  }
+
+  /** Whether the winner of a term has not told of it itself, perhaps because its log is missing. */
+  #isUntold(term: string): boolean {
+    return !this.#reign || BigInt(term) > BigInt(this.#reign.term);
+  }
+
+  #withLeader({ moment, leaves }: News): void {
+    const { node, what, at } = moment;
+    if (what.kind === 'votes' && what.refusal)
+      this.#refusals = [...this.#refusals, moment].slice(-MOST_REFUSALS);
+    const reign = this.#reign;
+    if (!reign) return;
+    const { term, account } = reign;
+    if (what.kind === 'disconnects' && what.peer === reign.node && at - (reign.omen?.moment.at ?? 0) > RECENT)
+      reign.omen = { moment, fact: { ...what, term } };
+    if (node !== reign.node) {
+      // What becomes of the leader before belongs to the story of its fall.
+      if (node !== account.story.about) return;
+      if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });
+      if (what.kind === 'follows') account.tell(moment, what);
+    } else if (leaves) this.#vacate(at).cause(moment, { kind: 'leaves', how: absenceOf(moment), led: term });
+    else if (what.kind === 'hands-over') reign.omen = { moment, fact: { kind: what.kind, peer: what.peer } };
+    else if (what.kind === 'steps-down') this.#loseQuorum(moment);
+    else if (what.kind === 'unseen' && what.why === 'no-answer')
+      this.#vacate(at).cause(moment, { kind: 'no-answer', term });
+    else if (what.kind === 'forced') {
+      const { hasPreVote } = this.#roster.of(node);
+      this.#vacate(at).cause(moment, { kind: 'toppled', peer: what.peer, term, hasPreVote });
+    }
+  }
+
+  /** The leader has stepped down by itself. */
+  #loseQuorum(moment: Evidence): void {
+    const account = this.#vacate(moment.at);
+    const last = this.#roster.absences.at(-1);
+    if (last && moment.at - last.at < RECENT)
+      account.cause(last, { kind: 'leaves', how: absenceOf(last), led: null });
+    account.tell(moment, { kind: 'steps-down', after: account.after(moment) });
+  }
+
+  #withoutLeader(account: Account, { moment, leaves, returns, stands }: News): void {
+    const { node, what } = moment;
+    if (leaves) account.leaves(moment);
+    if (returns) account.returns(moment);
+    if (stands && !this.#cutOff.has(node)) account.stands(moment);
+    if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });
+    if (what.kind === 'hands-over') account.tell(moment, { kind: what.kind, peer: what.peer });
+    tellRefusal(account, moment);
+    const leader = this.#reign && this.#roster.of(this.#reign.node);
+    if (!leader || leader.absence || leader.standing.role !== 'leader') return;
+    // It is back before anybody took its place.
+    if (what.kind === 'follows') {
+      account.tell(moment, what);
+      account.end(moment.at, what.peer);
+      this.#vacancy = null;
+    } else if (returns && !account.has('notices')) this.#forgetVacancy(account);
+  }
+
+  /** Once a candidate has asked everybody, the voters are known, and so is whether enough of them are there. */
+  #countVoters(moment: Evidence): void {
+    const asking = this.#asking;
+    if (moment.what.kind === 'asks') this.#asking = moment;
+    if (moment.what.kind === 'asks' || asking?.node !== moment.node) return;
+    this.#asking = null;
+    const voters = this.#roster.of(asking.node).round?.voters;
+    if (!this.#vacancy || !voters || voters.size > MOST_LANES) return;
+    const together = this.#roster.shortOfQuorum(voters);
+    if (together === null) return;
+    this.#vacancy.story.kind = 'no-quorum';
+    for (const absence of this.#roster.absences) if (voters.has(absence.node)) this.#vacancy.leaves(absence);
+    this.#vacancy.tell(asking, { kind: 'no-quorum', together, voters: voters.size });
+  }
+
+  #elect(moment: Evidence, term: string): void {
+    const { node, at } = moment;
+    if (this.#reign?.node === node && this.#reign.term === term && moment.line === null) {
+      // A remote leader answers again.
+      if (this.#vacancy) this.#forgetVacancy(this.#vacancy);
+      return;
+    }
+    // Logs with only milliseconds may have a follower's line before the leader's own.
+    const isKnown = this.#reign?.node === node && this.#reign.term === term;
+    const account = this.#vacancy ?? (isKnown ? this.#reign?.account : null) ?? this.#inHindsight(moment);
+    account.story.parts = account.story.parts.filter(({ fact }) => fact.kind !== 'leads');
+    const round = moment.what.kind === 'became' ? this.#roster.of(node).round : null;
+    if (round?.began.what.kind === 'became' && round.began.what.term === term) {
+      const { began, granted, voters } = round;
+      const figures = { votes: granted.size, voters: voters.size, took: at - began.at };
+      account.tell(moment, { kind: 'wins', term, after: account.after(began), ...figures });
+    } else account.tell(moment, { kind: 'leads', term, after: account.after(moment) });
+    for (const learner of this.#roster.learners)
+      account.tell({ ...moment, node: learner }, { kind: 'learner' });
+    account.end(at, node);
+    this.#reign = { node, term, account, omen: null };
+    this.#vacancy = null;
+    this.#refusals = [];
+  }
+
+  /** The beginning of a story that shows only by its election: nobody saw the leader go. */
+  #inHindsight(elected: Evidence): Account {
+    const omen = this.#reign?.omen;
+    const first = this.#roster.firstToStand(elected, RECENT);
+    const account = this.#vacate((first ?? elected).at);
+    const before = omen ? account.story.from - omen.moment.at : -1;
+    if (omen && before >= 0 && before < RECENT) account.cause(omen.moment, omen.fact);
+    if (first) account.stands(first);
+    for (const refusal of this.#refusals) if (refusal.at >= account.story.from) tellRefusal(account, refusal);
+    return account;
+  }
+
+  /** The story of a follower that is cut off while the others go on. */
+  #apart({ moment, leaves, returns, stands }: News): void {
+    const { node, what, at } = moment;
+    if (leaves && what.kind === 'reaches' && !this.#vacancy && !this.#cutOff.has(node)) {
+      const begun = this.#begin('cut-off', node, at);
+      begun.cause(moment, { kind: 'leaves', how: 'cut-off', led: null });
+      this.#cutOff.set(node, begun);
+    }
+    const account = this.#cutOff.get(node);
+    if (!account) return;
+    if (stands) account.stands(moment);
+    if (returns) account.returns(moment);
+    if (what.kind === 'follows') account.tell(moment, what);
+    const { absence, restless, standing } = this.#roster.of(node);
+    if (standing.role !== 'down' && (absence || restless)) return;
+    account.end(at, this.#reign?.node ?? null);
+    this.#cutOff.delete(node);
+  }
+
+  #vacate(from: number): Account {
+    this.#vacancy = this.#begin('election', this.#reign?.node ?? null, from);
+    // Who was cut off together with the leader is part of its story.
+    for (const [node, { story }] of this.#cutOff) {
+      const { absence } = this.#roster.of(node);
+      if (story.from !== from || !absence) continue;
+      this.#vacancy.leaves(absence);
+      this.#cutOff.delete(node);
+      this.#forget(story);
+    }
+    return this.#vacancy;
+  }
+
+  #begin(kind: Story['kind'], about: string | null, from: number): Account {
+    const account = new Account(kind, about, from);
+    this.stories.push(account.story);
+    return account;
+  }
+
+  /** The leader was away too briefly for anybody to notice, so far. */
+  #forgetVacancy({ story }: Account): void {
+    this.#forget(story);
+    this.#vacancy = null;
+  }
+
+  #forget(story: Story): void {
+    this.stories.splice(this.stories.lastIndexOf(story), 1);
+  }
+}
+
+function tellRefusal(account: Account, moment: Evidence): void {
+  const { what } = moment;
+  if (what.kind === 'votes' && what.refusal)
+    account.tell(moment, { kind: 'refuses', peer: what.peer, refusal: what.refusal });
+}

@@ -1,0 +1,121 @@
+import type { Moment } from '@shared/contract/moments';
+import type { Absence } from '@shared/contract/stories';
+import { quorumOf } from '@shared/etcd/quorum';
+import { type Standing, standingAfter, UNKNOWN } from './standing';
+
+/** A moment, and its index in the timeline. */
+export interface Evidence extends Moment {
+  readonly index: number;
+}
+
+/** A node's latest candidacy. */
+interface Round {
+  readonly began: Evidence;
+  /** A candidate asks every voter, so these are all of them. */
+  readonly voters: Set<string>;
+  readonly granted: Set<string>;
+}
+
+interface Seat {
+  standing: Standing;
+  /** How many other nodes it reaches. */
+  others: number;
+  /** What keeps it from taking part; null when nothing does. */
+  absence: Evidence | null;
+  /** When it first stood for election, since it last knew a leader. */
+  restless: Evidence | null;
+  round: Round | null;
+  hasPreVote: boolean;
+}
+
+/** What is known of each node, up to the latest moment. */
+export class Roster {
+  readonly #seats = new Map<string, Seat>();
+
+  of(node: string): Readonly<Seat> {
+    return this.#seatOf(node);
+  }
+
+  /** The moments at which the voters that are absent now left, the earliest first. */
+  get absences(): readonly Evidence[] {
+    return [...this.#seats.values()]
+      .flatMap(({ absence, standing }) => (absence && !standing.isLearner ? [absence] : []))
+      .sort((one, other) => one.index - other.index);
+  }
+
+  /** The learners that run. */
+  get learners(): readonly string[] {
+    return [...this.#seats].flatMap(([node, { standing, absence }]) =>
+      standing.isLearner && !absence ? [node] : [],
+    );
+  }
+
+  take(moment: Evidence): void {
+    const { node, what } = moment;
+    const seat = this.#seatOf(node);
+    seat.standing = standingAfter(seat.standing, what);
+    if (runs(seat) && !seat.standing.isCutOff) seat.absence = null;
+    else seat.absence ??= moment;
+    if (what.kind === 'reaches') seat.others = what.others;
+    if (what.kind === 'asks') seat.round?.voters.add(what.peer);
+    if (what.kind === 'hears' && what.granted) seat.round?.granted.add(what.peer);
+    if (!isCandidacy(moment)) return;
+    seat.restless ??= moment;
+    seat.round = { began: moment, voters: new Set([node]), granted: new Set([node]) };
+    seat.hasPreVote ||= seat.standing.role === 'pre-candidate';
+  }
+
+  /** Call it after a moment has been told: a node that knows a leader, or starts again, has given up standing. */
+  settle({ node, what }: Moment): void {
+    const seat = this.#seatOf(node);
+    if (what.kind === 'follows' || what.kind === 'starts' || seat.standing.role === 'leader')
+      seat.restless = null;
+  }
+
+  /** The first candidacy that led to an election: the winner's, or another one that began at most `within` before that. */
+  firstToStand(elected: Moment, within: number): Evidence | undefined {
+    const since = (this.#seats.get(elected.node)?.restless ?? elected).at - within;
+    return [...this.#seats.values()]
+      .flatMap(({ restless }) => (restless && restless.at >= since ? [restless] : []))
+      .sort((one, other) => one.index - other.index)[0];
+  }
+
+  /** How many of these voters can work together at most, if that is known to be no majority. */
+  shortOfQuorum(voters: ReadonlySet<string>): number | null {
+    const running = [...voters].map((node) => this.#seats.get(node) ?? newSeat()).filter(runs);
+    const together = Math.min(running.length, Math.max(0, ...running.map(({ others }) => others + 1)));
+    return together < quorumOf(voters.size) ? together : null;
+  }
+
+  #seatOf(node: string): Seat {
+    const seat = this.#seats.get(node) ?? newSeat();
+    this.#seats.set(node, seat);
+    return seat;
+  }
+}
+
+export function isCandidacy({ what }: Moment): boolean {
+  return what.kind === 'became' && (what.role === 'pre-candidate' || what.role === 'candidate');
+}
+
+/** How a node left, by the moment that `Roster` gives as its absence. */
+export function absenceOf({ what }: Moment): Absence {
+  if (what.kind === 'ends') return what.how;
+  if (what.kind === 'pauses') return 'paused';
+  return what.kind === 'stops' ? 'stopped' : 'cut-off';
+}
+
+function newSeat(): Seat {
+  return {
+    standing: UNKNOWN,
+    others: Infinity,
+    absence: null,
+    restless: null,
+    round: null,
+    hasPreVote: false,
+  };
+}
+
+function runs({ standing }: Seat): boolean {
+  return standing.role !== 'down' && !standing.isPaused;
+}

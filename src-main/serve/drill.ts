@@ -1,0 +1,136 @@
+import { copyFile, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { drillSize } from '@shared/contract/drill-script';
+import type { DrillOrder } from '@shared/contract/drills';
+import { shown } from '@shared/visible-text';
+import * as v from 'valibot';
+import { errorText } from '../base/failure';
+import { dataFolderPath } from '../base/files/data-folder';
+import { DisposableStore } from '../base/lifecycle';
+import { silentLog } from '../base/log';
+import { texts } from '../base/texts';
+import { Drill } from '../drills/drill';
+import { builtIn, readDrillFile } from '../drills/library';
+import { readDrill } from '../drills/read-drill';
+import { type Ground, openGround } from '../ground';
+import { SettingsStore } from '../settings/settings';
+import { headlessHost } from './host';
+
+// npm run drill: runs one drill without a window, in a temporary data folder.
+
+const [HELD, NOT_HELD, NOT_RUN] = [0, 1, 2];
+const text = { type: 'string' } as const;
+const options = {
+  nodes: text,
+  etcd: text,
+  html: text,
+  record: text,
+  json: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
+
+const tell = (line: string) => process.stderr.write(`${String(shown(line, true))}\n`);
+
+async function main(parts: DisposableStore, signal: AbortSignal): Promise<number> {
+  const { values, positionals } = parseArgs({ options, allowPositionals: true });
+  const [name] = positionals;
+  if (values.help || name === undefined || positionals.length > 1) {
+    process.stdout.write(`${texts.drill.usage([...builtIn.keys()])}\n`);
+    return values.help ? HELD : NOT_RUN;
+  }
+  const script = await scriptOf(name);
+  const nodes = Number(values.nodes ?? script.nodes);
+  if (!v.is(drillSize, nodes)) throw new Error(texts.drill.wrongSize);
+  const ground = await temporaryGround(parts, values.etcd);
+  signal.throwIfAborted();
+  const drill = parts.add(
+    new Drill({ script, nodes, etcdPath: etcdOf(ground, values.etcd), isStepwise: false }, ground),
+  );
+  signal.addEventListener('abort', () => drill.dispose());
+  tellSteps(drill);
+  await drill.ended;
+  const { phase, cluster } = drill.state.value;
+  if (phase.kind === 'failed') tell(texts.drill.failed(phase.failure));
+  process.stdout.write(drill.report(values.json ? 'json' : 'md') ?? '');
+  if (values.record && cluster) {
+    const { path } = await ground.recordings.save({ kind: 'local', cluster: cluster.id }, script.title);
+    await copyFile(path, values.record);
+  }
+  if (phase.kind !== 'ended') return NOT_RUN;
+  if (values.html) await writeFile(values.html, drill.report('html') ?? '');
+  return phase.report.outcome === 'held' ? HELD : NOT_HELD;
+}
+
+async function scriptOf(name: string): Promise<DrillOrder['script']> {
+  const yaml = builtIn.get(name) ?? (await readDrillFile(name).catch(() => null));
+  if (yaml === null) throw new Error(texts.drill.notFound(name));
+  const { script, problems } = await readDrill(yaml);
+  if (!script) throw new Error(problems.map(texts.drill.problem).join('\n'));
+  return script;
+}
+
+/** Finds the etcds that the app has installed, too, but leaves its data folder alone. */
+async function temporaryGround(parts: DisposableStore, etcd: string | undefined): Promise<Ground> {
+  const dataFolder = await mkdtemp(join(tmpdir(), 'quorate-'));
+  parts.defer(() => rm(dataFolder, { recursive: true, force: true }));
+  // Drills that run at the same time must not all try the same ports first.
+  process.env['QUORATE_FIRST_PORT'] ??= String(12_000 + (process.pid % 400) * 20);
+  const installed = join(dataFolderPath(), 'etcd');
+  const versions = await readdir(installed).catch(() => []);
+  const folders = [
+    ...(etcd && /[/\\]/.test(etcd) ? [dirname(resolve(etcd))] : []),
+    ...versions.reverse().map((each) => join(installed, each)),
+  ];
+  const path = [...folders, process.env['PATH']].join(delimiter);
+  return openGround(
+    {
+      dataFolder,
+      settings: new SettingsStore(dataFolder, silentLog),
+      host: headlessHost(__dirname, false),
+      log: silentLog,
+      path,
+    },
+    parts,
+  );
+}
+
+function etcdOf({ toolchain }: Ground, wanted = ''): string {
+  const usable = toolchain.state.value.installs.filter(({ problem }) => problem === null);
+  const found = usable.find(
+    ({ path, version }) =>
+      wanted === '' || path === resolve(wanted) || `${version ?? ''}.`.startsWith(`${wanted}.`),
+  );
+  if (!found)
+    throw new Error(
+      texts.drill.noEtcd(
+        wanted,
+        usable.flatMap(({ version }) => version ?? []),
+      ),
+    );
+  return found.path;
+}
+
+function tellSteps({ state }: Drill): void {
+  let told = -1;
+  state.onChange(() => {
+    const { step, steps, phase } = state.value;
+    if (phase.kind !== 'acting' || step === told) return;
+    told = step;
+    tell(`${step + 1}/${steps.length} ${steps[step]?.title ?? ''}`);
+  });
+}
+
+const parts = new DisposableStore();
+const abort = new AbortController();
+for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.on(signal, () => abort.abort());
+// A reader that has gone must not keep the nodes from being stopped.
+for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+void main(parts, abort.signal)
+  .finally(() => parts.dispose())
+  .catch((error: unknown) => {
+    tell(errorText(error));
+    return NOT_RUN;
+  })
+  .then((code) => process.stdout.write('', () => process.exit(code)));

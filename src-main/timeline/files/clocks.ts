@@ -1,0 +1,72 @@
+import type { Moment } from '@shared/contract/moments';
+import type { Clock } from '@shared/contract/timeline';
+
+/** A message of only one direction that seems to take longer than this shows a wrong clock. Microseconds. */
+const SLOWEST_MESSAGE = 100_000;
+
+/** `at(a, b)`: by how much the clock of node `b` can be ahead of that of node `a`, at most. */
+type Bounds = (from: number, to: number) => number;
+
+/**
+ * Estimates how the nodes' clocks differ, as NTP does: no message arrives before it was sent, so a request for a vote and its answer
+ * bound the difference from both sides. The middle is the estimate, and half the distance its error. Pre-votes are of no use: they
+ * repeat within a term. Assumes that each clock was off by the same amount all the time.
+ */
+export function estimateClocks(nodes: readonly string[], moments: readonly Moment[]): Clock[] {
+  const direct = fastestMessages(nodes, moments);
+  // etcd 3.4 cuts its times to milliseconds. Clocks that drift need more slack until the bounds agree.
+  let slack = moments.every(({ at }) => at % 1000 === 0) ? 1000 : 1;
+  let bounds = closure(direct, slack);
+  while (nodes.some((_, node) => bounds(node, node) < 0)) bounds = closure(direct, (slack *= 2));
+  const partners = nodes.map((_, one) => nodes.filter((__, other) => bounds(one, other) < Infinity).length);
+  const base = partners.indexOf(Math.max(...partners));
+  const isOff = direct.some((row) => row.some((took) => took < -1000));
+  const clocks = nodes.map((node, index): Clock => {
+    const [least, most] = [-bounds(index, base), bounds(base, index)];
+    if (index === base) return { node, ahead: 0, error: 0, isCorrected: false };
+    if (most === Infinity) return { node, ahead: null, error: null, isCorrected: false };
+    if (least === -Infinity) {
+      const ahead = most - slack;
+      return { node, ahead, error: null, isCorrected: isOff || ahead > SLOWEST_MESSAGE };
+    }
+    const error = Math.max(slack, Math.ceil((most - least) / 2));
+    return {
+      node,
+      ahead: Math.round((least + most) / 2),
+      error,
+      isCorrected: isOff || least > 0 || most < 0,
+    };
+  });
+  return [...clocks.splice(base, 1), ...clocks];
+}
+
+/** For each pair of nodes, the least time from the sender's line to the receiver's, by their own clocks. */
+function fastestMessages(nodes: readonly string[], moments: readonly Moment[]): number[][] {
+  const fastest = nodes.map(() => nodes.map(() => Infinity));
+  const votes = new Map<string, number>();
+  const keyOf = (...parts: readonly string[]) => JSON.stringify(parts);
+  for (const { at, node, what } of moments)
+    // A node that still hears its leader logs its own term, not that of the request.
+    if (what.kind === 'votes' && what.ballot === 'vote' && what.refusal !== 'hears-leader')
+      votes.set(keyOf(node, what.peer, what.term), at);
+  for (const { at, node, what } of moments) {
+    if ((what.kind !== 'asks' && what.kind !== 'hears') || what.ballot !== 'vote') continue;
+    const votedAt = votes.get(keyOf(what.peer, node, what.term));
+    if (votedAt === undefined) continue;
+    const [from, to, took] =
+      what.kind === 'asks' ? [node, what.peer, votedAt - at] : [what.peer, node, at - votedAt];
+    const [row, column] = [fastest[nodes.indexOf(from)], nodes.indexOf(to)];
+    if (row) row[column] = Math.min(row[column] ?? Infinity, took);
+  }
+  return fastest;
+}
+
+/** The bounds that follow over third nodes (Floyd and Warshall). */
+function closure(direct: readonly (readonly number[])[], slack: number): Bounds {
+  const rows = direct.map((row, from) => row.map((took, to) => (from === to ? 0 : took + slack)));
+  const bounds: Bounds = (from, to) => rows[from]?.[to] ?? Infinity;
+  for (const via of rows.keys())
+    for (const [from, row] of rows.entries())
+      for (const to of row.keys()) row[to] = Math.min(bounds(from, to), bounds(from, via) + bounds(via, to));
+  return bounds;
+}

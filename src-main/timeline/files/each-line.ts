@@ -1,0 +1,28 @@
+import { Breather } from '../../base/pace/slices';
+import { LineSplitter } from '../../logs/line-splitter';
+
+/** No line of etcd or of a recording is longer. Bytes. */
+export const LONGEST_LINE = 2 ** 16;
+/** Bytes between two looks at the clock. */
+const AT_ONCE = 2 ** 14;
+
+export type Chunks = Iterable<Buffer> | AsyncIterable<Buffer>;
+
+/** Calls `take` with each line of a file, in slices of time. Rejects as `signal` and `take` do. */
+export async function eachLine(
+  chunks: Chunks,
+  signal: AbortSignal | undefined,
+  take: (text: string) => void,
+): Promise<void> {
+  const splitter = new LineSplitter(LONGEST_LINE);
+  const breather = new Breather();
+  for await (const chunk of chunks) {
+    for (let at = 0; at < chunk.length; at += AT_ONCE) {
+      for (const { text } of splitter.push(chunk.subarray(at, at + AT_ONCE))) take(text);
+      if (breather.isDue) await breather.breathe();
+      signal?.throwIfAborted();
+    }
+  }
+  const last = splitter.end();
+  if (last) take(last.text);
+}

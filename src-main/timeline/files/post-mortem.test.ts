@@ -1,0 +1,71 @@
+import { readFileSync } from 'node:fs';
+import { isoOf } from '@shared/micros';
+import { expect, it } from 'vitest';
+import { momentsOf, wins } from '../../raft/moments.fixture';
+import { postMortem } from './post-mortem';
+
+const moments = momentsOf([...wins(1000, 'a', 'b', 2), ...wins(9000, 'b', 'c', 3)]);
+const fileOf = (text: string, name = 'etcd.log') => ({ name, chunks: [Buffer.from(text)] });
+
+function logOf(
+  wrap: (node: string, json: string) => string,
+  ahead: Readonly<Record<string, number>> = {},
+): string {
+  const json = ({ at, node, line }: (typeof moments)[number]) =>
+    JSON.stringify({ level: 'info', ts: isoOf(1.7e15 + at + (ahead[node] ?? 0)), msg: line });
+  return moments.map((moment) => wrap(moment.node, json(moment))).join('\r\n');
+}
+const bare = (_node: string, json: string) => json;
+
+it.each<[tool: string, wrap: typeof bare, leaders: readonly string[]]>([
+  ['no tool', bare, ['a', 'b']],
+  ['journalctl', (node, json) => `Dec 24 10:00:00 host-${node} etcd[812]: ${json}`, ['host-a', 'host-b']],
+  [
+    'journalctl -o json',
+    (node, json) => JSON.stringify({ _HOSTNAME: `host-${node}`, MESSAGE: json }),
+    ['host-a', 'host-b'],
+  ],
+  ['docker compose', (node, json) => `\x1b[36metcd-${node}-1  | \x1b[0m${json}`, ['etcd-a-1', 'etcd-b-1']],
+  ['Docker’s files', (_, json) => JSON.stringify({ log: `${json}\n`, stream: 'stderr' }), ['a', 'b']],
+  ['kubectl', (node, json) => `[pod/etcd-${node}/etcd] 2026-12-24T10:00:00.1Z ${json}`, ['etcd-a', 'etcd-b']],
+])('one mixed file is sorted by node, as %s writes it', async (_tool, wrap, leaders) => {
+  const found = await postMortem([fileOf(`-- Boot 4f2a --\n${logOf(wrap)}`)]);
+  expect(found.moments.filter(({ line }) => line?.includes('became leader')).map(({ node }) => node)).toEqual(
+    leaders,
+  );
+  expect(found.head.origin).toMatchObject({ skipped: 1, clocks: Array(3).fill({ isCorrected: false }) });
+});
+
+it('clocks are corrected over third nodes, with an error that grows on the way', async () => {
+  const found = await postMortem([fileOf(logOf(bare, { b: 3e6, c: -40e6 }))]);
+  const clocks = [
+    { node: 'a' },
+    { node: 'b', ahead: 3e6, error: 2000 },
+    { node: 'c', ahead: -40e6, error: 4000 },
+  ];
+  expect(found.head.origin).toMatchObject({ clocks });
+  expect(found.moments).toEqual((await postMortem([fileOf(logOf(bare))])).moments);
+});
+
+it('a file that is given twice counts once', async () => {
+  const file = fileOf(logOf(bare));
+  expect((await postMortem([file, file])).lines).toHaveLength(moments.length);
+});
+
+it.each(['3.4', '3.5', '3.6', '3.7'])('a recorded log of etcd %s has its elections', async (version) => {
+  const found = await postMortem([fileOf(readFileSync(`src-main/logs/samples/etcd-${version}.log`, 'utf8'))]);
+  expect(found.head.recording).toContain('n1');
+  expect(found.moments.some(({ what }) => what.kind === 'became' && what.role === 'leader')).toBe(true);
+});
+
+const line = (msg: string) => `{"ts":"2026-12-24T10:00:00Z","msg":"${msg}"}\n`;
+it.each([
+  ['no-json', '2021-01-01 10:00:00.000000 I | raft: a became leader at term 2'],
+  ['no-raft', line('compacted')],
+  [
+    'too-many-nodes',
+    Array.from({ length: 40 }, (_, id) => line(`${id + 1} became leader at term 2`)).join(''),
+  ],
+])('logs are refused as %s', async (why, text) => {
+  await expect(postMortem([fileOf(text)])).rejects.toMatchObject({ code: 'IMPORT_REFUSED', data: { why } });
+});

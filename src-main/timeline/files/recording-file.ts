@@ -1,0 +1,131 @@
+import { rename, rm } from 'node:fs/promises';
+import { type ClientNews, clientSample, type Moment, moment, period } from '@shared/contract/moments';
+import { type LogLine, logLine, type RecordingHead, recordingHead } from '@shared/contract/timeline';
+import * as v from 'valibot';
+import { Failure } from '../../base/failure';
+import { onDisk } from '../../base/files/file-failure';
+import { FileFormat } from '../../base/files/file-format';
+import { openRegular } from '../../base/files/regular-file';
+import { sortedInSlices } from '../../base/pace/slices';
+import { PRIVATE_FILE } from '../../base/private';
+import { fieldsText, type LogRecord } from '../../logs/record';
+import { type Chunks, eachLine, LONGEST_LINE } from './each-line';
+
+/*
+ * A recording is lines of JSON: its head, then `[kind, item]` for each moment, sample, outage and log line, each kind in the
+ * order of time, then `["end"]`.
+ */
+
+export interface Content extends ClientNews {
+  readonly head: RecordingHead;
+  readonly moments: readonly Moment[];
+  readonly lines: readonly LogLine[];
+}
+
+const format = FileFormat.first(recordingHead);
+const schemas = { moments: moment, samples: clientSample, outages: period, lines: logLine };
+type Kind = keyof typeof schemas;
+const KINDS = ['moments', 'samples', 'outages', 'lines'] as const satisfies readonly Kind[];
+const item = v.tuple([v.picklist(KINDS), v.unknown()]);
+const END = '["end"]';
+/** Characters of a log line that are kept. */
+const LONGEST_TEXT = 2000;
+const WRITTEN_AT_ONCE = 1000;
+
+export function lineOf(record: LogRecord, node: string, at: number): LogLine {
+  const text = [record.message, ...fieldsText(record)].join('  ').slice(0, LONGEST_TEXT);
+  return { at, node, level: record.level, text };
+}
+
+/** Whether a file begins as a recording does, of whichever version. */
+export function isRecording([first]: readonly Buffer[]): boolean {
+  return /^\{"version":\d+,"recording":/.test(first?.toString('utf8', 0, 40) ?? '');
+}
+
+/** Writes the whole file or none. Throws as `fileFailure`. */
+export function writeRecording(path: string, content: Content): Promise<void> {
+  const unfinished = `${path}.tmp`;
+  return onDisk(path, 'write', async () => {
+    const lines = await sortedInSlices(undefined, content.lines, (one, other) => one.at - other.at);
+    const file = await openRegular(unfinished, 'replace', PRIVATE_FILE);
+    try {
+      await file.writeFile(`${JSON.stringify({ version: format.version, ...content.head })}\n`);
+      for (const kind of KINDS) {
+        const items = { ...content, lines }[kind];
+        for (let at = 0; at < items.length; at += WRITTEN_AT_ONCE) {
+          const texts = items
+            .slice(at, at + WRITTEN_AT_ONCE)
+            .map((each) => `${JSON.stringify([kind, each])}\n`);
+          await file.writeFile(texts.join(''));
+        }
+      }
+      await file.writeFile(`${END}\n`);
+      await file.sync();
+      await file.close();
+      await rename(unfinished, path);
+    } finally {
+      await file.close();
+      await rm(unfinished, { force: true });
+    }
+  });
+}
+
+/** Reads only the first line. Throws as `parseRecording`, and Node's system errors. */
+export async function readHead(path: string): Promise<RecordingHead> {
+  const file = await openRegular(path, 'read');
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(LONGEST_LINE)).finally(() => file.close());
+  return headOf(buffer.toString('utf8', 0, bytesRead).split('\n', 1).join(), path);
+}
+
+/** Throws as `parseRecording` and `fileFailure`. */
+export function readRecording(path: string, signal?: AbortSignal): Promise<Content> {
+  return onDisk(path, 'read', async () =>
+    parseRecording((await openRegular(path, 'read')).createReadStream(), path, signal),
+  );
+}
+
+/** Throws FILE_NEWER; RECORDING_DAMAGED for a line that is wrong or out of order, and for a file that is cut short. */
+export async function parseRecording(chunks: Chunks, path: string, signal?: AbortSignal): Promise<Content> {
+  const items: { [K in Kind]: v.InferOutput<(typeof schemas)[K]>[] } = {
+    moments: [],
+    samples: [],
+    outages: [],
+    lines: [],
+  };
+  const read: { head: RecordingHead | null; line: number; isWhole: boolean } = {
+    head: null,
+    line: 0,
+    isWhole: false,
+  };
+  const damaged = (cause?: unknown) => new Failure('RECORDING_DAMAGED', { path, line: read.line }, { cause });
+  const take = (text: string) => {
+    const [kind, data] = v.parse(item, JSON.parse(text));
+    const each = v.parse(schemas[kind], data, { abortEarly: true });
+    const alike: (typeof each)[] = items[kind];
+    const last = alike.at(-1);
+    if (last && 'at' in last && 'at' in each && each.at < last.at) throw new RangeError('order');
+    alike.push(each);
+  };
+  await eachLine(chunks, signal, (text) => {
+    if (read.line++ === 0) read.head = headOf(text, path);
+    else if (text === END) read.isWhole = true;
+    else {
+      try {
+        take(text);
+      } catch (error) {
+        throw damaged(error);
+      }
+    }
+  });
+  if (!read.head || !read.isWhole) throw damaged();
+  return { head: read.head, ...items };
+}
+
+function headOf(text: string, path: string): RecordingHead {
+  const head = format.parse(text);
+  if (head.kind === 'newer')
+    throw new Failure('FILE_NEWER', { path, version: head.version, known: head.known });
+  if (head.kind === 'damaged' || head.content.to < head.content.from)
+    throw new Failure('RECORDING_DAMAGED', { path, line: 1 });
+  return head.content;
+}

@@ -1,0 +1,127 @@
+import { reachedBy } from '@shared/contract/links';
+import type { Cluster, NodeState } from '@shared/contract/local';
+import type { MembersState } from '@shared/contract/members';
+import { CLUSTER, type Happening } from '@shared/contract/moments';
+import { quorumOf } from '@shared/etcd/quorum';
+import { type Disposable, DisposableStore } from '../../base/lifecycle';
+import type { Live } from '../../base/live';
+import type { NodeLog } from '../../logs/node-log';
+import { LogReader } from '../../raft/log-reader';
+import { followLags, type Tell, type Told, teller } from './status-feed';
+
+/** Feeds the timeline of a local cluster with its nodes' logs, and with what no log has: a killed node writes nothing. */
+export class LocalFeed implements Disposable {
+  readonly #timeline: Told;
+  readonly #tell: Tell;
+  readonly #members: Live<MembersState>;
+  readonly #logOf: (node: string) => NodeLog;
+  readonly #store = new DisposableStore();
+  readonly #logs = new Map<string, NodeLog>();
+  #cluster: Cluster | null = null;
+
+  constructor(timeline: Told, members: Live<MembersState>, logOf: (node: string) => NodeLog) {
+    this.#timeline = timeline;
+    this.#tell = teller(timeline);
+    this.#members = members;
+    this.#logOf = logOf;
+    this.#store.add(followLags(members, this.#tell));
+  }
+
+  /** The logs of all nodes, read up to now. Those of nodes that never ran in this app are not read before. */
+  async logs(): Promise<readonly NodeLog[]> {
+    const unread = this.#cluster?.nodes.filter(({ name }) => !this.#logs.has(name)) ?? [];
+    for (const { name } of unread) this.#follow(name);
+    const logs = [...this.#logs.values()];
+    await Promise.all(logs.map((log) => log.flush()));
+    for (const { name, state } of this.#cluster?.nodes ?? []) {
+      const log = unread.some((node) => node.name === name) ? this.#logs.get(name) : undefined;
+      const last = log?.entry(log.next - 1);
+      if (last && !('pid' in state)) this.#tell(name, { kind: 'unseen', why: 'log-ends' }, last.order);
+    }
+    return logs;
+  }
+
+  /** Takes each state of the cluster. */
+  take(cluster: Cluster): void {
+    const before = this.#cluster;
+    this.#cluster = cluster;
+    if (before === cluster) return;
+    for (const { name, state } of cluster.nodes) {
+      if ('pid' in state) this.#follow(name);
+      const was = before?.nodes.find((node) => node.name === name)?.state;
+      const change = changeOf(was ?? { kind: 'stopped' }, state);
+      if (change)
+        this.#tell(name, change.what, change.at === undefined ? undefined : Date.parse(change.at) * 1000);
+    }
+    if (before) this.#takeFaults(before, cluster);
+  }
+
+  dispose(): Promise<void> {
+    return this.#store.dispose();
+  }
+
+  #follow(node: string): void {
+    const log = this.#logOf(node);
+    if (this.#logs.get(node) === log) return;
+    this.#logs.set(node, log);
+    const reader = new LogReader(node);
+    const read = (seq: number) => {
+      const entry = log.entry(seq);
+      const moment = entry && reader.read(entry.row, entry.order);
+      if (reader.memberId !== null) this.#timeline.name(reader.memberId, node);
+      // The app knows why a connection broke, and tells that instead.
+      if (moment && moment.what.kind !== 'disconnects') this.#timeline.add(moment);
+    };
+    for (let seq = log.first; seq < log.next; seq++) read(seq);
+    this.#store.add(log.onRecord(({ seq }) => read(seq)));
+  }
+
+  #takeFaults(before: Cluster, now: Cluster): void {
+    const only = (one: Cluster, other: Cluster) =>
+      one.faults.filter(({ id }) => other.faults.every((each) => each.id !== id));
+    const [over, begun] = [only(before, now), only(now, before)];
+    if (over.length + begun.length === 0) return;
+    const at = (begun[0] ? Date.parse(begun[0].at) : Date.now()) * 1000;
+    for (const { fault } of over) this.#tell(CLUSTER, { kind: 'fault', fault, isOver: true }, at);
+    for (const { fault } of begun) this.#tell(CLUSTER, { kind: 'fault', fault, isOver: false }, at);
+    const names = now.nodes.map(({ name }) => name);
+    const voters = this.#members.value.voters ?? names;
+    const reachOf = ({ faults }: Cluster) =>
+      reachedBy(
+        faults.map(({ fault }) => fault),
+        names,
+      );
+    const reachedBefore = reachOf(before);
+    for (const [node, reached] of reachOf(now)) {
+      if (reached.join() === reachedBefore.get(node)?.join()) continue;
+      const lost = voters.filter((voter) => names.includes(voter) && !reached.includes(voter));
+      const isCutOff = voters.length - lost.length < quorumOf(voters.length);
+      this.#tell(node, { kind: 'reaches', others: reached.length - 1, of: names.length - 1, isCutOff }, at);
+    }
+  }
+}
+
+/** What happened between two states of a process, and when if not now; null for what its log tells better, or what is no news. */
+function changeOf(
+  before: NodeState,
+  now: NodeState,
+): { readonly what: Happening; readonly at?: string } | null {
+  if (now.kind === 'paused')
+    return before.kind === 'paused' ? null : { what: { kind: 'pauses' }, at: now.since };
+  if (!('pid' in before)) return null;
+  switch (now.kind) {
+    case 'crashed':
+      return { what: { kind: 'ends', how: now.byUs ? 'killed' : 'crashed' }, at: now.at };
+    case 'exited':
+      return { what: { kind: 'ends', how: 'exited' }, at: now.at };
+    case 'stopped':
+      return { what: { kind: 'ends', how: 'stopped' } };
+    case 'starting':
+    case 'up':
+    case 'unhealthy':
+      return before.kind === 'paused' ? { what: { kind: 'resumes' } } : null;
+    case 'stopping':
+    case 'failed':
+      return null;
+  }
+}

@@ -1,0 +1,88 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { MemberRow, MembersState } from '@shared/contract/members';
+import { type Happening, LONGEST_NAME, type Moment } from '@shared/contract/moments';
+import { type Disposable, DisposableStore } from '../../base/lifecycle';
+import type { Live } from '../../base/live';
+
+/** What a feed needs of a timeline. */
+export interface Told {
+  add(moment: Moment): void;
+  name(memberId: string, node: string): void;
+}
+
+/** Tells what the app did or saw; `at` is microseconds since 1970, and now by default. */
+export type Tell = (node: string, what: Happening, at?: number) => void;
+
+export function teller(timeline: Told): Tell {
+  return (node, what, at = Date.now() * 1000) =>
+    timeline.add({ at, node: node.slice(0, LONGEST_NAME), what, line: null });
+}
+
+/** A follower learns with the next message what is committed, so a few entries are no lag. */
+const LEAST_LAG = 20;
+/** A lag that lasts is told this often. Milliseconds. */
+const LAG_EVERY_MS = 900;
+
+/** Tells how far followers are behind. Each answer is compared with the leader's answer before it, so the lag is at least that. */
+export function followLags(members: Live<MembersState>, tell: Tell): Disposable {
+  const told = new Map<string, { readonly entries: number; readonly tick: number }>();
+  let before = members.value;
+  return members.onChange(() => {
+    const { rows, leader } = before;
+    before = members.value;
+    const committed = rows.find(({ status }) => status?.memberId === leader?.memberId)?.status?.raftIndex;
+    if (!committed) return;
+    for (const { name, endpoint, status, at, failure } of members.value.rows) {
+      if (failure || !status?.raftIndex || rows.some((row) => row.endpoint === endpoint && row.at === at))
+        continue;
+      const behind = Math.min(Number(committed) - Number(status.raftIndex), Number.MAX_SAFE_INTEGER);
+      const entries = behind < LEAST_LAG ? 0 : behind;
+      const last = told.get(endpoint) ?? { entries: 0, tick: -Infinity };
+      if (entries === last.entries || performance.now() - last.tick < LAG_EVERY_MS) continue;
+      told.set(endpoint, { entries, tick: performance.now() });
+      tell(name, { kind: 'lags', entries });
+    }
+  });
+}
+
+/** Feeds the timeline of a remote cluster with what its members' status shows: who leads and in which term, but no votes. */
+export function followStatus(members: Live<MembersState>, timeline: Told): Disposable {
+  const tell = teller(timeline);
+  const told = new Map<string, readonly Happening[]>();
+  const take = () => {
+    const { rows, voters, clusters } = members.value;
+    // Members have their names once they are listed.
+    const known = voters === null || clusters !== null ? [] : rows.filter(({ status }) => status !== null);
+    // Of several endpoints of one member, one that answers counts.
+    const byName = new Map(
+      known
+        .toSorted((one, other) => Number(!one.failure) - Number(!other.failure))
+        .map((row) => [row.name, row]),
+    );
+    for (const name of told.keys()) if (!byName.has(name)) forget(name);
+    for (const [name, row] of byName) {
+      const [before = [{ kind: 'joins', as: 'voter' }], now] = [told.get(name), shownBy(row)];
+      told.set(name, now);
+      for (const what of now) if (!before.some((each) => isDeepStrictEqual(each, what))) tell(name, what);
+    }
+  };
+  const forget = (name: string) => {
+    told.delete(name);
+    tell(name, { kind: 'unseen', why: 'not-asked' });
+  };
+  const store = new DisposableStore();
+  store.defer(() => [...told.keys()].forEach(forget));
+  store.add(members.onChange(take));
+  store.add(followLags(members, tell));
+  take();
+  return store;
+}
+
+function shownBy({ status, failure }: MemberRow): readonly Happening[] {
+  const joins = { kind: 'joins', as: status?.isLearner ? 'learner' : 'voter' } as const;
+  if (failure || !status?.raftTerm) return [joins, { kind: 'unseen', why: 'no-answer' }];
+  // Its status does not tell a candidate from a follower.
+  if (status.leader === null) return [joins, { kind: 'unseen', why: 'no-leader' }];
+  const role = status.leader === status.memberId ? 'leader' : 'follower';
+  return [joins, { kind: 'became', role, term: status.raftTerm }];
+}

@@ -1,0 +1,32 @@
+import { join } from 'node:path';
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { HostCapabilities } from '../base/host';
+import type { Log } from '../base/log';
+import { PerConnection } from '../base/per-connection';
+import type { Connections } from '../connections/connections';
+import type { Timelines } from '../timeline/timelines';
+import { Workload } from './workload';
+
+interface Needs {
+  readonly connections: Pick<Connections, 'client' | 'access'>;
+  readonly timelines: Pick<Timelines, 'of'>;
+  readonly dataFolder: string;
+  readonly host: Pick<HostCapabilities, 'threads'>;
+  readonly log: Log;
+}
+
+export type Workloads = PerConnection<Workload>;
+
+/** The workload of each connection, whether a user or a drill starts it. */
+export function openWorkloads({ connections, timelines, dataFolder, host, log }: Needs): Workloads {
+  const make = (connection: ConnectionRef) =>
+    new Workload({
+      client: () => connections.client(connection),
+      access: () => connections.access(connection),
+      timeline: timelines.of(connection),
+      folder: join(dataFolder, 'workloads'),
+      thread: host.threads === null ? null : join(host.threads, 'workload.js'),
+      log,
+    });
+  return new PerConnection(make, Infinity);
+}

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { Presentation } from '@lucide/vue';
+import { watchEffect } from 'vue';
+import MembersArea from './areas/members/MembersArea.vue';
+import { useConnection } from './connection/current';
+import { t } from './i18n/text';
+import { engine, link } from './rpc/engine';
+import { useLive } from './rpc/live';
+import { useTheme } from './shell/look/theme';
+import UiHint from './ui/overlays/UiHint.vue';
+import UiEmpty from './ui/UiEmpty.vue';
+
+/** The window behind the audience's link: the cluster that is presented, and nothing else. */
+useTheme(() => null);
+const connection = useConnection();
+const { state: stage } = useLive((signal) => engine.app.stage({}, { signal }));
+watchEffect(() => {
+  if (stage.value?.cluster) connection.select({ kind: 'local', cluster: stage.value.cluster });
+});
+</script>
+
+<template>
+  <main class="h-full">
+    <h1 class="sr-only">{{ t('members.stage.audience') }}</h1>
+    <MembersArea v-if="link !== 'lost' && connection.cluster && connection.cluster.id === stage?.cluster" />
+    <UiEmpty
+      v-else
+      :icon="Presentation"
+      :title="t(link === 'lost' ? 'members.stage.lost' : 'members.stage.waiting')"
+      :text="t(link === 'lost' ? 'members.stage.lostText' : 'members.stage.waitingText')"
+    />
+    <UiHint />
+  </main>
+</template>

@@ -1,0 +1,170 @@
+<script setup lang="ts">
+import { Copy, Play, Presentation, Trash2 } from '@lucide/vue';
+import {
+  type DrillProblem,
+  type DrillReading,
+  type ListedDrill,
+  LONGEST_DRILL,
+} from '@shared/contract/drills';
+import { computed, ref, shallowRef, watch } from 'vue';
+import { useUnderWay } from '../../actions/under-way';
+import { t } from '../../i18n/text';
+import { engine } from '../../rpc/engine';
+import { useEtcdOptions } from '../../toolchain/etcd-options';
+import NoEtcd from '../../toolchain/NoEtcd.vue';
+import { useToolchain } from '../../toolchain/toolchain';
+import UiButton from '../../ui/buttons/UiButton.vue';
+import UiIconButton from '../../ui/buttons/UiIconButton.vue';
+import type { Assistant } from '../../ui/editor/assistant';
+import UiSegmented from '../../ui/form/UiSegmented.vue';
+import UiSelect from '../../ui/form/UiSelect.vue';
+import UiConfirm from '../../ui/overlays/UiConfirm.vue';
+import UiCodeEditor from '../../ui/UiCodeEditor.vue';
+import { copyAnnounced } from '../../words/announce';
+import { wordsAfter } from './completion';
+import DrillSteps from './DrillSteps.vue';
+import { useDrills } from './store';
+
+/** One drill: what it does, its YAML, and how to run it. */
+const { drill } = defineProps<{ drill: ListedDrill }>();
+const drills = useDrills();
+const toolchain = useToolchain();
+const { run } = useUnderWay();
+
+const draft = computed(() => drills.drafts.get(drill.id));
+const yaml = computed({
+  get: () => draft.value?.yaml ?? drill.yaml,
+  set: (text) => {
+    if (text === drill.yaml) drills.drafts.delete(drill.id);
+    else drills.drafts.set(drill.id, { before: draft.value?.before ?? drill.yaml, yaml: text });
+  },
+});
+
+const tooLong: DrillProblem = {
+  kind: 'length',
+  field: 'YAML',
+  detail: `<=${LONGEST_DRILL}`,
+  from: 0,
+  to: 0,
+  line: 1,
+};
+/** Null while the engine does not answer, which the window says. */
+const read = async (text: string): Promise<DrillReading | null> =>
+  text.length > LONGEST_DRILL
+    ? { script: null, problems: [tooLong] }
+    : engine.drills.read({ yaml: text }).catch(() => null);
+const reading = shallowRef<DrillReading | null>(null);
+watch(
+  yaml,
+  async (text) => {
+    const now = await read(text);
+    if (text === yaml.value) reading.value = now;
+  },
+  { immediate: true },
+);
+const script = computed(() => reading.value?.script ?? null);
+const problemText = (problem: DrillProblem) => t(`drills.problem.${problem.kind}`, problem);
+const assistant: Assistant = {
+  complete: wordsAfter,
+  check: async (text) =>
+    (await read(text))?.problems.map((problem) => ({ ...problem, message: problemText(problem) })) ?? [],
+};
+
+const tabs = (['steps', 'yaml'] as const).map((value) => ({ value, label: t(`drills.tab.${value}`) }));
+const tab = ref(draft.value || drill.path ? 'yaml' : 'steps');
+const sizes = [3, 4, 5, 6, 7, 8, 9].map((n) => ({ value: String(n), label: t('drills.nodes', { n }) }));
+const size = ref('3');
+watch(
+  () => script.value?.nodes,
+  (nodes) => nodes && (size.value = String(nodes)),
+);
+const etcds = useEtcdOptions();
+const etcdPath = ref<string | null>(null);
+
+function start(isStepwise: boolean): void {
+  if (script.value)
+    void drills.start({
+      script: script.value,
+      nodes: Number(size.value),
+      etcdPath: etcdPath.value,
+      isStepwise,
+    });
+}
+
+const save = () =>
+  run('save drill', async () => {
+    const [{ id }, saved] = [drill, draft.value];
+    if (!saved) return;
+    drills.chosen = (await engine.drills.save({ id, ...saved })).id;
+    const typedSince = drills.drafts.get(id)?.yaml ?? saved.yaml;
+    drills.drafts.delete(id);
+    if (typedSince !== saved.yaml) drills.drafts.set(drills.chosen, { before: saved.yaml, yaml: typedSince });
+  });
+const isDeleting = ref(false);
+const remove = (id: string) =>
+  run('delete drill', () => engine.drills.remove({ id }).then(() => drills.drafts.delete(id)));
+</script>
+
+<template>
+  <section
+    class="flex max-w-4xl min-w-0 flex-1 flex-col gap-3 overflow-y-auto px-6 py-4"
+    :aria-label="drill.title"
+  >
+    <header>
+      <h2 class="text-xl font-semibold">{{ script?.title ?? drill.title }}</h2>
+      <p class="min-h-5 text-ink-muted">{{ script?.about }}</p>
+    </header>
+    <NoEtcd v-if="toolchain.ready === false" />
+    <div v-else class="flex flex-wrap items-center gap-2">
+      <UiButton variant="primary" :icon="Presentation" :disabled="!script" @click="start(true)">{{
+        t('drills.present')
+      }}</UiButton>
+      <UiButton :icon="Play" :disabled="!script" @click="start(false)">{{ t('drills.run') }}</UiButton>
+      <div class="w-28"><UiSelect v-model="size" :options="sizes" :label="t('drills.size')" /></div>
+      <div class="w-44">
+        <UiSelect
+          :model-value="etcdPath ?? toolchain.state?.preferred ?? ''"
+          :options="etcds"
+          :label="t('drills.etcd')"
+          @update:model-value="etcdPath = $event"
+        />
+      </div>
+    </div>
+    <p class="text-sm text-ink-muted">{{ t('drills.how') }}</p>
+    <div class="flex items-center gap-2 border-t border-line pt-3">
+      <UiSegmented v-model="tab" class="mr-auto" :options="tabs" :label="t('drills.view')" />
+      <template v-if="draft">
+        <UiButton variant="ghost" @click="yaml = drill.yaml">{{ t('drills.discard') }}</UiButton>
+        <UiButton @click="save">{{
+          t(drill.path && draft.before === drill.yaml ? 'drills.save' : 'drills.saveCopy')
+        }}</UiButton>
+      </template>
+      <template v-if="drill.path">
+        <UiIconButton
+          :icon="Copy"
+          :label="t('drills.copyPath')"
+          @click="copyAnnounced(drill.path, t('ui.copied'))"
+        />
+        <UiIconButton :icon="Trash2" :label="t('drills.delete')" @click="isDeleting = true" />
+      </template>
+    </div>
+    <div v-if="tab === 'yaml'" class="min-h-40 flex-1">
+      <UiCodeEditor v-model="yaml" :label="t('drills.editor')" :assistant="assistant" />
+    </div>
+    <DrillSteps v-else-if="script" :steps="script.steps" />
+    <p class="text-sm" :class="reading?.problems[0] ? 'text-danger' : 'text-ink-muted'" role="status">
+      {{
+        reading?.problems[0]
+          ? problemText(reading.problems[0])
+          : t(tab === 'yaml' ? 'drills.editorHint' : 'drills.ownHint')
+      }}
+    </p>
+    <UiConfirm
+      v-model:open="isDeleting"
+      :title="t('drills.deleteTitle', drill)"
+      :text="t('drills.deleteText')"
+      :submit="t('drills.deleteSubmit')"
+      @confirm="remove(drill.id)"
+    />
+  </section>
+</template>

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { ChevronRight } from '@lucide/vue';
+import type { DrillNote } from '@shared/contract/drills';
+import { computed } from 'vue';
+import { formatList } from '../../i18n/list';
+import { t } from '../../i18n/text';
+import { outcomeLooks } from './outcome-looks';
+
+/** What a step has done and found, in the size of the text around it. */
+const { notes } = defineProps<{ notes: readonly DrillNote[] }>();
+
+/** Of a step that repeats, the latest are shown; its report has all. */
+const MOST = 16;
+const plain = { icon: ChevronRight, tone: 'text-ink-muted' };
+
+function lineOf(note: DrillNote) {
+  if (note.kind === 'did')
+    return { ...plain, text: t(`drills.did.${note.verb}`, { nodes: formatList(note.nodes) }) };
+  if (note.kind === 'expected') {
+    const what = t(`drills.expected.${note.what}`);
+    return note.isMet
+      ? { ...outcomeLooks.held, text: what }
+      : { ...outcomeLooks.broken, text: t('drills.unmet', { what }) };
+  }
+  const answer = (isAnswered: boolean) => t(isAnswered ? 'drills.works' : 'drills.fails');
+  return {
+    ...plain,
+    text: t('drills.read', {
+      ...note,
+      linearizable: answer(note.linearizable),
+      serializable: answer(note.serializable),
+    }),
+  };
+}
+const lines = computed(() => notes.slice(-MOST).map(lineOf));
+</script>
+
+<template>
+  <ul class="flex flex-wrap gap-x-[1.2em] pt-[0.3em]">
+    <li v-for="({ icon, tone, text }, index) in lines" :key="index" class="flex items-center gap-[0.3em]">
+      <component :is="icon" class="size-[1.1em] shrink-0" :class="tone" aria-hidden="true" />{{ text }}
+    </li>
+  </ul>
+</template>

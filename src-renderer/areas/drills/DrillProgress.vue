@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { Download, Presentation, Trash2 } from '@lucide/vue';
+import { type DrillRun, failoverFigures, operationFigures, reportFormats } from '@shared/contract/drills';
+import { computed } from 'vue';
+import { t } from '../../i18n/text';
+import UiButton from '../../ui/buttons/UiButton.vue';
+import UiBanner from '../../ui/UiBanner.vue';
+import UiFailure from '../../ui/UiFailure.vue';
+import { formatMicros, formatNumber } from '../../words/format';
+import DrillPromises from './DrillPromises.vue';
+import DrillSteps from './DrillSteps.vue';
+import { useDrills } from './store';
+
+/** A drill under way, and its report. */
+const { run } = defineProps<{ run: DrillRun }>();
+const drills = useDrills();
+const report = computed(() => (run.phase.kind === 'ended' ? run.phase.report : null));
+const tones = { held: 'ok', broken: 'danger', undecided: 'warn' } as const;
+const orDash = (value: number | null, format: (value: number) => string) =>
+  value === null ? '–' : format(value);
+</script>
+
+<template>
+  <div class="@container h-full overflow-y-auto">
+    <div class="mx-auto flex max-w-6xl flex-col gap-4 px-6 py-4">
+      <header class="flex flex-wrap items-center gap-2">
+        <h2 class="text-xl font-semibold">{{ run.title }}</h2>
+        <p class="mr-auto text-ink-muted">
+          {{ run.cluster && t('drills.on', { n: run.nodes, etcd: run.cluster.etcd }) }}
+        </p>
+        <UiButton :icon="Presentation" :disabled="!run.cluster" @click="drills.present">{{
+          t('members.stage.present')
+        }}</UiButton>
+        <UiButton class="destroys" :icon="Trash2" :busy="drills.isClosing" @click="drills.close">{{
+          t('drills.close')
+        }}</UiButton>
+      </header>
+      <UiFailure v-if="run.phase.kind === 'failed' && run.phase.failure" :error="run.phase.failure" />
+      <UiBanner
+        v-else-if="run.phase.kind === 'ended'"
+        :tone="tones[run.phase.report.outcome]"
+        :title="t(`drills.summary.${run.phase.report.outcome}`)"
+        :text="run.phase.report.outcome === 'undecided' ? t('drills.undecidedHint') : undefined"
+      />
+      <UiBanner v-else tone="info" :title="t(`drills.phase.${run.phase.kind}`)">
+        <template #actions>
+          <UiButton size="sm" :disabled="run.phase.kind !== 'waiting'" @click="drills.next">{{
+            t('drills.nextStep')
+          }}</UiButton>
+        </template>
+      </UiBanner>
+      <div class="grid items-start gap-6" :class="report ? '@min-[860px]:grid-cols-[3fr_2fr]' : ''">
+        <section
+          v-if="report"
+          class="flex min-w-0 flex-col gap-5 rounded-xl border border-line bg-surface p-4"
+          :aria-label="t('drills.report')"
+        >
+          <DrillPromises :report="report" />
+          <dl class="flex flex-wrap gap-x-7">
+            <div v-for="name in operationFigures" :key="name">
+              <dt class="text-sm text-ink-muted">{{ t(`drills.operations.${name}`) }}</dt>
+              <dd class="text-xl font-semibold">{{ orDash(report.operations[name], formatNumber) }}</dd>
+            </div>
+          </dl>
+          <table v-if="report.failovers.length > 0" class="data-table" :aria-label="t('drills.failovers')">
+            <thead>
+              <tr>
+                <th>{{ t('drills.leader') }}</th>
+                <th v-for="name in failoverFigures" :key="name">{{ t(`drills.failover.${name}`) }}</th>
+              </tr>
+            </thead>
+            <tbody>
+              <tr v-for="(failover, index) in report.failovers" :key="index">
+                <td>{{ failover.from }} → {{ failover.to }}</td>
+                <td v-for="name in failoverFigures" :key="name">
+                  {{ orDash(failover[name], formatMicros) }}
+                </td>
+              </tr>
+            </tbody>
+          </table>
+          <div class="flex flex-wrap gap-2">
+            <UiButton
+              v-for="format in reportFormats"
+              :key="format"
+              size="sm"
+              :icon="Download"
+              @click="drills.saveReport(format)"
+              >{{ t(`drills.format.${format}`) }}</UiButton
+            >
+          </div>
+        </section>
+        <DrillSteps
+          :steps="run.steps"
+          :current="['acting', 'waiting', 'failed'].includes(run.phase.kind) ? run.step : undefined"
+        />
+      </div>
+    </div>
+  </div>
+</template>

@@ -1,0 +1,110 @@
+<script setup lang="ts">
+import { ArrowLeft, ArrowRight, ListChecks } from '@lucide/vue';
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import { computed, ref, watch } from 'vue';
+import { registerCommands } from '../../actions/commands';
+import { failureSentence } from '../../i18n/failure-text';
+import { t } from '../../i18n/text';
+import { isAudience } from '../../navigation/presenting';
+import { openArea } from '../../navigation/shown-area';
+import UiButton from '../../ui/buttons/UiButton.vue';
+import DrillNotes from './DrillNotes.vue';
+import DrillPromises from './DrillPromises.vue';
+import { useDrills } from './store';
+
+/** The step of a drill, below the ring of its cluster. Going back shows an earlier step again; it undoes nothing. */
+const { connection } = defineProps<{ connection: ConnectionRef }>();
+const drills = useDrills();
+const run = computed(() =>
+  connection.kind === 'local' && drills.run?.cluster?.id === connection.cluster ? drills.run : null,
+);
+const phase = computed(() => run.value?.phase ?? { kind: 'preparing' as const });
+
+/** The page after the last step that was taken is the result. */
+const latest = computed(
+  () => (run.value?.step ?? 0) + Number(['checking', 'ended', 'failed'].includes(phase.value.kind)),
+);
+const page = ref(0);
+watch(latest, (now) => (page.value = now), { immediate: true });
+const step = computed(() =>
+  run.value && phase.value.kind !== 'preparing' && page.value <= run.value.step
+    ? run.value.steps[page.value]
+    : undefined,
+);
+const isLookingBack = computed(() => page.value < latest.value);
+const isOver = computed(() => !isLookingBack.value && ['ended', 'failed'].includes(phase.value.kind));
+const nextText = computed(() =>
+  t('drills.next', { title: run.value?.steps[page.value + 1]?.title ?? t('drills.check') }),
+);
+
+function next(): void {
+  if (isLookingBack.value) page.value++;
+  else if (phase.value.kind === 'waiting') void drills.next();
+}
+const back = () => (page.value = Math.max(0, page.value - 1));
+
+// A presenter's remote control sends PageDown and PageUp.
+registerCommands(() =>
+  [
+    {
+      id: 'drills.next',
+      title: nextText.value,
+      shortcut: 'ArrowRight',
+      otherShortcut: 'PageDown',
+      run: next,
+    },
+    { id: 'drills.back', title: t('drills.back'), shortcut: 'ArrowLeft', otherShortcut: 'PageUp', run: back },
+  ].map((command) => ({ ...command, group: t('drills.title'), enabled: () => run.value !== null })),
+);
+</script>
+
+<template>
+  <section
+    v-if="run"
+    class="flex min-h-[8em] shrink-0 gap-[1em] border-t border-line bg-surface px-[1em] py-[0.6em]"
+    :aria-label="run.title"
+  >
+    <div class="min-w-0 flex-1 break-words" aria-live="polite">
+      <template v-if="step">
+        <h3 class="text-[1.2em] font-semibold">
+          <span class="mr-[0.3em] text-accent">{{ page + 1 }}/{{ run.steps.length }}</span> {{ step.title }}
+          <span v-if="isLookingBack" class="text-[0.6em] font-normal text-warn">{{
+            t('drills.earlier')
+          }}</span>
+        </h3>
+        <p>{{ step.say }}</p>
+        <DrillNotes class="text-[0.8em]" :notes="step.notes" />
+      </template>
+      <template v-else-if="phase.kind === 'ended'">
+        <h3 class="text-[1.2em] font-semibold">{{ t(`drills.summary.${phase.report.outcome}`) }}</h3>
+        <DrillPromises class="pt-[0.3em] text-[0.75em] @min-[800px]:grid-cols-2" :report="phase.report" />
+      </template>
+      <p v-else-if="phase.kind === 'failed' && phase.failure" class="text-danger">
+        {{ failureSentence(phase.failure) }}
+      </p>
+      <p v-else>{{ t(`drills.phase.${phase.kind}`) }}</p>
+    </div>
+    <div v-if="!isAudience" class="flex shrink-0 flex-col items-end justify-end gap-2 text-base">
+      <UiButton v-if="isOver" variant="primary" @click="openArea('drills')">{{
+        t('drills.openReport')
+      }}</UiButton>
+      <UiButton
+        v-else
+        variant="primary"
+        :icon="ArrowRight"
+        :busy="!isLookingBack && phase.kind !== 'waiting'"
+        @click="next"
+        >{{ nextText }}</UiButton
+      >
+      <UiButton variant="ghost" :icon="ArrowLeft" :disabled="page === 0" @click="back">{{
+        t('drills.back')
+      }}</UiButton>
+      <p class="text-sm text-ink-muted">{{ t('drills.keys') }}</p>
+    </div>
+  </section>
+  <p v-else-if="!isAudience" class="shrink-0 px-3 pb-2 text-base">
+    <UiButton variant="ghost" :icon="ListChecks" @click="openArea('drills')">{{
+      t('drills.invite')
+    }}</UiButton>
+  </p>
+</template>

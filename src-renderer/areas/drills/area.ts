@@ -1,0 +1,14 @@
+import { ListChecks } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import type { Area } from '../../navigation/area';
+
+export const drillsArea: Area = {
+  id: 'drills',
+  view: {
+    place: 'rail',
+    title: 'drills.title',
+    icon: ListChecks,
+    component: defineAsyncComponent(() => import('./DrillsArea.vue')),
+  },
+  onStage: { below: defineAsyncComponent(() => import('./DrillStage.vue')) },
+};

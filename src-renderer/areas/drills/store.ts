@@ -1,0 +1,68 @@
+import type { DrillOrder, ReportFormat } from '@shared/contract/drills';
+import { defineStore } from 'pinia';
+import { computed, reactive, ref, watch } from 'vue';
+import { useUnderWay } from '../../actions/under-way';
+import { useConnection } from '../../connection/current';
+import { startPresenting } from '../../navigation/presenting';
+import { engine } from '../../rpc/engine';
+import { useLive } from '../../rpc/live';
+import { askBeforeLeaving } from '../../ui/form/unsaved';
+
+/** An edit that is not saved, and the text that it began with. */
+interface Draft {
+  readonly before: string;
+  readonly yaml: string;
+}
+
+/** The drill that runs, and what the window keeps of the others while it shows something else. */
+export const useDrills = defineStore('drills', () => {
+  const connection = useConnection();
+  const { run: act, busy } = useUnderWay();
+  const feed = useLive((signal) => engine.drills.watch({}, { signal }));
+  const run = computed(() => feed.state.value?.run ?? null);
+  const drafts = reactive(new Map<string, Draft>());
+  askBeforeLeaving(() => drafts.size > 0);
+
+  /** What this window does once the drill that it started has its cluster. */
+  let onCluster: (() => void) | null = null;
+  watch(
+    () => run.value?.cluster?.id,
+    (id) => {
+      if (id === undefined) return;
+      onCluster?.();
+      onCluster = null;
+    },
+  );
+  function showCluster(): void {
+    if (run.value?.cluster) connection.select({ kind: 'local', cluster: run.value.cluster.id });
+  }
+  function present(): void {
+    showCluster();
+    startPresenting();
+  }
+
+  return {
+    run,
+    drafts,
+    chosen: ref('kill-leader'),
+    present,
+    start: (order: DrillOrder) => {
+      onCluster = order.isStepwise ? present : showCluster;
+      return act('start drill', () => engine.drills.start(order));
+    },
+    next: () => act('next step', () => engine.drills.next({ after: run.value?.step ?? 0 })),
+    close: () => act('close drill', () => engine.drills.close()),
+    isClosing: computed(() => busy('close drill')),
+    saveReport: (format: ReportFormat) =>
+      act('save report', async () =>
+        download(`drill-report.${format}`, (await engine.drills.report({ format })) ?? ''),
+      ),
+  };
+});
+
+/** A browser saves it among its downloads, and Electron asks where. */
+function download(name: string, text: string): void {
+  const href = URL.createObjectURL(new Blob([text]));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  URL.revokeObjectURL(href);
+}

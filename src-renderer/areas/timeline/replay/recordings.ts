@@ -1,0 +1,81 @@
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import { MOST_IMPORTED } from '@shared/contract/timeline';
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef } from 'vue';
+import { useUnderWay } from '../../../actions/under-way';
+import { t } from '../../../i18n/text';
+import { engine } from '../../../rpc/engine';
+import { showToast } from '../../../ui/overlays/toast';
+
+/** Of one call. Bytes. */
+const CHUNK = 2 ** 20;
+
+/** What a window does with recordings. */
+export const useRecordings = defineStore('recordings', () => {
+  const { run, busy } = useUnderWay();
+  /** The ID of the one that is open. */
+  const chosen = ref<string | null>(null);
+  /** The import under way, with the share of its bytes that is sent. */
+  const importing = shallowRef<{ readonly sent: number; readonly cancel: () => void } | null>(null);
+  /** Why the last import failed. */
+  const error = shallowRef<unknown>(null);
+
+  async function open(files: readonly File[]): Promise<void> {
+    if (importing.value || files.length === 0) return;
+    const total = files.reduce((sum, { size }) => sum + size, 0);
+    error.value = null;
+    if (total === 0 || total > MOST_IMPORTED) {
+      error.value = { code: 'IMPORT_REFUSED', data: { why: total === 0 ? 'no-json' : 'too-large' } };
+      return;
+    }
+    const abort = new AbortController();
+    const progress = (bytes: number) =>
+      (importing.value = { sent: bytes / total, cancel: () => abort.abort() });
+    try {
+      chosen.value = await send(files, abort.signal, progress);
+    } catch (failure) {
+      // The browser refuses to read a folder, or a file that has changed since it was chosen.
+      const known =
+        failure instanceof DOMException ? { code: 'IMPORT_REFUSED', data: { why: 'unreadable' } } : failure;
+      if (!abort.signal.aborted) error.value = known;
+    } finally {
+      importing.value = null;
+    }
+  }
+
+  return {
+    chosen,
+    importing,
+    error,
+    open,
+    isSaving: computed(() => busy('save recording')),
+    save: (connection: ConnectionRef, name: string) =>
+      run('save recording', async () => {
+        chosen.value = (await engine.timeline.recordings.save({ connection, name })).id;
+        showToast({ tone: 'ok', title: t('replay.saved'), text: t('replay.savedText') });
+      }),
+    remove: (id: string) => run(`delete recording ${id}`, () => engine.timeline.recordings.remove({ id })),
+  };
+});
+
+/** Returns the ID of the recording that the files make. */
+async function send(
+  files: readonly File[],
+  signal: AbortSignal,
+  progress: (bytes: number) => void,
+): Promise<string> {
+  const id = String(Math.random());
+  let offset = 0;
+  progress(offset);
+  for (const [index, file] of files.entries()) {
+    for (let at = 0; at < file.size; at += CHUNK) {
+      const bytes = new Uint8Array(await file.slice(at, at + CHUNK).arrayBuffer());
+      await engine.timeline.recordings.upload(
+        { id, file: index, name: file.name.slice(-200), offset, bytes },
+        { signal },
+      );
+      progress((offset += bytes.length));
+    }
+  }
+  return (await engine.timeline.recordings.import({ id }, { signal })).id;
+}

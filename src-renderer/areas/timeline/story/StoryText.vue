@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import type { Story, StoryPart } from '@shared/contract/stories';
+import { computed } from 'vue';
+import { t } from '../../../i18n/text';
+import { formatMicros } from '../../../words/format';
+import { explained, sentenceOf } from './sentences';
+
+/** A story, a sentence a line, in the size of the text around it. */
+const {
+  story,
+  until = Infinity,
+  showEvidence,
+} = defineProps<{
+  story: Story;
+  /** In a replay, what comes after this time has not happened yet. */
+  until?: number | undefined;
+  showEvidence?: ((part: StoryPart) => void) | undefined;
+}>();
+
+const lines = computed(() =>
+  story.parts.map((part) => {
+    const sentence = sentenceOf(part);
+    const since = part.at - story.from;
+    const time = since === 0 ? '0' : `${since < 0 ? '−' : '+'}${formatMicros(Math.abs(since))}`;
+    return { part, sentence, time, pieces: explained(sentence) };
+  }),
+);
+</script>
+
+<template>
+  <ol class="grid grid-cols-[auto_1fr] items-baseline gap-x-[0.7em] gap-y-[0.15em]">
+    <li
+      v-for="({ part, sentence, time, pieces }, index) in lines"
+      :key="index"
+      class="col-span-2 grid grid-cols-subgrid items-baseline"
+    >
+      <button
+        v-if="showEvidence"
+        type="button"
+        class="min-h-6 min-w-6 rounded-sm text-right text-sm text-accent hover:underline"
+        :data-hint="t('story.evidence')"
+        :aria-description="t('story.evidenceOf', { sentence })"
+        @click="showEvidence(part)"
+      >
+        {{ time }}
+      </button>
+      <span v-else class="text-right text-[0.75em] text-ink-muted">{{ time }}</span>
+      <p class="min-w-0 break-words" :class="part.at > until ? 'text-ink-faint italic' : ''">
+        <template v-for="({ text, hint }, place) in pieces" :key="place">
+          <span
+            v-if="hint"
+            :data-hint="hint"
+            tabindex="0"
+            role="term"
+            class="cursor-help rounded-sm underline decoration-stroke decoration-dotted underline-offset-[0.2em]"
+            >{{ text }}</span
+          >
+          <template v-else>{{ text }}</template>
+        </template>
+      </p>
+    </li>
+  </ol>
+</template>

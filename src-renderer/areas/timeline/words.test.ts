@@ -1,0 +1,53 @@
+import type { Happening } from '@shared/contract/moments';
+import type { Fact } from '@shared/contract/stories';
+import { expect, it } from 'vitest';
+import { explained, sentenceOf } from './story/sentences';
+import { wordsOf } from './words';
+
+it.each<[text: string, what: Happening]>([
+  ['stands for election in term 3', { kind: 'became', role: 'candidate', term: '3' }],
+  ['votes for itself', { kind: 'hears', ballot: 'vote', peer: 'n1', term: '3', granted: true }],
+  ['gets the vote of n2', { kind: 'hears', ballot: 'vote', peer: 'n2', term: '3', granted: true }],
+  [
+    'refuses n2: it heard from the leader just now',
+    { kind: 'votes', ballot: 'pre-vote', peer: 'n2', term: '2', refusal: 'hears-leader' },
+  ],
+  ['no longer leads', { kind: 'lost', peer: 'n1', term: '3' }],
+  ['reaches 2 of 4 other nodes', { kind: 'reaches', others: 2, of: 4, isCutOff: false }],
+  ['is at least 1,200 entries behind', { kind: 'lags', entries: 1200 }],
+  ['is killed', { kind: 'ends', how: 'killed' }],
+])('a node %s', (text, what) => {
+  expect(wordsOf({ node: 'n1', what })).toBe(text);
+});
+
+it.each<[text: string, fact: Fact]>([
+  ['n1 (leader, term 6) was killed at ', { kind: 'leaves', how: 'killed', led: '6' }],
+  [
+    'n1 stood in term 7 after 1.34 s, got 2 of 3 votes in 1.3 ms',
+    { kind: 'wins', term: '7', after: 1.34e6, votes: 2, voters: 3, took: 1300 },
+  ],
+  ['n1 heard no heartbeat and asked for pre-votes.', { kind: 'notices', ballot: 'pre-vote', after: null }],
+  [
+    'With pre-votes, n2 would not have raised its term',
+    { kind: 'toppled', peer: 'n2', term: '2', hasPreVote: false },
+  ],
+  [
+    'No write was acknowledged for 1.41 s. 37 operations failed. No acknowledged write was lost.',
+    { kind: 'clients', outage: 1.41e6, failed: 37, lost: 0 },
+  ],
+])('a story says: %s', (text, fact) => {
+  expect(sentenceOf({ at: 0, node: 'n1', evidence: null, fact })).toContain(text);
+});
+
+it('the glossary explains whole words, and leaves the sentence as it is', () => {
+  const sentence = 'terminal-1 asked for pre-votes in term 2.';
+  expect(explained(sentence).flatMap(({ text, hint }) => (hint ? [text] : []))).toEqual([
+    'pre-votes',
+    'term',
+  ]);
+  expect(
+    explained(sentence)
+      .map(({ text }) => text)
+      .join(''),
+  ).toBe(sentence);
+});

@@ -1,0 +1,94 @@
+/** The stories of a timeline. `{after}` is the text of that name, or nothing when the time is not known. */
+export default {
+  label: 'Story',
+  none: 'Each election gets its story here.',
+  place: '{n} of {of}',
+  previous: 'Previous story',
+  next: 'Next story',
+  zoom: 'Zoom to this story',
+  copy: 'Copy the story',
+  evidence: 'Show the evidence',
+  evidenceOf: 'Shows the evidence for: {sentence}',
+  title: {
+    first: '{leader} leads the cluster',
+    change: '{leader} took over from {about}',
+    again: '{leader} leads again',
+    vacant: 'The leader is gone',
+    noQuorum: 'The cluster has no quorum',
+    quorumBack: 'The cluster lost its quorum and got it back',
+    cutOff: '{about} was cut off',
+  },
+  after: ' after {time}',
+  leader: '{node} (leader, term {led})',
+  fact: {
+    leaves: {
+      killed: '{node} was killed at {at}.',
+      stopped: '{node} was stopped at {at}.',
+      crashed: '{node} crashed at {at}.',
+      exited: '{node} exited at {at}.',
+      paused: '{node} was paused at {at}.',
+      'cut-off': '{node} was cut off from the majority at {at}.',
+    },
+    disconnects: '{node} lost its connection to {peer} (leader, term {term}) at {at}.',
+    'no-answer': '{node} (leader, term {term}) did not answer Quorate at {at}.',
+    'hands-over': '{node} handed the leadership over to {peer}.',
+    'steps-down': '{node} stepped down by itself{after}, because it no longer heard from a quorum.',
+    toppled: '{peer} came back with a higher term, which forced {node} (leader, term {term}) to step down.',
+    withPreVote: 'With pre-votes, {peer} would not have raised its term while it was away.',
+    notices: {
+      'pre-vote': '{node} heard no heartbeat and asked for pre-votes{after}.',
+      vote: '{node} heard no heartbeat and called an election{after}.',
+    },
+    refuses: {
+      'hears-leader': '{node} refused {peer}: it had heard from the leader too recently.',
+      'older-log': '{node} refused {peer}, whose log was older than its own.',
+      'has-voted': '{node} refused {peer}: it had already voted in that term.',
+      unsaid: '{node} refused {peer}.',
+    },
+    'no-quorum': 'Only {together} of {voters} voters could work together, and a quorum is {needed}.',
+    preVotesInVain: '{rounds} rounds that began with pre-votes elected nobody.',
+    votesInVain: '{rounds} elections had no winner, and raised the term to {raisedTo}.',
+    returns: {
+      starts: '{node} started again{after}.',
+      resumes: '{node} was resumed{after}.',
+      healed: '{node} was reconnected{after}.',
+    },
+    learner: '{node} is a learner, so it could neither vote nor win.',
+    wins: '{node} stood in term {term}{after}, got {votes} of {voters} votes in {took}, and became the leader.',
+    leads: '{node} was seen to lead in term {term}{after}. Its votes were not seen.',
+    follows: '{node} heard from {peer} and accepted it as the leader.',
+  },
+  clients: {
+    outage: 'No write was acknowledged for {time}.',
+    failed: 'No operation failed. | 1 operation failed. | {n} operations failed.',
+    lost: 'No acknowledged write was lost. | At the end of the workload, 1 key lacked its last acknowledged write. | At the end of the workload, {n} keys lacked their last acknowledged write.',
+    'not-yet': 'The workload checks for lost writes when it ends.',
+    unknown: 'Lost writes were not checked for.',
+  },
+  glossary: {
+    preVote: {
+      word: 'pre-vote',
+      means:
+        'A trial vote. A node asks whether it could win before it raises the term, so a node that cannot win disturbs nobody. On by default since etcd 3.5.',
+    },
+    term: {
+      word: 'term',
+      means:
+        'The number of an election. Each term has at most one leader, and a leader that sees a higher term steps down.',
+    },
+    quorum: {
+      word: 'quorum',
+      means: 'More than half of the voters. It takes a quorum to elect a leader and to commit a write.',
+    },
+    learner: { word: 'learner', means: 'A member that copies the data but has no vote.' },
+    heartbeat: {
+      word: 'heartbeat',
+      means:
+        'The leader’s sign of life, every 100 ms by default. Each follower waits a random 1 to 2 s for it, so that they rarely stand at once. etcd does not log heartbeats: the time counts from the fault.',
+    },
+    acknowledged: {
+      word: 'acknowledged',
+      means: 'etcd told the client that the write is done. By then a quorum has it on disk.',
+    },
+  },
+};

@@ -1,0 +1,26 @@
+import { KEY_ITEM } from '@shared/session-key';
+import { readonly, ref, watch } from 'vue';
+import { openArea, shownArea } from './shown-area';
+
+/** Whether the window was opened by the audience's link. It then only presents; the engine refuses all else. */
+export const isAudience = sessionStorage.getItem(KEY_ITEM) !== null;
+
+const presenting = ref(isAudience);
+watch(shownArea, (area) => {
+  if (area !== 'members') stopPresenting();
+});
+
+/** Whether the cluster fills the window in large type, for an audience. */
+export const isPresenting = readonly(presenting);
+
+/** Also takes the whole screen, where the browser allows that. */
+export function startPresenting(): void {
+  openArea('members');
+  presenting.value = true;
+  document.documentElement.requestFullscreen().catch(() => undefined);
+}
+
+export function stopPresenting(): void {
+  presenting.value = false;
+  if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined);
+}

@@ -1,0 +1,123 @@
+import * as v from 'valibot';
+import { live, procedure } from './base';
+import { drillScript, drillSize, expectation, nodeVerbs } from './drill-script';
+import { failureValue } from './failures';
+import { count, duration } from './moments';
+import { verdict } from './workload';
+
+/** Characters of a drill's YAML, at most. */
+export const LONGEST_DRILL = 32_000;
+
+/** What is wrong in a drill's YAML. `from` and `to` count characters, `line` counts from 1; `detail` is the parser's text, or what is allowed. */
+const drillProblem = v.object({
+  kind: v.picklist(['syntax', 'unknown', 'missing', 'value', 'length', 'one-action']),
+  field: v.string(),
+  detail: v.string(),
+  from: count,
+  to: count,
+  line: count,
+});
+export type DrillProblem = v.InferOutput<typeof drillProblem>;
+
+/** `script` is null when there are problems. */
+const reading = v.object({ script: v.nullable(drillScript), problems: v.array(drillProblem) });
+export type DrillReading = v.InferOutput<typeof reading>;
+
+/** `path` is null for a drill that is built in. */
+const listed = v.object({
+  id: v.string(),
+  title: v.string(),
+  yaml: v.string(),
+  path: v.nullable(v.string()),
+});
+export type ListedDrill = v.InferOutput<typeof listed>;
+
+/** What a step did or found. */
+const note = v.variant('kind', [
+  v.object({ kind: v.literal('did'), verb: v.picklist(nodeVerbs), nodes: v.array(v.string()) }),
+  v.object({ kind: v.literal('expected'), what: expectation, isMet: v.boolean() }),
+  /** Which kinds of read a node answered while so many nodes ran. */
+  v.object({
+    kind: v.literal('read'),
+    node: v.string(),
+    running: count,
+    linearizable: v.boolean(),
+    serializable: v.boolean(),
+  }),
+]);
+export type DrillNote = v.InferOutput<typeof note>;
+
+export const promises = ['script', 'kept', 'order', 'search', 'watch', 'lease', 'lock'] as const;
+export const failoverFigures = ['detect', 'elect', 'firstWrite', 'outage'] as const;
+export const operationFigures = ['tried', 'acknowledged', 'failed', 'unknown', 'lost'] as const;
+
+const report = v.object({
+  /** `held` only when every promise held. */
+  outcome: verdict.entries.outcome,
+  promises: v.object(v.entriesFromList(promises, verdict)),
+  /** Microseconds since the old leader was lost; `outage` is the longest time without an acknowledged write. */
+  failovers: v.array(
+    v.object({
+      from: v.string(),
+      to: v.string(),
+      ...v.entriesFromList(failoverFigures, v.nullable(duration)),
+    }),
+  ),
+  /** `unknown` are writes without an answer; `lost` are keys without their last acknowledged write. */
+  operations: v.object(v.entriesFromList(operationFigures, v.nullable(count))),
+});
+export type DrillReport = v.InferOutput<typeof report>;
+
+const drillRun = v.object({
+  title: v.string(),
+  nodes: count,
+  /** ISO 8601. */
+  startedAt: v.string(),
+  /** The cluster that it made for itself, and its version of etcd; null until that is there. */
+  cluster: v.nullable(v.object({ id: v.string(), etcd: v.string() })),
+  steps: v.array(v.object({ title: v.string(), say: v.string(), notes: v.array(note) })),
+  /** The index of the latest step that has begun. */
+  step: count,
+  phase: v.variant('kind', [
+    v.object({ kind: v.picklist(['preparing', 'acting', 'waiting', 'checking']) }),
+    v.object({ kind: v.literal('ended'), report }),
+    /** `failure` is null for an error in Quorate. */
+    v.object({ kind: v.literal('failed'), failure: v.nullable(failureValue) }),
+  ]),
+});
+export type DrillRun = v.InferOutput<typeof drillRun>;
+
+export const reportFormats = ['md', 'json', 'html'] as const;
+export type ReportFormat = (typeof reportFormats)[number];
+
+const yaml = v.pipe(v.string(), v.maxLength(LONGEST_DRILL));
+const order = v.object({
+  script: drillScript,
+  nodes: drillSize,
+  /** null for the preferred etcd. */
+  etcdPath: v.nullable(v.string()),
+  /** Whether each step waits for `next`. */
+  isStepwise: v.boolean(),
+});
+export type DrillOrder = v.InferOutput<typeof order>;
+
+export const drills = {
+  /** Those that are built in, then the user's own. */
+  list: live(v.object({}), v.array(listed)),
+  read: procedure.input(v.object({ yaml })).output(reading),
+  /** Saves a copy instead when the drill is built in, or no longer has the text `before`. */
+  save: procedure
+    .input(v.object({ id: v.string(), before: yaml, yaml }))
+    .output(v.object({ id: v.string() })),
+  remove: procedure.input(v.object({ id: v.string() })).output(v.void()),
+  /** The one drill that runs, or has ended and is not closed. */
+  watch: live(v.object({}), v.object({ run: v.nullable(drillRun) })),
+  /** Runs a drill on a new cluster. Does nothing while another is not closed. */
+  start: procedure.input(order).output(v.void()),
+  /** Goes on after that step, if the drill waits there. */
+  next: procedure.input(v.object({ after: count })).output(v.void()),
+  /** Ends the drill, and deletes its cluster. */
+  close: procedure.output(v.void()),
+  /** The report as the text of a file; null until the drill has ended. */
+  report: procedure.input(v.object({ format: v.picklist(reportFormats) })).output(v.nullable(v.string())),
+};

@@ -1,0 +1,75 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { TestHome } from '../support/app/home';
+import { etcdFolders } from '../support/etcd/etcd';
+import { until } from '../support/until';
+
+let home: TestHome;
+beforeEach(async () => (home = await TestHome.make()));
+afterEach(async () => {
+  const left = readdirSync(home.folder).filter((name) => name.startsWith('quorate-'));
+  await home.dispose();
+  expect(left).toEqual([]);
+});
+
+function drill(...args: readonly string[]) {
+  const child = spawn(process.execPath, [resolve('out/main/drill.js'), ...args], {
+    cwd: home.folder,
+    env: home.env(),
+  });
+  const said = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr'] as const)
+    child[name].on('data', (chunk: Buffer) => (said[name] += chunk.toString()));
+  return { child, said, ended: once(child, 'close').then(() => ({ ...said, code: child.exitCode })) };
+}
+
+describe('a drill without a window', { timeout: 120_000 }, () => {
+  it('exits with 0 when the promises held, and prints only its report', async () => {
+    const etcd = etcdFolders()[0]?.version ?? '';
+    const { code, stdout } = await drill(
+      'kill-leader',
+      '--nodes',
+      '3',
+      '--etcd',
+      etcd,
+      '--json',
+      '--html',
+      'a.html',
+      '--record',
+      'a.quorate',
+    ).ended;
+    expect(JSON.parse(stdout)).toMatchObject({ outcome: 'held', etcd, operations: { lost: 0 } });
+    expect(code).toBe(0);
+    expect(readdirSync(home.folder)).toEqual(expect.arrayContaining(['a.html', 'a.quorate']));
+  });
+
+  it('exits with 1 when a promise is broken', async () => {
+    writeFileSync(
+      join(home.folder, 'own.yaml'),
+      '{ title: T, about: A, steps: [{ title: S, say: S, do: [expect: no-writes] }] }',
+    );
+    const { code, stdout } = await drill('own.yaml').ended;
+    expect(stdout).toContain('A promise was broken.');
+    expect(code).toBe(1);
+  });
+
+  it.each([
+    [['kill-all'], 'neither a built-in drill nor a file'],
+    [['kill-leader', '--nodes', '2'], 'from 3 to 9'],
+    [['kill-leader', '--etcd', '2.3'], 'There is no etcd 2.3'],
+  ])('exits with 2 for %j', async (args, text) => {
+    const { code, stderr } = await drill(...args).ended;
+    expect(stderr).toContain(text);
+    expect(code).toBe(2);
+  });
+
+  it('stops its nodes at Ctrl+C, also one that is paused', async () => {
+    const { child, said, ended } = drill('hang-leader');
+    await until('the leader is paused', () => said.stderr.includes('2/3'), { deadlineMs: 60_000 });
+    child.kill('SIGINT');
+    expect((await ended).code).toBe(2);
+  });
+});

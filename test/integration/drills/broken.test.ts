@@ -1,0 +1,85 @@
+import type { DrillAction } from '@shared/contract/drill-script';
+import { describe, expect, it } from 'vitest';
+import { Drill } from '../../../src-main/drills/drill';
+import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
+import { contradictionsIn } from '../../../src-main/workload/check';
+import type { HistoryLine } from '../../../src-main/workload/history';
+import { isLinearizable } from '../../../src-main/workload/search';
+import { runDrill, scriptOf, withGround } from '../../support/drills';
+import { etcdFolders } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, leader, nodeOf, plan } from '../../support/local-clusters';
+import { until } from '../../support/until';
+
+const doing = async (...actions: DrillAction[]) => ({
+  ...(await scriptOf('kill-leader')),
+  steps: [{ title: 'T', say: 'S', do: actions, repeat: 1, seconds: 0 }],
+});
+
+describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 }, (etcd) => {
+  it('both checkers refuse a serializable read from a member that is cut off', () =>
+    withGround(etcd, async ({ clusters, connections }) => {
+      const id = await clusters.create(plan(3));
+      await allNodes(clusters, id, 'up');
+      const leading = nodeOf(clusters, id, await leader(clusters, id));
+      const [apart = leading] = clusterOf(clusters, id).nodes.filter(({ name }) => name !== leading.name);
+      const client = connections.client({ kind: 'local', cluster: id });
+      const key = Buffer.from('k');
+      const lines: HistoryLine[] = [];
+      const operate = async (endpoint: string, value: string | null) => {
+        const sent = {
+          client: 0,
+          endpoint,
+          key: 'k',
+          sentAt: performance.now(),
+          outcome: 'ok',
+          failure: null,
+        } as const;
+        const answer = await (value === null
+          ? client.callAt(endpoint, kvCalls.range, { key, serializable: true })
+          : client.callAt(endpoint, kvCalls.put, { key, value: Buffer.from(value) }));
+        const read = 'kvs' in answer ? Buffer.from(answer.kvs[0]?.value ?? []).toString() : null;
+        lines.push({
+          ...sent,
+          operation: value ? 'put' : 'get',
+          value: value ?? read,
+          revision: String(answer.header?.revision),
+          answeredAt: performance.now(),
+        });
+      };
+      await operate(apart.clientUrl, 'old');
+      await clusters.disturb(id, { kind: 'cut-off', node: apart.name });
+      await operate(leading.clientUrl, 'new');
+      await operate(leading.clientUrl, null);
+      expect([contradictionsIn(lines), isLinearizable(lines)]).toEqual([[], true]);
+      await operate(apart.clientUrl, null);
+      expect([contradictionsIn(lines), isLinearizable(lines)]).toMatchObject([[{ value: 'old' }], false]);
+    }));
+
+  it('a drill stops at what it expects in vain, and is not held', () =>
+    withGround(etcd, async (ground) => {
+      const { report, notes } = await runDrill(
+        ground,
+        await doing({ expect: 'no-writes' }, { kill: 'leader' }),
+        3,
+      );
+      expect(report).toMatchObject({ outcome: 'broken', promises: { script: { wrong: 1 } } });
+      expect(notes).toEqual([{ kind: 'expected', what: 'no-writes', isMet: false }]);
+    }));
+
+  it('a drill names the node that it lacks', () =>
+    withGround(etcd, async (ground) => {
+      await expect(runDrill(ground, await doing({ kill: 'n7' }), 3)).rejects.toThrow(/DRILL_NO_TARGET.*n7/);
+    }));
+
+  it.each(['preparing', 'waiting'])('a drill that is closed while %s leaves nothing', (phase) =>
+    withGround(etcd, async (ground) => {
+      const drill = new Drill(
+        { script: await doing({ pause: 'leader' }), nodes: 3, etcdPath: null, isStepwise: true },
+        ground,
+      );
+      await until(phase, () => drill.state.value.phase.kind === phase, { deadlineMs: 60_000 });
+      await drill.close();
+      expect(ground.clusters.state.value.clusters).toEqual([]);
+    }),
+  );
+});

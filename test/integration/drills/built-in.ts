@@ -1,0 +1,47 @@
+import type { Fact } from '@shared/contract/stories';
+import { expect, it } from 'vitest';
+import { runDrill, scriptOf, withGround } from '../../support/drills';
+import { type EtcdFolder, etcdFolders } from '../../support/etcd/etcd';
+
+/** What the stories of a drill must tell. */
+const told: Readonly<Record<string, readonly Partial<Fact>[]>> = {
+  'kill-leader': [{ kind: 'leaves', how: 'killed' }],
+  'hang-leader': [{ kind: 'leaves', how: 'paused' }],
+  'cut-off-leader': [{ kind: 'leaves', how: 'cut-off' }],
+  'split-3-3-3': [{ kind: 'steps-down' }, { kind: 'returns', how: 'healed' }],
+  'lose-majority': [{ kind: 'no-quorum' }, { kind: 'returns', how: 'starts' }],
+  'rolling-restart': [{ kind: 'hands-over' }],
+};
+/** What its timeline must have. */
+const shown: Readonly<Record<string, readonly string[]>> = {
+  'replace-member': ['joins'],
+  'snapshot-catch-up': ['sends-snapshot', 'restores-snapshot'],
+  'flapping-link': ['fault'],
+};
+
+/** The versions take turns, so that each of them meets drills of all kinds. */
+export function inTurn(index: number): readonly EtcdFolder[] {
+  return etcdFolders().filter((_, place, all) => place === index % all.length);
+}
+
+/** Tests that a drill that is built in holds all its promises, and leaves nothing. */
+export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[]): void {
+  it.each(etcds)(
+    `${id} holds its promises on ${nodes} nodes of etcd $version`,
+    { timeout: 240_000 },
+    (etcd) =>
+      withGround(etcd, async (ground) => {
+        const { drill, report, notes, timeline } = await runDrill(ground, await scriptOf(id), nodes);
+        expect(report.outcome, drill.report('md') ?? '').toBe('held');
+        const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
+        for (const fact of told[id] ?? []) expect(facts).toContainEqual(expect.objectContaining(fact));
+        for (const kind of shown[id] ?? [])
+          expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
+        for (const note of notes)
+          if (note.kind === 'read')
+            expect(note).toMatchObject({ serializable: true, linearizable: note.running > nodes / 2 });
+        await drill.close();
+        expect(ground.clusters.state.value.clusters).toEqual([]);
+      }),
+  );
+}

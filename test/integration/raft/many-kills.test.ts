@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { electionsIn, manyKills, runDrill, withGround } from '../../support/drills';
+import { etcdFolders } from '../../support/etcd/etcd';
+
+const KILLS = 50;
+
+it.each(etcdFolders().slice(-1))(
+  'each of 50 kills under load has its story, and nothing is lost, on etcd $version',
+  { timeout: 900_000 },
+  (etcd) =>
+    withGround(etcd, async (ground) => {
+      const { drill, report, notes, timeline, cluster } = await runDrill(ground, await manyKills(KILLS), 3);
+      expect(report.outcome, drill.report('md') ?? '').toBe('held');
+
+      const victims = notes.flatMap((note) =>
+        note.kind === 'did' && note.verb === 'kill' ? note.nodes : [],
+      );
+      // A busy machine can add an election of its own.
+      const stories = timeline.stories.filter(({ parts }) => parts[0]?.fact.kind === 'leaves');
+      expect(victims).toHaveLength(KILLS);
+      expect(stories.map(({ about }) => about)).toEqual(victims);
+      const elections = electionsIn(cluster);
+      for (const story of stories) {
+        const [before, won] = [
+          elections.findLast(({ at }) => at < story.from),
+          elections.find(({ at }) => at > story.from),
+        ];
+        if (!before || !won) throw new Error('The logs lack an election.');
+        const facts = timeline.withClients(story).parts.map(({ node, fact }) => ({ node, ...fact }));
+        expect(
+          facts.filter(({ kind }) => ['leaves', 'notices', 'wins', 'clients'].includes(kind)),
+        ).toMatchObject([
+          { node: before.leader, how: 'killed', led: before.term },
+          { kind: 'notices' },
+          {
+            node: won.leader,
+            term: won.term,
+            votes: won.votes,
+            voters: 3,
+            after: won.stoodAt - story.from,
+            took: won.at - won.stoodAt,
+          },
+          { lost: 0 },
+        ]);
+      }
+    }),
+);

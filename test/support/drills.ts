@@ -1,0 +1,98 @@
+import { readFileSync } from 'node:fs';
+import type { DrillScript } from '@shared/contract/drill-script';
+import type { Cluster } from '@shared/contract/local';
+import { microsOf } from '@shared/micros';
+import { DisposableStore } from '../../src-main/base/lifecycle';
+import { silentLog } from '../../src-main/base/log';
+import { Drill } from '../../src-main/drills/drill';
+import { builtIn } from '../../src-main/drills/library';
+import { readDrill } from '../../src-main/drills/read-drill';
+import { type Ground, openGround } from '../../src-main/ground';
+import { headlessHost } from '../../src-main/serve/host';
+import { SettingsStore } from '../../src-main/settings/settings';
+import type { EtcdFolder } from './etcd/etcd';
+import { clusterOf, LocalFixture } from './local-clusters';
+
+/** Runs `use` with the engine's ground in a folder of its own, and proves afterwards that no process is left. */
+export async function withGround(etcd: EtcdFolder, use: (ground: Ground) => Promise<void>): Promise<void> {
+  const parts = new DisposableStore();
+  try {
+    const { folder } = parts.add(await LocalFixture.make(etcd));
+    const host = { ...headlessHost('', false), threads: null };
+    await use(
+      await openGround(
+        {
+          dataFolder: folder,
+          settings: new SettingsStore(folder, silentLog),
+          host,
+          log: silentLog,
+          path: etcd.folder,
+        },
+        parts,
+      ),
+    );
+  } finally {
+    await parts.dispose();
+  }
+}
+
+/** A drill that is built in, without the pauses that are only for an audience. */
+export async function scriptOf(id: string): Promise<DrillScript> {
+  const { script, problems } = await readDrill(builtIn.get(id) ?? '');
+  if (!script) throw new Error(`${id}: ${JSON.stringify(problems)}`);
+  return {
+    ...script,
+    steps: script.steps.map((step) => ({ ...step, seconds: step.seconds > 2 ? step.seconds : 0 })),
+  };
+}
+
+/** "Kill the leader" as one step that repeats. */
+export async function manyKills(repeat: number): Promise<DrillScript> {
+  const once = await scriptOf('kill-leader');
+  return {
+    ...once,
+    steps: [{ title: 'Kill', say: 'Again', do: once.steps.flatMap((step) => step.do), repeat, seconds: 0 }],
+  };
+}
+
+/** Runs a drill to its report, and leaves its cluster running. */
+export async function runDrill(ground: Ground, script: DrillScript, nodes: number) {
+  const drill = new Drill({ script, nodes, etcdPath: null, isStepwise: false }, ground);
+  await drill.ended;
+  const { phase, cluster, steps } = drill.state.value;
+  if (phase.kind !== 'ended' || !cluster) throw new Error(JSON.stringify({ phase, steps }));
+  const connection = { kind: 'local', cluster: cluster.id } as const;
+  const { timeline } = (await ground.timelines.hold(connection)).value;
+  const notes = steps.flatMap((step) => step.notes);
+  return {
+    drill,
+    report: phase.report,
+    notes,
+    connection,
+    timeline,
+    cluster: clusterOf(ground.clusters, cluster.id),
+  };
+}
+
+/** The time in a line of etcd's log, in microseconds since 1970, read without the app's parser. */
+export function timeIn(line: string): number {
+  const [, seconds = '', fraction = '', zone = ''] = /"ts":"([^."]+)\.(\d+)([^"]+)"/.exec(line) ?? [];
+  return microsOf(`${new Date(seconds + zone).toISOString().slice(0, 20)}${fraction.padEnd(6, '0')}Z`);
+}
+
+/** Each election in the logs of a cluster, read in the same way. */
+export function electionsIn({ nodes }: Cluster) {
+  const all = nodes.flatMap(({ name, logFile }) => {
+    const lines = readFileSync(logFile, 'utf8').split('\n');
+    return lines.flatMap((line) => {
+      const [, term] = /became leader at term (\d+)"/.exec(line) ?? [];
+      if (term === undefined) return [];
+      const stoodAt = timeIn(lines.find((each) => each.includes(`became candidate at term ${term}"`)) ?? '');
+      const votes = lines.filter(
+        (each) => each.includes('received MsgVoteResp from') && each.includes(`at term ${term}"`),
+      ).length;
+      return { leader: name, term, at: timeIn(line), stoodAt, votes };
+    });
+  });
+  return all.sort((one, other) => one.at - other.at);
+}
