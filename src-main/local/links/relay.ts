@@ -50,10 +50,9 @@ export class Relay {
     this.#ruleOf = ruleOf;
     this.#requests = new Lane(inbound, outbound);
     this.#answers = new Lane(outbound, inbound);
-    for (const socket of [inbound, outbound]) {
-      socket.on('error', () => this.close());
-      socket.on('close', () => this.close());
-    }
+    for (const socket of [inbound, outbound]) socket.on('error', () => this.close());
+    // Not when the node closes: its last answers may still be on their way.
+    inbound.on('finish', () => this.close());
     this.#patience = setTimeout(() => this.close(), HEAD_WITHIN_MS);
     inbound.on('end', () => this.#requests.end());
     outbound.on('data', (bytes) => this.#answers.send(bytes));
@@ -121,7 +120,7 @@ export class Relay {
       this.#isRead = head !== null && (head.sender !== null || head.body === null);
       return head;
     } catch {
-      this.#inbound.end(REFUSAL, () => this.close());
+      this.#inbound.end(REFUSAL);
       return null;
     }
   }
