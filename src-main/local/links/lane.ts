@@ -4,10 +4,12 @@ import type { LinkRule } from './protocol';
 
 /** What is held back at most before the sender has to wait. A link of 1 Gbit/s holds as much in 60 ms. */
 const MOST_HELD = 8 * 2 ** 20;
+/** A throttled piece is passed on bit by bit, this often: etcd closes a connection that is silent for 5 s. Milliseconds. */
+const TRICKLE_MS = 100;
 
 interface Held {
-  readonly bytes: Buffer;
-  /** By the monotonic clock. Milliseconds. */
+  bytes: Buffer;
+  /** When its last byte is through, by the monotonic clock. Milliseconds. */
   readonly due: number;
 }
 
@@ -89,10 +91,21 @@ export class Lane {
       this.#heldBytes -= next.bytes.length;
       this.#to.write(next.bytes, this.#written);
     }
+    if (next && !this.#isWriting) this.#trickle(next, now);
     if (this.#isWriting) return;
     if (this.#heldBytes <= MOST_HELD) this.#from.resume();
-    if (next) this.#timer = setTimeout(() => this.#release(), next.due - now);
+    if (next) this.#timer = setTimeout(() => this.#release(), Math.min(next.due - now, TRICKLE_MS));
     else if (this.#isEnding) this.#to.end();
+  }
+
+  /** Sends the part of a piece that is through by now, unless that is too little to be worth it. */
+  #trickle(piece: Held, now: number): void {
+    const perMs = (this.#rule?.bytesPerSecond ?? Infinity) / 1000;
+    const through = piece.bytes.length - Math.ceil((piece.due - now) * perMs);
+    if (through < (perMs * TRICKLE_MS) / 2) return;
+    this.#to.write(piece.bytes.subarray(0, through), this.#written);
+    piece.bytes = piece.bytes.subarray(through);
+    this.#heldBytes -= through;
   }
 }
 

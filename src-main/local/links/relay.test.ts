@@ -141,5 +141,18 @@ describe.each(process.platform === 'win32' ? ['port'] : ['port', 'socket'])(
       expectSame(await read(asking), MUCH);
       await closed;
     });
+
+    it('that is throttled brings a large piece bit by bit, and the rest once it is healed', async () => {
+      const { asking, asked, obey } = await linked(place);
+      obey({ ...FREE, bytesPerSecond: 10_000 });
+      const sent = Buffer.concat([SNAPSHOT, MUCH.subarray(0, 60_000)]);
+      const received = read(asked);
+      asking.end(sent);
+      const [first] = (await once(asked, 'data')) as [Buffer];
+      // As much takes 5 s, after which etcd gives up on a silent connection.
+      expect(first.length).toBeLessThan(50_000);
+      obey(null);
+      expectSame(await received, sent);
+    });
   },
 );
