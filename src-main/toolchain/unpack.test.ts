@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -159,5 +160,25 @@ describe('a .tar.gz with 3 GB of zeros in 3 MB', () => {
     });
     // All of them in memory would be ten times as much.
     expect(process.memoryUsage.rss() - before).toBeLessThan(300 * 2 ** 20);
+  });
+});
+
+describe('a .tar.gz', () => {
+  const etcd = { name: 'etcd', body: program(LINUX, '') };
+  async function unpackBytes(...parts: readonly Buffer[]): Promise<void> {
+    const archive = join(folder, 'archive');
+    await writeFile(archive, Buffer.concat(parts));
+    await unpack(archive, releaseOf(supportedVersion('3.6.14'), LINUX, OFFICIAL_BASE), LINUX, folder);
+  }
+
+  it('that is packed twice is refused, since the second layer would have no limit', async () => {
+    const inner = tarball([etcd, { name: 'README.md', body: randomBytes(100_000) }]);
+    await expect(unpackBytes(gzipSync(inner))).rejects.toMatchObject({ code: 'ARCHIVE_UNUSABLE' });
+  });
+
+  it('with 200 MB behind its end does not collect them', async () => {
+    const more = gzipSync(Buffer.concat([randomBytes(20_000), Buffer.alloc(1e6)]));
+    await unpackBytes(tarball([etcd]), ...Array<Buffer>(200).fill(more));
+    expect(await readdir(folder)).toContain('etcd');
   });
 });

@@ -108,6 +108,9 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
     cwd: raw,
     strict: true,
     preserveOwner: false,
+    // It would unpack a second layer by itself, past our limits.
+    maxDecompressionRatio: 0,
+    zstd: false,
     filter: (path, entry) => {
       latest = path;
       if (refusals.length > 0) return false;
@@ -128,6 +131,11 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
     parser.on('error', reject);
   });
   ended.catch(() => undefined);
+  // After an error it may never have room again.
+  parser.on('error', (error) => refusals.push(error));
+  // It would collect what follows the end of the archive, and copy all of that for each piece.
+  let write = (part: Buffer) => parser.write(part);
+  parser.on('eof', () => (write = () => true));
   // The library would unpack a whole piece of the file at once, which can be thousands of times as large.
   const file = createReadStream(archive);
   const gunzip = createGunzip();
@@ -139,7 +147,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
       bytes += part.length;
       if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead)
         throw new ArchiveError({ kind: 'too-large', name: basename(latest) });
-      const hasRoom = parser.write(part);
+      const hasRoom = write(part);
       if (refusals.length > 0) throw refusals[0];
       if (!hasRoom) await once(parser, 'drain');
     }
