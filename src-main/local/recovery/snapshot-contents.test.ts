@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { longestTurn } from '../../../test/support/blocks';
-import { PAGE, withLarge } from '../data/bolt-pages.fixture';
+import { leaf as leafOf, PAGE, withLarge } from '../data/bolt-pages.fixture';
 import { contentsOf } from './snapshot-contents';
 
 let folder: string;
@@ -41,4 +43,37 @@ it('millions of revisions without a key do not hold the event loop', async () =>
     expect(await contentsOf(file)).toMatchObject({ revision: 5n, keys: 0 });
   });
   expect(turn).toBeLessThan(0.2);
+});
+
+/** 250 keys of 112 KiB, which differ at their ends, and the deletion of the first. */
+function longKeys(): Buffer {
+  const [count, pages] = [250, 29];
+  const all = Buffer.alloc((1 + (count + 1) * pages) * PAGE);
+  all.writeUInt16LE(0x01, 8);
+  all.writeUInt16LE(count + 1, 10);
+  for (let at = 0; at <= count; at++) {
+    all.writeBigUInt64LE(BigInt(4 + at * pages), 24 + at * 16);
+    const entry = Buffer.from(`\n\x80\x80\x07${String(at % count).padStart(112 * 1024)}`, 'latin1');
+    const page = leafOf('\0'.repeat(at < count ? 17 : 18), entry);
+    page.writeUInt32LE(pages - 1, 12);
+    page.copy(all, (1 + at * pages) * PAGE);
+  }
+  return all;
+}
+
+it('long keys are counted, but not kept', async () => {
+  const file = join(folder, 'snapshot.db');
+  writeFileSync(file, withLarge(longKeys));
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  const used: number[] = [];
+  const look = () => {
+    collect();
+    used.push(process.memoryUsage().heapUsed);
+  };
+  look();
+  const looking = setInterval(look, 1);
+  const { keys } = await contentsOf(file).finally(() => clearInterval(looking));
+  expect(keys).toBe(249);
+  expect(Math.max(...used) - Math.min(...used)).toBeLessThan(10 * 2 ** 20);
 });

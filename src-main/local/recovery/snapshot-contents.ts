@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { Breather } from '../../base/pace/slices';
@@ -18,9 +19,11 @@ export interface SnapshotContents {
 
 /** The key of an entry is its revision, in so many bytes; that of a deletion has a mark behind it. */
 const REVISION_BYTES = 17;
+/** A longer key is remembered by its hash. Bytes. */
+const KEPT_WHOLE = 128;
 
 /**
- * Reads what etcd's database holds. Takes as long as reading the file, and about 100 bytes of memory a key. Nobody may write to
+ * Reads what etcd's database holds. Takes as long as reading the file, and up to 200 bytes of memory a key. Nobody may write to
  * the file meanwhile. Throws SNAPSHOT_UNUSABLE.
  */
 export async function contentsOf(file: string): Promise<SnapshotContents> {
@@ -45,10 +48,14 @@ async function read(file: string): Promise<SnapshotContents> {
     const fields = new Fields(entry, 0, entry.length);
     // A restore that raised the revision left an entry without a key there.
     if (!fields.next()) continue;
-    const key = entry.toString('latin1', fields.start, fields.end);
+    const key = nameOf(entry.subarray(fields.start, fields.end));
     if (at.length > REVISION_BYTES) keys.delete(key);
     else keys.add(key);
   }
   const hasAuth = readBolt(file, 'auth', 'authEnabled')?.[0] === 1;
   return { revision, keys: keys.size, minor: minorIn(file), hasAuth };
+}
+
+function nameOf(key: Buffer): string {
+  return key.length > KEPT_WHOLE ? createHash('sha256').update(key).digest('base64') : key.toString('latin1');
 }
