@@ -129,3 +129,11 @@ it('asks before a link opens that hides where it leads, and never opens one that
   expect(opened).not.toHaveBeenCalled();
   opened.mockRestore();
 });
+
+it.each([
+  ['at once', `e${'\u0301'.repeat(5000)}`],
+  ['behind letters that have no room', `\u001b[?7l\u001b[79Ge${'\u4e2d\u0301'.repeat(5000)}`],
+])('shows only the first of thousands of accents that come to one letter %s', async (_, printed) => {
+  await screen.show(new TextEncoder().encode(`${printed}\r\nVie\u0323\u0302t`), false);
+  expect(screen.text).toMatch(/^ *[e\u0301]\u0301{8}\nVie\u0323\u0302t$/);
+});

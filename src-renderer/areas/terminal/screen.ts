@@ -7,6 +7,7 @@ import '@xterm/xterm/css/xterm.css';
 import { watch } from 'vue';
 import { copyText } from '../../ui/clipboard';
 import { scale } from '../../ui/scale';
+import { limitAccents } from './accents';
 import { allText } from './all-text';
 import { keyAction } from './keys';
 import { onTheme } from '../../ui/on-theme';
@@ -100,6 +101,7 @@ export class Screen implements OutputSink {
     this.#terminal.loadAddon(this.#search);
     this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => openLink(uri)));
     refuseEndlessRepeats(this.#terminal);
+    limitAccents(this.#terminal);
     this.#listen();
     this.#ends.push(
       onTheme(() => (this.#terminal.options.theme = themeOf())),
