@@ -13,6 +13,7 @@ import { keyAction } from './keys';
 import { onTheme } from '../../ui/on-theme';
 import { fontFamily, hitColours, themeOf } from './look';
 import { isWebLink, openLink } from './links';
+import { forgetOldLinks } from './old-links';
 import type { OutputSink } from './output';
 import { refuseEndlessRepeats } from './repeats';
 
@@ -102,6 +103,7 @@ export class Screen implements OutputSink {
     this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => openLink(uri)));
     refuseEndlessRepeats(this.#terminal);
     limitAccents(this.#terminal);
+    forgetOldLinks(this.#terminal);
     this.#listen();
     this.#ends.push(
       onTheme(() => (this.#terminal.options.theme = themeOf())),
