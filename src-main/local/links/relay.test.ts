@@ -156,3 +156,9 @@ describe.each(process.platform === 'win32' ? ['port'] : ['port', 'socket'])(
     });
   },
 );
+
+it('a stranger who sends thousands of requests at once is not listened to', async () => {
+  const { asking, asked } = await linked('port');
+  asking.on('error', () => undefined).end('\r\n\r\n'.repeat(10_000));
+  expect((await read(asked)).length).toBeLessThan(1000);
+});

@@ -6,6 +6,8 @@ import { readHead, type RequestHead } from './request-head';
 
 /** etcd sends the head of a request at once. Milliseconds. */
 const HEAD_WITHIN_MS = 10_000;
+/** Requests in one read, at most. etcd waits for each answer; a stranger's 100,000 would hold up the links of all nodes. */
+const MOST_AT_ONCE = 16;
 
 /** What etcd answers at its client port under a name that is not ours. */
 const REFUSAL = 'HTTP/1.1 421 Misdirected Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n';
@@ -88,7 +90,10 @@ export class Relay {
   /** Passes requests on, and reads them until one names its sender: etcd uses a connection for several. */
   #take(bytes: Buffer): void {
     this.#unread = this.#unread.length === 0 ? bytes : Buffer.concat([this.#unread, bytes]);
-    for (let piece = this.#next(); piece !== null; piece = this.#next()) this.#requests.send(piece);
+    for (let piece = this.#next(), count = 1; piece !== null; piece = this.#next(), count++) {
+      if (count > MOST_AT_ONCE) this.close();
+      else this.#requests.send(piece);
+    }
     clearTimeout(this.#patience);
     if (this.#unread.length === 0 || this.#inbound.destroyed) return;
     this.#unread = Buffer.from(this.#unread);
