@@ -7,6 +7,7 @@ import type { Live } from '../../base/live';
 import { LiveValue, pause } from '../../base/live';
 import { Busy, type NodeBusy } from './busy';
 import { ClusterWatch } from './cluster-watch';
+import { livingNodes } from './living-nodes';
 import { ownEtcd } from './own-etcd';
 import { refuseFor, servedVersion, withEtcd, withOther, writtenBy } from './data-version';
 import { mustLive, refuseOnWindows } from './refusals';
@@ -15,7 +16,7 @@ import { dataSays } from '../data/data-says';
 import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
 import { writerOf } from '../process/folder-holder';
-import { isNodeProcess, type NodeIdentity, type ProcessEntry } from '../process/process-entry';
+import type { ProcessEntry } from '../process/process-entry';
 import { startAll } from '../membership/join-in-turn';
 import { Membership } from '../membership/membership';
 import { Recovery } from '../recovery/recovery';
@@ -133,20 +134,11 @@ export class LocalCluster implements Disposable {
 
   /**
    * Finds the cluster's living processes among `processes`. A node that was running and has none ended while the
-   * app was not there. A process that works in a folder that had this path before, and is not there now, is not ours.
+   * app was not there.
    */
   adopt(processes: readonly ProcessEntry[]): void {
-    const { path, executable } = this.#record.etcd;
-    const { table } = this.#around;
-    const living = this.nodes.flatMap((node) => {
-      const { name, dataFolder } = node;
-      const runs = node.record.runs ?? null;
-      const identity: NodeIdentity = { name, dataFolder, path, executable, runs };
-      const entry = processes.find(
-        (each) => isNodeProcess(each, identity) && !table.worksElsewhere?.(each.pid, node.folder),
-      );
-      return entry ? [{ node, entry, identity }] : [];
-    });
+    const living = livingNodes(this.nodes, processes, { etcd: this.#record.etcd, table: this.#around.table });
+    const wasStopping = living.length > 0 && living.every(({ node }) => node.isStopping);
     const [earliest] = living.map(({ entry }) => entry.startedAt).sort();
     if (earliest !== undefined) this.watch.beginBefore(earliest);
     for (const { node, entry, identity } of living) {
@@ -159,6 +151,9 @@ export class LocalCluster implements Disposable {
     }
     this.#lookAtData();
     this.#saveSoon();
+    // As during any stop, no start comes between: it would leave out the nodes that have not ended yet.
+    if (wasStopping && !this.recovery.isUnfinished)
+      void this.stop().catch((error: unknown) => this.#notStopped(error));
     void this.recovery.undoUnfinished().catch((error: unknown) => {
       this.#around.log.error('data was not put back', { cluster: this.id, reason: errorText(error) });
     });
@@ -427,7 +422,7 @@ export class LocalCluster implements Disposable {
     });
   }
 
-  /** The app closes without waiting for this process; the next app finds it. */
+  /** Nobody waits for this process: it is shown as living, and the next app finds it. */
   #notStopped(error: unknown): void {
     this.#around.log.warn('a node was not stopped', { cluster: this.id, reason: errorText(error) });
   }

@@ -138,6 +138,17 @@ it('a node that was being stopped when the app was killed is stopped for the nex
   await Promise.all([closed, gone.dispose(), living.dispose()]);
 });
 
+it('a cluster whose stop the next app completes is stopping until then, so that no start leaves a node out', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const cluster = clusterWith({ kind: 'running', stopping: true }, () => undefined);
+  cluster.adopt([entry]);
+  expect(cluster.state.value.busy).toBe('stopping');
+  await expect(cluster.start()).rejects.toMatchObject({ code: 'BUSY' });
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(cluster.state.value.busy).toBeNull();
+  await cluster.dispose();
+});
+
 it.each([
   ['is saved before the node gets its signal', 'saved, SIGTERM', (saved: () => void) => setImmediate(saved)],
   ['is not held up by a disk that hangs', 'SIGTERM', () => undefined],

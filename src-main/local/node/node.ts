@@ -158,7 +158,7 @@ export class LocalNode {
 
   /** Adopts a process of this node that an earlier app started, and ends it if that app was stopping it. */
   adopt(entry: ProcessEntry, identity: NodeIdentity): void {
-    const wasStopping = this.#isStopping;
+    const wasStopping = this.isStopping;
     this.#record = { ...this.#record, fate: { kind: 'running' } };
     const process = NodeProcess.adopt(entry, identity, this.#table);
     this.#begin(process);
@@ -168,12 +168,13 @@ export class LocalNode {
 
   /** The record says that it was running, but it has no process now. */
   missed(): void {
-    const intent = { kind: this.#isStopping ? 'stop' : 'none' } as const;
+    const intent = { kind: this.isStopping ? 'stop' : 'none' } as const;
     this.#keep(fateOf(intent, { kind: 'missed' }, new Date().toISOString(), this.#run()));
     this.#events.changed();
   }
 
-  get #isStopping(): boolean {
+  /** Whether its record says that it is being stopped. */
+  get isStopping(): boolean {
     const { fate } = this.#record;
     return fate.kind === 'running' && fate.stopping === true;
   }
@@ -268,7 +269,7 @@ export class LocalNode {
 
   /** Tells the next app, in case this one is killed meanwhile. */
   noteStopping(stopping: boolean): void {
-    if (!this.#process || this.#isStopping === stopping) return;
+    if (!this.#process || this.isStopping === stopping) return;
     this.#record = { ...this.#record, fate: { kind: 'running', ...(stopping && { stopping }) } };
     this.#events.recordChanged();
   }
