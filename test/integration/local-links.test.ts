@@ -104,6 +104,33 @@ describe('the links of a local cluster', () => {
     expect(change.lost).toMatchObject({ node: last, how: 'killed' });
   });
 
+  it('of a node that is cut off stay cut when it gets other ports', async () => {
+    const { clusters, id } = await cluster(3);
+    await clusters.disturb(id, { kind: 'cut-off', node: 'n3' });
+    await leader(clusters, id, 'n3');
+    await clusters.moveNode(id, 'n3', nodeOf(clusters, id, 'n3').clientPort + 2);
+    const n3 = etcdctlAt(etcd?.folder ?? '', [nodeOf(clusters, id, 'n3').clientUrl]);
+    await nodeState(clusters, id, 'n3', 'unhealthy');
+    await expect(n3('put', 'a', 'b', '--command-timeout=1s')).rejects.toThrow();
+    await clusters.heal(id, null);
+    await allNodes(clusters, id, 'up');
+  });
+
+  it('have no faults of a node that was removed, so the next one of its name joins', async () => {
+    const { clusters, id } = await cluster(3);
+    const ofOthers = { kind: 'link', from: 'n1', to: 'n2', bothWays: true, trouble: slow } as const;
+    await clusters.disturb(id, ofOthers);
+    await clusters.disturb(id, { ...ofOthers, to: 'n3' });
+    await clusters.disturb(id, { kind: 'cut-off', node: 'n3' });
+    await clusters.disturb(id, { kind: 'split', groups: [['n1', 'n2'], ['n3']] });
+    await leader(clusters, id, 'n3');
+    for (const name of ['n1', 'n2']) await nodeState(clusters, id, name, 'up');
+    await clusters.removeNode(id, 'n3');
+    expect(clusterOf(clusters, id).faults.map(({ fault }) => fault)).toEqual([ofOthers]);
+    await clusters.addNode(id, true);
+    await until('n3 has its vote', () => nodeOf(clusters, id, 'n3').joins === null);
+  });
+
   it('stay as they are while a restart could cost the quorum, and a paused node stays paused', async () => {
     const { clusters, id } = await cluster(3);
     await clusters.pauseNode(id, 'n3');

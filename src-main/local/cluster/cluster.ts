@@ -338,6 +338,7 @@ export class LocalCluster implements Disposable {
     this.#nodes.splice(this.#nodes.indexOf(node), 1);
     this.#nodeChanged();
     await this.#saver.save();
+    await this.links.forget(node);
   }
 
   async #start(nodes: readonly LocalNode[]): Promise<void> {

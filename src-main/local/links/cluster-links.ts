@@ -8,7 +8,7 @@ import type { Log } from '../../base/log';
 import type { LocalNode } from '../node/node';
 import { peerSocket, takesPeerSocket } from '../process/peer-socket';
 import type { ListensAt } from '../record/record';
-import { rulesOf } from './faults';
+import { rulesOf, withoutNode } from './faults';
 import type { Links } from './links';
 import type { Place } from './protocol';
 
@@ -50,6 +50,8 @@ export class ClusterLinks {
    */
   async lead(node: LocalNode): Promise<ListensAt> {
     const listensAt = takesPeerSocket(node.folder) ? 'socket' : await this.#links.choosePort();
+    // Rules go by ports, and it may be new or have other ones.
+    await this.#rule();
     void this.#links.open(node.record.peerPort, placeOf(node, listensAt));
     return listensAt;
   }
@@ -93,6 +95,16 @@ export class ClusterLinks {
     if (left.length !== this.#faults.length) await this.#set(left);
   }
 
+  /** Takes a node that was removed out of all faults: the next new node gets its name and its ports. */
+  forget({ name }: LocalNode): Promise<void> {
+    return this.#set(
+      this.#faults.flatMap((lasting) => {
+        const fault = withoutNode(lasting.fault, name);
+        return fault ? [{ ...lasting, fault }] : [];
+      }),
+    );
+  }
+
   /** Closes the connections between two nodes once; etcd connects again. Throws NOT_FOUND, LINKS_DIRECT. */
   async drop(one: string, other: string): Promise<void> {
     const [from, to] = this.#led([one, other]);
@@ -127,16 +139,15 @@ export class ClusterLinks {
     // Told first, so that no election comes before its cause.
     for (const node of after) if (!before.includes(node)) this.#cluster.lose(node);
     this.#faults = faults;
-    const nodes = this.#cluster.nodes.map(({ name, record: { peerPort } }) => ({ name, peerPort }));
-    await this.#links.rule(
-      this.#cluster.id,
-      rulesOf(
-        faults.map(({ fault }) => fault),
-        nodes,
-      ),
-    );
+    await this.#rule();
     for (const node of before) if (!after.includes(node)) this.#cluster.regain(node);
     this.#cluster.changed();
+  }
+
+  #rule(): Promise<void> {
+    const nodes = this.#cluster.nodes.map(({ name, record: { peerPort } }) => ({ name, peerPort }));
+    const faults = this.#faults.map(({ fault }) => fault);
+    return this.#links.rule(this.#cluster.id, rulesOf(faults, nodes));
   }
 
   #inBackground(work: Promise<void>): void {

@@ -20,6 +20,22 @@ export function rulesOf(faults: readonly LinkFault[], nodes: readonly LinkedNode
   );
 }
 
+/** What is left of a fault among the other nodes; null for nothing. */
+export function withoutNode(fault: LinkFault, node: string): LinkFault | null {
+  switch (fault.kind) {
+    case 'cut-off':
+      return fault.node === node ? null : fault;
+    case 'link':
+      return fault.from === node || fault.to === node ? null : fault;
+    case 'split': {
+      const groups = fault.groups
+        .map((group) => group.filter((name) => name !== node))
+        .filter((group) => group.length > 0);
+      return groups.length > 1 ? { ...fault, groups } : null;
+    }
+  }
+}
+
 function ruleOf(trouble: LinkTrouble): LinkRule {
   const fine = { cut: false, flap: null, delayMs: 0, jitterMs: 0, bytesPerSecond: null };
   switch (trouble.kind) {
