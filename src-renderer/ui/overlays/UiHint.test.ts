@@ -7,12 +7,13 @@ enableAutoUnmount(afterEach);
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
-/** A button, a figure and a named button with their hints, and one element without. */
+/** A button, a figure, a named button and a card with their hints, and one element without. */
 function setUp() {
   const page = h('div', [
     h('button', { id: 'new', 'data-hint': 'Creates a key' }, [h('b', 'New')]),
     h('span', { id: 'figure', tabindex: 0, 'data-hint': 'Since the start' }, '5'),
     h('button', { id: 'close', 'aria-label': 'Close', 'data-hint': 'Close' }),
+    h('div', { role: 'option' }, [h('span', { id: 'index', 'data-hint': 'Counts entries' })]),
     h('p', { id: 'bare' }),
     h(UiHint),
   ]);
@@ -107,4 +108,29 @@ it('the focus that a click gives shows no hint, whichever key was pressed last',
   at('#new').focus();
   await flushPromises();
   expect(hint()).toBeNull();
+});
+
+it('a hint goes when the pointer leaves the window', async () => {
+  setUp();
+  await point('#figure', 500);
+  at('#figure').dispatchEvent(new PointerEvent('pointerout', { bubbles: true, relatedTarget: null }));
+  await vi.advanceTimersByTimeAsync(250);
+  expect(hint()).toBeNull();
+});
+
+it('no hint covers a card that is pressed or pulled', async () => {
+  setUp();
+  await press('#index');
+  expect(hint()).toBeNull();
+  at('#index').dispatchEvent(new PointerEvent('pointerover', { bubbles: true, buttons: 1 }));
+  await vi.advanceTimersByTimeAsync(500);
+  expect(hint()).toBeNull();
+});
+
+it('a click on a figure leaves its hint open', async () => {
+  setUp();
+  await point('#figure', 500);
+  await vi.advanceTimersByTimeAsync(100);
+  await press('#figure');
+  expect(hint()).toBe('Since the start');
 });

@@ -35,6 +35,7 @@ function isSaid(element: Hint['element']): boolean {
           :side-offset="6"
           :collision-padding="8"
           class="z-70 max-w-72 animate-[fade-in_100ms] rounded-md border border-line-strong bg-raised px-2 py-1 text-sm whitespace-pre-line text-ink shadow-lift"
+          @pointer-down-outside.prevent
         >
           <span :id="ID">{{ hints.shown?.text }}</span>
         </TooltipContent>

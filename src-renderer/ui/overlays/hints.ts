@@ -13,7 +13,7 @@ const REST_MS = 450;
 /** Time to move from an element onto its hint, and from one hint to the next without a rest. */
 const GRACE_MS = 200;
 /** What a click does something to: its hint makes way. */
-const CONTROLS = 'button, a, input, select, textarea';
+const CONTROLS = 'button, a, input, select, textarea, [role="option"]';
 
 /**
  * Shows the text in `data-hint` while the pointer is over an element, and while it has the focus if the user moved
@@ -43,7 +43,13 @@ export class Hints {
       name: Name,
       take: (event: DocumentEventMap[Name]) => void,
     ) => document.addEventListener(name, take, { capture: true, passive: true, signal });
-    on('pointerover', (event) => event.pointerType !== 'touch' && this.#over(event.target));
+    on('pointerover', ({ pointerType, buttons, target }) => {
+      if (pointerType !== 'touch') this.#over(buttons ? null : target);
+    });
+    // A pointer that leaves the window comes over nothing else.
+    on('pointerout', ({ pointerType, relatedTarget }) => {
+      if (pointerType !== 'touch' && !relatedTarget) this.#over(null);
+    });
     on('pointerdown', ({ target }) => this.#press(target));
     on('keydown', ({ key }) => {
       this.#isMoving = key === 'Tab' || key.startsWith('Arrow') || key === 'Home' || key === 'End';
