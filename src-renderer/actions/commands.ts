@@ -13,6 +13,8 @@ export interface Command {
   readonly shortcut?: string | undefined;
   /** Works as well, but is not shown. */
   readonly otherShortcut?: string | undefined;
+  /** Whether it is one of many alike, which the palette lists only once something is typed. */
+  readonly searchOnly?: boolean | undefined;
   readonly run: () => void;
   /** Whether it makes sense now. If not, it is hidden and its shortcut does nothing. */
   readonly enabled?: (() => boolean) | undefined;

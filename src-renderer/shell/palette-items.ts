@@ -29,10 +29,10 @@ export function paletteItems(
   commands: readonly Command[],
   { area, recent }: { readonly area: string; readonly recent: readonly string[] },
 ): readonly PaletteItem[] {
-  const items = commands.map(({ id, title, group, shortcut, hindrance }): PaletteItem => {
+  const items = commands.map(({ id, title, group, shortcut, searchOnly, hindrance }): PaletteItem => {
     const why = hindrance?.() ?? null;
     const keys = shortcut === undefined ? undefined : shortcutText(shortcut);
-    return { id, title, group, shortcut: keys, hindrance: why };
+    return { id, title, group, shortcut: keys, searchOnly, hindrance: why };
   });
   const rank = ({ id, hindrance }: PaletteItem) => {
     if (hindrance) return MOST_RECENT + MOST_PARTS + 1;

@@ -67,6 +67,19 @@ describe('by the keyboard alone', () => {
     await cluster.untilLed(3);
   });
 
+  it('the palette has the faults of each node, and their ways back', async () => {
+    await keyboard.command('n2: Pause');
+    await cluster.untilRing('n2 paused', (ring) => ring[1]?.state === 'paused');
+    await keyboard.command('n2: Resume');
+    await keyboard.command('n3: Cut off');
+    await page.getByRole('region', { name: 'Faults' }).getByText('n3 is cut off').waitFor();
+    await keyboard.command('n3: Heal');
+    await keyboard.command('n1: Damage its data…');
+    await dialog(/n1/).waitFor();
+    await keyboard.press('Escape');
+    await cluster.untilLed(3);
+  });
+
   it('a key is created, edited and deleted, and a folder after its path was typed', async () => {
     await keyboard.press('Control+2');
     await page.getByText('No keys yet').waitFor();

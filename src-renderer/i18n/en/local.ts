@@ -373,6 +373,7 @@ export default {
     restore: 'Restore a snapshot into the cluster…',
     split: 'Split cluster…',
     links: 'Disturb links…',
+    onNode: '{node}: {action}',
     remove: 'Delete cluster…',
   },
 };

@@ -10,7 +10,7 @@ const items = [
 const ids = (filter: string) => matchItems(items, filter).map(({ id }) => id);
 
 test('nothing typed shows everything as it is', () => {
-  expect(matchItems(items, '  ')).toBe(items);
+  expect(matchItems(items, '  ')).toEqual(items);
 });
 
 test('every word must be found, in title or group', () => {
@@ -26,4 +26,10 @@ test('a title that starts so comes first, then words that do, then the rest', ()
 
 test('upper and lower case are the same', () => {
   expect(ids('STOP')).toEqual(['stop']);
+});
+
+test('one of many alike is listed only once something is typed, and after the others', () => {
+  const all = [{ id: 'log', title: 'n1: Open log', group: 'Cluster', searchOnly: true }, ...items];
+  expect(matchItems(all, '')).toEqual(items);
+  expect(matchItems(all, 'cluster').map(({ id }) => id)).toEqual(['stop', 'test', 'log']);
 });

@@ -5,21 +5,28 @@ export interface PaletteItem {
   readonly group?: string | undefined;
   /** As users read it. */
   readonly shortcut?: string | undefined;
+  /** Whether it is one of many alike, which the palette lists only once something is typed. */
+  readonly searchOnly?: boolean | undefined;
   /** Why it cannot be chosen now; null when it can. */
   readonly hindrance?: string | null | undefined;
 }
 
 /**
  * The items whose title or group contains every word of `filter`. Titles that start with the filter come
- * first, then items in which the words start words, then the rest. Otherwise keeps the order.
+ * first, then items in which the words start words, then the rest. Otherwise keeps the order, except that those of
+ * which there are many alike come after the others of their rank.
  */
 export function matchItems(items: readonly PaletteItem[], filter: string): readonly PaletteItem[] {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
-  if (words.length === 0) return items;
+  if (words.length === 0) return items.filter(({ searchOnly }) => !searchOnly);
   return items
     .map((item) => ({ item, rank: rankOf(item, words) }))
     .filter(({ rank }) => rank !== null)
-    .sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
+    .sort(
+      (a, b) =>
+        (a.rank ?? 0) - (b.rank ?? 0) ||
+        Number(a.item.searchOnly ?? false) - Number(b.item.searchOnly ?? false),
+    )
     .map(({ item }) => item);
 }
 
