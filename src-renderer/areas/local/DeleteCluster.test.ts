@@ -39,3 +39,14 @@ it('says nothing of links where there are none', async () => {
   expect(wrapper.text()).not.toContain('link');
   expect(wrapper.text()).toContain(cluster.folder);
 });
+
+it('does not offer to cancel what is under way', async () => {
+  fakeEngine.local.linkedFolders.mockResolvedValue([]);
+  fakeEngine.local.remove.mockReturnValue(new Promise(() => undefined));
+  const wrapper = await show();
+  expect(wrapper.text()).toContain('Cancel');
+  await wrapper.get('input').setValue(cluster.name);
+  await wrapper.get('form').trigger('submit');
+  expect(wrapper.text()).not.toContain('Cancel');
+  expect(wrapper.text()).toContain('closing does not stop it');
+});

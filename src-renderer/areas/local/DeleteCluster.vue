@@ -4,6 +4,7 @@ import type { Cluster, LinkedFolder } from '@shared/contract/local';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiTextInput from '../../ui/form/UiTextInput.vue';
@@ -66,7 +67,7 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="failed" :error="failed.error" />
     </form>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="clusters.busy(`remove ${cluster.id}`)" @leave="open = false" />
       <UiButton
         variant="danger"
         type="submit"

@@ -6,6 +6,7 @@ import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../ui/overlays/UiDialogCancel.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiTextInput from '../../ui/form/UiTextInput.vue';
 import { useFirstField } from '../../ui/form/first-field';
@@ -74,7 +75,7 @@ async function confirm(): Promise<void> {
       </UiField>
     </form>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="busy" @leave="open = false" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy" :disabled="!valid">{{
         submit
       }}</UiButton>

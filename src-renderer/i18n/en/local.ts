@@ -276,7 +276,6 @@ export default {
   create: {
     title: 'New cluster',
     submit: 'Create',
-    cancel: 'Cancel',
     name: 'Name',
     size: 'Nodes',
     other: 'Other',

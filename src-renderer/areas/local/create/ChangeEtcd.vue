@@ -9,6 +9,7 @@ import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiField from '../../../ui/form/UiField.vue';
@@ -106,7 +107,7 @@ async function confirm(): Promise<void> {
       </UiBanner>
     </form>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="clusters.busy(`etcd ${cluster.id}`)" @leave="open = false" />
       <UiButton
         variant="primary"
         type="submit"

@@ -7,6 +7,7 @@ import { engine } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiDisclosure from '../../../ui/UiDisclosure.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiField from '../../../ui/form/UiField.vue';
@@ -149,7 +150,7 @@ function unfold(fields: readonly DraftField[]): void {
       <UiFailure v-if="otherFailure" :error="otherFailure" />
     </form>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="clusters.busy('create')" @leave="open = false" />
       <!-- Outside the form but tied to it by id: the footer stays visible while the form scrolls. -->
       <UiButton
         variant="primary"

@@ -8,6 +8,7 @@ import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { useClusters } from '../state/clusters';
 import { sidesOf } from './words';
@@ -92,7 +93,7 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="clusters.busy(`disturb ${cluster.id}`)" @leave="open = false" />
       <UiButton
         variant="primary"
         type="submit"

@@ -5,6 +5,7 @@ import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { inTurn } from '../../../i18n/list';
 import { useClusters } from '../state/clusters';
@@ -60,7 +61,7 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="isBusy" @leave="open = false" />
       <UiButton variant="primary" type="submit" :form="form" :busy="isBusy">
         {{ t('local.members.add.submit') }}
       </UiButton>

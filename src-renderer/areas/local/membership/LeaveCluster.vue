@@ -4,6 +4,7 @@ import { computed, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { useClusters } from '../state/clusters';
 import { quorumWords } from './quorum-words';
@@ -58,7 +59,7 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="isBusy" @leave="open = false" />
       <UiButton variant="danger" :busy="isBusy" @click="confirm">{{ said.submit }}</UiButton>
     </template>
   </UiDialog>

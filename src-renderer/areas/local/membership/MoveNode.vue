@@ -7,6 +7,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { useClusters } from '../state/clusters';
 
@@ -57,7 +58,7 @@ async function move(): Promise<void> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="isBusy" @leave="open = false" />
       <UiButton
         variant="primary"
         type="submit"

@@ -6,6 +6,7 @@ import type { NodeView } from '../../../members/nodes';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
@@ -82,7 +83,7 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="isBusy" @leave="open = false" />
       <UiButton variant="danger" :busy="isBusy" @click="confirm">
         {{ t('local.recovery.node.submit', { node: survivor }) }}
       </UiButton>

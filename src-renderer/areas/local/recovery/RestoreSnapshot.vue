@@ -6,6 +6,7 @@ import { t } from '../../../i18n/text';
 import type { Outcome } from '../../../rpc/outcome';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
@@ -94,7 +95,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>
-      <UiButton @click="open = false">{{ t('local.create.cancel') }}</UiButton>
+      <UiDialogCancel :sent="isBusy" @leave="open = false" />
       <UiButton v-if="words" variant="danger" :busy="isBusy" @click="confirm">
         {{ t('local.recovery.snapshot.submit') }}
       </UiButton>

@@ -4,7 +4,7 @@ import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { nextTick } from 'vue';
 import { openArea, shownArea } from '../../../navigation/shown-area';
-import { toasts } from '../../../ui/overlays/toast';
+import { dismissToast, toasts } from '../../../ui/overlays/toast';
 import type { useRemotes } from '../../../connection/remotes';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
@@ -50,6 +50,19 @@ describe('the store of clusters', () => {
     expect(clusters.current?.id).toBe('asleep');
     told();
     expect(clusters.current).toBeNull();
+  });
+
+  it('tells of a failure itself only when the dialog that asked was closed meanwhile', async () => {
+    calls.restore.mockRejectedValue(new Error('no room'));
+    const clusters = useClusters();
+    clusters.asking = { about: 'restore', cluster: 'running' };
+    await clusters.restore('running', '/snapshot.db');
+    expect(toasts.value).toEqual([]);
+    const restored = clusters.restore('running', '/snapshot.db');
+    clusters.asking = null;
+    await restored;
+    expect(toasts.value).toMatchObject([{ tone: 'danger' }]);
+    for (const { id } of toasts.value) dismissToast(id);
   });
 
   it('shows a new cluster as soon as it is told of it', async () => {

@@ -6,6 +6,8 @@ import { actions } from './actions';
 import { showConnection } from '../../../navigation/show-connection';
 import { openArea } from '../../../navigation/shown-area';
 import { useClusterFeed } from '../../../connection/local-feed';
+import type { Outcome } from '../../../rpc/outcome';
+import { announceFailure } from '../../../words/announce';
 
 /** A restarted node that does not serve by then must not hold up the restart of the others. Milliseconds. */
 const SERVES_WITHIN_MS = 10_000;
@@ -41,6 +43,16 @@ export const useClusters = defineStore('clusters', () => {
   }
   /** The dialog that asks about a cluster before an action; null when none is open. */
   const asking = shallowRef<Question | null>(null);
+
+  /** A dialog shows why its action failed. When it was closed meanwhile, a toast does. */
+  async function actForDialog<T>(name: string, action: () => Promise<T>): Promise<Outcome<T>> {
+    const openDialog = () => (createOpen.value ? 'create' : asking.value);
+    const dialog = openDialog();
+    const outcome = await act(name, action);
+    const wasClosed = dialog !== null && dialog !== openDialog();
+    if (wasClosed && !outcome.ok && outcome.error !== null) announceFailure(outcome.error);
+    return outcome;
+  }
 
   /** The node whose details are open; null follows the leader. */
   const selectedNode = ref<string | null>(null);
@@ -84,6 +96,6 @@ export const useClusters = defineStore('clusters', () => {
     openCreate,
     asking,
     selectedNode,
-    ...actions({ act, run, select, serves }),
+    ...actions({ act: actForDialog, run, select, serves }),
   };
 });
