@@ -58,7 +58,8 @@ onMounted(() => {
         languagePart.of(languageOf(language)),
         attributesPart.of(attributes()),
         EditorView.updateListener.of((update) => {
-          if (!update.docChanged) return;
+          if (!update.docChanged || update.transactions.every((each) => each.annotation(Transaction.remote)))
+            return;
           known = update.state.doc.sliceString(0);
           text.value = known;
         }),
@@ -75,10 +76,14 @@ onMounted(async () => {
 });
 onBeforeUnmount(() => view?.destroy());
 
+/** Marks the change as remote, so that it is not read back: to join the lines of a large value takes long. */
 function show(next: string, ...annotations: readonly Annotation<unknown>[]): void {
   if (!view || next === known) return;
   known = next;
-  view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next }, annotations });
+  view.dispatch({
+    changes: { from: 0, to: view.state.doc.length, insert: next },
+    annotations: [Transaction.remote.of(true), ...annotations],
+  });
 }
 watch(text, (next) => show(next));
 watch(
