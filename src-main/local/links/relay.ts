@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { Lane } from './lane';
-import { readIntoOneBuffer } from './one-buffer';
+import { intoOneBuffer, readIntoOneBuffer } from './one-buffer';
 import type { LinkRule, Place } from './protocol';
 import { readHead, type RequestHead } from './request-head';
 
@@ -42,8 +42,11 @@ export class Relay {
     { port, listens, ruleOf }: { port: number; listens: Place; ruleOf: (way: Way) => LinkRule | null },
   ) {
     const inbound = readIntoOneBuffer(accepted, (bytes) => this.#take(bytes));
+    const onread = intoOneBuffer((bytes) => this.#answers.send(bytes));
     const outbound = connect(
-      typeof listens === 'string' ? { path: listens } : { port: listens, host: '127.0.0.1', noDelay: true },
+      typeof listens === 'string'
+        ? { path: listens, onread }
+        : { port: listens, host: '127.0.0.1', noDelay: true, onread },
     );
     inbound.setNoDelay(true);
     this.#inbound = inbound;
@@ -57,7 +60,6 @@ export class Relay {
     inbound.on('finish', () => this.close());
     this.#patience = setTimeout(() => this.close(), HEAD_WITHIN_MS);
     inbound.on('end', () => this.#requests.end());
-    outbound.on('data', (bytes) => this.#answers.send(bytes));
     outbound.on('end', () => this.#answers.end());
   }
 
