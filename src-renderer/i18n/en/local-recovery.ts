@@ -17,6 +17,7 @@ export default {
       'Start the nodes that are down first: as soon as a majority is up, the cluster goes on and nothing is lost. This is for when they are lost for good.',
     from: 'The node whose data is kept',
     index: 'has entries up to {index}',
+    lastIndex: 'does not run; had entries up to {index}',
     unknown: 'its last entry is not known',
     begins: '{node} begins a new cluster with its data, as the only member.',
     lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its last 100 ms of writes may be missing, too.',

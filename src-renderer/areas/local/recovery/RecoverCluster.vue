@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { isAlive } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import type { NodeView } from '../../../members/nodes';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -19,10 +20,14 @@ const clusters = useClusters();
 
 /** The last entry that a node is known to have; null for none. */
 const indexOf = ({ row }: NodeView) => row?.status?.raftIndex ?? null;
-/** The node that is known to have the most. */
+/** Those that run come first: the data of the others may be gone. */
+const runningFirst = computed(() =>
+  nodes.toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
+);
+/** The first node that is known to have the most. */
 const best = computed(
   () =>
-    nodes.reduce<NodeView | null>((most, node) => {
+    runningFirst.value.reduce<NodeView | null>((most, node) => {
       const [has, other] = [indexOf(node), most && indexOf(most)];
       return has !== null && (other === null || BigInt(has) > BigInt(other)) ? node : most;
     }, null)?.name ??
@@ -51,7 +56,9 @@ const options = computed(() =>
       hint:
         index === null
           ? t('local.recovery.node.unknown')
-          : t('local.recovery.node.index', { index: formatNumber(index) }),
+          : t(view && isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex', {
+              index: formatNumber(index),
+            }),
     };
   }),
 );

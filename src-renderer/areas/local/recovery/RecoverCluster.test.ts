@@ -1,0 +1,26 @@
+import { enableAutoUnmount, mount } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
+import { afterEach, expect, it, vi } from 'vitest';
+import { viewNodes } from '../../../members/nodes';
+import { killed, sampleCluster, sampleMembers, sampleTrail, up } from '../../../members/sample';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../../rpc/fake-live.fixture';
+import RecoverCluster from './RecoverCluster.vue';
+
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
+
+fakeLive(fakeEngine.local.watch);
+fakeLive(fakeEngine.connections.watch);
+enableAutoUnmount(afterEach);
+
+const UiDialog = { template: '<div><slot /><slot name="footer" /></div>' };
+
+it('suggests a node that runs, and does not claim that the others still have their data', () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, up]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('Recover from n3');
+  expect(text.match(/ha[sd] entries/g)).toEqual(['had entries', 'had entries', 'has entries']);
+});
