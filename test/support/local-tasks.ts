@@ -17,6 +17,7 @@ const link = (trouble: LinkTrouble) =>
 export const localTasks = {
   split: disturb({ kind: 'split', groups: [['n1'], ['n2', 'n3']] }),
   'slow down a link': link({ kind: 'slow', delayMs: 500, jitterMs: 0, bytesPerSecond: null }),
+  'throttle a link': link({ kind: 'slow', delayMs: 0, jitterMs: 0, bytesPerSecond: 1000 }),
   'let a link flap': link({ kind: 'flap', upMs: 500, downMs: 500 }),
   'pause n1': (clusters, id) => clusters.pauseNode(id, 'n1'),
   'fail the disk of n3': async (clusters, id) => {
@@ -24,6 +25,11 @@ export const localTasks = {
     // An election is a write, and one of the two does not lead yet.
     // If n3 leads, it ends before it answers.
     for (const node of ['n1', 'n2']) await clusters.moveLeader(id, node).catch(() => undefined);
+  },
+  'delete the data of n3': (clusters, id) => clusters.onData(id, 'n3', 'lose'),
+  'start n3 on an older copy': async (clusters, id) => {
+    await clusters.onData(id, 'n3', 'keepCopy');
+    await clusters.onData(id, 'n3', 'useCopy');
   },
   'give n3 other ports': (clusters, id) =>
     clusters.moveNode(id, 'n3', (nodesOf(clusters)[2]?.clientPort ?? 0) + 2),

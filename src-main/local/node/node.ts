@@ -201,8 +201,8 @@ export class LocalNode {
     this.#events.changed();
   }
 
-  /** There is a copy of its data from that moment. */
-  noteCopy(at: string): void {
+  /** There is a copy of its data from that moment; undefined for none that it could start with. */
+  noteCopy(at: string | undefined): void {
     this.#record = { ...this.#record, copiedAt: at };
     this.#events.recordChanged();
     this.#events.changed();

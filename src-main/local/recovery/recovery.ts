@@ -155,6 +155,8 @@ export class Recovery {
       await this.#putBack(aside);
       throw error;
     }
+    // A copy of before belongs to another cluster now: no member would talk to a node that starts with it.
+    for (const node of nodes()) node.noteCopy(undefined);
     for (const node of nodes()) await forgetEmpty(node, aside);
     await joinInTurn(others, start);
   }

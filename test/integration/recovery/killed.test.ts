@@ -72,7 +72,7 @@ async function closed(clusters: LocalClusters, id: string): Promise<void> {
 
 const THREE = ['n1', 'n2', 'n3'];
 
-it.each(['split', 'slow down a link', 'let a link flap'] as const)(
+it.each(['split', 'slow down a link', 'throttle a link', 'let a link flap'] as const)(
   'links are whole again after the app was killed while it was to %s',
   async (task) => {
     const { clusters, id } = await killedWhile(task, ({ faults }) => faults.length > 0);
@@ -160,6 +160,24 @@ it.each([
     // What the nodes had before is back, or kept.
     const aside = folders.flat().filter((name) => /^data-\d+$/.test(name));
     expect(aside).toHaveLength(when === 'while the others join' ? 3 : 0);
+    // A copy is offered only while its cluster is the one that runs.
+    const hasCopy = task === 'restore a snapshot' && when !== 'while the others join';
+    expect(clusterOf(clusters, id).nodes.some(({ copiedAt }) => copiedAt !== null)).toBe(hasCopy);
+    await closed(clusters, id);
+  },
+);
+
+it.each(['delete the data of n3', 'start n3 on an older copy'] as const)(
+  'a node can be replaced after the app was killed while it was to %s',
+  { timeout: 2 * WHOLE_WITHIN_MS },
+  async (task) => {
+    const { clusters, id } = await killedWhile(
+      task,
+      is('n3', ({ state }) => state.kind === 'crashed'),
+    );
+    const replaced = () => clusters.replaceNode(id, 'n3').then(() => true);
+    await until('n3 is replaced', replaced, { deadlineMs: WHOLE_WITHIN_MS, everyMs: 500 });
+    await whole(clusters, id, THREE);
     await closed(clusters, id);
   },
 );
