@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type App, launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
+import { Keyboard } from '../support/app/keyboard';
 import { ClusterView, type RingNode } from '../support/views/cluster-view';
 
 /** Five nodes whose links are broken and healed in every way that the window offers; each test leaves them healed. */
@@ -69,6 +70,8 @@ describe('the links of a cluster', () => {
     const from = await middleOf('n2');
     await mouse.move(from.x, from.y);
     await mouse.down();
+    await mouse.move(from.x + 10, from.y + 10);
+    await app.page.getByText('Pull further to cut it off').waitFor();
     await mouse.move(from.x + 60, from.y + 120, { steps: 5 });
     await app.page.getByText('Release to cut n2 off').waitFor();
     await mouse.up();
@@ -128,6 +131,42 @@ describe('the links of a cluster', () => {
     await app.page.getByText('Dropped the connections between n1 and n2').first().waitFor();
     await app.page.keyboard.press('Escape');
     expect(await faults().count()).toBe(0);
+    await view.untilLed(5);
+  });
+
+  it('are split and cut by the keyboard alone', async () => {
+    const keyboard = new Keyboard(app.page);
+    const dialog = app.page.getByRole('dialog');
+    await keyboard.command('Split cluster…');
+    await keyboard.activate(dialog.getByRole('button', { name: 'Split', exact: true }));
+    await faults().getByText('Split: ').waitFor();
+    await keyboard.command('Disturb links…');
+    await keyboard.tabTo(dialog.getByRole('radio', { checked: true }).first());
+    await keyboard.press('Home', 'Space');
+    await keyboard.activate(dialog.getByRole('button', { name: 'From n1 to n2' }));
+    await keyboard.press('Escape');
+    await faults().getByText('n1 ↔ n2: cut').waitFor();
+    await keyboard.command('Heal all links');
+    await view.untilLed(5);
+    await faults().waitFor({ state: 'detached' });
+  });
+
+  it('leave a mark on the timeline for each fault, also for one that is over at once', async () => {
+    const { page } = app;
+    await page.getByRole('button', { name: 'Timeline', exact: true }).click();
+    await page.getByRole('radio', { name: 'Events' }).click();
+    await view.choose('Links…');
+    await page.getByRole('radio', { name: 'Drop connections' }).click();
+    await page.getByRole('button', { name: 'From n3 to n4' }).click();
+    await page.getByText('has its connections to n4 dropped').waitFor();
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Timeline', exact: true }).click();
+  });
+
+  it('carry on when all paused nodes are resumed by one button', async () => {
+    for (const node of ['n1', 'n2', 'n3']) await new Keyboard(app.page).command(`${node}: Pause`);
+    await view.untilRing('three are paused', (ring) => named(ring, 'paused').length === 3);
+    await app.page.getByRole('button', { name: 'Resume paused nodes' }).click();
     await view.untilLed(5);
   });
 

@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { isRunning } from '../../connection/running';
 import UiButton from '../../ui/buttons/UiButton.vue';
-import { stoppedNodes, useClusterActions } from './cluster-actions';
+import { pausedNodes, stoppedNodes, useClusterActions } from './cluster-actions';
 import { actionIcons } from './node/action-look';
 import { useNodes } from './node/use-nodes';
 import { useClusters } from './state/clusters';
@@ -23,8 +23,14 @@ const stopping = computed(() => cluster.value?.busy === 'stopping' || isBusy('st
   <span class="flex-1" />
   <span v-if="cluster?.busy === 'deleting'" class="text-ink-muted">{{ t('local.header.deleting') }}</span>
   <template v-else-if="cluster">
-    <!-- "Start" comes and goes. It is first, so that no other button moves to where the user just
+    <!-- "Resume" and "Start" come and go. They are first, so that no other button moves to where the user just
          clicked. -->
+    <UiButton
+      v-if="pausedNodes(cluster).length > 0"
+      :icon="actionIcons.resume"
+      @click="run('resumeAll', cluster)"
+      >{{ t('local.command.resumeAll') }}</UiButton
+    >
     <UiButton
       v-if="stoppedNodes(cluster).length > 0"
       variant="primary"

@@ -50,6 +50,10 @@ export function stoppedNodes({ nodes }: Cluster): readonly string[] {
   return nodes.filter((node) => !isAlive(node) && !node.busy).map(({ name }) => name);
 }
 
+export function pausedNodes({ nodes }: Cluster): Cluster['nodes'] {
+  return nodes.filter(({ state }) => state.kind === 'paused');
+}
+
 const hasLinks = ({ nodes }: Cluster) => nodes.length > 1;
 
 /** The actions on a local cluster as a whole. */
@@ -86,6 +90,17 @@ export function useClusterActions(): Actions<Cluster> {
       icon: Play,
       applies: (cluster) => isRunning(cluster) && stoppedNodes(cluster).length > 0,
       run: (cluster) => void clusters.startNodes(cluster.id, stoppedNodes(cluster)),
+    },
+    {
+      id: 'resumeAll',
+      section: 'process',
+      title: () => t('local.command.resumeAll'),
+      command: t('local.command.resumeAll'),
+      icon: actionIcons.resume,
+      applies: (cluster) => pausedNodes(cluster).length > 0,
+      run: (cluster) => {
+        for (const { name } of pausedNodes(cluster)) void clusters.node('resume', cluster.id, name);
+      },
     },
     {
       id: 'killLeader',

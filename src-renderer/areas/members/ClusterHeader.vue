@@ -11,7 +11,7 @@ const { parts } = defineProps<{
 </script>
 
 <template>
-  <header class="flex h-11 shrink-0 items-center gap-2 px-3">
+  <header class="flex min-h-11 shrink-0 flex-wrap items-center gap-2 px-3 py-1">
     <!-- The name is inside the component. -->
     <!-- eslint-disable-next-line vuejs-accessibility/heading-has-content -->
     <h2 class="flex min-w-0 text-lg font-semibold"><UiEndpoint :text="parts.name" /></h2>

@@ -68,7 +68,8 @@ function onPointerdown(event: PointerEvent): void {
 }
 const drawn = computed(() => {
   const outcome = drag.outcome.value;
-  if (!outcome) return null;
+  if (!drag.isDrawing.value) return null;
+  if (!outcome) return t(drag.line.value ? 'members.ring.drawOn' : 'members.ring.pullOn');
   if (outcome.kind === 'pull') return t('members.ring.pulls', { name: nameOfId(outcome.id) });
   const sides = outcome.sides.map((side) => side.map(nameOfId).join(', '));
   return t('members.ring.divides', { sides: sides.join(' | ') });

@@ -363,6 +363,7 @@ export default {
     start: 'Start cluster',
     stop: 'Stop cluster',
     killLeader: 'Kill the leader',
+    resumeAll: 'Resume paused nodes',
     startRest: 'Start stopped nodes',
     rename: 'Rename cluster…',
     duplicate: 'Duplicate cluster…',

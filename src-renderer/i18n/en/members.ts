@@ -40,6 +40,8 @@ export default {
     },
     behind: '{n} behind',
     cutFrom: 'Cut off from {names}',
+    pullOn: 'Pull further to cut it off',
+    drawOn: 'Draw a line between the nodes to split them',
     pulls: 'Release to cut {name} off',
     divides: 'Release to split: {sides}',
     node: '{name}, {role}, {term}, {state}',
