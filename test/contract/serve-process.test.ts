@@ -132,6 +132,9 @@ it.each(['new', 'there before, open to all'])(
       tuning: defaultTuning,
       firstPort: null,
     });
+    // etcd renames files while it starts.
+    for await (const { clusters } of await client.local.watch({}))
+      if (clusters[0]?.nodes[0]?.state.kind === 'up') break;
     expect((await stat(data)).mode & 0o777).toBe(0o700);
     const open: string[] = [];
     for (const entry of await readdir(data, { recursive: true, withFileTypes: true })) {

@@ -76,7 +76,9 @@ describe('the door', () => {
     const { status, headers, body } = await get(`/?token=${token()}`);
     // Browsers keep no page with this status in their history.
     expect(status).toBe(404);
-    expect(body).toContain(`<meta name="key" content="${key}"><script src="/door.js" defer>`);
+    expect(body).toContain(
+      `<meta name="key" content="${key}" data-storage="localStorage"><script src="/door.js" defer>`,
+    );
     expect((await get('/door.js')).body).toContain("location.replace('/')");
     expect([headers['content-security-policy'], headers['cache-control']]).toEqual([
       expect.stringContaining("script-src 'self';"),

@@ -56,9 +56,16 @@ export const largeClusterScreens: readonly Screen[] = [
   { name: 'node-ports', show: ({ page }) => fromMenu(page, 'n5', 'Change ports…') },
   { name: 'node-data', show: ({ page }) => fromMenu(page, 'n5', 'Damage its data…') },
   {
+    name: 'five-cut-off',
+    show: async ({ page }) => {
+      await fromMenu(page, 'n5', 'Cut off');
+      await new ClusterView(page).story.getByText('4 of 5 reach each other').waitFor();
+    },
+  },
+  {
     name: 'five-split-dialog',
     show: async ({ page }) => {
-      await leaveDialog(page);
+      await button(page, 'Heal').click();
       await new ClusterView(page).choose('Split…');
     },
   },

@@ -75,9 +75,20 @@ export const screens: readonly Screen[] = [
     },
   },
   {
-    name: 'cluster-killed',
+    name: 'cluster-split',
     show: async ({ page }) => {
       await button(page, 'Heal all links').click();
+      const view = new ClusterView(page);
+      await view.untilLed(3);
+      await view.choose('Split…');
+      await page.getByRole('dialog').getByRole('button', { name: 'Split', exact: true }).click();
+      await view.story.getByText('2 of 3 reach each other').waitFor();
+    },
+  },
+  {
+    name: 'cluster-killed',
+    show: async ({ page }) => {
+      await button(page, 'Heal').click();
       const view = new ClusterView(page);
       const before = await view.untilLed(3);
       await button(page, 'Kill leader').click();

@@ -63,3 +63,37 @@ it.each(etcdFolders().filter(isLast))(
     expect(keys.split('\n').filter(Boolean)).toEqual(['k1', 'k2']);
   },
 );
+
+it.each(etcdFolders().filter(isLast))(
+  'five nodes outlive a moved leader, a throttled link and an older copy; etcd $version',
+  { timeout: WITHIN_MS },
+  async (etcd) => {
+    fixture = await LocalFixture.make(etcd);
+    const clusters = await fixture.open();
+    const id = await clusters.create(plan(5));
+    await allNodes(clusters, id, 'up');
+    await clusters.onData(id, 'n5', 'keepCopy');
+    const first = await leader(clusters, id);
+    const next = first === 'n1' ? 'n2' : 'n1';
+    await clusters.moveLeader(id, next);
+    expect(await leader(clusters, id, first)).toBe(next);
+
+    const at = (node: string, ...args: string[]) =>
+      fixture.etcdctl({ ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, node)] }, ...args);
+    const trouble = { kind: 'slow', delayMs: 0, jitterMs: 10, bytesPerSecond: 2000 } as const;
+    await clusters.disturb(id, { kind: 'link', from: next, to: 'n5', bothWays: false, trouble });
+    const value = 'v'.repeat(100_000);
+    await at(next, 'put', 'large', value);
+    const { state } = clusters.observer(id);
+    await clusters.observer(id).refresh();
+    expect(state.value.rows.find(({ name }) => name === 'n5')?.status?.revision).toBe('1');
+    await clusters.heal(id, null);
+    await until('n5 has it', async () => (await at('n5', 'get', 'large')).includes(value));
+
+    await clusters.onData(id, 'n5', 'useCopy');
+    await nodeState(clusters, id, 'n5', 'exited');
+    await clusters.replaceNode(id, 'n5');
+    await allNodes(clusters, id, 'up');
+    await until('n5 has it again', async () => (await at('n5', 'get', 'large')).includes(value));
+  },
+);
