@@ -8,7 +8,7 @@ import { Access } from './access';
 import { requestListener } from './http';
 import { Refusals } from './refusals';
 import { serveSockets } from './sockets';
-import { limitStrangers } from './strangers';
+import { limitStrangers, MOST_GUESTS, MOST_STRANGERS } from './strangers';
 
 export interface ServerOptions {
   readonly router: ServedRouter;
@@ -51,9 +51,10 @@ export async function startServer({ router, site, host, port, log }: ServerOptio
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('the server has no port');
   const access = new Access(host, address.port);
-  limitStrangers(server, (request) =>
+  limitStrangers(server, MOST_STRANGERS, (request) =>
     [access.refused(request), access.refusedUpgrade(request)].includes(null),
   );
+  limitStrangers(server, MOST_GUESTS, (request) => !access.isAudience(request));
   const refusals = store.add(new Refusals(log));
   server.on('request', requestListener(site, access, refusals, log));
   store.add(serveSockets(server, router, { access, refusals, log }));

@@ -19,6 +19,9 @@ const PING_EVERY_MS = 15_000;
 /** Whoever was refused may read the answer for this long. Milliseconds. */
 const CLOSE_MS = 1000;
 
+/** A request of the audience, and the answers that one of them has not read, at most. Bytes. */
+const [AUDIENCE_REQUEST, AUDIENCE_UNREAD] = [4096, 2 ** 20];
+
 /** Serves the contract on the WebSocket at '/rpc', to our pages with a key. */
 export function serveSockets(
   server: Server,
@@ -30,25 +33,35 @@ export function serveSockets(
   }: { access: Pick<Access, 'refusedUpgrade' | 'isAudience' | 'audienceLink'>; refusals: Refusals; log: Log },
 ): Disposable {
   const store = new DisposableStore();
-  const sockets = new WebSocketServer({
-    noServer: true,
-    maxPayload: MAX_MESSAGE_BYTES,
-    // One message a turn; otherwise an abort that is read together with its request would be handled first,
-    // and lost.
-    allowSynchronousEvents: false,
-    // The other protocol that a page offers is its key, which no answer repeats.
-    handleProtocols: (offered) => offered.has(SOCKET_PROTOCOL) && SOCKET_PROTOCOL,
-  });
+  const taking = (maxPayload: number) =>
+    new WebSocketServer({
+      noServer: true,
+      maxPayload,
+      // One message a turn; otherwise an abort that is read together with its request would be handled first,
+      // and lost.
+      allowSynchronousEvents: false,
+      // The other protocol that a page offers is its key, which no answer repeats.
+      handleProtocols: (offered) => offered.has(SOCKET_PROTOCOL) && SOCKET_PROTOCOL,
+    });
+  const [presenters, audience] = [taking(MAX_MESSAGE_BYTES), taking(AUDIENCE_REQUEST)];
+  const everybody = () => [...presenters.clients, ...audience.clients];
   const handler = new RPCHandler(router, wire);
   const silent = new WeakSet<WebSocket>();
 
   const accept = (socket: WebSocket, request: IncomingMessage) => {
     socket.on('error', (error) => log.warn('a connection failed', { reason: error.message }));
     socket.on('pong', () => silent.delete(socket));
-    void handler.upgrade(
-      heldBack(socket),
-      callContext({ isAudience: access.isAudience(request), audienceLink: access.audienceLink }),
-    );
+    const isAudience = access.isAudience(request);
+    const served = heldBack(socket);
+    const dropIfDeaf = () => {
+      if (isAudience && socket.bufferedAmount > AUDIENCE_UNREAD) socket.terminate();
+    };
+    socket.on('ping', dropIfDeaf);
+    const send = (data: Parameters<WebSocket['send']>[0]) => {
+      dropIfDeaf();
+      served.send(data);
+    };
+    void handler.upgrade({ ...served, send }, callContext({ isAudience, audienceLink: access.audienceLink }));
   };
   const upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     const refusal = access.refusedUpgrade(request);
@@ -58,13 +71,13 @@ export function serveSockets(
       refuse(socket, path !== '/rpc' ? 404 : refusal === 'no-session' ? 401 : 403);
       return;
     }
-    sockets.handleUpgrade(request, socket, head, accept);
+    (access.isAudience(request) ? audience : presenters).handleUpgrade(request, socket, head, accept);
   };
   server.on('upgrade', upgrade);
   store.defer(() => void server.off('upgrade', upgrade));
 
   const beat = setInterval(() => {
-    for (const socket of sockets.clients) {
+    for (const socket of everybody()) {
       if (silent.has(socket)) socket.terminate();
       silent.add(socket);
       socket.ping();
@@ -72,8 +85,9 @@ export function serveSockets(
   }, PING_EVERY_MS);
   store.defer(() => clearInterval(beat));
   store.defer(() => {
-    for (const socket of sockets.clients) socket.terminate();
-    sockets.close();
+    for (const socket of everybody()) socket.terminate();
+    presenters.close();
+    audience.close();
   });
   return store;
 }

@@ -7,17 +7,24 @@ import type { Socket } from 'node:net';
  */
 export const MOST_STRANGERS = 100;
 
-/** Closes the oldest connection without a session when there are too many, so that a page always gets in. */
-export function limitStrangers(server: Server, hasSession: (request: IncomingMessage) => boolean): void {
+/** Connections that have not shown the presenter's key, at most: anybody in the audience can open them. */
+export const MOST_GUESTS = 400;
+
+/** Closes the oldest connection that is not known when there are more than `most`, so that a page always gets in. */
+export function limitStrangers(
+  server: Server,
+  most: number,
+  isKnown: (request: IncomingMessage) => boolean,
+): void {
   const strangers = new Set<Socket>();
   server.on('connection', (socket: Socket) => {
     strangers.add(socket);
     socket.once('close', () => strangers.delete(socket));
     const [oldest] = strangers;
-    if (strangers.size > MOST_STRANGERS) oldest?.destroy();
+    if (oldest && strangers.size > most) strangers.delete(oldest.destroy());
   });
   const meet = (request: IncomingMessage) => {
-    if (hasSession(request)) strangers.delete(request.socket);
+    if (isKnown(request)) strangers.delete(request.socket);
   };
   server.on('request', meet);
   server.on('upgrade', meet);

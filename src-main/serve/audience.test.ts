@@ -1,0 +1,65 @@
+import { once } from 'node:events';
+import { os } from '@orpc/server';
+import { keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
+import { expect, it, onTestFinished } from 'vitest';
+import { WebSocket } from 'ws';
+import { until } from '../../test/support/until';
+import type { ServedRouter } from '../areas';
+import { silentLog } from '../base/log';
+import type { CallContext } from '../rpc/open-streams';
+import { startServer } from './server';
+
+const request = (id: number, name: string, json = '') =>
+  JSON.stringify({ i: String(id), p: { u: `/${name}`, b: { json } } });
+
+/** A server with its presenter, and a way to join each side. A socket that was turned away is closed. */
+async function talk() {
+  const seen = { link: '', calls: 0 };
+  const router = {
+    link: os.$context<CallContext>().handler(({ context }) => void (seen.link = context.audienceLink ?? '')),
+    large: os.handler(() => String(seen.calls++).padEnd(2 ** 18)),
+  } as unknown as ServedRouter;
+  const server = await startServer({ router, site: new Map(), host: '127.0.0.1', port: 0, log: silentLog });
+  onTestFinished(() => server.dispose());
+  const { host, origin } = new URL(server.url);
+  const join = async (key: string) => {
+    const socket = new WebSocket(`ws://${host}/rpc`, [SOCKET_PROTOCOL, keyProtocol(key)], { origin });
+    socket.on('error', () => undefined);
+    onTestFinished(() => socket.terminate());
+    await once(socket, 'open').catch(() => undefined);
+    return socket;
+  };
+  const [, key = ''] = /name="key" content="([^"]+)"/.exec(await (await fetch(server.url)).text()) ?? [];
+  const presenter = await join(key);
+  presenter.send(request(1, 'link'));
+  await once(presenter, 'message');
+  const watch = () => join(new URL(seen.link).searchParams.get('token') ?? '');
+  return { seen, presenter, present: () => join(key), watch };
+}
+
+it('an audience of any size keeps no presenter out', async () => {
+  const { presenter, present, watch } = await talk();
+  for (let count = 0; count < 520; count++) await watch();
+  const sockets = [presenter, await present(), await present()];
+  expect(sockets.map(({ readyState }) => readyState)).toEqual(Array(3).fill(WebSocket.OPEN));
+});
+
+it('a large request of the audience is not read', async () => {
+  const { seen, watch } = await talk();
+  const socket = await watch();
+  socket.send(request(1, 'large', '9'.repeat(2 ** 20)));
+  await Promise.race([once(socket, 'close'), once(socket, 'message')]);
+  expect(seen.calls).toBe(0);
+});
+
+it('answers do not pile up for somebody in the audience who reads none', async () => {
+  const { seen, watch } = await talk();
+  const socket = await watch();
+  socket.pause();
+  let id = 0;
+  await until('it is dropped, or 100 MiB wait', () => {
+    for (let count = 0; count < 10; count++) socket.send(request(id++, 'large'));
+    return socket.readyState !== WebSocket.OPEN || seen.calls >= 400;
+  });
+  expect(seen.calls).toBeLessThan(400);
+});
