@@ -2,6 +2,7 @@ import type { ConnectionRef } from '@shared/contract/connection-ref';
 import type { Happening, Moment } from '@shared/contract/moments';
 import { Failure } from '../base/failure';
 import type { HostCapabilities } from '../base/host';
+import { forAudience } from '../rpc/audience';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import type { LocalClusters } from './local-clusters';
@@ -25,7 +26,9 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     flag(cluster, node, { kind: 'damaged', how });
   };
   const router = {
-    watch: os.watch.handler(({ signal }) => serveLive(clusters.state, signal)),
+    watch: os.watch.handler(({ signal, context }) =>
+      serveLive(context.isAudience ? forAudience(clusters.state) : clusters.state, signal),
+    ),
     suggest: os.suggest.handler(({ input }) => clusters.suggest(input.size)),
     create: os.create.handler(async ({ input }) => ({ cluster: await clusters.create(input) })),
     start: os.start.handler(({ input }) => clusters.start(input.cluster)),
