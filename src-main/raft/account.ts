@@ -45,7 +45,13 @@ export class Account {
     parts.splice(parts.findLastIndex((each) => each.at <= at) + 1, 0, part);
   }
 
+  /** Takes back sentences that have turned out to be untrue. */
+  retract(isUntrue: (part: StoryPart) => boolean): void {
+    this.story.parts = this.story.parts.filter((part) => !isUntrue(part));
+  }
+
   leaves(moment: Evidence): void {
+    this.retract(({ fact }) => fact.kind === 'hands-over' && fact.peer === moment.node);
     this.tell(moment, { kind: 'leaves', how: absenceOf(moment), led: null });
   }
 
@@ -62,6 +68,8 @@ export class Account {
     if (what.kind !== 'became' || this.has('hands-over')) return;
     const ballot = what.role === 'candidate' ? 'vote' : 'pre-vote';
     this.tell(moment, { kind: 'notices', ballot, after: this.after(moment) });
+    // Rivals in one term are one election.
+    if (ballot === 'vote' && what.term === this.#raisedTo) return;
     // One round that fails shows in the refusals.
     if (this.#rounds > 1) {
       const fact = { kind: 'in-vain', rounds: this.#rounds, raisedTo: this.#raisedTo } as const;
@@ -74,6 +82,7 @@ export class Account {
   }
 
   end(at: number, leader: string | null): void {
+    this.retract(({ fact }) => fact.kind === 'hands-over' && fact.peer !== leader);
     this.story.to = at;
     this.story.leader = leader;
   }

@@ -137,6 +137,7 @@ it.each<[what: string, scene: Scene, outlines: readonly string[]]>([
     'a winner whose line comes after that of a follower is told once',
     [
       ...stands(10, 'c', 3),
+      [11, 'c received MsgVoteResp from b at term 3'],
       [11, 'raft.node: b elected leader c at term 3'],
       [11, 'c became leader at term 3'],
     ],

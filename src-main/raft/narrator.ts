@@ -52,6 +52,7 @@ export class Narrator {
     const seat = this.#roster.of(node);
     const [wasAbsent, wasAsking] = [seat.absence !== null, seat.standing.role === 'pre-candidate'];
     this.#countVoters(moment);
+    this.#findUnlogged(moment);
     this.#roster.take(moment);
     const news = {
       moment,
@@ -140,6 +141,22 @@ export class Narrator {
     this.#vacancy.tell(asking, { kind: 'no-quorum', together, voters: voters.size });
   }
 
+  /** A node that answers long after its stop has started again, in a log that is missing. */
+  #findUnlogged({ at, node: asker, what }: Evidence): void {
+    if (what.kind !== 'hears' || what.peer === asker) return;
+    const absence = this.#roster.absences.find(({ node }) => node === what.peer);
+    if (absence?.what.kind !== 'stops' || at - absence.at < RECENT) return;
+    this.#roster.forget(what.peer);
+    const account = this.#vacancy;
+    // After rounds that failed, the quorum was really gone.
+    if (!account || account.has('in-vain')) return;
+    const { story } = account;
+    story.kind = 'election';
+    account.retract(
+      (part) => part.fact.kind === 'no-quorum' || (part.node === what.peer && part.at < story.from),
+    );
+  }
+
   #elect(moment: Evidence, term: string): void {
     const { node, at } = moment;
     if (this.#reign?.node === node && this.#reign.term === term && moment.line === null) {
@@ -150,9 +167,13 @@ export class Narrator {
     // Logs with only milliseconds may have a follower's line before the leader's own.
     const isKnown = this.#reign?.node === node && this.#reign.term === term;
     const account = this.#vacancy ?? (isKnown ? this.#reign?.account : null) ?? this.#inHindsight(moment);
-    account.story.parts = account.story.parts.filter(({ fact }) => fact.kind !== 'leads');
+    account.retract(({ fact }) => fact.kind === 'leads');
     const round = moment.what.kind === 'became' ? this.#roster.of(node).round : null;
-    if (round?.began.what.kind === 'became' && round.began.what.term === term) {
+    if (
+      round?.began.what.kind === 'became' &&
+      round.began.what.term === term &&
+      this.#roster.addsUp(round, term)
+    ) {
       const { began, granted, voters } = round;
       const figures = { votes: granted.size, voters: voters.size, took: at - began.at };
       account.tell(moment, { kind: 'wins', term, after: account.after(began), ...figures });

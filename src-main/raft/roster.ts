@@ -87,6 +87,19 @@ export class Roster {
     return together < quorumOf(voters.size) ? together : null;
   }
 
+  /** Whether the votes of a round explain its victory. They do not when lines of the log are missing. */
+  addsUp({ voters, granted }: Round, term: string): boolean {
+    if (granted.size < quorumOf(voters.size) || granted.size > voters.size) return false;
+    const hasFollower = [...this.#seats.values()].some(
+      ({ standing }) => standing.role === 'follower' && standing.term === term && !standing.isLearner,
+    );
+    return voters.size > 1 || !hasFollower;
+  }
+
+  forget(node: string): void {
+    this.#seats.delete(node);
+  }
+
   #seatOf(node: string): Seat {
     const seat = this.#seats.get(node) ?? newSeat();
     this.#seats.set(node, seat);

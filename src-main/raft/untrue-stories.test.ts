@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { killed, momentsOf, type Scene, stands, wins } from './moments.fixture';
+import { Narrator } from './narrator';
+
+/** The kind of the last story, then those of its facts. At first, a leads. */
+function toldOf(scene: Scene): readonly string[] {
+  const narrator = new Narrator();
+  for (const moment of momentsOf([...wins(0, 'a', 'b', 2), ...scene])) narrator.hear(moment);
+  return narrator.stories
+    .slice(-1)
+    .flatMap(({ kind, parts }) => [kind, ...parts.map(({ fact }) => fact.kind)]);
+}
+
+it.each([/received/, /sent/, /received|sent/])('no votes are counted in a log that lacks %s', (lacking) => {
+  const scene = wins(1000, 'b', 'c', 3).filter(([, line]) => !lacking.test(line));
+  expect(toldOf(scene)).toEqual(['election', 'notices', 'leads']);
+});
+
+it('rivals in the term that has a winner are no elections without one', () => {
+  const rivals = [...stands(1000, 'c', 3), ...stands(1000, 'd', 3)];
+  expect(toldOf([[10, 'a', killed], ...rivals, ...wins(1001, 'b', 'e', 3)])).not.toContain('in-vain');
+});
+
+const handsOver: Scene = [
+  [10, 'a', { kind: 'stops' }],
+  [11, 'a [term 2] starts to transfer leadership to b'],
+];
+
+it('a handover is not told when another node wins', () => {
+  expect(toldOf([...handsOver, ...wins(2000, 'c', 'b', 3)])).not.toContain('hands-over');
+});
+
+it('a handover is not told when the heir stops too', () => {
+  expect(toldOf([...handsOver, [12, 'b', { kind: 'stops' }]])).not.toContain('hands-over');
+});
+
+it('no quorum is lost for a node that votes, although its log ends with its stop', () => {
+  const withoutC = wins(61_000, 'b', 'c', 3).filter(([, line]) => line.startsWith('b'));
+  const told = toldOf([[10, 'c', { kind: 'stops' }], [60_000, 'a', { kind: 'stops' }], ...withoutC]);
+  expect(told).toEqual(['election', 'leaves', 'notices', 'wins']);
+});
