@@ -43,12 +43,15 @@ export function estimateClocks(nodes: readonly string[], moments: readonly Momen
 /** For each pair of nodes, the least time from the sender's line to the receiver's, by their own clocks. */
 function fastestMessages(nodes: readonly string[], moments: readonly Moment[]): number[][] {
   const fastest = nodes.map(() => nodes.map(() => Infinity));
-  const votes = new Map<string, number>();
+  const votes = new Map<string, number | undefined>();
   const keyOf = (...parts: readonly string[]) => JSON.stringify(parts);
   for (const { at, node, what } of moments)
     // A node that still hears its leader logs its own term, not that of the request.
-    if (what.kind === 'votes' && what.ballot === 'vote' && what.refusal !== 'hears-leader')
-      votes.set(keyOf(node, what.peer, what.term), at);
+    if (what.kind === 'votes' && what.ballot === 'vote' && what.refusal !== 'hears-leader') {
+      const key = keyOf(node, what.peer, what.term);
+      // Terms begin anew after a restore, and nothing shows which request a repeated vote answers.
+      votes.set(key, votes.has(key) ? undefined : at);
+    }
   for (const { at, node, what } of moments) {
     if ((what.kind !== 'asks' && what.kind !== 'hears') || what.ballot !== 'vote') continue;
     const votedAt = votes.get(keyOf(what.peer, node, what.term));
