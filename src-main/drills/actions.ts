@@ -38,6 +38,7 @@ async function* onNodes(
   subject: Subject,
 ): AsyncGenerator<DrillNote> {
   const { id, clusters, cluster } = subject;
+  if (verb !== 'start' && verb !== 'resume') subject.noteLeader();
   const nodes = chosen.filter((node) => isOpenTo(verb, node)).map(({ name }) => name);
   if (nodes.length === 0) return;
   const rest = cluster.nodes.map(({ name }) => name).filter((name) => !nodes.includes(name));
@@ -78,6 +79,7 @@ async function splitInto(count: number, subject: Subject): Promise<void> {
   const groups = Array.from({ length: count }, (_, group) =>
     names.filter((__, index) => Math.floor((index * count) / names.length) === group),
   );
+  subject.noteLeader();
   await subject.clusters.disturb(subject.id, { kind: 'split', groups });
 }
 

@@ -20,9 +20,11 @@ export const PROBE_KEY = Buffer.from('quorate-drill/probe');
 
 /** The cluster of a drill: who is who in it, and whether it is as expected. Throws NOT_FOUND once it is deleted, and as `signal` does. */
 export class Subject {
-  /** The nodes of the latest action, and who led before it. */
+  /** The nodes of the latest action, and who led before the latest fault. */
   #chosen: readonly ClusterNode[] = [];
   #ledBefore: MembersState['leader'] = null;
+  /** When each node restored the latest snapshot that met an expectation. */
+  readonly #snapshotAt = new Map<string, number>();
 
   constructor(
     readonly id: string,
@@ -54,10 +56,14 @@ export class Subject {
   /** The nodes that a target means now; waits for a leader where it needs one. Throws DRILL_NO_TARGET. */
   async choose(target: Target): Promise<readonly ClusterNode[]> {
     if (target === 'leader' || target === 'minority') await this.#until(() => this.#members.leader !== null);
-    this.#ledBefore = this.#members.leader ?? this.#ledBefore;
     this.#chosen = this.#meantBy(target);
     if (this.#chosen.length === 0) throw new Failure('DRILL_NO_TARGET', { target });
     return this.#chosen;
+  }
+
+  /** Call it before a fault: only a leader that is elected from now on is new. */
+  noteLeader(): void {
+    this.#ledBefore = this.#members.leader ?? this.#ledBefore;
   }
 
   /** Whether it comes true in time. That writes are refused must be true at once. */
@@ -96,6 +102,7 @@ export class Subject {
 
   async #is(what: Expectation): Promise<boolean> {
     const { leader } = this.#members;
+    this.#ledBefore ??= leader;
     switch (what) {
       case 'new-leader':
         return leader !== null && leader.term !== this.#ledBefore?.term;
@@ -110,10 +117,7 @@ export class Subject {
         return !(await this.#anyWrites(chosen.length > 0 ? chosen : this.running));
       }
       case 'snapshot':
-        return this.timeline.moments.some(
-          ({ node, what }) =>
-            what.kind === 'restores-snapshot' && this.#chosen.some(({ name }) => name === node),
-        );
+        return this.#hasNewSnapshot();
       case 'no-space':
         return this.alarms.some(({ kind }) => kind === 'nospace');
       case 'history-gone':
@@ -122,6 +126,17 @@ export class Subject {
           (error: unknown) => isFailure(error) && error.code === 'REVISION_COMPACTED',
         );
     }
+  }
+
+  #hasNewSnapshot(): boolean {
+    const fresh = this.timeline.moments.filter(
+      ({ at, node, what }) =>
+        what.kind === 'restores-snapshot' &&
+        at > (this.#snapshotAt.get(node) ?? 0) &&
+        this.#chosen.some(({ name }) => name === node),
+    );
+    for (const { node, at } of fresh) this.#snapshotAt.set(node, at);
+    return fresh.length > 0;
   }
 
   /** A linearizable read shows that a node has a leader and has caught up. */

@@ -1,0 +1,50 @@
+import type { DrillAction } from '@shared/contract/drill-script';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { EtcdClient } from '../etcd/links/client';
+import type { LocalClusters } from '../local/local-clusters';
+import { Timeline } from '../timeline/timeline';
+import { perform } from './actions';
+import { Subject } from './subject';
+
+/** A healthy cluster in which the minute that a drill waits passes at once. */
+async function healthy() {
+  let now = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 20_000));
+  onTestFinished(() => clock.mockRestore());
+  const nodes = ['n1', 'n2', 'n3'].map((name) => ({ name, state: { kind: 'up', pid: 1 }, joins: null }));
+  const members = { leader: { name: 'n1', term: '2' } };
+  const clusters = {
+    state: { value: { clusters: [{ id: 'c', nodes }] } },
+    observer: () => ({ state: { value: members } }),
+    killNode: () => Promise.resolve(),
+  } as unknown as LocalClusters;
+  const client = { callAt: () => Promise.resolve() } as unknown as EtcdClient;
+  const subject = new Subject('c', clusters, client, new Timeline(), new AbortController().signal);
+  await subject.expect('healthy');
+  return { subject, members, act: (action: DrillAction) => perform(action, subject).next() };
+}
+
+it('the first leader is no new leader', async () => {
+  const { subject } = await healthy();
+  expect(await subject.expect('new-leader')).toBe(false);
+});
+
+it.each<DrillAction>([{ read: 'all' }, { start: 'same' }])(
+  'a leader is still new after %j',
+  async (action) => {
+    const { subject, members, act } = await healthy();
+    await act({ kill: 'leader' });
+    members.leader = { name: 'n2', term: '3' };
+    await act(action);
+    expect(await subject.expect('new-leader')).toBe(true);
+    await act({ kill: 'follower' });
+    expect(await subject.expect('new-leader')).toBe(false);
+  },
+);
+
+it('a snapshot meets one expectation, not those of all later rounds', async () => {
+  const { subject, act } = await healthy();
+  await act({ start: 'n3' });
+  subject.timeline.add({ at: 1, node: 'n3', what: { kind: 'restores-snapshot' }, line: null });
+  expect([await subject.expect('snapshot'), await subject.expect('snapshot')]).toEqual([true, false]);
+});
