@@ -38,3 +38,16 @@ it('a save overwrites neither a drill that is built in nor the change of another
   await library.remove(id);
   expect(await own()).toEqual(['of another window']);
 });
+
+it.each([
+  ['keys', `{${'a,'.repeat(4000)}}`],
+  ['brackets', '['.repeat(7000)],
+  ['aliases', `a: &a []\nb: [${'*a,'.repeat(500)}]`],
+])('a drill with far too many %s is not parsed', async (_what, yaml) => {
+  expect((await readDrill(yaml)).problems).toMatchObject([{ kind: 'too-complex' }]);
+});
+
+it('the longest drill that is allowed is read', async () => {
+  const step = `- title: T\n  say: S\n  repeat: 2\n  seconds: 1\n  do:\n${'  - heal: all\n'.repeat(20)}`;
+  expect((await readDrill(`title: T\nabout: A\nsteps:\n${step.repeat(50)}`)).problems).toEqual([]);
+});

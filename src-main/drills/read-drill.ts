@@ -4,10 +4,12 @@ import * as v from 'valibot';
 import { errorText } from '../base/failure';
 
 const MOST_PROBLEMS = 20;
+/** The parser's time grows with the square of these. The longest drill has about 5,000 tokens. */
+const [MOST_TOKENS, MOST_ALIASES] = [6500, 20];
 
 /** Reads a drill's YAML, or says what is wrong and where. Loads the parser at the first call. */
 export async function readDrill(yaml: string): Promise<DrillReading> {
-  const { isNode, parseDocument } = await import('yaml');
+  const { CST, isNode, Lexer, parseDocument } = await import('yaml');
   const placed = ([from = 0, to = from]: readonly number[]) => ({
     from: Math.min(from, yaml.length),
     to: Math.min(to, yaml.length),
@@ -18,7 +20,15 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
     problems: [{ kind: 'syntax', field: '', detail, ...placed(at) }],
   });
   try {
-    const document = parseDocument(yaml, { prettyErrors: false, uniqueKeys: true, logLevel: 'error' });
+    const tokens = [...new Lexer().lex(yaml)].filter((token) => token !== CST.SCALAR && token.trim() !== '');
+    if (tokens.length > MOST_TOKENS || tokens.filter((token) => token.startsWith('*')).length > MOST_ALIASES)
+      return { script: null, problems: [{ kind: 'too-complex', field: '', detail: '', ...placed([]) }] };
+    const document = parseDocument(yaml, {
+      prettyErrors: false,
+      uniqueKeys: true,
+      stringKeys: true,
+      logLevel: 'error',
+    });
     const [error] = document.errors;
     if (error) return unreadable(error.message, error.pos);
     const { success, output, issues } = v.safeParse(drillScript, document.toJS() ?? {}, {
