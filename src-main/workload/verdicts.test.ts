@@ -117,7 +117,7 @@ describe('the search', () => {
       ...Array.from({ length: 30 }, (_, index) => line('put', `v${index}`, 0, index + 2)),
       line('get', null, 20, 40),
     ];
-    expect(bySearch([...lines, { ...a, key: 'other' }])).toEqual({
+    expect(bySearch([{ ...a, key: 'other' }, ...lines])).toEqual({
       outcome: 'undecided',
       checked: 1,
       wrong: 0,
@@ -151,4 +151,8 @@ it('a holder of a lock must not write after the next one has', () => {
   const outcomeOf = (...tokens: readonly bigint[]) =>
     ofLock(tokens.map((token, index) => ({ token, revision: BigInt(index) }))).outcome;
   expect([outcomeOf(5n, 5n, 7n), outcomeOf(5n, 7n, 5n)]).toEqual(['held', 'broken']);
+});
+
+it('the search decides nothing about a key without an answer', () => {
+  expect(bySearch([{ ...a, ...unknown }])).toMatchObject({ outcome: 'undecided', checked: 0 });
 });

@@ -7,7 +7,8 @@ const SEARCH_MS = 10_000;
 
 /** Counts keys: a history is linearizable if that of each key is. */
 export function bySearch(lines: readonly HistoryLine[]): Verdict {
-  const ofKeys = new Map<string, HistoryLine[]>(lines.map(({ key }) => [key, []]));
+  const answered = lines.filter(({ outcome }) => outcome === 'ok');
+  const ofKeys = new Map<string, HistoryLine[]>(answered.map(({ key }) => [key, []]));
   for (const line of lines) ofKeys.get(line.key)?.push(line);
   const deadline = performance.now() + SEARCH_MS;
   const results = [...ofKeys.values()].map((ofKey) =>
