@@ -49,7 +49,7 @@ export function parseLogLine(line: string, context: LogLevel = 'info'): LogRecor
   const fields: { name: string; value: string }[] = [];
   for (const { name, value } of members) {
     const text = stringOf(value);
-    const known = name === 'level' && text !== null ? levels[text] : undefined;
+    const known = name === 'level' && text !== null ? levelOf(text) : undefined;
     const time = name === 'ts' ? timeOf(text ?? value) : null;
     if (known) level = known;
     else if (time) at = time;
@@ -62,7 +62,7 @@ export function parseLogLine(line: string, context: LogLevel = 'info'): LogRecor
 
 function plain(line: string, context: LogLevel): LogRecord {
   const cut = CUT.exec(line);
-  const level = levels[cut?.[1] ?? ''] ?? grpcLevels[GRPC.exec(line)?.[1] ?? ''];
+  const level = levelOf(cut?.[1] ?? '') ?? grpcLevels[GRPC.exec(line)?.[1] ?? ''];
   return {
     at: cut?.[2] ? timeOf(cut[2]) : null,
     level: level ?? (LAST_WORDS.test(line) ? 'error' : context),
@@ -70,6 +70,10 @@ function plain(line: string, context: LogLevel): LogRecord {
     fields: [],
     caller: null,
   };
+}
+
+function levelOf(name: string): LogLevel | undefined {
+  return Object.hasOwn(levels, name) ? levels[name] : undefined;
 }
 
 /** The time of a line, which is text or a number of seconds. */

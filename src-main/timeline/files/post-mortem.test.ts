@@ -69,3 +69,8 @@ it.each([
 ])('logs are refused as %s', async (why, text) => {
   await expect(postMortem([fileOf(text)])).rejects.toMatchObject({ code: 'IMPORT_REFUSED', data: { why } });
 });
+
+it('a level that is named like a part of every object is no level', async () => {
+  const odd = line('a became leader at term 2').replace('{', '{"level":"constructor",');
+  expect((await postMortem([fileOf(odd)])).lines).toMatchObject([{ level: 'info' }]);
+});
