@@ -9,6 +9,8 @@ import { foreignLine } from './foreign-line';
 
 /** Lines of one import, at most: all of them are in memory meanwhile. */
 const MOST_LINES = 300_000;
+/** Their fields together, at most. Each takes about 50 bytes, however short it is. */
+const MOST_FIELDS = 10 * MOST_LINES;
 /** The year 2100. Microseconds since 1970. */
 const LATEST = 4.1e15;
 
@@ -34,6 +36,7 @@ export class ForeignLogs {
   readonly clusterIds = new Set<string>();
   /** Lines that are not etcd's JSON. */
   unread = 0;
+  #fields = 0;
   readonly #streams = new Map<string, Stream>();
   /** By member ID; null until the member has published its name. */
   readonly #published = new Map<string, string | null>();
@@ -63,7 +66,9 @@ export class ForeignLogs {
     const clusterId = memberIdIn(record, 'cluster-id');
     if (clusterId !== null && clusterId !== '0') this.clusterIds.add(clusterId);
     this.lines.push({ at, file, record, stream, memberId });
-    if (this.lines.length > MOST_LINES) throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
+    this.#fields += record.fields.length;
+    if (this.lines.length > MOST_LINES || this.#fields > MOST_FIELDS)
+      throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
     if (this.#published.size > MOST_LANES) throw new Failure('IMPORT_REFUSED', { why: 'too-many-nodes' });
   }
 

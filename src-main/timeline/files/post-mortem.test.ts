@@ -74,3 +74,12 @@ it('a level that is named like a part of every object is no level', async () => 
   const odd = line('a became leader at term 2').replace('{', '{"level":"constructor",');
   expect((await postMortem([fileOf(odd)])).lines).toMatchObject([{ level: 'info' }]);
 });
+
+it('logs of millions of tiny fields are refused, which take ten times their size in memory', async () => {
+  const wide = line('a became leader at term 2').replace('{', `{${'"":1,'.repeat(10_000)}`);
+  const refusal = await postMortem([fileOf(wide.repeat(301))]).then(
+    () => null,
+    (error: unknown) => error,
+  );
+  expect(refusal).toMatchObject({ data: { why: 'too-large' } });
+});
