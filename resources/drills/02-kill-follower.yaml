@@ -1,6 +1,6 @@
 title: Kill a follower
 about: >-
-  A follower crashes. The rest is still a majority, so writes go on.
+  A follower crashes. The rest are still a majority, so writes go on.
 steps:
   - title: A healthy cluster
     say: >-

@@ -1,7 +1,7 @@
 title: Cut the leader off
 about: >-
   The leader loses the network to its followers. It must stop
-  acknowledging writes, and the rest elects a new one.
+  acknowledging writes, and the rest elect a new one.
 steps:
   - title: A healthy cluster
     say: >-

@@ -15,6 +15,7 @@ import { perform } from './actions';
 import { reportOf } from './report/report';
 import { reportText } from './report/report-text';
 import { timelineSvg } from './report/timeline-svg';
+import { slugOf } from './slug';
 import { Subject } from './subject';
 
 export interface DrillNeeds {
@@ -52,6 +53,7 @@ export class Drill implements Disposable {
       cluster: null,
       steps: order.script.steps.map(({ title, say }) => ({ title, say, notes: [] })),
       step: 0,
+      awaits: null,
       phase: { kind: 'preparing' },
     });
     this.ended = this.#run().catch((error: unknown) => {
@@ -129,7 +131,7 @@ export class Drill implements Disposable {
       autoCompaction: null,
       extraFlags: preVote === undefined ? [] : [`--pre-vote=${String(preVote)}`],
     };
-    const { name } = await clusters.suggest(size, 'drill');
+    const { name } = await clusters.suggest(size, slugOf(script.title));
     const id = await clusters.create({ name, size, etcdPath, tuning, firstPort: null });
     const connection: ConnectionRef = { kind: 'local', cluster: id };
     const subject = new Subject(
@@ -166,6 +168,7 @@ export class Drill implements Disposable {
   async #perform(actions: readonly DrillAction[], subject: Subject): Promise<boolean> {
     for (const action of actions) {
       subject.signal.throwIfAborted();
+      this.#tell({ awaits: action.expect ?? null });
       for await (const note of perform(action, subject)) {
         this.#note(note);
         if (note.kind === 'expected' && !note.isMet) return false;
@@ -177,6 +180,7 @@ export class Drill implements Disposable {
   #note(note: DrillNote): void {
     const { steps, step } = this.#state.value;
     this.#tell({
+      awaits: null,
       steps: steps.map((each, index) => (index === step ? { ...each, notes: [...each.notes, note] } : each)),
     });
   }

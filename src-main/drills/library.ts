@@ -1,4 +1,5 @@
 /// <reference types="vite/types/importMeta.d.ts" />
+import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { type ListedDrill, LONGEST_DRILL } from '@shared/contract/drills';
@@ -9,6 +10,7 @@ import { readRegular } from '../base/files/regular-file';
 import { type Live, LiveValue } from '../base/live';
 import { PRIVATE_FOLDER } from '../base/private';
 import { readDrill } from './read-drill';
+import { slugOf } from './slug';
 
 const files = import.meta.glob<string>('../../resources/drills/*.yaml', {
   query: '?raw',
@@ -54,11 +56,13 @@ export class Library {
   /** Returns the ID under which it is saved: see the contract. Throws as `fileFailure`. */
   async save(id: string, before: string, yaml: string): Promise<string> {
     const same = (await this.list()).value.find((each) => each.id === id && each.yaml === before);
-    const path = same?.path ?? join(this.#folder, `drill-${Date.now().toString(36)}.yaml`);
-    refuseForeign(path);
-    await onDisk(path, 'write', async () => {
+    const title = (await readDrill(yaml)).script?.title ?? '';
+    refuseForeign(this.#folder);
+    const path = await onDisk(this.#folder, 'write', async () => {
       await mkdir(this.#folder, { recursive: true, mode: PRIVATE_FOLDER });
-      writeAtomically(path, yaml);
+      const file = same?.path ?? unusedPath(join(this.#folder, slugOf(title)));
+      writeAtomically(file, yaml);
+      return file;
     });
     await this.list();
     return basename(path);
@@ -72,4 +76,10 @@ export class Library {
     await onDisk(path, 'delete', () => rm(path, { force: true }));
     await this.list();
   }
+}
+
+function unusedPath(stem: string): string {
+  let number = 1;
+  while (existsSync(`${stem}-${number}.yaml`)) number++;
+  return `${stem}-${number}.yaml`;
 }

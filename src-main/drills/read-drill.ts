@@ -45,7 +45,7 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
       return {
         kind: kindOf(issue),
         field,
-        detail: issue.expected ?? issue.type,
+        detail: (issue.expected ?? issue.type).replace(/[()"]/g, '').replaceAll(' | ', ' / '),
         ...placed(own ?? around?.slice(0, 1) ?? []),
       };
     });

@@ -13,6 +13,9 @@ watch(shownArea, (area) => {
 /** Whether the cluster fills the window in large type, for an audience. */
 export const isPresenting = readonly(presenting);
 
+/** Whether a drill has the stage. Buttons that would get in its way are left out then. */
+export const isScripted = ref(false);
+
 /** Also takes the whole screen, where the browser allows that. */
 export function startPresenting(): void {
   openArea('members');

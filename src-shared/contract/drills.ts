@@ -63,10 +63,19 @@ const report = v.object({
       ...v.entriesFromList(failoverFigures, v.nullable(duration)),
     }),
   ),
-  /** `unknown` are writes without an answer; `lost` are keys without their last acknowledged write. */
+  /** `unknown` are those of the failed writes that may have happened; `lost` are keys without their last acknowledged write. */
   operations: v.object(v.entriesFromList(operationFigures, v.nullable(count))),
 });
 export type DrillReport = v.InferOutput<typeof report>;
+
+/** A report in one word. That a drill did not go by its script is not etcd's fault. */
+export function summaryOf({
+  outcome,
+  promises: verdicts,
+}: DrillReport): DrillReport['outcome'] | 'unexpected' {
+  const broken = promises.filter((name) => verdicts[name].outcome === 'broken');
+  return broken.join() === 'script' ? 'unexpected' : outcome;
+}
 
 const drillRun = v.object({
   title: v.string(),
@@ -78,6 +87,8 @@ const drillRun = v.object({
   steps: v.array(v.object({ title: v.string(), say: v.string(), notes: v.array(note) })),
   /** The index of the latest step that has begun. */
   step: count,
+  /** What that step expects and has not seen yet. */
+  awaits: v.nullable(expectation),
   phase: v.variant('kind', [
     v.object({ kind: v.picklist(['preparing', 'acting', 'waiting', 'checking']) }),
     v.object({ kind: v.literal('ended'), report }),

@@ -52,7 +52,7 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
       '{ title: T, about: A, steps: [{ title: S, say: S, do: [expect: no-writes] }] }',
     );
     const { code, stdout } = await drill('own.yaml').ended;
-    expect(stdout).toContain('A promise was broken.');
+    expect(stdout).toContain('The drill did not go as planned.');
     expect(code).toBe(1);
   });
 

@@ -43,6 +43,7 @@ Built in: ${ids.join(', ')}`,
   },
   summary: {
     held: 'Every promise held.',
+    unexpected: 'The drill did not go as planned.',
     broken: 'A promise was broken.',
     undecided: 'Not every promise could be decided.',
   },
@@ -54,10 +55,10 @@ Built in: ${ids.join(', ')}`,
     readonly nodes: number;
     readonly etcd: string;
     readonly startedAt: string;
-  }) => `${nodes} nodes of etcd ${etcd}, started ${startedAt}.`,
+  }) => `${nodes} nodes of etcd ${etcd}, started ${startedAt.slice(0, 19).replace('T', ' at ')} UTC.`,
   promiseTitles: ['Promise', 'Outcome', 'Checked', 'Wrong'],
   promise: {
-    script: 'The cluster did what the drill expects',
+    script: 'Each step went as planned',
     kept: 'Each key has its last acknowledged write',
     order: 'Operations are linearizable, by their revisions',
     search: 'Each key is linearizable, by a search without revisions',
@@ -67,7 +68,7 @@ Built in: ${ids.join(', ')}`,
   },
   outcome: { held: 'held', broken: 'BROKEN', undecided: 'not decided' },
   failoverTitles: ['Leader', 'Detected after', 'Elected after', 'First write after', 'No writes for'],
-  operationTitles: ['Operations tried', 'Acknowledged', 'Failed', 'Outcome unknown', 'Lost'],
+  operationTitles: ['Operations tried', 'Acknowledged', 'Failed', 'Of those, outcome unknown', 'Lost'],
   stepTitles: ['Step', 'What happened'],
   note: (note: DrillNote) => {
     if (note.kind === 'did') return `${note.verb} ${note.nodes.join(', ')}`;

@@ -5,6 +5,7 @@ import {
   operationFigures,
   promises,
   type ReportFormat,
+  summaryOf,
 } from '@shared/contract/drills';
 import { escapeHtml } from '../../base/notice-page';
 import { language, texts } from '../../base/texts';
@@ -28,7 +29,7 @@ export function reportText(
   const { title, nodes, startedAt, steps } = run;
   const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
   if (format === 'json') return `${JSON.stringify({ ...about, ...report, steps }, null, 2)}\n`;
-  const summary = `${texts.drill.summary[report.outcome]} ${texts.drill.about(about)}`;
+  const summary = `${texts.drill.summary[summaryOf(report)]} ${texts.drill.about(about)}`;
   const tables = tablesOf(run, report).filter((table) => table.length > 1);
   if (format === 'md') return `${[`# ${plain(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
   const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;

@@ -11,8 +11,7 @@ export function reportOf({ steps }: DrillRun, load: WorkloadRun | null, timeline
   const unmet = expected.filter(({ isMet }) => !isMet).length;
   const none = verdictOn(0, 0);
   const promises: DrillReport['promises'] = {
-    // Every drill expects a healthy cluster before its first step.
-    script: verdictOn(expected.length + 1, unmet),
+    script: { outcome: unmet > 0 ? 'broken' : 'held', checked: expected.length, wrong: unmet },
     ...(check?.audit ?? { kept: none, order: none, search: none, watch: none, lease: none, lock: none }),
   };
   const outcomes = Object.values(promises).map(({ outcome }) => outcome);
@@ -23,7 +22,7 @@ export function reportOf({ steps }: DrillRun, load: WorkloadRun | null, timeline
     operations: {
       tried: figures ? figures.acknowledged + figures.failed : null,
       acknowledged: figures?.acknowledged ?? null,
-      failed: figures ? figures.failed - figures.unknown : null,
+      failed: figures?.failed ?? null,
       unknown: figures?.unknown ?? null,
       lost: check?.missing ?? null,
     },

@@ -56,7 +56,7 @@ export function timelineSvg(timeline: Timeline): string {
     }),
   ];
   const seconds = (frame.to - frame.from) / 1e6;
-  const step = Math.ceil(seconds / 10);
+  const step = [1, 2, 5, 10, 30, 60, 300].find((each) => seconds / each <= 12) ?? 600;
   const axis = Array.from({ length: Math.round(seconds / step) }, (_, index) =>
     label(`${index * step} s`, xOf(frame.from + index * step * 1e6), lanes.length + 2),
   );

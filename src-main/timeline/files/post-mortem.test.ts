@@ -83,3 +83,15 @@ it('logs of millions of tiny fields are refused, which take ten times their size
   );
   expect(refusal).toMatchObject({ data: { why: 'too-large' } });
 });
+
+it('a quiet leader is known to have run until another node lost its connection to it', async () => {
+  const at = 1.7e15 + 7e6;
+  const lost = {
+    ts: isoOf(at),
+    msg: 'lost TCP streaming connection with remote peer',
+    'local-member-id': 'b',
+    'remote-peer-id': 'a',
+  };
+  const found = await postMortem([fileOf(`${logOf(bare)}\n${JSON.stringify(lost)}`)]);
+  expect(found.moments.findLast(({ node }) => node === 'a')).toMatchObject({ at, what: { kind: 'unseen' } });
+});

@@ -82,14 +82,27 @@ async function momentsOf(
   signal?: AbortSignal,
 ): Promise<readonly Moment[]> {
   const readers = new Map([...names.values()].map((node) => [node, new LogReader(node)]));
-  const lasts = new Map(lines.map((line) => [line.node, line]));
+  /** The last sign of each node: a line of its own, or the end of a connection to it, since a quiet node writes nothing. */
+  const signs = new Map<string, { readonly at: number; readonly isOwn: boolean }>();
+  const disconnected = new Map<string, number>();
   const moments: Moment[] = [];
-  await eachInSlices(signal, lines, (line) => {
-    const { node, record, at } = line;
-    const moment = readers.get(node)?.read(record, at);
-    if (moment) moments.push(withName(moment, names));
-    if (lasts.get(node) === line)
-      moments.push({ at, node, what: { kind: 'unseen', why: 'log-ends' }, line: null });
+  await eachInSlices(signal, lines, ({ node, record, at }) => {
+    signs.set(node, { at, isOwn: true });
+    const read = readers.get(node)?.read(record, at);
+    if (!read) return;
+    const { what, ...moment } = withName(read, names);
+    if (what.kind === 'disconnects' && signs.get(what.peer)?.isOwn) {
+      signs.set(what.peer, { at, isOwn: false });
+      disconnected.set(what.peer, at);
+    }
+    if (what.kind !== 'starts' || what.quietSince === null) moments.push({ ...moment, what });
+    else
+      moments.push({
+        ...moment,
+        what: { ...what, quietSince: Math.max(what.quietSince, disconnected.get(node) ?? 0) },
+      });
   });
-  return moments;
+  for (const [node, { at }] of signs)
+    moments.push({ at, node, what: { kind: 'unseen', why: 'log-ends' }, line: null });
+  return moments.sort(byTime);
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { ChevronRight } from '@lucide/vue';
+import { ChevronRight, Hourglass } from '@lucide/vue';
+import type { Expectation } from '@shared/contract/drill-script';
 import type { DrillNote } from '@shared/contract/drills';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
@@ -7,7 +8,10 @@ import { t } from '../../i18n/text';
 import { outcomeLooks } from './outcome-looks';
 
 /** What a step has done and found, in the size of the text around it. */
-const { notes } = defineProps<{ notes: readonly DrillNote[] }>();
+const { notes, awaits } = defineProps<{
+  notes: readonly DrillNote[];
+  awaits?: Expectation | null | undefined;
+}>();
 
 /** Of a step that repeats, the latest are shown; its report has all. */
 const MOST = 16;
@@ -32,7 +36,12 @@ function lineOf(note: DrillNote) {
     }),
   };
 }
-const lines = computed(() => notes.slice(-MOST).map(lineOf));
+const lines = computed(() => [
+  ...notes.slice(-MOST).map(lineOf),
+  ...(awaits
+    ? [{ ...plain, icon: Hourglass, text: t('drills.awaits', { what: t(`drills.expected.${awaits}`) }) }]
+    : []),
+]);
 </script>
 
 <template>

@@ -1,6 +1,12 @@
 <script setup lang="ts">
 import { Download, Presentation, Trash2 } from '@lucide/vue';
-import { type DrillRun, failoverFigures, operationFigures, reportFormats } from '@shared/contract/drills';
+import {
+  type DrillRun,
+  failoverFigures,
+  operationFigures,
+  reportFormats,
+  summaryOf,
+} from '@shared/contract/drills';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -39,7 +45,7 @@ const orDash = (value: number | null, format: (value: number) => string) =>
       <UiBanner
         v-else-if="run.phase.kind === 'ended'"
         :tone="tones[run.phase.report.outcome]"
-        :title="t(`drills.summary.${run.phase.report.outcome}`)"
+        :title="t(`drills.summary.${summaryOf(run.phase.report)}`)"
         :text="run.phase.report.outcome === 'undecided' ? t('drills.undecidedHint') : undefined"
       />
       <UiBanner v-else tone="info" :title="t(`drills.phase.${run.phase.kind}`)">

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { ArrowLeft, ArrowRight, ListChecks } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/connection-ref';
-import { computed, ref, watch } from 'vue';
+import { summaryOf } from '@shared/contract/drills';
+import { computed, onScopeDispose, ref, watch, watchEffect } from 'vue';
 import { registerCommands } from '../../actions/commands';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
-import { isAudience } from '../../navigation/presenting';
+import { isAudience, isScripted } from '../../navigation/presenting';
 import { openArea } from '../../navigation/shown-area';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import DrillNotes from './DrillNotes.vue';
@@ -37,6 +38,9 @@ const nextText = computed(() =>
   t('drills.next', { title: run.value?.steps[page.value + 1]?.title ?? t('drills.check') }),
 );
 
+watchEffect(() => (isScripted.value = run.value !== null && phase.value.kind !== 'failed'));
+onScopeDispose(() => (isScripted.value = false));
+
 function next(): void {
   if (isLookingBack.value) page.value++;
   else if (phase.value.kind === 'waiting') void drills.next();
@@ -61,7 +65,7 @@ registerCommands(() =>
 <template>
   <section
     v-if="run"
-    class="flex min-h-[8em] shrink-0 gap-[1em] border-t border-line bg-surface px-[1em] py-[0.6em]"
+    class="flex min-h-[8em] shrink-0 gap-[1em] border-t border-line bg-surface px-[1em] py-[0.6em] @max-[800px]:order-first"
     :aria-label="run.title"
   >
     <div class="min-w-0 flex-1 break-words" aria-live="polite">
@@ -73,10 +77,10 @@ registerCommands(() =>
           }}</span>
         </h3>
         <p>{{ step.say }}</p>
-        <DrillNotes class="text-[0.8em]" :notes="step.notes" />
+        <DrillNotes class="text-[0.8em]" :notes="step.notes" :awaits="isLookingBack ? null : run.awaits" />
       </template>
       <template v-else-if="phase.kind === 'ended'">
-        <h3 class="text-[1.2em] font-semibold">{{ t(`drills.summary.${phase.report.outcome}`) }}</h3>
+        <h3 class="text-[1.2em] font-semibold">{{ t(`drills.summary.${summaryOf(phase.report)}`) }}</h3>
         <DrillPromises class="pt-[0.3em] text-[0.75em] @min-[800px]:grid-cols-2" :report="phase.report" />
       </template>
       <p v-else-if="phase.kind === 'failed' && phase.failure" class="text-danger">

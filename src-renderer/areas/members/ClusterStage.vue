@@ -6,7 +6,7 @@ import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import type { ClusterKind } from '../../members/cluster-kind';
 import { useAreas } from '../../navigation/area';
-import { isAudience, stopPresenting } from '../../navigation/presenting';
+import { isAudience, isScripted, stopPresenting } from '../../navigation/presenting';
 import { engine, engineInfo, link } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiBadge from '../../ui/UiBadge.vue';
@@ -51,7 +51,8 @@ async function copyLink(): Promise<void> {
       {{ parts.name }}<UiBadge tone="muted" :icon="Eye">{{ t('members.stage.viewOnly') }}</UiBadge>
     </p>
     <ClusterHeader v-else :parts="parts">
-      <component :is="kind.headerEnd" />
+      <span v-if="isScripted" class="flex-1" />
+      <component :is="kind.headerEnd" v-else />
       <UiButton
         v-if="engineInfo?.host === 'serve' && connection.cluster"
         :icon="Link"
@@ -61,7 +62,7 @@ async function copyLink(): Promise<void> {
       >
       <UiButton :icon="Minimize2" @click="stopPresenting">{{ t('members.stage.leave') }}</UiButton>
     </ClusterHeader>
-    <component :is="kind.faults" v-if="kind.faults && !isAudience" />
+    <component :is="kind.faults" v-if="kind.faults && !isAudience && !isScripted" />
     <div class="flex min-h-0 flex-1 flex-col text-[clamp(16px,1.5cqw,34px)] leading-snug">
       <StoryLines class="shrink-0 px-[1em] py-[0.3em]" :lines="parts.story" large />
       <div
@@ -80,7 +81,7 @@ async function copyLink(): Promise<void> {
           :link-trouble="parts.linkTrouble"
           @choose="choose"
         />
-        <div class="flex min-h-72 min-w-0 flex-2 flex-col rounded-xl border border-line bg-surface p-[0.7em]">
+        <div class="flex min-w-0 flex-2 flex-col rounded-xl border border-line bg-surface p-[0.7em]">
           <component :is="each" v-for="(each, index) in beside" :key="index" :connection="connection.ref" />
         </div>
       </div>

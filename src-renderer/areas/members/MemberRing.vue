@@ -9,6 +9,7 @@ import {
   type CSSProperties,
 } from 'vue';
 import { t } from '../../i18n/text';
+import { isScripted } from '../../navigation/presenting';
 import { useElementSize } from '../../ui/element-size';
 import { useRowMenu } from '../../ui/list/row-menu';
 import type { MenuItem } from '../../ui/overlays/menu';
@@ -129,6 +130,8 @@ const active = computed(() => {
 
 /** The list has the focus and the chosen option is its active one: arrow keys move around the ring. */
 function onKey(event: KeyboardEvent): void {
+  // These two take a drill's steps.
+  if (isScripted.value && ['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
   const index = members.findIndex(({ id }) => id === chosen);
   const to = nextNode(event.key, index, members.length);
   const next = to === null ? undefined : members[to];

@@ -14,7 +14,7 @@ const columns = useMomentColumns();
 const rows = useTemplateRef<{ readonly reveal: (index: number) => void }>('rows');
 // The list knows its height only after its first frame.
 watch([active, rows], () =>
-  requestAnimationFrame(() => active.value !== null && rows.value?.reveal(active.value)),
+  requestAnimationFrame(() => setTimeout(() => active.value !== null && rows.value?.reveal(active.value))),
 );
 const chosen = computed(() => (active.value === null ? undefined : list.peek(active.value)));
 </script>

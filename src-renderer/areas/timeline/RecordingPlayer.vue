@@ -31,7 +31,7 @@ const TICK_MS = 50;
 const playing = ref<ReturnType<typeof setInterval> | null>(null);
 
 function play(): void {
-  if (at.value >= recording.to) timeline.pick(recording.from);
+  if (active.value === null || at.value >= recording.to) timeline.pick(recording.from);
   let last = performance.now();
   playing.value = setInterval(() => {
     const passed = performance.now() - last;

@@ -53,6 +53,20 @@ export function useTimeline(source: TimelineSource, recorded: Period | null = nu
     ({ view, which }) => engine.timeline.story({ view, which }),
   );
 
+  // It opens with the latest story in sight: at its end in a recording, and live if that was just now.
+  watch(
+    told,
+    (first) => {
+      if (!first) return;
+      const { from, to } = first.story;
+      if (recorded && cursor.value === recorded.to)
+        cursor.value = Math.max(to ?? from, ...first.story.parts.map(({ at }) => at));
+      if (follows.value && from < domain.value.from && now() - from < 6 * FIRST_LENGTH)
+        domain.value = { from: from - FIRST_LENGTH / 2, to: now() };
+    },
+    { once: true },
+  );
+
   function show(wanted: Domain): void {
     follows.value = false;
     domain.value = wanted;

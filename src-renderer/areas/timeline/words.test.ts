@@ -23,7 +23,7 @@ it.each<[text: string, what: Happening]>([
 it.each<[text: string, fact: Fact]>([
   ['n1 (leader, term 6) was killed at ', { kind: 'leaves', how: 'killed', led: '6' }],
   [
-    'n1 stood in term 7 after 1.34 s, got 2 of 3 votes in 1.3 ms',
+    'n1 stood for election in term 7 after 1.34 s, got 2 of 3 votes in 1.3 ms',
     { kind: 'wins', term: '7', after: 1.34e6, votes: 2, voters: 3, took: 1300 },
   ],
   ['n1 heard no heartbeat and asked for pre-votes.', { kind: 'notices', ballot: 'pre-vote', after: null }],
@@ -32,7 +32,7 @@ it.each<[text: string, fact: Fact]>([
     { kind: 'toppled', peer: 'n2', term: '2', hasPreVote: false },
   ],
   [
-    'No write was acknowledged for 1.41 s. 37 operations failed. No acknowledged write was lost.',
+    'No write was acknowledged for 1.41 s. In all, 37 operations failed. No acknowledged write was lost.',
     { kind: 'clients', outage: 1.41e6, failed: 37, lost: 0 },
   ],
 ])('a story says: %s', (text, fact) => {

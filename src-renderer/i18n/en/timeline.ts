@@ -91,7 +91,7 @@ export default {
     'restores-snapshot': 'catches up from a snapshot',
     disconnects: 'loses its connection to {peer}',
     unseen: {
-      'log-ends': 'writes the last line of its log',
+      'log-ends': 'is last seen in the logs',
       'no-answer': 'does not answer',
       'no-leader': 'knows no leader',
       'not-asked': 'is no longer asked for its status',

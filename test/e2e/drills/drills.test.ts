@@ -43,6 +43,8 @@ it('it is presented by keys, goes back without undoing, and outlives a reload', 
   await button(page, 'Present step by step').click();
   await untilNext(page, 'Crash');
   expect(await page.getByRole('navigation').count()).toBe(0);
+  expect(await button(page, 'Kill leader').count()).toBe(0);
+  await page.getByRole('option').first().click();
   await page.keyboard.press('ArrowRight');
   await untilNext(page, 'Check the promises');
   await page.keyboard.press('ArrowLeft');

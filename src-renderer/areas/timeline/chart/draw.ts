@@ -48,12 +48,6 @@ export function draw(sheet: Sheet, picture: Picture, cursor: number | null): voi
     const top = tops.get(node) ?? 0;
     sheet.use('ink').fillText(String(shown(node)), 8, top + BAND / 2, sheet.left - 12);
     for (const span of spans) drawSpan(sheet, span, top);
-    drawFlags(
-      sheet,
-      marks.filter((mark) => mark.node === node),
-      top - 14,
-      top + BAND,
-    );
   }
   drawFlags(
     sheet,
@@ -63,6 +57,13 @@ export function draw(sheet: Sheet, picture: Picture, cursor: number | null): voi
   );
   for (const silence of picture.silences) drawSilence(sheet, silence, tops.get(silence.node) ?? 0);
   for (const mark of marks) drawMessage(sheet, mark, tops);
+  for (const [node, top] of tops)
+    drawFlags(
+      sheet,
+      marks.filter((mark) => mark.node === node),
+      top - 14,
+      top + BAND,
+    );
   if (picture.clients) drawClients(sheet, picture.clients, bottom - 2 * CLIENT_ROW);
   if (cursor !== null && isInSight(cursor))
     sheet.use('accent').fillRect(sheet.xOf(cursor) - 1, 0, 2, bottom + 4);
@@ -114,7 +115,7 @@ function drawFlags(sheet: Sheet, marks: readonly Moment[], top: number, foot: nu
     const x = sheet.xOf(mark.at);
     const isLag = mark.what.kind === 'lags';
     sheet.use(flag.colour).fillRect(x, isLag ? top + 11 : top, 1.5, isLag ? 3 : foot - top);
-    if (sheet.write([flag.text], flag.colour, x + 5, top + 6, end - x - 10) > 0 || !isLag) end = x;
+    if (sheet.writeOver([flag.text], flag.colour, x + 5, top + 6, end - x - 10) > 0 || !isLag) end = x;
   }
 }
 

@@ -36,6 +36,12 @@ export class Sheet {
     return this.context;
   }
 
+  /** As `write`, and clears the lines that would cross the text. */
+  writeOver(texts: readonly string[], token: string, x: number, y: number, room: number): number {
+    this.context.clearRect(x, y - 6, this.write(texts, token, x, y, room), 12);
+    return this.write(texts, token, x, y, room);
+  }
+
   /** Writes the first of the texts that has room; returns its width, 0 when none has. */
   write(texts: readonly string[], token: string, x: number, y: number, room: number): number {
     for (const text of texts) {

@@ -19,7 +19,10 @@ const {
 
 const lines = computed(() =>
   story.parts.map((part) => {
-    const sentence = sentenceOf(part);
+    // The time stands before the sentence.
+    const sentence = sentenceOf(
+      'after' in part.fact ? { ...part, fact: { ...part.fact, after: null } } : part,
+    );
     const since = part.at - story.from;
     const time = since === 0 ? '0' : `${since < 0 ? '−' : '+'}${formatMicros(Math.abs(since))}`;
     return { part, sentence, time, pieces: explained(sentence) };
