@@ -35,7 +35,7 @@ function access(): Extension {
   return readonly ? [EditorState.readOnly.of(true), reading] : editing;
 }
 function attributes(): Extension {
-  const shown: Record<string, string> = { 'aria-label': label, spellcheck: 'false' };
+  const shown: Record<string, string> = { 'aria-label': label, spellcheck: 'false', tabindex: '0' };
   if (id !== undefined) shown['id'] = id;
   if (invalid) shown['aria-invalid'] = 'true';
   if (readonly) shown['aria-readonly'] = 'true';
