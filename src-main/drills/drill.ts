@@ -109,7 +109,8 @@ export class Drill implements Disposable {
         if (!(await this.#take(index, step, subject))) break;
       this.#tell({ phase: { kind: 'checking' } });
       await this.#perform(RESTORE, subject);
-      if (subject.alarms.length === 0) await subject.expect('healthy');
+      const isBack = subject.alarms.length > 0 || (await subject.expect('healthy'));
+      if (!isBack) this.#note({ kind: 'expected', what: 'healthy', isMet: false });
     } catch (error) {
       void workload.stop();
       throw error;
