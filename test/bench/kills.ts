@@ -16,7 +16,7 @@ export async function kills(): Promise<void> {
   const socket = pageSocket(await session(app.server.url));
   try {
     const { drills } = await clientOver(socket);
-    await drills.start({ script: await manyKills(KILLS), nodes: 3, etcdPath: null, isStepwise: false });
+    await drills.start({ script: manyKills(KILLS), nodes: 3, etcdPath: null, isStepwise: false });
     await button(app.page, 'Timeline').click();
     const bytes: number[] = [];
     for await (const { run } of await drills.watch({})) {

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
-import type { DrillScript } from '@shared/contract/drill-script';
+import { type DrillScript, drillScript } from '@shared/contract/drill-script';
 import type { Cluster } from '@shared/contract/local';
 import { microsOf } from '@shared/micros';
+import * as v from 'valibot';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
 import { Drill } from '../../src-main/drills/drill';
@@ -47,12 +48,19 @@ export async function scriptOf(id: string): Promise<DrillScript> {
 }
 
 /** "Kill the leader" as one step that repeats. */
-export async function manyKills(repeat: number): Promise<DrillScript> {
-  const once = await scriptOf('kill-leader');
-  return {
-    ...once,
-    steps: [{ title: 'Kill', say: 'Again', do: once.steps.flatMap((step) => step.do), repeat, seconds: 0 }],
-  };
+export function manyKills(repeat: number): DrillScript {
+  const actions = [
+    { kill: 'leader' },
+    { expect: 'new-leader' },
+    { expect: 'writes' },
+    { start: 'all' },
+    { expect: 'healthy' },
+  ];
+  return v.parse(drillScript, {
+    title: 'Kills',
+    about: 'Many',
+    steps: [{ title: 'Kill', say: 'Again', do: actions, repeat, seconds: 0 }],
+  });
 }
 
 /** Runs a drill to its report, and leaves its cluster running. */

@@ -9,7 +9,7 @@ it.each(etcdFolders().slice(-1))(
   { timeout: 900_000 },
   (etcd) =>
     withGround(etcd, async (ground) => {
-      const { drill, report, notes, timeline, cluster } = await runDrill(ground, await manyKills(KILLS), 3);
+      const { drill, report, notes, timeline, cluster } = await runDrill(ground, manyKills(KILLS), 3);
       expect(report.outcome, drill.report('md') ?? '').toBe('held');
 
       const victims = notes.flatMap((note) =>
