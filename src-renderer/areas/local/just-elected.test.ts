@@ -45,3 +45,15 @@ test('an election is told apart from the time in which there was no quorum', asy
   await nextTick();
   expect(news?.value).toEqual({ afterMs: 1340, lackedQuorum: true });
 });
+
+test('a quorum that is known only after its leader does not count as lacking in the next election', async () => {
+  const story = shallowRef<Story | null>(elected(NOW));
+  const hasQuorum = ref(false);
+  const news = scope.run(() => useJustElected(story, () => hasQuorum.value));
+  hasQuorum.value = true;
+  await nextTick();
+  const change = { leader: 'n2', term: '8', electedAt: NOW, lost: null, forcedBy: null, afterMs: 900 };
+  story.value = { kind: 'elected', change, afterMs: 900 };
+  await nextTick();
+  expect(news?.value).toEqual({ afterMs: 900, lackedQuorum: false });
+});

@@ -23,6 +23,8 @@ export function useJustElected(
       lacks = !hasQuorum();
     },
   );
+  // A log names a leader before its voters are known to be up. That is not held against the next election.
+  watch(hasQuorum, (has) => (lacks &&= !(has && elected.value)), { flush: 'post' });
   let timer: ReturnType<typeof setTimeout> | undefined;
   watch(
     () => elected.value?.change.electedAt,
