@@ -345,7 +345,8 @@ export class LocalClusters implements Disposable {
    */
   #oneByOne<T>(work: () => Promise<T>): Promise<T> {
     const result = this.#creation.then(work);
-    this.#creation = result.catch(() => undefined);
+    // Without its result, which would keep a deleted cluster and its logs in memory.
+    this.#creation = Promise.allSettled([result]).then(() => undefined);
     return result;
   }
 
