@@ -13,10 +13,12 @@ const { told, opened, domain, cursor } = useTimeline(connection);
 
 /** A story stays in the picture for so long, while the presenter talks about it. Microseconds. */
 const KEPT = 120e6;
+/** What is shown of the time before it, at least. */
+const LEAD_IN = 2e6;
 const shown = computed(() => {
-  const { from, to } = domain.value;
+  const { to } = domain.value;
   const age = to - (told.value?.story.from ?? to);
-  return age < KEPT ? { from: Math.min(from, to - 1.15 * age), to } : domain.value;
+  return age < KEPT ? { from: to - 1.15 * age - LEAD_IN, to } : domain.value;
 });
 
 /** Characters that fit in full size, about. The room that a text needs grows with the square of its size. */
