@@ -1,10 +1,10 @@
 import type { DrillAction } from '@shared/contract/drill-script';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { EtcdClient } from '../etcd/links/client';
-import type { LocalClusters } from '../local/local-clusters';
-import { Timeline } from '../timeline/timeline';
-import { perform } from './actions';
-import { Subject } from './subject';
+import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { Timeline } from '../../../src-main/timeline/timeline';
+import { perform } from '../../../src-main/drills/actions';
+import { Subject } from '../../../src-main/drills/subject';
 
 /** A healthy cluster in which the minute that a drill waits passes at once. */
 async function healthy() {
