@@ -322,7 +322,10 @@ export class Membership {
     const others = this.#cluster.nodes.filter((each) => each !== node);
     // One that is still to join is no member that has to be connected.
     if (isUnconnected(failure)) return others.every(({ serves, record }) => serves || record.joins);
-    return ofElections.has(failure.code) && others.some(({ lives }) => lives);
+    // A follower that passed the change on to a dead leader may give up before we do.
+    const { value } = failure;
+    const isUnavailable = value.code === 'ETCD_ERROR' && value.data.code === 'UNAVAILABLE';
+    return (isUnavailable || ofElections.has(failure.code)) && others.some(({ lives }) => lives);
   }
 
   /**
