@@ -14,7 +14,7 @@ const OPEN: ReadonlySet<string> = new Set([
   'timeline.story',
 ]);
 
-/** The audience sees how the local clusters are, but no keys, no logs, no recordings and no remote cluster. */
+/** The audience sees how the local clusters are, but no keys, recordings or remote clusters, and only the timeline's log lines. */
 export function isOpenToAudience(procedure: string, input: unknown): boolean {
   const partOf = (whole: unknown, name: string): unknown => Reflect.get(Object(whole), name);
   const kinds = [input, partOf(input, 'connection')].map((part) => partOf(part, 'kind'));

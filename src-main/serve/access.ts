@@ -91,7 +91,7 @@ export class Access {
     return sameText(text, this.#audienceKey);
   }
 
-  /** Whether a WebSocket may only watch: any does that lacks the presenter's key. */
+  /** Whether a WebSocket lacks the presenter's key, so that it may only watch. */
   isAudience({ headers }: IncomingMessage): boolean {
     return !sameText(keyOffered(headers['sec-websocket-protocol']) ?? '', this.key);
   }
