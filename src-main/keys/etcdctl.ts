@@ -1,8 +1,9 @@
-import { bytesEqual, toText } from '@shared/bytes';
+import { bytesEqual } from '@shared/bytes';
 import type { Guard, KeyFolder, KeyRange, KeysStatus, LeaseChoice } from '@shared/contract/keys';
 import { signedLeaseId } from '@shared/lease-id';
 import { keptValue } from '../base/large-parts';
 import type { EtcdctlCommand } from '../base/recorder';
+import { operation, quoted } from '../base/txn-text';
 import { rangesOf } from './folder';
 import { END } from './source/source';
 
@@ -104,16 +105,4 @@ function held(key: Uint8Array, guard: Exclude<Guard, { kind: 'none' }>): string 
     ...(createRevision === undefined ? [] : [`create(${of}) = "${createRevision}"`]),
     ...(version === undefined ? [] : [`ver(${of}) = "${version}"`]),
   ].join('\n');
-}
-
-function operation(word: string, flags: readonly string[], args: readonly Uint8Array[]): string {
-  const end = args.some((arg) => arg[0] === DASH) ? ['--'] : [];
-  return [word, ...flags, ...end, ...args.map(quoted)].join(' ');
-}
-
-const DASH = 0x2d;
-
-/** Quotes bytes as Go quotes a string, which is what etcdctl parses: text as it is, any other byte as \xHH. */
-function quoted(bytes: Uint8Array): string {
-  return `"${toText(bytes).replaceAll('"', '\\"')}"`;
 }

@@ -3,7 +3,8 @@ import type { LiveKeys } from './index/live-keys';
 import { endOf } from '../etcd/ranges';
 import { Reconcile } from './reconcile';
 import { Breather } from '../base/pace/slices';
-import { allKeys, type KeyPage, type KeySource } from './source/source';
+import type { KeyPage } from '../etcd/calls/key-pages';
+import { allKeys, type KeySource } from './source/source';
 
 /** The progress of a listing. `total` is null until everything is counted. */
 export interface ListingProgress {

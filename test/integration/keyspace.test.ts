@@ -7,7 +7,7 @@ import { compact, deleteRange, put, putOperation, txn } from '../../src-main/etc
 import { get, put as putGuarded, remove, removePrefix, countPrefix } from '../../src-main/keys/edits';
 import { glance } from '../../src-main/keys/glance';
 import { etcdSource } from '../../src-main/keys/source/etcd-source';
-import { keyPages } from '../../src-main/keys/source/key-pages';
+import { keyPages } from '../../src-main/etcd/calls/key-pages';
 import { Keyspace } from '../../src-main/keys/keyspace';
 import { allKeys } from '../../src-main/keys/source/source';
 import { TreeView } from '../../src-main/keys/tree/tree-view';

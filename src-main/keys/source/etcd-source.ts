@@ -7,7 +7,7 @@ import { Event_EventType } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import { GrantsWatch } from './grants-watch';
 import { WatchSession } from '../../etcd/watch/watch';
-import { keyPages } from './key-pages';
+import { keyPages } from '../../etcd/calls/key-pages';
 import type { KeyEvent, KeyListener, KeySource, Missed } from './source';
 
 /** The keys of a cluster, read through any endpoint that answers. Does not own the client. */

@@ -4,7 +4,8 @@ import { Failure } from '../../base/failure';
 import { toDisposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { endOf } from '../../etcd/ranges';
-import type { KeyEvent, KeyListener, KeyPage, KeySource } from './source';
+import type { KeyPage } from '../../etcd/calls/key-pages';
+import type { KeyEvent, KeyListener, KeySource } from './source';
 
 interface Watcher {
   readonly range: KeyRange;

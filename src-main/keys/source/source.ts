@@ -1,16 +1,7 @@
 import type { FailureValue } from '@shared/contract/failures';
 import type { KeyRange } from '@shared/contract/keys';
 import type { Disposable } from '../../base/lifecycle';
-
-/** Some keys of a listing, in etcd's byte order. */
-export interface KeyPage {
-  /** The revision of the whole listing. */
-  readonly revision: bigint;
-  /** Keys of the range from the first of this page on. */
-  readonly count: number;
-  /** Decoded one by one; each is a view, valid until the next. */
-  keys(): Iterable<Uint8Array>;
-}
+import type { KeyPage } from '../../etcd/calls/key-pages';
 
 /** A change of a key at a revision. `key` is a view: copy what you keep. */
 export interface KeyEvent {

@@ -1,11 +1,20 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { KeyRange } from '@shared/contract/keys';
-import type { EtcdClient } from '../../etcd/links/client';
-import { type RawPage, rawPage, rawRange } from '../../etcd/calls/raw-range';
+import type { EtcdClient } from '../links/client';
+import { type RawPage, rawPage, rawRange } from './raw-range';
 import { Failure, isFailure } from '../../base/failure';
-import { Damaged } from '../../etcd/fields';
-import { nextKey } from '../../etcd/ranges';
-import type { KeyPage } from './source';
+import { Damaged } from '../fields';
+import { nextKey } from '../ranges';
+
+/** Some keys of a listing, in etcd's byte order. */
+export interface KeyPage {
+  /** The revision of the whole listing. */
+  readonly revision: bigint;
+  /** Keys of the range from the first of this page on. */
+  readonly count: number;
+  /** Decoded one by one; each is a view, valid until the next. */
+  keys(): Iterable<Uint8Array>;
+}
 
 /**
  * Keys in the first page, which should be shown soon, and in all others. For each page the server walks the whole
@@ -23,7 +32,7 @@ const PAGE_DEADLINE_MS = 60_000;
 const SLOW_MS = 3000;
 const PACE_MS = 20_000;
 
-/** The keys of a range, without their values, in pages at one revision: see `KeySource.pages`. */
+/** The keys of a range, without their values, in pages at one revision: the present one when that is null. */
 export async function* keyPages(
   client: EtcdClient,
   { key, rangeEnd }: KeyRange,
