@@ -1,0 +1,43 @@
+// Campaigns in an election, and leads until you press Enter. Start it twice to see a handover.
+// Each candidate writes a key with a lease, and the oldest key leads.
+//
+//   npm install etcd3 && node main.mjs [candidate]
+import { once } from 'node:events';
+import { Etcd3 } from 'etcd3';
+
+const ENDPOINTS = 'http://127.0.0.1:2379';
+const NAME = '/elections/scheduler';
+const TTL = 10; // seconds
+
+const client = new Etcd3({ hosts: ENDPOINTS.split(',') });
+
+// The client keeps the lease alive.
+const lease = client.lease(TTL);
+lease.on('lost', (cause) => {
+  throw new Error('the lease is lost', { cause });
+});
+
+// The fencing token is the revision that creates our key.
+const key = `${NAME}/${BigInt(await lease.grant()).toString(16)}`;
+const token = (await lease.put(key).value(process.argv[2] ?? 'node')).header.revision;
+
+// Waits until our key is the oldest. client.election() names its keys differently from etcdctl and Go.
+for (;;) {
+  const { kvs, header } = await client.getAll().prefix(`${NAME}/`).sort('Create', 'Ascend').exec();
+  const place = kvs.findIndex((kv) => String(kv.key) === key);
+  if (place < 0) throw new Error('the lease is lost');
+  if (place === 0) break;
+  // Each waiter watches only the key ahead of it, so a handover wakes just one.
+  const ahead = kvs[place - 1].key;
+  const from = String(BigInt(header.revision) + 1n);
+  const watcher = client.watch().key(ahead).startRevision(from).watcher();
+  await once(watcher, 'delete');
+  await watcher.cancel();
+}
+
+// Send the token with all you do as leader: a later leader has a higher one.
+console.log(`leading with token ${token}`);
+await once(process.stdin, 'data');
+
+await lease.revoke(); // Deletes our key, so the next in line takes over.
+process.exit();
