@@ -21,7 +21,7 @@ import { isKept, type LeaseSubject } from './lease-actions';
 import { decimalText } from './lease-id';
 import { formatSeconds, timeLeft } from './time/lease-time';
 import { useLeases } from './store';
-import TimeBar from './time/TimeBar.vue';
+import TimeBar from '../../values/TimeBar.vue';
 
 /** One lease: its remaining time, its attached keys, and the actions on it. */
 const { connection, lease, clock, actions } = defineProps<{

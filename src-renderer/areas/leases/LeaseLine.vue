@@ -7,7 +7,7 @@ import { t } from '../../i18n/text';
 import { keysWords, type LeaseColumn } from './columns';
 import KeepAliveBadge from './KeepAliveBadge.vue';
 import { formatSeconds, timeLeft } from './time/lease-time';
-import TimeBar from './time/TimeBar.vue';
+import TimeBar from '../../values/TimeBar.vue';
 
 /** A lease as a row; undefined while it loads. */
 const { row, remainingMs, columns } = defineProps<{

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatSeconds, secondsLeft, shareLeft, toneOf } from './lease-time';
+import { formatSeconds, secondsLeft } from './lease-time';
 
 it.each([
   [0, '0 s'],
@@ -18,16 +18,4 @@ it.each([
 
 it('what is left is cut to whole seconds, as etcd does, and never below none', () => {
   expect([59_999, 1000, 999, 0, -700].map(secondsLeft)).toEqual([59, 1, 0, 0, 0]);
-});
-
-it('a lease that its holder renews in time has plenty; one that was missed has not', () => {
-  const tone = (ms: number) => toneOf(shareLeft(ms, 60));
-  expect([66_000, 60_000, 40_000, 20_000, 6000, -500].map(tone)).toEqual([
-    'plenty',
-    'plenty',
-    'plenty',
-    'little',
-    'last',
-    'last',
-  ]);
 });

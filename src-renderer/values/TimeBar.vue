@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { shareLeft, toneOf } from './lease-time';
+import { shareLeft, toneOf } from './time-share';
 
 /** The share of its time that a lease has left. Only visual, because the seconds are shown beside it. */
 const { remainingMs, grantedTtl } = defineProps<{ remainingMs: number; grantedTtl: number }>();
