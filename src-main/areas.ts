@@ -10,6 +10,7 @@ import { leasesArea } from './leases/area';
 import { localArea } from './local/area';
 import { logsArea } from './logs/area';
 import { membersArea } from './members/area';
+import { patternsArea } from './patterns/area';
 import type { Area, OpenArea } from './rpc/area';
 import { type Implementer, implementer } from './rpc/implementer';
 import { settingsArea } from './settings/area';
@@ -35,6 +36,7 @@ const areas = {
   terminal: terminalArea,
   workload: workloadArea,
   timeline: timelineArea,
+  patterns: patternsArea,
   drills: drillsArea,
   // Opened last and so disposed of first, because jobs use the other areas.
   jobs: jobsArea,

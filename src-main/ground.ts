@@ -5,6 +5,7 @@ import type { HostCapabilities } from './base/host';
 import type { DisposableStore } from './base/lifecycle';
 import { LiveValue } from './base/live';
 import type { Log } from './base/log';
+import { PerConnection } from './base/per-connection';
 import { Connections, type LocalConnections } from './connections/connections';
 import { type Etcdctl, etcdctlFor } from './connections/etcdctl-choice';
 import { RemoteConnections } from './connections/remotes';
@@ -14,6 +15,7 @@ import { UnderWay } from './jobs/under-way';
 import { LocalClients } from './local/local-clients';
 import { LocalClusters } from './local/local-clusters';
 import { localShells } from './local/shell';
+import { Patterns } from './patterns/patterns';
 import type { SettingsStore } from './settings/settings';
 import { Recordings } from './timeline/recordings';
 import { Timelines } from './timeline/timelines';
@@ -44,6 +46,7 @@ export interface Ground extends GroundOptions {
   readonly timelines: Timelines;
   readonly recordings: Recordings;
   readonly workloads: Workloads;
+  readonly patterns: PerConnection<Patterns>;
   /** Records the actions of the windows. */
   readonly commands: CommandLog;
 }
@@ -94,6 +97,9 @@ export async function openGround(options: GroundOptions, parts: DisposableStore)
     connections,
     timelines,
     workloads: parts.add(openWorkloads({ ...options, connections, timelines })),
+    patterns: parts.add(
+      new PerConnection((to) => new Patterns(to, { ...options, connections, timelines }), Infinity),
+    ),
     recordings: parts.add(new Recordings(join(dataFolder, 'recordings'), timelines)),
     commands,
   };

@@ -6,6 +6,7 @@ import { leasesArea } from './areas/leases/area';
 import { localArea } from './areas/local/area';
 import { logsArea } from './areas/logs/area';
 import { membersArea } from './areas/members/area';
+import { patternsArea } from './areas/patterns/area';
 import { settingsArea } from './areas/settings/area';
 import { terminalArea } from './areas/terminal/area';
 import { watchArea } from './areas/watch/area';
@@ -21,6 +22,7 @@ export const areas: readonly Area[] = [
   keysArea,
   watchArea,
   leasesArea,
+  patternsArea,
   settingsArea,
   terminalArea,
   logsArea,

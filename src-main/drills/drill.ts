@@ -7,8 +7,10 @@ import { errorText, Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue, pause } from '../base/live';
 import type { Log } from '../base/log';
+import type { PerConnection } from '../base/per-connection';
 import type { Connections } from '../connections/connections';
 import type { LocalClusters } from '../local/local-clusters';
+import type { Patterns } from '../patterns/patterns';
 import type { Timelines } from '../timeline/timelines';
 import type { Workloads } from '../workload/workloads';
 import { perform } from './actions';
@@ -23,6 +25,7 @@ export interface DrillNeeds {
   readonly connections: Pick<Connections, 'client'>;
   readonly timelines: Pick<Timelines, 'of'>;
   readonly workloads: Pick<Workloads, 'get'>;
+  readonly patterns: Pick<PerConnection<Patterns>, 'get'>;
   readonly log: Log;
 }
 
@@ -96,6 +99,7 @@ export class Drill implements Disposable {
   async #run(): Promise<void> {
     const { signal } = this.#abort;
     const subject = await this.#prepare();
+    await this.#startPlaygrounds(subject);
     const workload = this.#needs.workloads.get({ kind: 'local', cluster: subject.id });
     await workload.start(
       { ...this.#order.script.workload, minutes: workloadLimits.minutes.most, endpoints: null },
@@ -145,6 +149,17 @@ export class Drill implements Disposable {
     this.#tell({ cluster: { id, etcd: subject.cluster.version } });
     if (!(await subject.expect('healthy'))) throw new Failure('DRILL_NOT_READY', { name });
     return subject;
+  }
+
+  /** They run for as long as the cluster is there. */
+  async #startPlaygrounds({ id, signal }: Subject): Promise<void> {
+    const patterns = this.#needs.patterns.get({ kind: 'local', cluster: id });
+    for (const pattern of this.#order.script.playgrounds) await patterns.start(pattern);
+    const isConnecting = () =>
+      patterns.value.some(({ clients }) =>
+        clients.some(({ condition, belief }) => condition === 'running' && belief.phase === 'connecting'),
+      );
+    while (isConnecting() && !signal.aborted) await pause(LOOK_EVERY_MS, signal);
   }
 
   /** Whether all went as expected. */

@@ -48,6 +48,7 @@ export class Narrator {
   hear(told: Moment): void {
     const moment = { ...told, index: this.#heard++ };
     const { node, what } = moment;
+    if (what.kind === 'testimony') this.#testify(moment, what);
     if (node === CLUSTER) return;
     const seat = this.#roster.of(node);
     const [wasAbsent, wasAsking] = [seat.absence !== null, seat.standing.role === 'pre-candidate'];
@@ -67,6 +68,16 @@ export class Narrator {
     else this.#withLeader(news);
     this.#roster.settle(moment);
     this.#apart(news);
+  }
+
+  /** A playground tells what it saw a few seconds after the election, when that story has ended. */
+  #testify(
+    { at, node, index }: Evidence,
+    { testimony, term }: Extract<Moment['what'], { kind: 'testimony' }>,
+  ): void {
+    const latest = this.stories.findLast(({ kind }) => kind !== 'cut-off');
+    if (latest && this.#reign?.term === term && !this.#vacancy)
+      latest.parts.push({ at, node, evidence: index, fact: { kind: 'testimony', testimony } });
   }
 
   /** Whether the winner of a term has not told of it itself, perhaps because its log is missing. */

@@ -38,7 +38,7 @@ export interface Area {
     /** Renders nothing when there is nothing to show. */
     readonly belowRing: Component;
     /** Called in the view's setup: entries at the top of the cluster's menu. */
-    readonly useMenu: () => () => readonly MenuItem[];
+    readonly useMenu?: () => () => readonly MenuItem[];
   };
   /** What it adds while a cluster is presented: beside the ring, or below everything. Their prop is `connection`. */
   readonly onStage?: { readonly beside?: Component; readonly below?: Component };

@@ -8,6 +8,7 @@ import { leases } from './leases';
 import { local } from './local';
 import { logs } from './logs';
 import { members } from './members';
+import { patterns } from './patterns';
 import { settings } from './settings';
 import { terminal } from './terminal';
 import { toolchain } from './toolchain';
@@ -32,6 +33,7 @@ export const contract = {
   jobs,
   workload,
   timeline,
+  patterns,
   drills,
 };
 

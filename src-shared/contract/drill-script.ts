@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { clusterTuning, defaultTuning, MOST_NODES } from './local';
+import { pattern } from './playground';
 import { workloadPlan } from './workload';
 
 /* What a drill's YAML may say. docs/drills.md explains each word. */
@@ -114,6 +115,7 @@ export const drillScript = v.strictObject({
   nodes: v.optional(drillSize, 3),
   cluster: v.optional(drillCluster, {}),
   workload: v.optional(drillWorkload, {}),
+  playgrounds: v.optional(v.pipe(v.array(pattern), v.maxLength(4)), []),
   steps: v.pipe(v.array(drillStep), v.minLength(1), v.maxLength(50)),
 });
 export type DrillScript = v.InferOutput<typeof drillScript>;

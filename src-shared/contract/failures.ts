@@ -184,6 +184,13 @@ const single = {
   DRILL_NO_TARGET: v.object({ target: v.string() }),
   /** The cluster of a drill did not become healthy within a minute. */
   DRILL_NOT_READY: v.object({ name: v.string() }),
+  /** A prefix has more keys, or larger ones, than the view of a pattern holds. */
+  PREFIX_TOO_LARGE: v.object({ keys: v.number(), kib: v.number() }),
+  /** A configuration's JSON Schema is broken, or takes too long. `detail` is the validator's text. */
+  SCHEMA_UNUSABLE: v.object({ detail: v.string() }),
+  /** No client of a playground can take that action now. */
+  NO_CLIENT: v.object({}),
+  TOO_MANY_CLIENTS: v.object({ limit: v.number() }),
   /** The audience's link does not allow that call. */
   VIEW_ONLY: v.object({}),
   /** A line of a recording is wrong, or the file ends there too early. Lines count from 1. */

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { linkFault } from './links';
+import { clientEvent, testimony } from './playground';
 import { workloadCheck } from './workload';
 
 /* What a timeline is made of. Recordings hold these as they are, so a change here needs a new format of their files. */
@@ -77,6 +78,9 @@ const happening = v.variant('kind', [
   v.object({ kind: v.literal('damaged'), how: v.picklist(['lose', 'useCopy', 'failDisk']) }),
   v.object({ kind: v.literal('load-starts') }),
   v.object({ kind: v.literal('load-ends'), check: v.nullable(workloadCheck) }),
+  /** Of a playground's clients. `term` is that of the leader whose election they saw. */
+  v.object({ kind: v.literal('client'), event: clientEvent }),
+  v.object({ kind: v.literal('testimony'), testimony, term }),
 ]);
 export type Happening = v.InferOutput<typeof happening>;
 

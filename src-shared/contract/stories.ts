@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { ballot, count, duration, ending, micros, node, refusal, term } from './moments';
+import { testimony } from './playground';
 
 /** What keeps a node from taking part. */
 const absence = v.picklist([...ending.options, 'paused', 'cut-off']);
@@ -30,6 +31,7 @@ const fact = v.variant('kind', [
   /** Its election was not seen, only the result. */
   v.object({ kind: v.literal('leads'), term, after }),
   v.object({ kind: v.literal('follows'), peer: node, term }),
+  v.object({ kind: v.literal('testimony'), testimony }),
   /**
    * `outage`: the longest time without an acknowledged write; null when it was shorter than a sample. `lost`: keys without their last
    * acknowledged write at the workload's end.

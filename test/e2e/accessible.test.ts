@@ -8,6 +8,7 @@ import { drillScreens } from '../support/drill-screens';
 import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { largeClusterScreens } from '../support/large-cluster-screens';
+import { patternScreens } from '../support/patterns/screens';
 import { screens } from '../support/screens';
 import { until } from '../support/until';
 import { openArea } from '../support/views/area';
@@ -81,7 +82,7 @@ describe('a user of assistive technology', () => {
     )(...args);
 
   // Each screen is reached from the one before.
-  it.each([...screens, ...drillScreens, ...largeClusterScreens])(
+  it.each([...screens, ...patternScreens, ...drillScreens, ...largeClusterScreens])(
     'can use the screen "$name", in light and dark',
     async ({ show }) => {
       const { page } = app;

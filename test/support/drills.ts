@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { type DrillScript, drillScript } from '@shared/contract/drill-script';
 import type { Cluster } from '@shared/contract/local';
 import { microsOf } from '@shared/micros';
@@ -14,12 +15,19 @@ import { SettingsStore } from '../../src-main/settings/settings';
 import type { EtcdFolder } from './etcd/etcd';
 import { clusterOf, LocalFixture } from './local-clusters';
 
-/** Runs `use` with the engine's ground in a folder of its own, and proves afterwards that no process is left. */
-export async function withGround(etcd: EtcdFolder, use: (ground: Ground) => Promise<void>): Promise<void> {
+/**
+ * Runs `use` with the engine's ground in a folder of its own, and proves afterwards that no process is left. `isBuilt` takes threads
+ * from the last build, and so do the clients of playgrounds.
+ */
+export async function withGround(
+  etcd: EtcdFolder,
+  use: (ground: Ground) => Promise<void>,
+  { isBuilt = false } = {},
+): Promise<void> {
   const parts = new DisposableStore();
   try {
     const { folder } = parts.add(await LocalFixture.make(etcd));
-    const host = { ...headlessHost('', false), threads: null };
+    const host = { ...headlessHost(resolve('out', 'main'), false), ...(!isBuilt && { threads: null }) };
     await use(
       await openGround(
         {

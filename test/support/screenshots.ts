@@ -7,6 +7,7 @@ import { nodesIn } from './app/cluster-record';
 import { etcdctlAt } from './etcd/etcdctl';
 import { drillScreens } from './drill-screens';
 import { largeClusterScreens } from './large-cluster-screens';
+import { patternScreens } from './patterns/screens';
 import { type Screen, screens } from './screens';
 import { ServedApp, WINDOW } from './app/served-app';
 import { until } from './until';
@@ -22,13 +23,14 @@ const OF_README = [
   ['cluster-killed', 'dark'],
   ['keys', 'light'],
   ['watch', 'dark'],
+  ['playground-lock', 'light'],
   ['present-killed', 'dark'],
   ['replay', 'light'],
 ] as const;
 
 /** Takes the pictures of the README, in a window of 1280 x 800, into `folder`. */
 export async function takeScreenshots(folder: string): Promise<void> {
-  await walk(folder, [...screens, ...drillScreens], async (page, name) => {
+  await walk(folder, [...screens, ...patternScreens, ...drillScreens], async (page, name) => {
     for (const [screen, theme] of OF_README)
       if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
   });
@@ -36,13 +38,18 @@ export async function takeScreenshots(folder: string): Promise<void> {
 
 /** Takes every screen in both themes and all sizes into `folder`, for review. */
 export async function takeEveryScreen(folder: string): Promise<void> {
-  await walk(folder, [...screens, ...drillScreens, ...largeClusterScreens], async (page, name) => {
-    for (const size of SIZES) {
-      await page.setViewportSize(size);
-      for (const theme of THEMES) await take(page, theme, join(folder, `${name}-${size.width}-${theme}.png`));
-    }
-    await page.setViewportSize(WINDOW);
-  });
+  await walk(
+    folder,
+    [...screens, ...patternScreens, ...drillScreens, ...largeClusterScreens],
+    async (page, name) => {
+      for (const size of SIZES) {
+        await page.setViewportSize(size);
+        for (const theme of THEMES)
+          await take(page, theme, join(folder, `${name}-${size.width}-${theme}.png`));
+      }
+      await page.setViewportSize(WINDOW);
+    },
+  );
 }
 
 /** Walks through `list`, with the newest etcd in QUORATE_TEST_ETCD, or the one on PATH. */

@@ -95,6 +95,16 @@ export function unchangedSince(key: Uint8Array, modRevision: bigint): Compare {
   };
 }
 
+/** Holds while the key is the one that was created at that revision. */
+export function createdAt(key: Uint8Array, createRevision: bigint): Compare {
+  return {
+    key,
+    target: Compare_CompareTarget.CREATE,
+    result: Compare_CompareResult.EQUAL,
+    targetUnion: { case: 'createRevision', value: createRevision },
+  };
+}
+
 /** Holds while the key has that value. */
 export function hasValue(key: Uint8Array, value: Uint8Array): Compare {
   return {

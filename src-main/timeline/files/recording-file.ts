@@ -22,7 +22,8 @@ export interface Content extends ClientNews {
   readonly lines: readonly LogLine[];
 }
 
-const format = FileFormat.first(recordingHead);
+/** Format 2 adds the moments of playgrounds. */
+const format = FileFormat.first(recordingHead).next(recordingHead, (head) => head);
 const schemas = { moments: moment, samples: clientSample, outages: period, lines: logLine };
 type Kind = keyof typeof schemas;
 const KINDS = ['moments', 'samples', 'outages', 'lines'] as const satisfies readonly Kind[];

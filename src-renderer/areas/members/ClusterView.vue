@@ -30,7 +30,7 @@ const members = useMembers();
 const { parts, choose, menuOf, draw } = kind.use();
 
 const added = useAreas().flatMap(({ ofCluster }) => ofCluster ?? []);
-const menus = added.map(({ useMenu }) => useMenu());
+const menus = added.flatMap(({ useMenu }) => useMenu?.() ?? []);
 const header = computed(() => {
   if (!parts.value) return null;
   const own = menus.flatMap((menu) => menu());

@@ -2,6 +2,7 @@ import type { Happening, Moment } from '@shared/contract/moments';
 import { t, type TextKey } from '../../i18n/text';
 import { faultText } from '../../words/faults';
 import { formatNumber } from '../../words/format';
+import { playgroundText } from '../../words/playground';
 
 /** What happened to a node, as the rest of a sentence that begins with its name. */
 export function wordsOf({ node, what }: Pick<Moment, 'node' | 'what'>): string {
@@ -38,6 +39,10 @@ export function wordsOf({ node, what }: Pick<Moment, 'node' | 'what'>): string {
       return say(what.isOver ? 'timeline.what.faultEnds' : 'timeline.what.fault', {
         fault: faultText(what.fault),
       });
+    case 'client':
+      return playgroundText(what.event);
+    case 'testimony':
+      return playgroundText(what.testimony);
     case 'follows':
     case 'forced':
     case 'steps-down':

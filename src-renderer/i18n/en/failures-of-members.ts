@@ -8,6 +8,22 @@ export default {
     what: 'The cluster “{name}” did not become healthy within a minute.',
     next: 'Check its logs, then close the drill and run it again.',
   },
+  PREFIX_TOO_LARGE: {
+    what: 'This prefix holds more than {keys} keys or {kib} KiB, which is too much for this view.',
+    next: 'Open a longer prefix, or browse it under Keys.',
+  },
+  SCHEMA_UNUSABLE: {
+    what: 'The schema cannot be used, so nothing was saved: {detail}',
+    next: 'Correct the schema or remove it.',
+  },
+  NO_CLIENT: {
+    what: 'No client of the playground can do that right now.',
+    next: 'Start, resume or reconnect a client, and try again.',
+  },
+  TOO_MANY_CLIENTS: {
+    what: 'A playground can have {limit} clients at most.',
+    next: 'Stop one and remove it first.',
+  },
   VIEW_ONLY: { what: 'This link only lets you watch.', next: 'Ask the presenter to do it.' },
   NODE_NOT_RUNNING: {
     what: 'Node {node} has no running process.',

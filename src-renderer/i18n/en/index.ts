@@ -9,6 +9,8 @@ import leases from './leases';
 import local from './local';
 import logs from './logs';
 import members from './members';
+import patterns from './patterns';
+import playground from './playground';
 import reasons from './reasons';
 import settings from './settings';
 import shell from './shell';
@@ -44,6 +46,8 @@ export const texts = {
   connections,
   jobs,
   workload,
+  patterns,
+  playground,
   drills,
   story,
   replay,

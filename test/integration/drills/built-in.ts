@@ -11,6 +11,7 @@ const told: Readonly<Record<string, readonly Partial<Fact>[]>> = {
   'split-3-3-3': [{ kind: 'steps-down' }, { kind: 'returns', how: 'healed' }],
   'lose-majority': [{ kind: 'no-quorum' }, { kind: 'returns', how: 'starts' }],
   'rolling-restart': [{ kind: 'hands-over' }],
+  patterns: [{ kind: 'testimony' }],
 };
 /** What its timeline must have. */
 const shown: Readonly<Record<string, readonly string[]>> = {
@@ -30,18 +31,22 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
     `${id} holds its promises on ${nodes} nodes of etcd $version`,
     { timeout: 240_000 },
     (etcd) =>
-      withGround(etcd, async (ground) => {
-        const { drill, report, notes, timeline } = await runDrill(ground, await scriptOf(id), nodes);
-        expect(report.outcome, drill.report('md') ?? '').toBe('held');
-        const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
-        for (const fact of told[id] ?? []) expect(facts).toContainEqual(expect.objectContaining(fact));
-        for (const kind of shown[id] ?? [])
-          expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
-        for (const note of notes)
-          if (note.kind === 'read')
-            expect(note).toMatchObject({ serializable: true, linearizable: note.running > nodes / 2 });
-        await drill.close();
-        expect(ground.clusters.state.value.clusters).toEqual([]);
-      }),
+      withGround(
+        etcd,
+        async (ground) => {
+          const { drill, report, notes, timeline } = await runDrill(ground, await scriptOf(id), nodes);
+          expect(report.outcome, drill.report('md') ?? '').toBe('held');
+          const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
+          for (const fact of told[id] ?? []) expect(facts).toContainEqual(expect.objectContaining(fact));
+          for (const kind of shown[id] ?? [])
+            expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
+          for (const note of notes)
+            if (note.kind === 'read')
+              expect(note).toMatchObject({ serializable: true, linearizable: note.running > nodes / 2 });
+          await drill.close();
+          expect(ground.clusters.state.value.clusters).toEqual([]);
+        },
+        { isBuilt: id === 'patterns' },
+      ),
   );
 }

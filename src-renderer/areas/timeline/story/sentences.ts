@@ -4,6 +4,7 @@ import { isoOf } from '@shared/micros';
 import { inTurn } from '../../../i18n/list';
 import { t, type TextKey } from '../../../i18n/text';
 import { formatClockMs, formatMicros, formatNumber } from '../../../words/format';
+import { playgroundText } from '../../../words/playground';
 
 export function titleOf({ kind, about, leader, to }: Story): string {
   if (kind === 'cut-off') return t('story.title.cutOff', { about });
@@ -43,6 +44,8 @@ export function sentenceOf({ at, node, fact }: StoryPart): string {
       return say('story.fact.wins', { took: formatMicros(fact.took) });
     case 'clients':
       return ofClients(fact);
+    case 'testimony':
+      return playgroundText(fact.testimony);
     case 'disconnects':
     case 'no-answer':
     case 'hands-over':

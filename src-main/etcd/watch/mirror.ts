@@ -1,0 +1,184 @@
+import { toText } from '@shared/bytes';
+import type { FailureValue } from '@shared/contract/failures';
+import type { KeyRange } from '@shared/contract/keys';
+import { Failure } from '../../base/failure';
+import type { Disposable } from '../../base/lifecycle';
+import { Listeners } from '../../base/listeners';
+import { pause } from '../../base/live';
+import type { Log } from '../../base/log';
+import { Backoff, refusedWait } from '../../base/pace/backoff';
+import { range } from '../calls/kv';
+import { asFailure } from '../failures';
+import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
+import type { CallOptions } from '../links/channel';
+import type { EtcdClient } from '../links/client';
+import { WatchSession } from './watch';
+
+/** What a mirror holds at most: keys, and their size with their values. */
+const MOST = { keys: 1000, kib: 1024 };
+/** Failures that another try will not mend soon. */
+const LASTING = new Set([
+  'PREFIX_TOO_LARGE',
+  'ANSWER_TOO_LARGE',
+  'PERMISSION_DENIED',
+  'AUTH_FAILED',
+  'AUTH_REQUIRED',
+]);
+
+/** Keys with their values, by the escaped text of the key. */
+export type Keys = ReadonlyMap<string, KeyValue>;
+
+/** Hears of each change before the mirror's listeners do. */
+export interface MirrorFollower {
+  /** All keys were read, at first or because events were missed. */
+  listed(keys: Keys): void;
+  /** `kv` is null for a key that was deleted. */
+  changed(key: string, kv: KeyValue | null, revision: bigint): void;
+}
+
+/** Reads a small range in one call, now or at `revision`. PREFIX_TOO_LARGE, and as `range` fails. */
+export async function readKeys(
+  client: EtcdClient,
+  of: KeyRange & { readonly revision?: bigint },
+  options?: CallOptions,
+) {
+  const { kvs, header } = await range(client, { ...of, limit: BigInt(MOST.keys + 1) }, options);
+  const bytes = kvs.reduce((sum, kv) => sum + sizeOf(kv), 0);
+  if (isTooMuch(kvs.length, bytes)) throw new Failure('PREFIX_TOO_LARGE', MOST);
+  return {
+    keys: new Map(kvs.map((kv) => [toText(kv.key), copyOf(kv)])),
+    bytes,
+    revision: header?.revision ?? 0n,
+  };
+}
+
+/**
+ * A copy of a small range with its values. It lists the range, watches from the next revision, and lists again whenever the
+ * watch cannot be complete. While etcd does not answer, it keeps what it knew.
+ */
+export class Mirror implements Disposable {
+  /** Of the listing, or of the latest event since; null before the first listing. */
+  revision: bigint | null = null;
+  isLive = false;
+  /** Why it is not live, if that is known. */
+  failure: FailureValue | null = null;
+  /** The size of its keys and values. */
+  bytes = 0;
+  #keys = new Map<string, KeyValue>();
+  readonly #client: EtcdClient;
+  readonly #range: KeyRange;
+  readonly #log: Log;
+  readonly #follower: MirrorFollower | undefined;
+  readonly #listeners = new Listeners();
+  readonly #ended = new AbortController();
+  #endWatch = (): void => undefined;
+
+  constructor(client: EtcdClient, of: KeyRange, log: Log, follower?: MirrorFollower) {
+    this.#client = client;
+    this.#range = of;
+    this.#log = log;
+    this.#follower = follower;
+    void this.#run();
+  }
+
+  get keys(): Keys {
+    return this.#keys;
+  }
+
+  /** Whether the key that was created at that revision is known to be deleted. */
+  hasLost(key: string, createRevision: bigint): boolean {
+    return (this.revision ?? 0n) >= createRevision && this.#keys.get(key)?.createRevision !== createRevision;
+  }
+
+  onChange(listener: () => void): Disposable {
+    return this.#listeners.add(listener);
+  }
+
+  dispose(): void {
+    this.#ended.abort();
+    this.#endWatch();
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#ended;
+    const backoff = new Backoff();
+    let refusals = 0;
+    while (!signal.aborted && !this.#client.disposed) {
+      try {
+        const listing = await readKeys(this.#client, this.#range, { signal });
+        if (this.#ended.signal.aborted) return;
+        ({ keys: this.#keys, bytes: this.bytes, revision: this.revision } = listing);
+        refusals = 0;
+        this.#follower?.listed(this.#keys);
+        this.#tell(true, null);
+        await this.#watch(listing.revision + 1n);
+        this.#tell(false, null);
+      } catch (error) {
+        this.#tell(false, asFailure(error).value);
+      }
+      await pause(LASTING.has(this.failure?.code ?? '') ? refusedWait(refusals++) : backoff.next(), signal);
+    }
+  }
+
+  /** Resolves when the range must be listed again. */
+  #watch(startRevision: bigint): Promise<void> {
+    return new Promise((resolve) => {
+      let isOver = false;
+      const end = () => {
+        isOver = true;
+        session.dispose();
+        resolve();
+      };
+      const events = (batch: readonly Event[]) => {
+        if (isOver || !batch.every((event) => this.#apply(event))) end();
+        else this.#listeners.tell();
+      };
+      const listener = { events, gap: end, uncertain: end, wentBack: end };
+      const session = new WatchSession(this.#client, { ...this.#range, startRevision }, listener, this.#log);
+      session.state.onChange(() => {
+        const state = session.state.value;
+        if (isOver) return;
+        if (state.kind === 'open') this.#tell(state.behind === null, null);
+        else this.#tell(false, state.failure);
+      });
+      this.#endWatch = end;
+    });
+  }
+
+  /** False when the event does not fit. */
+  #apply({ type, kv }: Event): boolean {
+    if (!kv) return true;
+    if (isTooMuch(0, sizeOf(kv))) return false;
+    const key = toText(kv.key);
+    const before = this.#keys.get(key);
+    const after = type === Event_EventType.PUT ? copyOf(kv) : null;
+    const bytes = this.bytes + sizeOf(after) - sizeOf(before);
+    if (isTooMuch(this.#keys.size + (before ? 0 : 1), bytes)) return false;
+    if (after) this.#keys.set(key, after);
+    else this.#keys.delete(key);
+    this.bytes = bytes;
+    this.revision = kv.modRevision;
+    this.#follower?.changed(key, after, kv.modRevision);
+    return true;
+  }
+
+  #tell(isLive: boolean, failure: FailureValue | null): void {
+    if (this.#ended.signal.aborted) return;
+    this.isLive = isLive;
+    this.failure = failure;
+    this.#listeners.tell();
+  }
+}
+
+function isTooMuch(keys: number, bytes: number): boolean {
+  return keys > MOST.keys || bytes > MOST.kib * 1024;
+}
+
+function sizeOf(kv: KeyValue | null | undefined): number {
+  return kv ? kv.key.length + kv.value.length : 0;
+}
+
+/** Its bytes are views, which would keep their whole message in memory. */
+function copyOf(kv: KeyValue): KeyValue {
+  return { ...kv, key: new Uint8Array(kv.key), value: new Uint8Array(kv.value) };
+}

@@ -1,0 +1,69 @@
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { Pattern } from '@shared/contract/playground';
+import { signedLeaseId } from '@shared/lease-id';
+import { isFailure } from '../base/failure';
+import type { PerConnection } from '../base/per-connection';
+import type { Recorder } from '../base/recorder';
+import type { Connections } from '../connections/connections';
+import { leaseTimeToLive } from '../etcd/calls/lease';
+import type { EtcdClient } from '../etcd/links/client';
+import type { Area } from '../rpc/area';
+import type { Implementer } from '../rpc/implementer';
+import { serveLive } from '../rpc/streams';
+import type { Patterns } from './patterns';
+import { findSites } from './sites/find';
+
+interface Needs {
+  readonly patterns: PerConnection<Patterns>;
+  readonly connections: Pick<Connections, 'client'>;
+  readonly commands: Recorder;
+}
+
+/** Registers the area of the four patterns. */
+export function patternsArea({ patterns, connections, commands }: Needs, os: Implementer['patterns']) {
+  const playground = ({ connection, pattern }: { connection: ConnectionRef; pattern: Pattern }) =>
+    patterns.get(connection).playground(pattern);
+  const router = {
+    find: os.find.handler(({ input, signal = new AbortController().signal }) =>
+      findSites(connections.client(input.connection), signal),
+    ),
+    watch: os.watch.handler(({ input, signal }) => {
+      const view = patterns.get(input.connection).sites.hold(input.site);
+      return serveLive(view.value.state, signal, view);
+    }),
+    timeLeft: os.timeLeft.handler(({ input }) =>
+      Promise.all(input.leases.map((id) => timeLeft(connections.client(input.connection), id))),
+    ),
+    change: os.change.handler(async ({ input, signal }) => {
+      // Its validator would slow down each start of the app.
+      const { changeConfig } = await import('./config/change');
+      const lease = patterns.get(input.connection).leaseAt(input.prefix);
+      return changeConfig(input, {
+        client: connections.client(input.connection),
+        commands,
+        lease,
+        unsent: signal,
+      });
+    }),
+    playgrounds: os.playgrounds.handler(({ input, signal }) =>
+      serveLive(patterns.get(input.connection), signal),
+    ),
+    start: os.start.handler(({ input }) => patterns.get(input.connection).start(input.pattern)),
+    stop: os.stop.handler(({ input }) => patterns.get(input.connection).stop(input.pattern)),
+    add: os.add.handler(({ input }) => playground(input).add(input.role)),
+    act: os.act.handler(({ input }) => playground(input).act(input.client, input.action)),
+    fence: os.fence.handler(({ input }) => playground(input).fence(input.checksTokens)),
+  };
+  return { router, retain: (isThere) => patterns.retain(isThere) } satisfies Area<unknown>;
+}
+
+async function timeLeft(client: EtcdClient, id: string) {
+  try {
+    const { ttl, grantedTtl } = await leaseTimeToLive(client, signedLeaseId(id));
+    // A leader that has just stepped down answers with "for ever".
+    return ttl > 2 ** 33 ? 'unknown' : { left: ttl, ttl: grantedTtl };
+  } catch (error) {
+    if (!isFailure(error)) throw error;
+    return error.code === 'LEASE_NOT_FOUND' ? 'ended' : 'unknown';
+  }
+}

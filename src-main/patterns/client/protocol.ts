@@ -1,0 +1,26 @@
+import type { Belief, ClientAction, ClientEvent, ClientRole } from '@shared/contract/playground';
+import type { Access } from '../../etcd/links/credentials';
+
+/* What passes between the engine and the process of a client. A password is in no argument and no variable. */
+
+export interface ClientOrder {
+  readonly name: string;
+  readonly role: ClientRole;
+  readonly prefix: string;
+  readonly access: Access;
+  /** The name of the key that it had before a restart: an instance comes back at the same address. */
+  readonly formerKey: string | null;
+}
+
+/** What a client does when it is told to. A byte on its standard input ends a pause. */
+export type Told = Exclude<ClientAction, 'start' | 'kill' | 'remove' | 'resume'>;
+
+/** The first message is the order. `counter` answers a `read`. */
+export type ToClient = { readonly kind: Told } | { readonly kind: 'counter'; readonly counter: number };
+
+export type FromClient =
+  | { readonly kind: 'belief'; readonly belief: Partial<Belief> }
+  | { readonly kind: 'event'; readonly event: ClientEvent }
+  /** Calls to the resource, which a client reaches even when it is cut off from etcd. */
+  | { readonly kind: 'read'; readonly token: bigint }
+  | { readonly kind: 'write'; readonly token: bigint; readonly counter: number };

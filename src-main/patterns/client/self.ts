@@ -1,0 +1,66 @@
+import { EventEmitter } from 'node:events';
+import { prefixEnd } from '@shared/bytes';
+import type { Belief, ClientEvent } from '@shared/contract/playground';
+import { isFailure } from '../../base/failure';
+import { pause } from '../../base/live';
+import { silentLog } from '../../base/log';
+import { EtcdClient } from '../../etcd/links/client';
+import { openCredentials } from '../../etcd/links/credentials';
+import { Mirror } from '../../etcd/watch/mirror';
+import type { ClientOrder, FromClient, Told } from './protocol';
+
+const RETRY_MS = 100;
+
+/** What every client has, whatever its role: a connection of its own, a watch on the playground's keys, and a line to the engine. */
+export class Self {
+  readonly etcd: EtcdClient;
+  readonly mirror: Mirror;
+  readonly told = new EventEmitter<Record<Told, []> & { counter: [number] }>();
+  /** Its present lease, which a clean stop revokes. */
+  lease: bigint | null = null;
+
+  constructor(
+    readonly order: ClientOrder,
+    readonly send: (message: FromClient) => void,
+  ) {
+    const { endpoints, ...identity } = order.access;
+    const key = Buffer.from(order.prefix);
+    this.etcd = new EtcdClient({ endpoints, credentials: openCredentials(identity), log: silentLog });
+    this.mirror = new Mirror(this.etcd, { key, rangeEnd: prefixEnd(key) }, silentLog);
+  }
+
+  believe(belief: Partial<Belief>): void {
+    this.send({ kind: 'belief', belief });
+  }
+
+  report(event: ClientEvent): void {
+    this.send({ kind: 'event', event });
+  }
+
+  /** Repeats a call until etcd answers it, so the call must be safe to repeat. null when its lease has ended. */
+  async insist<T>(call: () => Promise<T>): Promise<T | null> {
+    for (; ; await pause(RETRY_MS)) {
+      try {
+        return await call();
+      } catch (error) {
+        if (!isFailure(error)) throw error;
+        if (error.code === 'LEASE_NOT_FOUND') return null;
+      }
+    }
+  }
+
+  /** Waits until the watched keys meet a condition, or `signal` aborts. */
+  until(isSo: () => boolean, signal: AbortSignal): Promise<void> {
+    return new Promise((resolve) => {
+      const look = () => {
+        if (!signal.aborted && !isSo()) return;
+        void watching.dispose();
+        signal.removeEventListener('abort', look);
+        resolve();
+      };
+      const watching = this.mirror.onChange(look);
+      signal.addEventListener('abort', look);
+      look();
+    });
+  }
+}

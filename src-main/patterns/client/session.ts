@@ -1,0 +1,92 @@
+import { CLIENT_TTL } from '@shared/contract/playground';
+import { pause } from '../../base/live';
+import {
+  createdAt,
+  deleteOperation,
+  type Operation,
+  putOperation,
+  rangeOperation,
+  txn,
+} from '../../etcd/calls/kv';
+import { grantLease, keepAliveOnce } from '../../etcd/calls/lease';
+import { hexId } from '../../etcd/ids';
+import type { Self } from './self';
+
+const RENEW_MS = 1000;
+/** A renewal that takes longer has stalled. Milliseconds. */
+const STALL_MS = 300;
+
+/** A lease that is kept alive. */
+export interface Session {
+  readonly lease: bigint;
+  /** Aborts when etcd says that the lease has ended. A client that cannot ask goes on believing in it: that is the lesson. */
+  readonly lost: AbortSignal;
+}
+
+/** Runs `round` again and again, with a new lease whenever the last one has ended. */
+export async function inSessions(self: Self, round: (session: Session) => Promise<void>): Promise<never> {
+  let stalledMs = 0;
+  const keepAlive = async (lease: bigint) => {
+    for (let isAlive = true; isAlive;) {
+      await pause(RENEW_MS);
+      const due = performance.now();
+      const stalling = setTimeout(() => self.believe({ isInTouch: false }), STALL_MS);
+      isAlive = (await self.insist(() => keepAliveOnce(self.etcd, lease))) !== null;
+      clearTimeout(stalling);
+      const tookMs = Math.round(performance.now() - due);
+      if (tookMs > STALL_MS) stalledMs += tookMs;
+      self.believe({ isInTouch: true, stalledMs });
+    }
+    self.report({ kind: 'learns', client: self.order.name });
+  };
+  for (;;) {
+    const granted = await self.insist(() => grantLease(self.etcd, { ttl: CLIENT_TTL }));
+    if (!granted) continue;
+    const ending = new AbortController();
+    self.lease = granted.id;
+    self.believe({ lease: hexId(granted.id), isInTouch: true });
+    void keepAlive(granted.id).then(() => ending.abort());
+    while (!ending.signal.aborted) await round({ lease: granted.id, lost: ending.signal });
+  }
+}
+
+/** A client's key on its lease. Each change is guarded by the key's create revision, so a late one cannot touch a later key. */
+export interface OwnKey {
+  readonly token: bigint;
+  /** As far as the client has heard. */
+  readonly isLost: () => boolean;
+  /** Asks etcd. */
+  readonly exists: () => Promise<boolean>;
+  readonly put: (value: string) => Promise<boolean>;
+  readonly remove: () => Promise<boolean>;
+}
+
+/** Creates the client's key. null, after a short wait, when the lease has ended. */
+export async function createKey(
+  self: Self,
+  { lease, lost }: Session,
+  name: string,
+  value: string,
+): Promise<OwnKey | null> {
+  const path = self.order.prefix + name;
+  const key = Buffer.from(path);
+  const putting = (text: string) => putOperation({ key, value: Buffer.from(text), lease });
+  // A key that is there already, from a try whose answer was lost or from before a restart, keeps its create revision.
+  const answer = await self.insist(() =>
+    txn(self.etcd, { success: [putting(value), rangeOperation({ key })] }),
+  );
+  const read = answer?.responses[1]?.response;
+  const token = read?.case === 'responseRange' ? read.value.kvs[0]?.createRevision : undefined;
+  if (token === undefined) return pause(RENEW_MS, lost).then(() => null);
+  self.believe({ key: { name, token: String(token) } });
+  const guarded = async (operation: Operation) =>
+    (await self.insist(() => txn(self.etcd, { compare: [createdAt(key, token)], success: [operation] })))
+      ?.succeeded ?? false;
+  return {
+    token,
+    isLost: () => lost.aborted || self.mirror.hasLost(path, token),
+    exists: () => guarded(rangeOperation({ key })),
+    put: (text) => guarded(putting(text)),
+    remove: () => guarded(deleteOperation({ key })),
+  };
+}

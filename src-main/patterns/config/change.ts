@@ -1,0 +1,75 @@
+import { toText } from '@shared/bytes';
+import type { ChangeResult, ConfigChange, Edit } from '@shared/contract/patterns';
+import { CANARY, type Canary } from '@shared/patterns/config';
+import { bytesOf, escapedOf } from '@shared/patterns/text';
+import { type EtcdctlCommand, recorded, type Recorder } from '../../base/recorder';
+import { operation, quoted } from '../../base/txn-text';
+import { deleteOperation, putOperation, txn, unchangedSince } from '../../etcd/calls/kv';
+import type { EtcdClient } from '../../etcd/links/client';
+import { readKeys } from '../../etcd/watch/mirror';
+import { rangeOf } from '../sites/range';
+import { problemsOf } from './validate';
+
+interface Needs {
+  readonly client: EtcdClient;
+  readonly commands: Recorder;
+  /** For new keys; 0 for none. */
+  readonly lease: bigint;
+  /** Cancels the change while it was not sent. */
+  readonly unsent?: AbortSignal | undefined;
+}
+
+interface Write {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array | null;
+  readonly modRevision: bigint;
+}
+
+/** See `patterns.change` in the contract. Costs a read of the whole configuration, and a transaction. */
+export async function changeConfig(
+  { connection, prefix, clusterId, edits, canary }: ConfigChange,
+  { client, commands, lease, unsent }: Needs,
+): Promise<ChangeResult> {
+  const options = { clusterId: BigInt(`0x${clusterId}`), unsent };
+  const range = rangeOf({ pattern: 'config', prefix });
+  const { keys } = await readKeys(client, range, options);
+  const config = new Map(
+    [...keys.values()].map(({ key, value }) => [toText(key.subarray(range.key.length)), toText(value)]),
+  );
+  const problems = problemsOf(config, edits);
+  if (problems.length > 0) return { kind: 'invalid', problems };
+
+  const writeOf = ({ name, value, modRevision }: Edit): Write => ({
+    key: bytesOf(prefix + name),
+    value: value === null ? null : bytesOf(value),
+    modRevision: BigInt(modRevision),
+  });
+  const writes = (canary ? [canaryEdit({ apps: canary, edits })] : edits).map(writeOf);
+  const guarded = canary ? [...writes, ...edits.map(writeOf)] : writes;
+  const request = {
+    compare: guarded.map(({ key, modRevision }) => unchangedSince(key, modRevision)),
+    success: writes.map(({ key, value, modRevision }) =>
+      value
+        ? putOperation({ key, value, ...(modRevision === 0n ? { lease } : { ignoreLease: true }) })
+        : deleteOperation({ key }),
+    ),
+  };
+  const action = { connection, area: 'keys', command: commandOf(guarded, writes, lease) } as const;
+  const { succeeded, header } = await recorded(commands, action, () => txn(client, request, options));
+  return succeeded ? { kind: 'saved', revision: String(header?.revision) } : { kind: 'conflict' };
+}
+
+function canaryEdit(canary: Canary): Edit {
+  return { name: CANARY, value: escapedOf(JSON.stringify(canary)), modRevision: '0' };
+}
+
+function commandOf(guarded: readonly Write[], writes: readonly Write[], lease: bigint): EtcdctlCommand {
+  const ofNewKey = lease === 0n ? [] : [`--lease=${lease.toString(16)}`];
+  const conditions = guarded.map(({ key, modRevision }) => `mod(${quoted(key)}) = "${modRevision}"`);
+  const operations = writes.map(({ key, value, modRevision }) =>
+    value
+      ? operation('put', modRevision === 0n ? ofNewKey : ['--ignore-lease'], [key, value])
+      : operation('del', [], [key]),
+  );
+  return { words: ['txn'], stdin: `${conditions.join('\n')}\n\n${operations.join('\n')}\n\n\n` };
+}

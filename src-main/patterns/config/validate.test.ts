@@ -1,0 +1,45 @@
+import { escapedOf } from '@shared/patterns/text';
+import { expect, it } from 'vitest';
+import { problemsOf } from './validate';
+
+const schema = {
+  required: ['zip'],
+  properties: {
+    'db/port': { type: 'integer', maximum: 65_535 },
+    zip: { type: 'string' },
+    level: { enum: ['info'] },
+    slow: { pattern: '^(a+)+$' },
+  },
+};
+const config = new Map(
+  Object.entries({
+    $schema: escapedOf(JSON.stringify(schema)),
+    'db/port': '5432',
+    zip: '10115',
+    level: 'wrong',
+  }),
+);
+const blamed = (name: string, value: string | null) =>
+  problemsOf(config, [{ name, value, modRevision: '0' }]).map((problem) => problem.name);
+
+it.each([
+  ['db/port', '80', []],
+  ['db/port', '70000', ['db/port']],
+  ['db/port', 'eighty', ['db/port']],
+  ['zip', '12345', []],
+  ['zip', null, ['']],
+  ['level', 'still wrong', ['level']],
+  ['$schema', null, []],
+  ['$schema', '{"properties":{"zip":{"type":"boolean"}}}', ['zip']],
+])('setting %s to %s is refused for %j', (name, value, names) => {
+  expect(blamed(name, value)).toEqual(names);
+});
+
+it.each([
+  ['$schema', '{'],
+  ['$schema', '{"$ref":"#"}'],
+  ['$schema', '{"$ref":"https://example.com/other"}'],
+  ['slow', `${'a'.repeat(60)}b`],
+])('setting %s to %s finds the schema unusable', (name, value) => {
+  expect(() => blamed(name, value)).toThrow('SCHEMA_UNUSABLE');
+});

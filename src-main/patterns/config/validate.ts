@@ -1,0 +1,74 @@
+import { runInNewContext } from 'node:vm';
+import { type Schema, Validator } from '@cfworker/json-schema';
+import type { Edit, Problem } from '@shared/contract/patterns';
+import { isOfType, isSetting, propertiesOf, SCHEMA, typeOf } from '@shared/patterns/config';
+import { escapedOf, jsonOf, plainOf } from '@shared/patterns/text';
+import { errorText, Failure } from '../../base/failure';
+
+/** Anybody may have written the schema, and one `pattern` in it can take for ever. Milliseconds. */
+const LIMIT_MS = 500;
+const MOST_PROBLEMS = 20;
+
+/** Escaped values by the names of their keys. */
+type Config = ReadonlyMap<string, string>;
+
+/**
+ * What edits would break of a configuration's schema. What is wrong already in other settings does not count, so that one bad value
+ * cannot block all changes. SCHEMA_UNUSABLE.
+ */
+export function problemsOf(before: Config, edits: readonly Edit[]): Problem[] {
+  const after = new Map(before);
+  for (const { name, value } of edits) {
+    if (value === null) after.delete(name);
+    else after.set(name, value);
+  }
+  const schema = after.get(SCHEMA);
+  if (schema === undefined) return [];
+  const edited = new Set(edits.map(({ name }) => name));
+  const known = new Set(
+    edited.has(SCHEMA) ? [] : check(before, schema).map((problem) => JSON.stringify(problem)),
+  );
+  return check(after, schema)
+    .filter((problem) => edited.has(problem.name) || !known.has(JSON.stringify(problem)))
+    .slice(0, MOST_PROBLEMS);
+}
+
+function check(config: Config, schema: string): Problem[] {
+  const properties = propertiesOf(schema);
+  const settings = [...config]
+    .filter(([name]) => isSetting(name))
+    .map(([key, value]) => {
+      const [name, text] = [plainOf(key) ?? key, plainOf(value) ?? value];
+      const type = typeOf(text, properties.get(name));
+      return [
+        name,
+        type !== 'string' && type !== 'duration' && isOfType[type](text) ? jsonOf(text) : text,
+      ] as const;
+    });
+  let problems: Problem[] = [];
+  const run = () => {
+    const { errors } = new Validator(JSON.parse(plainOf(schema) ?? '') as Schema, '2020-12', false).validate(
+      Object.fromEntries(settings),
+    );
+    problems = errors
+      // These only repeat the error before or after them.
+      .filter(({ keyword }) => keyword !== 'properties' && keyword !== 'false')
+      .map(({ instanceLocation, error }) => ({
+        name: escapedOf(nameAt(instanceLocation)),
+        detail: error.slice(0, 300),
+      }));
+  };
+  try {
+    runInNewContext('run()', { run }, { timeout: LIMIT_MS });
+  } catch (error) {
+    throw new Failure('SCHEMA_UNUSABLE', { detail: errorText(error).slice(0, 300) });
+  }
+  return problems;
+}
+
+/** The first step of a JSON Pointer in a URI fragment (RFC 6901). */
+function nameAt(pointer: string): string {
+  return decodeURI(pointer.split('/')[1] ?? '')
+    .replaceAll('~1', '/')
+    .replaceAll('~0', '~');
+}

@@ -1,0 +1,104 @@
+import { join } from 'node:path';
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import { type Pattern, patternNames, type PlaygroundState } from '@shared/contract/playground';
+import { Failure } from '../base/failure';
+import type { HostCapabilities } from '../base/host';
+import type { Disposable } from '../base/lifecycle';
+import { Listeners } from '../base/listeners';
+import type { Live } from '../base/live';
+import type { Log } from '../base/log';
+import type { Connections } from '../connections/connections';
+import type { Timelines } from '../timeline/timelines';
+import { Playground } from './playground/playground';
+import { claimPlot } from './playground/plot';
+import { Sites } from './sites/sites';
+
+/** How long a cluster gets to delete a playground's keys, and the same while the app closes. Milliseconds. */
+const [REMOVAL_MS, HASTY_REMOVAL_MS] = [5000, 500];
+
+interface Needs {
+  readonly connections: Pick<Connections, 'client' | 'access' | 'members'>;
+  readonly timelines: Pick<Timelines, 'of'>;
+  readonly host: Pick<HostCapabilities, 'threads'>;
+  readonly log: Log;
+}
+
+/** The sites and the playgrounds of one connection, whether a user or a drill starts them. Its value is the playgrounds that run. */
+export class Patterns implements Live<PlaygroundState[]>, Disposable {
+  readonly sites: Sites;
+  readonly #connection: ConnectionRef;
+  readonly #needs: Needs;
+  readonly #running = new Map<Pattern, Playground>();
+  readonly #starting = new Map<Pattern, Promise<void>>();
+  readonly #listeners = new Listeners();
+  readonly #ended = new AbortController();
+
+  constructor(connection: ConnectionRef, needs: Needs) {
+    this.#connection = connection;
+    this.#needs = needs;
+    this.sites = new Sites(() => needs.connections.client(connection), needs.log);
+  }
+
+  get value(): PlaygroundState[] {
+    return patternNames.flatMap((pattern) => this.#running.get(pattern)?.state ?? []);
+  }
+
+  onChange(listener: () => void): Disposable {
+    return this.#listeners.add(listener);
+  }
+
+  /** NO_CLIENT when it does not run. */
+  playground(pattern: Pattern): Playground {
+    const found = this.#running.get(pattern);
+    if (!found) throw new Failure('NO_CLIENT', {});
+    return found;
+  }
+
+  /** The lease for new settings below a prefix: a playground's go with it. 0 for none. */
+  leaseAt(prefix: string): bigint {
+    const plot = this.#running.get('config')?.plot;
+    return plot?.site.prefix === prefix ? plot.lease : 0n;
+  }
+
+  /** See `patterns.start` in the contract. */
+  async start(pattern: Pattern): Promise<void> {
+    if (!this.#running.has(pattern) && !this.#starting.has(pattern))
+      this.#starting.set(
+        pattern,
+        this.#start(pattern).finally(() => this.#starting.delete(pattern)),
+      );
+    await this.#starting.get(pattern);
+  }
+
+  /** See `patterns.stop` in the contract. */
+  async stop(pattern: Pattern, limitMs = REMOVAL_MS): Promise<boolean> {
+    await this.#starting.get(pattern)?.catch(() => undefined);
+    const playground = this.#running.get(pattern);
+    this.#running.delete(pattern);
+    this.#listeners.tell();
+    return playground?.end(limitMs) ?? true;
+  }
+
+  async dispose(): Promise<void> {
+    this.#ended.abort();
+    await Promise.all(patternNames.map((pattern) => this.stop(pattern, HASTY_REMOVAL_MS)));
+    await this.sites.dispose();
+  }
+
+  async #start(pattern: Pattern): Promise<void> {
+    const { connections, timelines, host, log } = this.#needs;
+    if (host.threads === null) throw new Error('playgrounds need a build');
+    const needs = {
+      access: await connections.access(this.#connection),
+      members: connections.members(this.#connection),
+      timeline: timelines.of(this.#connection),
+      sites: this.sites,
+      program: join(host.threads, 'playground.js'),
+      log,
+      changed: () => this.#listeners.tell(),
+    };
+    const plot = await claimPlot(connections.client(this.#connection), pattern, this.#ended.signal);
+    this.#running.set(pattern, new Playground(plot, needs));
+    this.#listeners.tell();
+  }
+}

@@ -1,0 +1,86 @@
+import { type ChildProcess, fork } from 'node:child_process';
+import type { Belief, ClientAction, PlayClient } from '@shared/contract/playground';
+import { errorText } from '../../base/failure';
+import type { Log } from '../../base/log';
+import type { ClientOrder, FromClient, ToClient } from '../client/protocol';
+
+const AT_FIRST: Belief = {
+  phase: 'connecting',
+  isInTouch: false,
+  lease: null,
+  key: null,
+  revision: null,
+  says: '',
+  known: 0,
+  answered: 0,
+  failed: 0,
+  stalledMs: 0,
+};
+
+const conditionAfter: Partial<Record<ClientAction, PlayClient['condition']>> = {
+  pause: 'paused',
+  resume: 'running',
+  'cut-off': 'cut-off',
+  reconnect: 'running',
+  stop: 'stopping',
+  kill: 'killed',
+};
+
+interface Needs {
+  /** The built `client/process.ts`. */
+  readonly program: string;
+  readonly log: Log;
+  readonly hear: (message: FromClient) => void;
+}
+
+/** One client of a playground, from the start of its process to the end. */
+export class ClientProcess {
+  condition: PlayClient['condition'] = 'running';
+  belief = AT_FIRST;
+  pid: number | null;
+  /** Never rejects. */
+  readonly ended: Promise<void>;
+  readonly #child: ChildProcess;
+
+  constructor(
+    readonly order: ClientOrder,
+    { program, log, hear }: Needs,
+  ) {
+    const child = fork(program, [order.name], {
+      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+      execArgv: [],
+      serialization: 'advanced',
+      stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
+    });
+    this.#child = child;
+    this.pid = child.pid ?? null;
+    const note = (what: unknown) =>
+      log.warn('a client of a playground has trouble', { client: order.name, reason: errorText(what) });
+    child.on('error', note).stdin?.on('error', note);
+    child.stderr?.on('data', note);
+    child.on('message', (message: FromClient) => {
+      if (message.kind === 'belief') this.belief = { ...this.belief, ...message.belief };
+      hear(message);
+    });
+    this.ended = new Promise((resolve) =>
+      child.once('close', () => {
+        this.pid = null;
+        if (this.condition !== 'killed')
+          this.condition = this.condition === 'stopping' ? 'stopped' : 'crashed';
+        resolve();
+      }),
+    );
+    this.send(order);
+  }
+
+  send(message: ClientOrder | ToClient): void {
+    if (this.#child.connected) this.#child.send(message);
+  }
+
+  act(action: Exclude<ClientAction, 'start' | 'remove'>): void {
+    this.condition = conditionAfter[action] ?? this.condition;
+    if (action === 'kill') this.#child.kill('SIGKILL');
+    else if (action === 'resume') this.#child.stdin?.write('.');
+    else this.send({ kind: action });
+  }
+}

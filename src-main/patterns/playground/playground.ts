@@ -1,0 +1,187 @@
+import { CLUSTER, type Happening } from '@shared/contract/moments';
+import {
+  allows,
+  type ClientAction,
+  type ClientEvent,
+  type ClientRole,
+  firstClients,
+  MOST_CLIENTS,
+  type PlayClient,
+  type PlaygroundState,
+  type Testimony,
+} from '@shared/contract/playground';
+import { Failure } from '../../base/failure';
+import { DisposableStore } from '../../base/lifecycle';
+import { pause } from '../../base/live';
+import type { Log } from '../../base/log';
+import type { Access } from '../../etcd/links/credentials';
+import type { Mirror } from '../../etcd/watch/mirror';
+import type { MembersSource } from '../../members/source';
+import type { Timeline } from '../../timeline/timeline';
+import type { ClientOrder, FromClient } from '../client/protocol';
+import type { Sites } from '../sites/sites';
+import { ClientProcess } from './client-process';
+import type { Plot } from './plot';
+import { Resource } from './resource';
+import { witness } from './witness';
+
+const JOURNAL_LINES = 60;
+/** An action on "the holder" waits for one while a dead holder's lease runs out. Milliseconds. */
+const [HOLDER_MS, LOOK_MS] = [8000, 20];
+
+export interface PlaygroundNeeds {
+  readonly sites: Sites;
+  readonly members: MembersSource;
+  readonly timeline: Pick<Timeline, 'add'>;
+  readonly access: Access;
+  readonly program: string;
+  readonly log: Log;
+  readonly changed: () => void;
+}
+
+/** Real clients that use one pattern on a cluster, what they believe, and what etcd knows of them. */
+export class Playground {
+  readonly #needs: PlaygroundNeeds;
+  readonly #store = new DisposableStore();
+  readonly #clients = new Map<string, ClientProcess>();
+  readonly #resource = new Resource();
+  readonly #mirror: Mirror;
+  /** The token that each kind of event of each client was last told for: once is enough. */
+  readonly #told = new Map<string, string>();
+  #journal: PlaygroundState['journal'] = [];
+
+  /** Owns the plot, and starts the first clients. */
+  constructor(
+    readonly plot: Plot,
+    needs: PlaygroundNeeds,
+  ) {
+    this.#needs = needs;
+    this.#mirror = this.#store.add(needs.sites.hold(plot.site)).value.mirror;
+    this.#store.add(this.#mirror.onChange(() => this.#findExpired()));
+    const tell = (testimony: Testimony, term: string) =>
+      this.#note(testimony, { kind: 'testimony', testimony, term });
+    this.#store.add(witness(needs.members.state, () => this.state, tell));
+    for (const role of firstClients[plot.site.pattern]) this.add(role);
+  }
+
+  get state(): PlaygroundState {
+    const clients = [...this.#clients.values()].map((client) => this.#stateOf(client));
+    return { ...this.plot.site, clients, resource: this.#resource.state, journal: this.#journal };
+  }
+
+  /** TOO_MANY_CLIENTS; NO_CLIENT for a role of another pattern. */
+  add(role: ClientRole): void {
+    const { pattern, prefix } = this.plot.site;
+    if (!firstClients[pattern].includes(role)) throw new Failure('NO_CLIENT', {});
+    if (this.#clients.size >= MOST_CLIENTS) throw new Failure('TOO_MANY_CLIENTS', { limit: MOST_CLIENTS });
+    let number = 1;
+    while (this.#clients.has(`${role}-${number}`)) number++;
+    this.#start({ name: `${role}-${number}`, role, prefix, access: this.#needs.access, formerKey: null });
+  }
+
+  /** See `patterns.act` in the contract. */
+  async act(name: string | null, action: ClientAction): Promise<void> {
+    const client = name === null ? await this.#mainClient() : this.#clients.get(name);
+    if (!client || this.#store.disposed || !allows(this.#stateOf(client), action))
+      throw new Failure('NO_CLIENT', {});
+    const { order, belief } = client;
+    if (action === 'start') this.#start({ ...order, formerKey: belief.key?.name ?? null });
+    else if (action === 'remove') this.#clients.delete(order.name);
+    else client.act(action);
+    this.#report({ kind: action, client: order.name });
+  }
+
+  fence(checksTokens: boolean): void {
+    this.#resource.fence(checksTokens);
+    this.#needs.changed();
+  }
+
+  /** Ends all clients; see `Plot.clear` for the rest. */
+  async end(limitMs: number): Promise<boolean> {
+    await this.#store.dispose();
+    const clients = [...this.#clients.values()];
+    for (const client of clients) client.act('kill');
+    await Promise.all(clients.map(({ ended }) => ended));
+    return this.plot.clear(limitMs);
+  }
+
+  #start(order: ClientOrder): void {
+    const client: ClientProcess = new ClientProcess(order, {
+      ...this.#needs,
+      hear: (message) => this.#hear(client, message),
+    });
+    this.#clients.set(order.name, client);
+    this.#needs.changed();
+    void client.ended.then(() => {
+      if (client.condition === 'crashed') this.#report({ kind: 'crashes', client: order.name });
+      else this.#needs.changed();
+    });
+  }
+
+  #hear(client: ClientProcess, message: FromClient): void {
+    if (message.kind === 'event') this.#report(message.event);
+    else if (message.kind === 'read')
+      client.send({ kind: 'counter', counter: this.#resource.read(message.token) });
+    else if (message.kind === 'write') {
+      const kind = this.#resource.write(message.token, message.counter);
+      const token = String(message.token);
+      if (kind)
+        this.#reportOnce(token, {
+          kind,
+          client: client.order.name,
+          token,
+          newest: this.#resource.state.newest,
+        });
+    }
+    this.#needs.changed();
+  }
+
+  async #mainClient(): Promise<ClientProcess | undefined> {
+    const find = () =>
+      [...this.#clients.values()].find(
+        ({ condition, order: { role }, belief: { phase } }) =>
+          condition === 'running' &&
+          (phase === 'holding' || phase === 'registered' || (phase === 'watching' && role === 'app')),
+      );
+    const patience = AbortSignal.timeout(HOLDER_MS);
+    while (!find() && !patience.aborted && !this.#store.disposed) await pause(LOOK_MS);
+    return find();
+  }
+
+  #stateOf({ order: { name, role, prefix }, pid, condition, belief }: ClientProcess): PlayClient {
+    const { key, phase } = belief;
+    const isItsDoing = phase === 'releasing' && condition === 'running';
+    const isKeyGone =
+      key !== null && !isItsDoing && this.#mirror.hasLost(prefix + key.name, BigInt(key.token));
+    return { name, role, pid, condition, belief, isKeyGone };
+  }
+
+  #findExpired(): void {
+    for (const { name, condition, belief, isKeyGone } of this.state.clients) {
+      const isSilent = condition !== 'running' && condition !== 'stopping' && condition !== 'stopped';
+      if (isKeyGone && isSilent && belief.key)
+        this.#reportOnce(belief.key.token, { kind: 'expires', client: name });
+    }
+    this.#needs.changed();
+  }
+
+  #reportOnce(token: string, event: ClientEvent): void {
+    const topic = `${event.kind} ${event.client}`;
+    if (this.#told.get(topic) !== token) this.#report(event);
+    this.#told.set(topic, token);
+  }
+
+  /** The routine stays out of the timeline, and of the lock's turns the journal keeps the first after anything else. */
+  #report(event: ClientEvent): void {
+    const last = this.#journal[0]?.what;
+    if (event.kind === 'locks' && last && 'kind' in last && last.kind === 'locks') return;
+    this.#note(event, event.kind === 'applies' ? null : { kind: 'client', event });
+  }
+
+  #note(line: ClientEvent | Testimony, what: Happening | null): void {
+    const at = Date.now();
+    this.#journal = [{ at, what: line }, ...this.#journal.slice(0, JOURNAL_LINES - 1)];
+    if (what) this.#needs.timeline.add({ at: at * 1000, node: CLUSTER, what, line: null });
+    this.#needs.changed();
+  }
+}

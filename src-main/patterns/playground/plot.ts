@@ -1,0 +1,59 @@
+import { randomBytes } from 'node:crypto';
+import type { Site } from '@shared/contract/patterns';
+import { type Pattern, PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import sample from '../../../resources/sample-config.json';
+import { deleteOperation, deleteRange, putOperation, txn } from '../../etcd/calls/kv';
+import { grantLease, keepAliveOnce, revokeLease } from '../../etcd/calls/lease';
+import type { EtcdClient } from '../../etcd/links/client';
+import { rangeOf } from '../sites/range';
+
+/** When the app crashes, the keys of a configuration are gone after this time. Seconds. */
+const TTL = 60;
+const folders: Readonly<Record<Pattern, string>> = {
+  discovery: 'web',
+  config: 'config',
+  election: 'election',
+  lock: 'lock',
+};
+
+/** The part of a cluster that a playground has to itself. */
+export interface Plot {
+  readonly site: Site;
+  /** For the keys that belong to no client. */
+  readonly lease: bigint;
+  /** Deletes all its keys, and returns whether that worked within `limitMs`. */
+  clear(limitMs: number): Promise<boolean>;
+}
+
+/** Takes a new prefix, and proves with a first write that the user may use it. */
+export async function claimPlot(client: EtcdClient, pattern: Pattern, signal: AbortSignal): Promise<Plot> {
+  const root = `${PLAYGROUND_PREFIX}${randomBytes(3).toString('hex')}/`;
+  const site = { pattern, prefix: `${root}${folders[pattern]}/` };
+  // The programs that join a playground write their results beside its prefix.
+  const all = rangeOf({ pattern, prefix: root });
+  const { id: lease } = await grantLease(client, { ttl: TTL }, { signal });
+  const settings = Object.entries(sample).map(([name, value]) =>
+    putOperation({
+      key: Buffer.from(site.prefix + name),
+      value: Buffer.from(typeof value === 'string' ? value : JSON.stringify(value, null, 2)),
+      lease,
+    }),
+  );
+  await txn(client, { success: pattern === 'config' ? settings : [deleteOperation(all)] }, { signal });
+  const { clusterId } = client.lineage;
+  // A renewal that fails is followed by five more before the lease ends.
+  const renewing = setInterval(
+    () => void keepAliveOnce(client, lease).catch(() => undefined),
+    (TTL / 6) * 1000,
+  );
+  const clear = async (limitMs: number) => {
+    clearInterval(renewing);
+    const options = { signal: AbortSignal.timeout(limitMs), clusterId };
+    const [deleted] = await Promise.allSettled([
+      deleteRange(client, all, options),
+      revokeLease(client, lease, options),
+    ]);
+    return deleted.status === 'fulfilled';
+  };
+  return { site, lease, clear };
+}

@@ -1,0 +1,62 @@
+import type { MembersState } from '@shared/contract/members';
+import type { PlayClient, PlaygroundState, Testimony } from '@shared/contract/playground';
+import { type Disposable, toDisposable } from '../../base/lifecycle';
+import type { Live } from '../../base/live';
+
+/** After an election, clients get this long to renew their leases and to resume their watches. Milliseconds. */
+const SETTLE_MS = 3000;
+
+type Clients = Pick<PlaygroundState, 'pattern' | 'clients'>;
+
+/** Tells what a playground's clients saw of each change of etcd's leader, with the new leader's term. */
+export function witness(
+  members: Live<MembersState>,
+  now: () => Clients,
+  tell: (testimony: Testimony, term: string) => void,
+): Disposable {
+  let term = members.value.leader?.term;
+  let before: (Clients & { readonly term: string }) | null = null;
+  let settling: NodeJS.Timeout | undefined;
+  const following = members.onChange(() => {
+    const present = members.value.leader?.term;
+    if (present === term) return;
+    if (term !== undefined) before ??= { ...now(), term };
+    term = present;
+    clearTimeout(settling);
+    if (present === undefined) return;
+    settling = setTimeout(() => {
+      const testimony = before && before.term !== present && testimonyOf(before, now().clients);
+      before = null;
+      if (testimony) tell(testimony, present);
+    }, SETTLE_MS);
+  });
+  return toDisposable(() => {
+    clearTimeout(settling);
+    return following.dispose();
+  });
+}
+
+/** Only clients that ran at both times count; null when none of them has anything to tell. */
+export function testimonyOf({ pattern, clients }: Clients, later: readonly PlayClient[]): Testimony | null {
+  const pairs = clients.flatMap((was) => {
+    const is = later.find(({ pid }) => pid === was.pid);
+    return is?.condition === 'running' && was.condition === 'running' && was.role !== 'instance'
+      ? [{ was: was.belief, is }]
+      : [];
+  });
+  if (pairs.length === 0) return null;
+  const grown = (figure: 'answered' | 'failed') =>
+    pairs.reduce((sum, { was, is }) => sum + is.belief[figure] - was[figure], 0);
+  if (pattern === 'discovery') return { pattern, answered: grown('answered'), failed: grown('failed') };
+  if (pattern === 'config')
+    return { pattern, watching: pairs.filter(({ is }) => is.belief.isInTouch).length, of: pairs.length };
+  const holder = pairs.find(({ was }) => was.phase === 'holding' || was.phase === 'releasing');
+  if (!holder) return null;
+  const { was, is } = holder;
+  return {
+    pattern,
+    client: is.name,
+    keptLease: is.belief.lease === was.lease && !is.isKeyGone,
+    stalledMs: is.belief.stalledMs - was.stalledMs,
+  };
+}

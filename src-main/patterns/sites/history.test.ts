@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { History } from './history';
+
+const key = (name: string, after = 'new') => ({ name, service: '', before: 'old', after });
+
+it('the keys of one revision are one change, and a put of the same value is none', () => {
+  const history = new History();
+  history.add('2', 1, key('a'));
+  history.add('2', 2, key('b'));
+  history.add('3', 3, key('c', 'old'));
+  expect(history.changes).toEqual([{ revision: '2', at: 1, keys: [key('a'), key('b')] }]);
+});
+
+it.each([
+  [1, 100],
+  [100_000, 2],
+  [300_000, 1],
+])('of changes with %d characters the latest %d are kept', (size, kept) => {
+  const history = new History();
+  for (let revision = 1; revision <= 150; revision++)
+    history.add(String(revision), 0, key('a', 'x'.repeat(size)));
+  expect(history.changes.map(({ revision }) => Number(revision))).toEqual(
+    Array.from({ length: kept }, (_, back) => 150 - back),
+  );
+});

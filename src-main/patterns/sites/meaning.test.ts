@@ -1,0 +1,44 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { storedLease } from './kubernetes-lease.fixture';
+import { meaningOf } from './meaning';
+
+it.each([
+  ['user.rpc/7587873906211629829', '10.0.0.2:8080', ['user.rpc', '10.0.0.2:8080', '']],
+  [
+    'svc/10.0.0.1:80',
+    '{"Op":0,"Addr":"10.0.0.1:80","Metadata":{"zone":"a"}}',
+    ['svc', '10.0.0.1:80', 'zone=a'],
+  ],
+  [
+    '/microservices/cart/1',
+    '{"name":"cart","version":"v2","metadata":null,"endpoints":["grpc://a:1"]}',
+    ['cart', 'grpc://a:1', 'version=v2'],
+  ],
+  [
+    '/service/db/members/pg1',
+    '{"conn_url":"postgres://u:se@cret@a:5432/x","role":"primary"}',
+    ['db', 'postgres://u:•••@a:5432/x', 'role=primary'],
+  ],
+  ['/own/web/one', '{"id":7252327498286490579}', ['web', 'one', 'id=≈7252327498286491000']],
+])('%s is read as an instance', (key, value, [service, who, metadata]) => {
+  expect(meaningOf('discovery', key, Buffer.from(value))).toEqual({ service, who, metadata, term: null });
+});
+
+it('a Kubernetes Lease tells its holder and its term', () => {
+  expect(meaningOf('election', '/registry/leases/a/b', storedLease('node-1', 100, 200))).toMatchObject({
+    who: 'node-1',
+    term: { acquiredAt: 100_000, endsAt: 215_000, ttl: 15 },
+  });
+});
+
+it('a damaged Lease has no term, or one that is a date', () => {
+  const whole = storedLease('node-1');
+  const damage = fc.array(fc.tuple(fc.nat(whole.length - 1), fc.nat(255)), { maxLength: 4 });
+  const holds = fc.property(damage, (changes) => {
+    const value = Buffer.from(whole);
+    for (const [at, byte] of changes) value[at] = byte;
+    return !Number.isNaN(new Date(meaningOf('election', 'k', value).term?.endsAt ?? 0).getTime());
+  });
+  fc.assert(holds, { numRuns: 20_000 });
+});

@@ -1,0 +1,71 @@
+import { toText } from '@shared/bytes';
+import type { Meaning } from '@shared/contract/patterns';
+import type { Pattern } from '@shared/contract/playground';
+import { jsonOf } from '@shared/patterns/text';
+import * as v from 'valibot';
+import { kubernetesLease } from './kubernetes-lease';
+
+/** No registration is larger, and JSON of this size cannot nest deeply enough to overflow the stack. Bytes. */
+const LARGEST_READ = 4096;
+/** Characters that are shown of a name, an address or metadata. */
+const LONGEST = 300;
+
+/** The values that registries write. */
+export const registrations = {
+  grpc: v.object({ Addr: v.string(), Metadata: v.optional(v.unknown()) }),
+  kratos: v.looseObject({ name: v.string(), endpoints: v.array(v.string()) }),
+  patroni: v.looseObject({ conn_url: v.string() }),
+};
+
+/** undefined when a value is not JSON, or too large for a registration. */
+export function jsonIn(value: Uint8Array): unknown {
+  return value.length > LARGEST_READ ? undefined : jsonOf(Buffer.from(value).toString());
+}
+
+/** What a key stands for in a pattern. Passwords in URLs are masked. */
+export function meaningOf(pattern: Pattern, key: string, value: Uint8Array): Meaning {
+  const parts = key.split('/');
+  const [folder, last] = [parts.at(-2) ?? '', parts.at(-1) ?? ''];
+  const text = toText(value.subarray(0, LARGEST_READ));
+  const { service, who, metadata, term } = {
+    service: folder,
+    who: pattern === 'config' ? '' : text || last,
+    metadata: '',
+    term: null,
+    ...(pattern === 'discovery' && instanceOf(jsonIn(value), parts)),
+    ...(value.length <= LARGEST_READ && kubernetesLease(value)),
+  };
+  return { service: shown(service), who: shown(who), metadata: shown(metadata), term };
+}
+
+function instanceOf(json: unknown, parts: readonly string[]): Partial<Meaning> {
+  if (v.is(registrations.grpc, json)) return { who: json.Addr, metadata: pairsOf(json.Metadata) };
+  if (v.is(registrations.kratos, json)) {
+    const { name, endpoints, ...rest } = json;
+    return { service: name, who: endpoints.join(', '), metadata: pairsOf(rest) };
+  }
+  if (v.is(registrations.patroni, json)) {
+    const { conn_url: who, ...rest } = json;
+    return { service: parts.at(-3) ?? '', who, metadata: pairsOf(rest) };
+  }
+  return typeof json === 'object' ? { who: parts.at(-1) ?? '', metadata: pairsOf(json) } : {};
+}
+
+/** `zone=a version=2`. A number that JSON.parse has rounded says so. */
+function pairsOf(json: unknown): string {
+  if (json === undefined || json === null) return '';
+  if (typeof json === 'string') return json;
+  if (typeof json === 'number' && Math.abs(json) > Number.MAX_SAFE_INTEGER) return `≈${json}`;
+  if (typeof json !== 'object' || Array.isArray(json)) return JSON.stringify(json);
+  return Object.entries(json)
+    .filter(([, part]) => part !== null)
+    .map(([name, part]) =>
+      typeof part === 'object' ? `${name}=(${pairsOf(part)})` : `${name}=${pairsOf(part)}`,
+    )
+    .join(' ');
+}
+
+function shown(text: string): string {
+  const masked = text.slice(0, LARGEST_READ).replace(/(:\/\/[^:/@\s]*:)[^/\s]+@/g, '$1•••@');
+  return masked.length > LONGEST ? `${masked.slice(0, LONGEST)}…` : masked;
+}

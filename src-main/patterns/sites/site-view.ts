@@ -1,0 +1,158 @@
+import { toText } from '@shared/bytes';
+import { isSingleKey, type Site, type SiteEntry, type SiteState } from '@shared/contract/patterns';
+import type { Disposable } from '../../base/lifecycle';
+import { type Live, LiveValue } from '../../base/live';
+import type { Log } from '../../base/log';
+import type { KeyValue } from '../../etcd/gen/mvcc_pb';
+import { hexId } from '../../etcd/ids';
+import type { EtcdClient } from '../../etcd/links/client';
+import { type Keys, Mirror, readKeys } from '../../etcd/watch/mirror';
+import { History } from './history';
+import { meaningOf } from './meaning';
+import { rangeOf } from './range';
+
+/** The state is sent whole, so a large site waits longer between two of them: up to a second. Milliseconds. */
+const restMs = ({ keys, bytes }: Mirror) => 10 + Math.max(keys.size, bytes / 1024);
+
+type Entries = ReadonlyMap<string, SiteEntry>;
+
+/** The keys of a site as its pattern reads them, and what has happened to them since somebody began to look. */
+export class SiteView implements Disposable {
+  readonly mirror: Mirror;
+  readonly #client: EtcdClient;
+  readonly #site: Site;
+  readonly #prefixBytes: number;
+  readonly #state: LiveValue<SiteState>;
+  #history = new History();
+  #entries = new Map<string, SiteEntry>();
+  #listed = { at: 0, clusterId: '0' };
+  #held: { readonly by: string; readonly since: number | null } = { by: '', since: null };
+  #publishing: NodeJS.Timeout | undefined;
+
+  constructor(client: EtcdClient, site: Site, log: Log) {
+    const range = rangeOf(site);
+    this.#client = client;
+    this.#site = site;
+    this.#prefixBytes = range.key.length;
+    this.mirror = new Mirror(client, range, log, {
+      listed: (keys) => this.#list(keys),
+      changed: (key, kv, revision) => this.#change(key, kv, revision),
+    });
+    this.#state = new LiveValue(this.#now());
+    this.mirror.onChange(() => (this.#publishing ??= setTimeout(() => this.#publish(), restMs(this.mirror))));
+  }
+
+  get state(): Live<SiteState> {
+    return this.#state;
+  }
+
+  dispose(): void {
+    this.mirror.dispose();
+    clearTimeout(this.#publishing);
+  }
+
+  #list(keys: Keys): void {
+    const [before, clusterId] = [this.#entries, hexId(this.#client.lineage.clusterId)];
+    const isSameCluster = this.#listed.clusterId === clusterId;
+    this.#listed = { at: Date.now(), clusterId };
+    this.#entries = this.#entriesOf(keys);
+    this.#held = { by: this.#holderOf(this.#inOrder()), since: null };
+    if (isSameCluster) return this.#noteAll(String(this.mirror.revision), before, this.#entries);
+    this.#history = new History();
+    // After a compaction there is no earlier revision, and so no change to tell.
+    if (this.#site.pattern === 'config') this.#recallLatestChange(keys).catch(() => undefined);
+  }
+
+  #change(key: string, kv: KeyValue | null, revision: bigint): void {
+    const before = this.#entries.get(key);
+    const after = kv ? this.#entryOf(key, kv, before ? before.since : Date.now()) : undefined;
+    if (after) this.#entries.set(key, after);
+    else this.#entries.delete(key);
+    this.#note(String(revision), Date.now(), before, after);
+  }
+
+  /** Whoever opens a configuration after a bad change wants to roll that one back. */
+  async #recallLatestChange(keys: Keys): Promise<void> {
+    const history = this.#history;
+    const latest = [...keys.values()].reduce(
+      (most, { modRevision }) => (modRevision > most ? modRevision : most),
+      0n,
+    );
+    if (latest < 2n) return;
+    const at = async (revision: bigint) =>
+      this.#entriesOf((await readKeys(this.#client, { ...rangeOf(this.#site), revision })).keys);
+    const [before, after] = await Promise.all([at(latest - 1n), at(latest)]);
+    if (history !== this.#history || history.changes.length > 0) return;
+    this.#noteAll(String(latest), before, after);
+    this.#publish();
+  }
+
+  #noteAll(revision: string, before: Entries, after: Entries): void {
+    for (const key of new Set([...before.keys(), ...after.keys()]))
+      this.#note(revision, null, before.get(key), after.get(key));
+  }
+
+  #note(revision: string, at: number | null, before?: SiteEntry, after?: SiteEntry): void {
+    const { name = '', service = '' } = after ?? before ?? {};
+    const part = this.#site.pattern === 'config' ? 'value' : 'who';
+    this.#history.add(revision, at, {
+      name,
+      service,
+      before: before?.[part] ?? null,
+      after: after?.[part] ?? null,
+    });
+  }
+
+  #entriesOf(keys: Keys): Map<string, SiteEntry> {
+    return new Map([...keys].map(([key, kv]) => [key, this.#entryOf(key, kv, null)]));
+  }
+
+  #entryOf(key: string, kv: KeyValue, since: number | null): SiteEntry {
+    const { pattern } = this.#site;
+    return {
+      name: toText(kv.key.subarray(this.#prefixBytes)),
+      value: pattern === 'config' ? toText(kv.value) : '',
+      ...meaningOf(pattern, key, kv.value),
+      createRevision: String(kv.createRevision),
+      modRevision: String(kv.modRevision),
+      lease: kv.lease === 0n ? null : hexId(kv.lease),
+      since,
+    };
+  }
+
+  #inOrder(): SiteEntry[] {
+    const isQueue = this.#site.pattern === 'election' || this.#site.pattern === 'lock';
+    return [...this.#entries.values()].sort(
+      (one, other) =>
+        (isQueue ? Number(BigInt(one.createRevision) - BigInt(other.createRevision)) : 0) ||
+        (one.name < other.name ? -1 : 1),
+    );
+  }
+
+  /** In a queue a new value is a proclamation; in a single key it is another holder. */
+  #holderOf([first]: readonly SiteEntry[]): string {
+    return first ? first.createRevision + (isSingleKey(this.#site) ? first.who : '') : '';
+  }
+
+  #now(): SiteState {
+    const { revision, isLive, failure } = this.mirror;
+    const entries = this.#inOrder();
+    const by = this.#holderOf(entries);
+    if (by !== this.#held.by) this.#held = { by, since: Date.now() };
+    return {
+      status: revision === null ? 'loading' : isLive ? 'live' : 'stale',
+      failure,
+      clusterId: this.#listed.clusterId,
+      listedAt: this.#listed.at,
+      entries,
+      heldSince: entries[0]?.term?.acquiredAt ?? this.#held.since,
+      history: this.#history.changes,
+    };
+  }
+
+  #publish(): void {
+    clearTimeout(this.#publishing);
+    this.#publishing = undefined;
+    this.#state.value = this.#now();
+  }
+}

@@ -1,0 +1,109 @@
+<script setup lang="ts">
+import { FolderSearch, RefreshCw } from '@lucide/vue';
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import { patternNames } from '@shared/contract/playground';
+import { computed } from 'vue';
+import { failureSentence } from '../../i18n/failure-text';
+import { t } from '../../i18n/text';
+import { readAgainWhenServed } from '../../members/stopped';
+import UiButton from '../../ui/buttons/UiButton.vue';
+import UiIconButton from '../../ui/buttons/UiIconButton.vue';
+import UiBadge from '../../ui/UiBadge.vue';
+import { compareTexts } from '../../words/format';
+import { patternIcons } from './state/icons';
+import { usePlaygrounds } from './state/playgrounds';
+import { isSame, useSites } from './state/sites';
+
+/** The four patterns, each with its playground and with the places where this cluster uses it. */
+const { connection } = defineProps<{ connection: ConnectionRef }>();
+const sites = useSites();
+const playgrounds = usePlaygrounds();
+
+const search = () => sites.search(connection);
+if (sites.known.search === 'none' || sites.known.search === 'failed') void search();
+readAgainWhenServed(() => sites.known.error, search);
+
+const groups = computed(() => {
+  const { found, opened } = sites.known;
+  const all = [
+    ...found,
+    ...opened
+      .filter((each) => !found.some((other) => isSame(each, other)))
+      .map((each) => ({ ...each, convention: null })),
+  ];
+  all.sort((one, other) => compareTexts(one.prefix, other.prefix));
+  return patternNames.map((pattern) => ({
+    pattern,
+    choices: [{ pattern, prefix: null, convention: null }, ...all.filter((each) => each.pattern === pattern)],
+  }));
+});
+const status = computed(() => {
+  const { search: state, found } = sites.known;
+  return state === 'none' ? '' : t(`patterns.find.${state}`, {}, found.length);
+});
+</script>
+
+<template>
+  <nav
+    class="flex w-52 max-w-1/3 shrink-0 flex-col border-r border-line bg-surface 2xl:w-72"
+    :aria-label="t('patterns.title')"
+  >
+    <div class="min-h-0 flex-1 overflow-y-auto">
+      <div
+        v-for="{ pattern, choices } in groups"
+        :key="pattern"
+        class="pt-2"
+        role="group"
+        :aria-label="t(`patterns.name.${pattern}`)"
+      >
+        <p class="flex min-h-7 items-center gap-2 px-3 text-sm font-semibold">
+          <component
+            :is="patternIcons[pattern]"
+            class="size-4 shrink-0 text-ink-muted"
+            aria-hidden="true"
+          />{{ t(`patterns.name.${pattern}`) }}
+        </p>
+        <button
+          v-for="choice in choices"
+          :key="choice.prefix ?? ''"
+          type="button"
+          class="block min-h-7 w-full border-l-2 py-0.5 pr-2 pl-[34px] text-left hover:bg-hover focus-visible:-outline-offset-2"
+          :class="isSame(choice, sites.known.chosen) ? 'border-accent bg-hover' : 'border-transparent'"
+          :aria-current="isSame(choice, sites.known.chosen)"
+          :data-hint="choice.prefix ?? undefined"
+          @click="sites.choose(connection, choice)"
+        >
+          <span v-if="choice.prefix === null" class="flex flex-wrap items-center justify-between gap-1">
+            {{ t('playground.title') }}
+            <UiBadge v-if="playgrounds.of(pattern)" tone="neutral">{{ t('playground.running') }}</UiBadge>
+          </span>
+          <span v-else class="line-clamp-3 font-mono text-xs break-all">{{ choice.prefix }}</span>
+          <span v-if="choice.convention" class="block text-xs text-ink-muted">{{
+            t(`patterns.convention.${choice.convention}`)
+          }}</span>
+        </button>
+      </div>
+    </div>
+    <div class="space-y-1 border-t border-line p-2">
+      <div class="flex items-center pl-1">
+        <p
+          class="flex-1 text-xs text-ink-muted"
+          role="status"
+          :data-hint="sites.known.error ? failureSentence(sites.known.error) : undefined"
+        >
+          {{ status }}
+        </p>
+        <UiIconButton
+          size="sm"
+          :icon="RefreshCw"
+          :label="t('patterns.find.again')"
+          :busy="sites.known.search === 'busy'"
+          @click="search"
+        />
+      </div>
+      <UiButton class="w-full" :icon="FolderSearch" @click="sites.isAsking = true">{{
+        t('patterns.open.button')
+      }}</UiButton>
+    </div>
+  </nav>
+</template>

@@ -1,0 +1,148 @@
+<script setup lang="ts">
+import { CANARY, canaryOf, isSetting, propertiesOf, SCHEMA } from '@shared/patterns/config';
+import { escapedOf } from '@shared/patterns/text';
+import { computed, ref } from 'vue';
+import { formatList } from '../../../i18n/list';
+import { t } from '../../../i18n/text';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiSearchInput from '../../../ui/form/UiSearchInput.vue';
+import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import UiMenu from '../../../ui/overlays/UiMenu.vue';
+import UiBanner from '../../../ui/UiBanner.vue';
+import UiFailure from '../../../ui/UiFailure.vue';
+import { compareTexts } from '../../../words/format';
+import { briefly, type ConfigEditor } from './editor';
+import SettingRow from './SettingRow.vue';
+
+/** The keys of a configuration as a form. `apps` are those of its playground, which can try a change first. */
+const { editor, apps } = defineProps<{ editor: ConfigEditor; apps: readonly string[] }>();
+
+/** Settings that are shown at once, and how many deserve a filter. */
+const [MOST, FEW] = [100, 10];
+
+const schema = computed(() => editor.shown(SCHEMA) ?? '');
+const properties = computed(
+  () => new Map([...propertiesOf(schema.value)].map(([name, property]) => [escapedOf(name), property])),
+);
+const names = computed(() => {
+  const all = [...editor.entries.keys(), ...properties.value.keys()].filter(isSetting);
+  return [...new Set([...all, ...editor.drafts.map(({ name }) => name)])].sort(compareTexts);
+});
+const filter = ref('');
+const matching = computed(() =>
+  names.value.filter((name) => name.toLowerCase().includes(filter.value.toLowerCase())),
+);
+/** Nothing is saved unseen: edits show whatever the filter says. */
+const shown = computed(() => {
+  const first = new Set(matching.value.slice(0, MOST));
+  return names.value.filter((name) => first.has(name) || editor.draftOf(name));
+});
+const otherProblems = computed(() =>
+  editor.refusal?.kind === 'invalid'
+    ? editor.refusal.problems.filter(({ name }) => !shown.value.includes(name))
+    : [],
+);
+
+const newName = ref('');
+function add(): void {
+  const name = escapedOf(newName.value.trim());
+  if (editor.shown(name) === null) editor.set(name, '');
+  else filter.value = name;
+  newName.value = '';
+}
+
+const canary = computed(() => (apps.length > 0 ? canaryOf(editor.saved(CANARY) ?? '') : null));
+const stages = computed(() =>
+  apps.slice(0, -1).map((id, index) => {
+    const some = apps.slice(0, index + 1);
+    return {
+      kind: 'item' as const,
+      id,
+      label: formatList(some),
+      run: () => void editor.send(editor.drafts, some),
+    };
+  }),
+);
+</script>
+
+<template>
+  <div class="flex h-full min-h-0 flex-col">
+    <div class="min-h-0 flex-1 overflow-y-auto py-1">
+      <UiBanner
+        v-if="canary"
+        class="mx-3 my-1"
+        tone="info"
+        :title="t('patterns.config.canary', { apps: formatList(canary.apps) })"
+        :text="canary.edits.map(({ name, value }) => `${name}: ${briefly(value)}`).join(', ')"
+      >
+        <template #actions>
+          <UiButton
+            size="sm"
+            variant="primary"
+            @click="editor.send([...canary.edits, editor.editOf(CANARY, null)])"
+            >{{ t('patterns.config.promote') }}</UiButton
+          >
+          <UiButton size="sm" @click="editor.send([editor.editOf(CANARY, null)])">{{
+            t('patterns.config.abort')
+          }}</UiButton>
+        </template>
+      </UiBanner>
+      <div v-if="names.length > FEW || filter" class="px-3 py-1">
+        <UiSearchInput
+          v-model="filter"
+          :label="t('patterns.config.filter')"
+          :placeholder="t('patterns.config.filter')"
+        />
+      </div>
+      <form id="settings" @submit.prevent="editor.drafts.length > 0 && editor.send(editor.drafts)">
+        <ul :aria-label="t('patterns.config.label')">
+          <SettingRow
+            v-for="name in shown"
+            :key="name"
+            :editor="editor"
+            :name="name"
+            :property="properties.get(name)"
+          />
+        </ul>
+      </form>
+      <p v-if="matching.length > MOST" class="px-3 text-sm text-ink-muted">
+        {{ t('patterns.config.hidden', { n: matching.length - MOST }) }}
+      </p>
+      <form class="flex max-w-72 gap-2 px-3 py-1" @submit.prevent="add">
+        <UiTextInput
+          v-model="newName"
+          mono
+          :label="t('patterns.config.newName')"
+          :placeholder="t('patterns.config.newName')"
+        />
+        <UiButton type="submit" :disabled="newName.trim() === ''">{{ t('patterns.config.add') }}</UiButton>
+      </form>
+    </div>
+    <div
+      v-if="editor.drafts.length > 0 || editor.error || editor.refusal"
+      class="sticky bottom-0 shrink-0 space-y-2 border-t border-line bg-surface px-3 py-2"
+    >
+      <UiFailure v-if="editor.error" :error="editor.error" />
+      <div v-else-if="editor.refusal" class="text-sm text-danger" role="alert">
+        {{ t(`patterns.config.${editor.refusal.kind}`) }}
+        <p v-for="({ name, detail }, index) in otherProblems" :key="index">{{ name }} {{ detail }}</p>
+      </div>
+      <div v-if="editor.drafts.length > 0" class="flex flex-wrap gap-2">
+        <UiButton
+          type="submit"
+          form="settings"
+          variant="primary"
+          :busy="editor.busy"
+          :data-hint="t('patterns.config.saveHint')"
+          >{{ t('patterns.config.save', {}, editor.drafts.length) }}</UiButton
+        >
+        <UiMenu v-if="stages.length > 0 && !canary" :label="t('patterns.config.stage')" :items="stages">
+          <template #trigger
+            ><UiButton>{{ t('patterns.config.stage') }}</UiButton></template
+          >
+        </UiMenu>
+        <UiButton variant="ghost" @click="editor.undo()">{{ t('patterns.config.discard') }}</UiButton>
+      </div>
+    </div>
+  </div>
+</template>

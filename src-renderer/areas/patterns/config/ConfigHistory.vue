@@ -1,0 +1,69 @@
+<script setup lang="ts">
+import { Undo2 } from '@lucide/vue';
+import type { SiteChange } from '@shared/contract/patterns';
+import { CANARY, SCHEMA } from '@shared/patterns/config';
+import { computed } from 'vue';
+import { t } from '../../../i18n/text';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import { clockOf } from '../site/words';
+import { briefly, type ConfigEditor } from './editor';
+
+/** The latest changes of a configuration. A rollback is a change, too, so it can be rolled back. */
+const { editor, history } = defineProps<{ editor: ConfigEditor; history: readonly SiteChange[] }>();
+
+const MOST_KEYS = 5;
+/** A trial has buttons of its own, and a change that only created all keys is where the configuration began. */
+const changes = computed(() =>
+  history.map((change) => {
+    const keys = change.keys.filter(({ name }) => name !== CANARY);
+    const isBeginning = change.at === null && keys.every(({ before }) => before === null);
+    return {
+      ...change,
+      reversal: keys.length === 0 || isBeginning ? null : editor.reversalOf({ ...change, keys }),
+    };
+  }),
+);
+</script>
+
+<template>
+  <ol
+    class="h-full space-y-2 overflow-y-auto px-3 py-2 text-sm focus-visible:-outline-offset-2"
+    tabindex="0"
+    :aria-label="t('patterns.history.title')"
+  >
+    <li v-for="{ revision, at, keys, reversal } in changes" :key="`${revision} ${at}`">
+      <p class="flex min-h-6 items-center gap-2 whitespace-nowrap">
+        <span class="truncate font-medium">{{ t('patterns.history.revision', { revision }) }}</span>
+        <span class="flex-1 text-xs text-ink-faint">{{
+          at === null ? t('patterns.history.earlier') : clockOf(at)
+        }}</span>
+        <UiButton
+          v-if="reversal"
+          size="sm"
+          :icon="Undo2"
+          :aria-label="t('patterns.history.rollBackOf', { revision })"
+          @click="editor.send(reversal)"
+          >{{ t('patterns.history.rollBack') }}</UiButton
+        >
+      </p>
+      <p
+        v-for="{ name, before, after } in keys.slice(0, MOST_KEYS)"
+        :key="name"
+        class="truncate text-ink-muted"
+      >
+        <template v-if="name === CANARY">{{
+          t(after === null ? 'patterns.history.canaryEnds' : 'patterns.history.canaryStarts')
+        }}</template>
+        <template v-else-if="name === SCHEMA">{{ t('patterns.history.schema') }}</template>
+        <template v-else
+          >{{ name }}: {{ briefly(before, 16) }} →
+          <span class="text-ink">{{ briefly(after) }}</span></template
+        >
+      </p>
+      <p v-if="keys.length > MOST_KEYS" class="text-ink-muted">
+        {{ t('patterns.history.more', { n: keys.length - MOST_KEYS }) }}
+      </p>
+    </li>
+    <li v-if="changes.length === 0" class="text-ink-muted">{{ t('patterns.history.empty') }}</li>
+  </ol>
+</template>

@@ -1,0 +1,109 @@
+<script setup lang="ts">
+import { Trash2, Undo2 } from '@lucide/vue';
+import { isOfType, type Property, typeOf } from '@shared/patterns/config';
+import { escapedOf, plainOf } from '@shared/patterns/text';
+import { computed, useId, useTemplateRef, watch } from 'vue';
+import { t } from '../../../i18n/text';
+import PlaceLink from '../../../navigation/PlaceLink.vue';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
+import UiSegmented from '../../../ui/form/UiSegmented.vue';
+import UiSelect from '../../../ui/form/UiSelect.vue';
+import UiTextArea from '../../../ui/form/UiTextArea.vue';
+import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import { briefly, type ConfigEditor } from './editor';
+
+/** One setting, with the control that suits its type. A type that was only guessed warns and forbids nothing. */
+const { editor, name, property } = defineProps<{
+  editor: ConfigEditor;
+  name: string;
+  property?: Property | undefined;
+}>();
+
+/** A longer value needs a real editor. Characters. */
+const LONGEST = 20_000;
+
+const id = useId();
+const label = computed(() => name || editor.prefix);
+const draft = computed(() => editor.draftOf(name));
+const plain = computed(() => plainOf(editor.shown(name) ?? ''));
+const text = computed({ get: () => plain.value ?? '', set: (typed) => editor.set(name, escapedOf(typed)) });
+const savedText = computed(() => plainOf(editor.saved(name) ?? '') ?? '');
+const type = computed(() => typeOf(savedText.value, property));
+/** A browser's fields change carriage returns. */
+const isEditable = computed(
+  () => plain.value !== null && savedText.value.length <= LONGEST && !/[\r\0]/.test(plain.value),
+);
+const options = computed(() => {
+  const choices = type.value === 'boolean' ? ['false', 'true'] : property?.enum?.map(String);
+  return (
+    choices &&
+    [...new Set([...choices, ...(text.value === '' ? [] : [text.value])])].map((value) => ({
+      value,
+      label: value,
+    }))
+  );
+});
+const problems = computed(() =>
+  editor.refusal?.kind === 'invalid' ? editor.refusal.problems.filter((each) => each.name === name) : [],
+);
+const row = useTemplateRef('row');
+watch(problems, ({ length }) => length > 0 && row.value?.scrollIntoView({ block: 'nearest' }), {
+  flush: 'post',
+});
+const typeText = computed(() => t(`patterns.config.type.${type.value}`));
+</script>
+
+<template>
+  <li
+    ref="row"
+    class="grid grid-cols-[minmax(0,2fr)_minmax(0,3fr)_auto] items-center gap-x-3 border-l-2 py-1 pr-2 pl-2.5"
+    :class="draft ? 'border-accent' : 'border-transparent'"
+  >
+    <label :for="id" class="min-w-0">
+      <span class="block truncate font-mono text-sm" :data-hint="label">{{ label }}</span>
+      <span class="block truncate text-xs text-ink-muted">{{ property?.description ?? typeText }}</span>
+    </label>
+    <p v-if="draft?.value === null" class="text-sm text-danger">{{ t('patterns.config.removed') }}</p>
+    <PlaceLink
+      v-else-if="!isEditable"
+      area="keys"
+      :parts="{ key: editor.prefix + name }"
+      :title="t('keys.key.open')"
+      >{{ t('patterns.config.inKeys') }}</PlaceLink
+    >
+    <UiSegmented
+      v-else-if="options && type === 'boolean'"
+      v-model="text"
+      class="justify-self-start"
+      :options="options"
+      :label="label"
+    />
+    <UiSelect v-else-if="options" :id="id" v-model="text" :options="options" :label="label" />
+    <component
+      :is="type === 'json' || (savedText + text).includes('\n') ? UiTextArea : UiTextInput"
+      v-else
+      :id="id"
+      v-model="text"
+      mono
+      :invalid="problems.length > 0"
+      :described-by="`${id}-notes`"
+    />
+    <UiIconButton
+      :icon="draft ? Undo2 : Trash2"
+      :label="t(draft ? 'patterns.config.undo' : 'patterns.config.remove', { name: label })"
+      :disabled="!draft && editor.saved(name) === null"
+      @click="draft ? editor.undo(name) : editor.set(name, null)"
+    />
+    <div :id="`${id}-notes`" class="col-span-2 col-start-2 text-sm break-words">
+      <p v-for="{ detail } in problems" :key="detail" class="text-danger">{{ detail }}</p>
+      <p v-if="draft && editor.isOvertaken(draft)" class="pt-1 text-warn">
+        {{ t('patterns.config.theirs', { value: briefly(editor.saved(name)) }) }}
+        <UiButton size="sm" @click="editor.keepMine(draft)">{{ t('patterns.config.keepMine') }}</UiButton>
+      </p>
+      <p v-else-if="draft && draft.value !== null && !isOfType[type](text)" class="text-warn">
+        {{ t('patterns.config.otherType', { type: typeText }) }}
+      </p>
+    </div>
+  </li>
+</template>

@@ -1,0 +1,108 @@
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
+import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { defineStore } from 'pinia';
+import { computed, reactive, shallowReactive, shallowRef } from 'vue';
+import { t } from '../../../i18n/text';
+import { useAttempt } from '../../../rpc/attempt';
+import { engine } from '../../../rpc/engine';
+import { askBeforeLeaving } from '../../../ui/form/unsaved';
+import { showToast } from '../../../ui/overlays/toast';
+import { announceFailure } from '../../../words/announce';
+
+/** An edit, and the cluster that its key was read from. */
+type Draft = Edit & { readonly clusterId: string };
+
+/** The edits of each configuration, which stay while the user looks at something else. */
+const useDrafts = defineStore('patterns.drafts', () => {
+  const all = shallowReactive(new Map<string, readonly Draft[]>());
+  // A playground's settings are not worth a question, and its form goes when it stops.
+  askBeforeLeaving(() =>
+    [...all].some(([name, drafts]) => drafts.length > 0 && !name.startsWith(PLAYGROUND_PREFIX)),
+  );
+  return { all };
+});
+
+export type ConfigEditor = ReturnType<typeof useConfigEditor>;
+
+/** Edits a configuration. Values are escaped text, and null for no key. */
+export function useConfigEditor(connection: ConnectionRef, prefix: string, state: () => SiteState) {
+  const { all } = useDrafts();
+  const id = prefix + JSON.stringify(connection);
+  const drafts = computed({ get: () => all.get(id) ?? [], set: (now) => all.set(id, now) });
+  const entries = computed(() => new Map(state().entries.map((entry) => [entry.name, entry])));
+  const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
+  const { busy, error, attempt } = useAttempt(announceFailure);
+
+  const saved = (name: string) => entries.value.get(name)?.value ?? null;
+  const draftOf = (name: string) => drafts.value.find((each) => each.name === name);
+  /** An edit of the key as it is now. */
+  const editOf = (name: string, value: string | null): Draft => ({
+    name,
+    value,
+    modRevision: entries.value.get(name)?.modRevision ?? '0',
+    clusterId: state().clusterId,
+  });
+
+  function undo(name?: string): void {
+    drafts.value = drafts.value.filter((each) => name !== undefined && each.name !== name);
+    refusal.value = error.value = null;
+  }
+
+  function keep(draft: Draft): void {
+    undo(draft.name);
+    if (draft.value !== saved(draft.name)) drafts.value = [...drafts.value, draft];
+  }
+
+  /** Drafts that were sent go when they are saved; what was typed meanwhile stays. */
+  const send = (edits: readonly (Edit | Draft)[], canary?: string[]) =>
+    attempt(async () => {
+      refusal.value = null;
+      const { clusterId } =
+        edits.find((each): each is Draft => 'clusterId' in each && each.clusterId !== state().clusterId) ??
+        state();
+      const result = await engine.patterns.change({
+        connection,
+        prefix,
+        clusterId,
+        edits: [...edits],
+        canary,
+      });
+      if (result.kind !== 'saved') return void (refusal.value = result);
+      drafts.value = drafts.value.filter((each) => !edits.includes(each));
+      showToast({ tone: 'ok', title: t('patterns.config.saved', result) });
+    });
+
+  return reactive({
+    prefix,
+    entries,
+    drafts,
+    refusal,
+    busy,
+    error,
+    saved,
+    draftOf,
+    editOf,
+    undo,
+    send,
+    /** The value that the form shows. */
+    shown: (name: string) => (draftOf(name) ?? { value: saved(name) }).value,
+    /** Stays guarded by the revision that the first edit began with. */
+    set: (name: string, value: string | null) => keep({ ...(draftOf(name) ?? editOf(name, value)), value }),
+    /** Whether somebody else has changed the key since the edit began. */
+    isOvertaken: ({ name, modRevision, clusterId }: Draft) =>
+      !busy.value && (modRevision !== editOf(name, null).modRevision || clusterId !== state().clusterId),
+    keepMine: ({ name, value }: Draft) => keep(editOf(name, value)),
+    /** The edits that undo a change; null once one of its keys has another value. */
+    reversalOf: ({ keys }: SiteChange) =>
+      keys.every(({ name, after }) => saved(name) === after)
+        ? keys.map(({ name, before }) => editOf(name, before))
+        : null,
+  });
+}
+
+/** A value in a few words. */
+export function briefly(value: string | null, longest = 60): string {
+  if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
+  return value.length > longest ? `${value.slice(0, longest)}…` : value;
+}

@@ -1,0 +1,47 @@
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ClientAction, ClientRole, Pattern } from '@shared/contract/playground';
+import { defineStore } from 'pinia';
+import { computed, reactive } from 'vue';
+import { useUnderWay } from '../../../actions/under-way';
+import { useConnection } from '../../../connection/current';
+import { t } from '../../../i18n/text';
+import { engine } from '../../../rpc/engine';
+import { useLiveOf } from '../../../rpc/live';
+import { showToast } from '../../../ui/overlays/toast';
+
+type Call = (to: { connection: ConnectionRef; pattern: Pattern }) => Promise<unknown>;
+
+/** The playgrounds that run on the window's connection. */
+export const usePlaygrounds = defineStore('patterns.playgrounds', () => {
+  const connection = useConnection();
+  const { run, busy } = useUnderWay();
+  const feed = useLiveOf(
+    () => connection.ref,
+    (to, signal) => engine.patterns.playgrounds({ connection: to }, { signal }),
+  );
+  const all = computed(() => (feed.stale.value ? [] : (feed.state.value ?? [])));
+  const nameOf = (pattern: Pattern, what: string) => JSON.stringify([connection.ref, pattern, what]);
+  const on = async (pattern: Pattern, what: string, call: Call) => {
+    const to = connection.ref;
+    if (to) await run(nameOf(pattern, what), () => call({ connection: to, pattern }));
+  };
+
+  return {
+    all,
+    of: (pattern: Pattern) => all.value.find((each) => each.pattern === pattern) ?? null,
+    /** The lesson that is open in each playground, by its prefix. */
+    lessons: reactive(new Map<string, string>()),
+    isBusy: (pattern: Pattern, what: 'start' | 'holder') => busy(nameOf(pattern, what)),
+    start: (pattern: Pattern) => on(pattern, 'start', (to) => engine.patterns.start(to)),
+    stop: (pattern: Pattern) =>
+      on(pattern, 'stop', async (to) => {
+        if (!(await engine.patterns.stop(to))) showToast({ tone: 'warn', title: t('playground.keysLeft') });
+      }),
+    add: (pattern: Pattern, role: ClientRole) =>
+      on(pattern, 'add', (to) => engine.patterns.add({ ...to, role })),
+    act: (pattern: Pattern, client: string | null, action: ClientAction) =>
+      on(pattern, client ?? 'holder', (to) => engine.patterns.act({ ...to, client, action })),
+    fence: (pattern: Pattern, checksTokens: boolean) =>
+      on(pattern, 'fence', (to) => engine.patterns.fence({ ...to, checksTokens })),
+  };
+});

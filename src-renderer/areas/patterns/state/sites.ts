@@ -1,0 +1,81 @@
+import type { ConnectionRef } from '@shared/contract/connection-ref';
+import { type FoundSite, type Site, site } from '@shared/contract/patterns';
+import { type Pattern, patternNames, PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { defineStore } from 'pinia';
+import * as v from 'valibot';
+import { computed, ref, shallowReactive } from 'vue';
+import { nameOf } from '../../../connection/choice';
+import { useConnection } from '../../../connection/current';
+import { providePlaceParts } from '../../../navigation/place-parts';
+import { engine } from '../../../rpc/engine';
+
+/** A site, or with no prefix the pattern's playground. */
+export interface Choice {
+  readonly pattern: Pattern;
+  readonly prefix: string | null;
+}
+
+interface Known {
+  readonly chosen: Choice;
+  /** Those that the user has opened. They stay listed when their keys are gone. */
+  readonly opened: readonly Site[];
+  readonly found: readonly FoundSite[];
+  readonly search: 'none' | 'busy' | 'done' | 'partly' | 'failed';
+  readonly error: unknown;
+}
+
+const AT_FIRST: Known = {
+  chosen: { pattern: 'discovery', prefix: null },
+  opened: [],
+  found: [],
+  search: 'none',
+  error: null,
+};
+
+export const isSame = (one: Choice, other: Choice) =>
+  one.pattern === other.pattern && one.prefix === other.prefix;
+
+/** Where each connection uses the patterns, and which site the window shows. */
+export const useSites = defineStore('patterns.sites', () => {
+  const connection = useConnection();
+  const all = shallowReactive(new Map<string, Known>());
+  const of = (to: ConnectionRef | null) => (to && all.get(nameOf(to))) ?? AT_FIRST;
+  const update = (to: ConnectionRef, change: Partial<Known>) =>
+    void all.set(nameOf(to), { ...of(to), ...change });
+  const known = computed(() => of(connection.ref));
+
+  function choose(to: ConnectionRef, { pattern, prefix }: Choice): void {
+    const chosen = { pattern, prefix };
+    const others = of(to).opened.filter((each) => !isSame(each, chosen));
+    update(to, { chosen, opened: prefix === null ? others : [...others, { pattern, prefix }] });
+  }
+
+  async function search(to: ConnectionRef): Promise<void> {
+    if (of(to).search === 'busy') return;
+    update(to, { search: 'busy', error: null });
+    try {
+      const { sites, isWhole } = await engine.patterns.find({ connection: to });
+      update(to, {
+        search: isWhole ? 'done' : 'partly',
+        found: sites.filter(({ prefix }) => !prefix.startsWith(PLAYGROUND_PREFIX)),
+      });
+    } catch (error) {
+      update(to, { search: 'failed', error });
+    }
+  }
+
+  providePlaceParts('patterns', {
+    now: () => {
+      const { pattern, prefix } = known.value.chosen;
+      return prefix === null ? { pattern } : { pattern, prefix };
+    },
+    steps: ['pattern', 'prefix'],
+    show(parts, on) {
+      const pattern = patternNames.find((each) => each === parts['pattern']);
+      if (pattern) choose(on, v.is(site, parts) ? parts : { pattern, prefix: null });
+    },
+  });
+
+  /** `isAsking`: whether the dialog that opens a prefix is open. */
+  return { known, choose, search, isAsking: ref(false) };
+});

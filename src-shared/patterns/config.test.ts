@@ -1,0 +1,33 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { canaryOf, typeOf } from './config';
+import { escapedOf, plainOf } from './text';
+
+it.each([
+  ['true', 'boolean'],
+  ['7252327498286490579', 'integer'],
+  ['007', 'string'],
+  ['0.5', 'number'],
+  ['1m30s', 'duration'],
+  ['{"a":1}', 'json'],
+  ['{a}', 'string'],
+  ['', 'string'],
+])('%j is guessed to be of type %s', (text, type) => {
+  expect(typeOf(text)).toBe(type);
+});
+
+it('any text survives being escaped, and bytes that are not UTF-8 have no text', () => {
+  const text = fc.oneof(
+    fc.string({ unit: 'binary' }),
+    fc.string({ unit: fc.constantFrom('\\', 'x', '41', '%', '\n') }),
+  );
+  fc.assert(
+    fc.property(text, (plain) => plainOf(escapedOf(plain)) === plain),
+    { numRuns: 2000 },
+  );
+  expect(plainOf('a\\xff')).toBeNull();
+});
+
+it('a canary that somebody has overwritten is none', () => {
+  expect(['', '1', '{"apps":1}'].map(canaryOf)).toEqual([null, null, null]);
+});

@@ -1,0 +1,141 @@
+import { expect, it, vi } from 'vitest';
+import { changeConfig } from '../../../src-main/patterns/config/change';
+import { withPlayground } from '../../support/patterns/play';
+import { inTurn } from '../drills/built-in';
+
+// Each playground goes through a crashed, a paused and a cut-off client, and the loss of etcd's leader.
+vi.setConfig({ testTimeout: 180_000 });
+
+it.each(inTurn(0))(
+  'a consumer fails on silent instances only until their leases end, on etcd $version',
+  (etcd) =>
+    withPlayground(
+      etcd,
+      3,
+      'discovery',
+      async ({ playground, site, sees, client, event, hit, killLeader }) => {
+        const knows = (count: number) => client('consumer-1', ({ belief }) => belief.known === count);
+        playground.add('instance');
+        await sees(({ clients }) => clients.every(({ belief }) => belief.answered > 0));
+        const addresses = () => site.value.entries.map(({ who }) => who).join();
+        const before = await sees(() => site.value.entries.length === 4 && addresses());
+        expect(await killLeader()).toMatchObject({ pattern: 'discovery', failed: 0 });
+
+        const [killed, paused, cutOff] = [await hit('kill'), await hit('pause'), await hit('cut-off')];
+        expect(site.value.entries).toHaveLength(4);
+        for (const name of [killed, paused, cutOff]) await event('expires', name);
+        const { answered } = (await knows(1)).belief;
+        const { failed } = (await client('consumer-1', ({ belief }) => belief.answered > answered + 5))
+          .belief;
+        expect(failed).toBeGreaterThan(0);
+
+        await playground.act(killed, 'start');
+        await playground.act(paused, 'resume');
+        await playground.act(cutOff, 'reconnect');
+        expect((await knows(4)).belief.failed).toBe(failed);
+        await sees(() => addresses() === before);
+        await client(await hit('stop'), ({ condition, isKeyGone }) => condition === 'stopped' && isKeyGone);
+      },
+    ),
+);
+
+it.each(inTurn(1))(
+  'apps that were away catch up, and a canary reaches only its apps, on etcd $version',
+  (version) =>
+    withPlayground(
+      version,
+      3,
+      'config',
+      async ({ connection, etcd, playground, site, sees, hit, killLeader }) => {
+        const say = (...greetings: string[]) =>
+          sees(({ clients }) => clients.every(({ belief }, index) => belief.says === greetings[index]));
+        const greet = async (value: string, canary?: string[]) => {
+          const { modRevision } = await sees(() =>
+            site.value.entries.find(({ name }) => name === 'greeting'),
+          );
+          const change = {
+            connection,
+            prefix: playground.state.prefix,
+            clusterId: site.value.clusterId,
+            edits: [{ name: 'greeting', value, modRevision }],
+            canary,
+          };
+          return (
+            await changeConfig(change, { client: etcd, commands: { record: () => undefined }, lease: 0n })
+          ).kind;
+        };
+        expect(await killLeader()).toEqual({ pattern: 'config', watching: 3, of: 3 });
+        const [killed, paused, cutOff] = [await hit('kill'), await hit('pause'), await hit('cut-off')];
+        playground.add('app');
+        await say('Hello', 'Hello', 'Hello', 'Hello');
+        expect([await greet(''), await greet('Hi')]).toEqual(['invalid', 'saved']);
+        await say('Hello', 'Hello', 'Hello', 'Hi');
+        await playground.act(killed, 'start');
+        await playground.act(paused, 'resume');
+        await playground.act(cutOff, 'reconnect');
+        await say('Hi', 'Hi', 'Hi', 'Hi');
+        await greet('Ahoy', ['app-2']);
+        await say('Hi', 'Ahoy', 'Hi', 'Hi');
+      },
+    ),
+);
+
+it.each(inTurn(2))(
+  'a leader that lost its lease goes on believing, and its token stops it, on etcd $version',
+  (etcd) =>
+    withPlayground(
+      etcd,
+      3,
+      'election',
+      async ({ playground, site, sees, client, holder, event, hit, killLeader }) => {
+        const first = await hit('proclaim');
+        await sees(() => site.value.entries[0]?.who === `${first} #1`);
+        expect(await killLeader()).toMatchObject({ client: first, keptLease: true });
+
+        expect(await hit('cut-off')).toBe(first);
+        await event('fenced', first);
+        await client(first, ({ belief, isKeyGone }) => belief.phase === 'holding' && isKeyGone);
+        await playground.act(first, 'reconnect');
+        await client(first, ({ belief }) => belief.phase === 'waiting');
+
+        const paused = await hit('pause');
+        await holder(paused);
+        await playground.act(paused, 'resume');
+        await event('learns', paused);
+        await client(paused, ({ belief }) => belief.phase === 'waiting');
+        await holder(await hit('kill'));
+
+        const resigned = await hit('resign');
+        const last = await holder(resigned);
+        await client(resigned, ({ belief }) => belief.phase === 'idle');
+        await playground.act(resigned, 'campaign');
+        await sees(() => site.value.entries.map(({ who }) => who).join() === `${last.name},${resigned}`);
+        expect(playground.state.resource.counter).toBe(playground.state.resource.accepted);
+      },
+    ),
+);
+
+it.each(inTurn(3))('a lock loses an update only when tokens are not checked, on etcd $version', (etcd) =>
+  withPlayground(etcd, 3, 'lock', async ({ playground, sees, holder, event, hit, killLeader }) => {
+    const oversleep = async () => {
+      await holder((await holder()).name);
+      const paused = await hit('pause');
+      await holder(paused);
+      await playground.act(paused, 'resume');
+      return paused;
+    };
+    await holder((await holder()).name);
+    expect(await killLeader()).toMatchObject({ pattern: 'lock', keptLease: true });
+    await holder(await hit('kill'));
+    const cutOff = await hit('cut-off');
+    await holder(cutOff);
+    await playground.act(cutOff, 'reconnect');
+    await event('fenced', await oversleep());
+    const { resource } = playground.state;
+    expect(resource).toMatchObject({ counter: resource.accepted, refused: 1, stale: 0 });
+
+    playground.fence(false);
+    await event('damages', await oversleep());
+    await sees(({ resource: { counter, accepted } }) => counter < accepted);
+  }),
+);

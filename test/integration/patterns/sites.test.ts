@@ -1,0 +1,151 @@
+import type { Edit, Site, SiteState } from '@shared/contract/patterns';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
+import { grantLease } from '../../../src-main/etcd/calls/lease';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { changeConfig } from '../../../src-main/patterns/config/change';
+import { findSites } from '../../../src-main/patterns/sites/find';
+import { storedLease } from '../../../src-main/patterns/sites/kubernetes-lease.fixture';
+import { SiteView } from '../../../src-main/patterns/sites/site-view';
+import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { enableAuth } from '../../support/etcd/secured';
+import { until } from '../../support/until';
+
+describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
+  const id = 0x694d8b1d8c332b05n;
+  const { signal } = new AbortController();
+  let cluster: TestCluster;
+  let client: EtcdClient;
+  const connect = (user: { name: string; password: string } | null = null) =>
+    new EtcdClient({
+      endpoints: cluster.endpoints,
+      credentials: openCredentials({ user, tls: null }),
+      log: silentLog,
+    });
+  beforeAll(async () => {
+    cluster = await startCluster({ folder, size: 1 });
+    client = connect();
+    await grantLease(client, { ttl: 600, id });
+  });
+  afterAll(async () => {
+    client.dispose();
+    await cluster.dispose();
+  });
+
+  const set = async (key: string, value: string | Buffer, lease = 0n) =>
+    (await put(client, { key: Buffer.from(key), value: Buffer.from(value), lease })).header?.revision ?? 0n;
+
+  function look(site: Site) {
+    const own = connect();
+    const view = new SiteView(own, site, silentLog);
+    onTestFinished(() => [view, own].forEach((each) => each.dispose()));
+    const shows = (isSo: (state: SiteState) => boolean) =>
+      until(
+        () => JSON.stringify(view.state.value),
+        () => isSo(view.state.value) && view.state.value,
+      );
+    return { own, shows };
+  }
+
+  it('each convention is found, and keys that only look like one are not', async () => {
+    await set(`user.rpc/${id}`, '10.0.0.2:8080', id);
+    await set('grpc://svc/10.0.0.1:80', '{"Op":0,"Addr":"10.0.0.1:80","Metadata":null}', id);
+    await set('/microservices/cart/1', '{"name":"cart","endpoints":["grpc://a:1"]}', id);
+    await set(`/löck/${id.toString(16)}`, '', id);
+    await set(`/vote/${id.toString(16)}`, 'a', id);
+    await set('/service/db/leader', 'pg1', id);
+    await set('/service/db/members/pg1', '{"conn_url":"postgres://a"}', id);
+    await set('/registry/leases/kube-system/kube-scheduler', storedLease('a'));
+    await set('/registry/leases/kube-node-lease/a', storedLease('a'));
+    await set('/alice/config/db/port', '5432');
+    for (const key of ['/users/0123456789abcdef', '/orders/1234567890123456789', '/times/12:30'])
+      await set(key, 'x', id);
+    const { sites, isWhole } = await findSites(client, signal);
+    expect(isWhole).toBe(true);
+    expect(
+      sites.map(({ pattern, convention, prefix }) => `${pattern} ${convention} ${prefix}`).sort(),
+    ).toEqual([
+      'config name /alice/config/',
+      'discovery go-zero user.rpc/',
+      'discovery grpc grpc://svc/',
+      'discovery kratos /microservices/',
+      'discovery kubernetes /registry/leases/kube-node-lease/',
+      'discovery patroni /service/db/members/',
+      'election concurrency /vote/',
+      'election kubernetes /registry/leases/kube-system/kube-scheduler',
+      'election patroni /service/db/leader',
+      'lock concurrency /löck/',
+    ]);
+  });
+
+  it('a queue is in the order of creation, and is listed again after events were compacted', async () => {
+    for (const name of ['c', 'a', 'b', 'c']) await set(`queue/${name}`, name);
+    const { own, shows } = look({ pattern: 'election', prefix: 'queue/' });
+    const queue = (names: string) =>
+      shows(({ status, entries }) => status === 'live' && entries.map(({ who }) => who).join('') === names);
+    expect((await queue('cab')).heldSince).toBeNull();
+    await deleteRange(client, { key: Buffer.from('queue/c') });
+    expect((await queue('ab')).heldSince).not.toBeNull();
+
+    own.setEndpoints([]);
+    await shows(({ status }) => status === 'stale');
+    await deleteRange(client, { key: Buffer.from('queue/a') });
+    await compact(client, { revision: await set('other', '') });
+    own.setEndpoints(cluster.endpoints);
+    expect(await queue('b')).toMatchObject({
+      heldSince: null,
+      history: [{ at: null, keys: [{ before: 'a', after: null }] }, {}],
+    });
+  });
+
+  it('a prefix that outgrows the view says so', async () => {
+    const { shows } = look({ pattern: 'config', prefix: 'large/' });
+    await shows(({ status }) => status === 'live');
+    await set('large/a', 'x'.repeat(1_100_000));
+    expect(await shows(({ failure }) => failure !== null)).toMatchObject({
+      status: 'stale',
+      failure: { code: 'PREFIX_TOO_LARGE' },
+    });
+  });
+
+  it('a configuration knows its last change, and takes all edits or none', async () => {
+    const first = String(await set('app/a', '1', id));
+    const second = String(await set('app/a', '2', id));
+    const { shows } = look({ pattern: 'config', prefix: 'app/' });
+    const state = await shows(({ history }) => history.length > 0);
+    expect(state.history).toMatchObject([
+      { revision: second, keys: [{ name: 'a', before: '1', after: '2' }] },
+    ]);
+    const change = async (modRevision: string, clusterId = state.clusterId) => {
+      const edits: Edit[] = [
+        { name: 'a', value: '\\xff', modRevision },
+        { name: 'b', value: '', modRevision: '0' },
+      ];
+      const needs = { client, commands: { record: () => undefined }, lease: 0n };
+      return (
+        await changeConfig(
+          { connection: { kind: 'remote', id: '' }, prefix: 'app/', clusterId, edits },
+          needs,
+        )
+      ).kind;
+    };
+    expect(await change(first)).toBe('conflict');
+    await expect(change(second, '1')).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
+    expect(await getKey(client, Buffer.from('app/b'))).toBeNull();
+    expect(await change(second)).toBe('saved');
+    const { entries } = await shows(({ history }) => history.length === 2);
+    expect(entries).toMatchObject([
+      { value: '\\xff', lease: id.toString(16) },
+      { value: '', lease: null },
+    ]);
+  });
+
+  it('a user who may read a part finds what is there', async () => {
+    await enableAuth(cluster);
+    const alice = connect({ name: 'alice', password: 'wonder land' });
+    onTestFinished(() => alice.dispose());
+    expect((await findSites(alice, signal)).sites).toMatchObject([{ prefix: '/alice/config/' }]);
+  });
+});
