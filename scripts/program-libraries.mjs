@@ -1,5 +1,7 @@
 // Downloads the etcd libraries that the programs of resources/programs/ use, into .cache/programs/. The tests run the
 // programs of each language that is ready there. Exits with 1 if a language could not be set up.
+//
+//   node scripts/program-libraries.mjs [go] [python] [node] [java]
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
@@ -33,7 +35,7 @@ const SETUPS = {
   },
 };
 
-async function setUp([language, setup]) {
+async function setUp(language) {
   const folder = join(root, '.cache', 'programs', language);
   const run = (line) => {
     const [command, ...args] = line.split(' ');
@@ -43,7 +45,7 @@ async function setUp([language, setup]) {
     if (!existsSync(join(folder, 'ready'))) {
       await rm(folder, { recursive: true, force: true });
       await mkdir(folder, { recursive: true });
-      await setup(run, folder);
+      await SETUPS[language](run, folder);
       await writeFile(join(folder, 'ready'), '');
     }
     console.log(`${language}: ready`);
@@ -53,4 +55,9 @@ async function setUp([language, setup]) {
   }
 }
 
-await Promise.all(Object.entries(SETUPS).map(setUp));
+const named = process.argv.slice(2);
+await Promise.all(
+  Object.keys(SETUPS)
+    .filter((each) => named.length === 0 || named.includes(each))
+    .map(setUp),
+);
