@@ -3,9 +3,12 @@ import type { AttachedKey, LeaseRow } from '@shared/contract/leases';
 import type { Log } from '../base/log';
 import type { Recorder } from '../base/recorder';
 import type { Connections } from '../connections/connections';
+import { orCancelled } from '../etcd/signals';
+import type { Jobs } from '../jobs/jobs';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
+import type { LeaseView } from './lease-view';
 import { Leases } from './leases';
 import { leaseSource } from './source';
 
@@ -14,7 +17,9 @@ export function leasesRouter(os: Implementer['leases'], leases: Leases) {
   const attached = new ListViews<AttachedKey>();
   return {
     status: os.status.handler(({ input, signal }) => serveLive(leases.status(input.connection), signal)),
-    open: os.open.handler(({ input, signal }) => views.open(leases.view(input), signal)),
+    open: os.open.handler(async ({ input, signal }) =>
+      views.open(await whenReady(leases.view(input), signal), signal),
+    ),
     rows: os.rows.handler(({ input }) => views.rows(input)),
     look: os.look.handler(({ input }) => leases.look(input.list, input.from, input.to)),
     find: os.find.handler(({ input }) => {
@@ -47,19 +52,33 @@ export function leasesRouter(os: Implementer['leases'], leases: Leases) {
     revoke: os.revoke.handler(({ input: { connection, id, confirmed }, signal }) =>
       leases.revoke(connection, id, confirmed, signal),
     ),
+    mark: os.mark.handler(({ input }) => ({ count: leases.mark(input.list) })),
+    revokeMarked: os.revokeMarked.handler(({ input }) => ({ job: leases.revokeMarked(input.list) })),
   };
+}
+
+/** Waits for the first search, so that no window says "nothing found" too soon. Closes a list that fails or is left. */
+async function whenReady(view: LeaseView, signal: AbortSignal | undefined): Promise<LeaseView> {
+  try {
+    await orCancelled(view.ready, signal, 'Range');
+    return view;
+  } catch (error) {
+    await Promise.allSettled([view.dispose(), view.ready]);
+    throw error;
+  }
 }
 
 interface Needs {
   readonly connections: Pick<Connections, 'client'>;
   readonly commands: Recorder;
+  readonly jobs: Pick<Jobs, 'run'>;
   readonly log: Log;
 }
 
 /** Registers the area of each connection's leases. */
-export function leasesArea({ connections, commands, log }: Needs, os: Implementer['leases']) {
+export function leasesArea({ connections, commands, jobs, log }: Needs, os: Implementer['leases']) {
   const source = (ref: ConnectionRef) => leaseSource(() => connections.client(ref));
-  const leases = new Leases({ source, recorder: commands, log });
+  const leases = new Leases({ source, recorder: commands, jobs, log });
   return {
     router: leasesRouter(os, leases),
     retain: (isThere) => leases.retain(isThere),

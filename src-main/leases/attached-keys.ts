@@ -1,4 +1,4 @@
-import { type AttachedKey, LEASE_KEY_BYTES } from '@shared/contract/leases';
+import type { AttachedKey } from '@shared/contract/leases';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';
@@ -7,6 +7,7 @@ import { sortedInSlices } from '../base/pace/slices';
 import type { ConnectionLeases } from './connection-leases';
 import { failureOf } from './failure-of';
 import { nextCount } from './schedule';
+import { shownKey } from './tracked-lease';
 
 /** The minimum interval between two requests; longer for many keys. Milliseconds. */
 const AGAIN_MS = 2000;
@@ -44,9 +45,7 @@ export class AttachedKeys implements ListSource<AttachedKey> {
   }
 
   rows(from: number, to: number): readonly AttachedKey[] {
-    return this.#keys
-      .slice(Math.max(from, 0), Math.max(to, 0))
-      .map((key) => ({ key: key.slice(0, LEASE_KEY_BYTES), size: key.length }));
+    return this.#keys.slice(Math.max(from, 0), Math.max(to, 0)).map(shownKey);
   }
 
   onChange(listener: () => void): Disposable {

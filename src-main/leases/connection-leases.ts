@@ -93,8 +93,7 @@ export class ConnectionLeases implements Disposable {
   #status(): LeasesStatus {
     const book = this.#book.value?.book;
     return {
-      phase: book?.phase.value ?? { kind: 'loading' },
-      count: book?.total ?? 0,
+      ...(book?.status ?? { phase: { kind: 'loading' }, count: 0, unread: 0, newLeaderAt: null, ranOut: [] }),
       keepAlives: [...this.#keepAlives].map(([id, { state }]) => ({ id: hexId(id), state })),
     };
   }

@@ -18,6 +18,8 @@ export class FakeLeases implements LeaseSource {
   underWay = 0;
   mostUnderWay = 0;
   term = 1n;
+  /** Whether it lists leases as a leader does. */
+  isByEnd = false;
   /** The latency of each call, in milliseconds. */
   latencyMs = 2;
   /** The failure of each call. */
@@ -36,10 +38,16 @@ export class FakeLeases implements LeaseSource {
 
   list(signal: AbortSignal) {
     this.listed++;
-    return this.#answer(
-      () => ({ ids: [...this.leases.keys()], total: this.leases.size, term: this.term }),
-      signal,
-    );
+    return this.#answer(() => {
+      const ids = [...this.leases.keys()];
+      if (this.isByEnd) ids.sort((a, b) => this.#get(a).end - this.#get(b).end);
+      return { ids, total: ids.length, term: this.term, isByEnd: this.isByEnd };
+    }, signal);
+  }
+
+  ofKeys(prefix: Uint8Array, signal: AbortSignal) {
+    const isFound = (id: bigint) => this.#get(id).keys.some((key) => Buffer.from(key).indexOf(prefix) === 0);
+    return this.#answer(() => new Set([...this.leases.keys()].filter(isFound)), signal);
   }
 
   timeToLive(id: bigint, { keys, signal }: { keys: boolean; signal?: AbortSignal | undefined }) {

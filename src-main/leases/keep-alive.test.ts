@@ -81,3 +81,14 @@ it('nothing is renewed any more once it was stopped', async () => {
   expect(renewals).toBe(1);
   expect(vi.getTimerCount()).toBe(0);
 });
+
+it('a renewal that gets through only after the lease ran out says that it was too late', async () => {
+  source.failure = new Failure('NO_LEADER', { endpoint: 'x' });
+  await pass(9000);
+  source.leases.clear();
+  source.failure = null;
+  await pass(300);
+  expect(keepAlive.state).toMatchObject({
+    failure: { code: 'LEASE_RENEWED_TOO_LATE', data: { ttl: 6, seconds: 9 } },
+  });
+});

@@ -61,6 +61,8 @@ export class KeepAlive implements Disposable {
   async #keep(granted: number, signal: AbortSignal): Promise<void> {
     let ttl = granted;
     let renewedAt = this.#options.clock();
+    // By the time of day, because the monotonic clock stands still while the machine sleeps.
+    let renewedOn = Date.now();
     let refused = 0;
     await pause(renewalWait(ttl), signal);
     while (!signal.aborted) {
@@ -70,7 +72,7 @@ export class KeepAlive implements Disposable {
         ttl = await source.keepAlive(id, signal);
         if (isAborted(signal)) return;
         renewed(ttl, { askedAt, answeredAt: clock() });
-        [renewedAt, refused] = [askedAt, 0];
+        [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
         this.#set({ kind: 'kept', renewedAt: now() });
         await pause(renewalWait(ttl), signal);
       } catch (error) {
@@ -81,7 +83,9 @@ export class KeepAlive implements Disposable {
         if (failure.code === 'LEASE_NOT_FOUND' || isOver) {
           const cause = error instanceof Error ? causeText(error) : null;
           log.info('a lease is no longer kept alive', { lease: hexId(id), ...failure, cause });
-          this.#set({ kind: 'ended', at: now(), failure });
+          const seconds = Math.floor((Date.now() - renewedOn) / 1000);
+          const tooLate = { code: 'LEASE_RENEWED_TOO_LATE', data: { ttl, seconds } } as const;
+          this.#set({ kind: 'ended', at: now(), failure: !isRefused && seconds >= ttl ? tooLate : failure });
           return;
         }
         const since = this.#state.kind === 'trying' ? this.#state.since : now();

@@ -186,3 +186,49 @@ it('nobody is asked any more once it is disposed of', async () => {
   expect([source.asked.length, source.listed]).toEqual(before);
   expect(vi.getTimerCount()).toBe(0);
 });
+
+it('of a sorted listing only those in sight are asked for, and all once the leader is out of reach', async () => {
+  for (let id = 1n; id <= 100n; id++) source.add(id, 600);
+  source.isByEnd = true;
+  open().look({}, [7n]);
+  await pass(3000);
+  expect(source.asked).toHaveLength(askedFor(7n));
+  source.isByEnd = false;
+  await pass(2000);
+  expect(book.byEnd).toBeNull();
+  expect([...book.leases.keys()].map(left)).not.toContain(null);
+});
+
+it('reading the TTLs stops when nobody needs them, and later goes on where it was', async () => {
+  for (let id = 1n; id <= 1000n; id++) source.add(id, 600);
+  source.isByEnd = true;
+  const reading = open().readTtls();
+  await pass(100);
+  expect(book.status.unread).toBeGreaterThan(500);
+  await reading.dispose();
+  await pass(2000);
+  expect(source.asked.length).toBeLessThan(500);
+  book.readTtls();
+  await pass(2000);
+  expect([source.asked.length, book.status.unread]).toEqual([1000, 0]);
+});
+
+it('a lease that runs out in sight is remembered with its keys, and a revoked one is not', async () => {
+  source.add(1n, 3, ['b', 'a']);
+  source.add(2n, 600, ['c']);
+  open().look({}, [1n, 2n]);
+  await pass(3200);
+  source.leases.clear();
+  await pass(2000);
+  expect(book.status.ranOut).toMatchObject([{ id: '1', keys: 2, firstKey: { key: Uint8Array.of(97) } }]);
+});
+
+it('a listing that waited for an election does not delay the next one', async () => {
+  open();
+  await pass(500);
+  source.latencyMs = 6000;
+  await pass(1000);
+  source.latencyMs = 2;
+  await pass(4000);
+  expect(source.listed).toBe(3);
+});

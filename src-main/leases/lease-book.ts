@@ -1,19 +1,25 @@
-import type { LeasesStatus } from '@shared/contract/leases';
-import type { Disposable } from '../base/lifecycle';
+import { setMaxListeners } from 'node:events';
+import type { LeasesStatus, RanOutLease } from '@shared/contract/leases';
+import { type Disposable, toDisposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { LiveValue, pause } from '../base/live';
 import { Backoff } from '../base/pace/backoff';
 import { eachInSlices } from '../base/pace/slices';
+import { hexId } from '../etcd/ids';
 import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
 import { failureOf } from './failure-of';
-import { listWait, nextAsk } from './schedule';
+import { listWait, nextAsk, nextAskAmong } from './schedule';
 import { AskQueue } from './ask-queue';
-import type { LeaseListing, LeaseSource } from './source';
+import type { LeaseListing } from './listing';
+import type { LeaseSource } from './source';
 import { TrackedLease } from './tracked-lease';
 
 /** For this long after a grant or an end, a listing may still lack the lease or contain it. */
 const LAG_MS = 500;
+/** Above so many leases, changes out of sight are told together, after so many milliseconds. */
+const GATHERED = { above: 1000, ms: 1000 } as const;
+const KEPT_RAN_OUT = 3;
 
 export interface LeaseBookOptions {
   readonly source: LeaseSource;
@@ -25,6 +31,8 @@ export interface LeaseBookOptions {
  * All leases of a cluster and their remaining time, from construction to `dispose`. Lists them about every second.
  * Asks for each lease once, then every second while it is in sight, and when it should end. Makes at most eight
  * calls at a time, and about as many a second while they fail.
+ *
+ * A listing that is sorted by end makes most of that needless: then only the leases in sight are asked for.
  */
 export class LeaseBook implements Disposable {
   readonly phase = new LiveValue<LeasesStatus['phase']>({ kind: 'loading' });
@@ -41,12 +49,21 @@ export class LeaseBook implements Disposable {
   readonly #end = new AbortController();
   #term = 0n;
   #untracked = 0;
+  #byEnd: readonly TrackedLease[] | null = null;
+  #arrangement = 0;
+  #gathering: NodeJS.Timeout | null = null;
+  #ttlReaders = 0;
+  #withoutTtl = 0;
+  #newLeaderAt: string | null = null;
+  #ranOut: RanOutLease[] = [];
 
   constructor({ source, clock }: LeaseBookOptions) {
     this.#source = source;
     this.#clock = clock;
     this.#asks = new AskQueue({ clock, ask: (lease) => this.#ask(lease) });
     this.#backoff = new Backoff(clock);
+    // Each call under way listens to it.
+    setMaxListeners(0, this.#end.signal);
     void this.#keepListing(this.#end.signal);
   }
 
@@ -55,9 +72,39 @@ export class LeaseBook implements Disposable {
     return this.#leases;
   }
 
-  /** All leases of the cluster, including those above MAX_LEASES. */
-  get total(): number {
-    return this.#leases.size + this.#untracked;
+  /** The last listing, if it was sorted by end. Some of its leases may be gone by now. */
+  get byEnd(): readonly TrackedLease[] | null {
+    return this.#byEnd;
+  }
+
+  /** Grows with each change that may alter which leases a list shows, or their order. */
+  get arrangement(): number {
+    return this.#arrangement;
+  }
+
+  get status(): Omit<LeasesStatus, 'keepAlives'> {
+    return {
+      phase: this.phase.value,
+      count: this.#leases.size + this.#untracked,
+      unread: this.#asksAll ? this.#withoutTtl : 0,
+      newLeaderAt: this.#newLeaderAt,
+      ranOut: this.#ranOut,
+    };
+  }
+
+  get #asksAll(): boolean {
+    return !this.#byEnd || this.#ttlReaders > 0;
+  }
+
+  /** Asks once for each lease whose granted TTL is unknown, until the result is disposed of. */
+  readTtls(): Disposable {
+    const count = (readers: number) => {
+      this.#ttlReaders += readers;
+      if (this.#byEnd) void eachInSlices(undefined, this.#leases.values(), (lease) => this.#schedule(lease));
+      this.#changed();
+    };
+    count(1);
+    return toDisposable(() => count(-1));
   }
 
   onChange(listener: () => void): Disposable {
@@ -77,18 +124,16 @@ export class LeaseBook implements Disposable {
   }
 
   /** etcd reported that the lease exists and when it ends. */
-  hear(id: bigint, asked: Asked, expiry: Expiry, grantedTtl: number | null): void {
+  hear(id: bigint, asked: Asked, expiry: Expiry, grantedTtl: number): void {
     if (this.#end.signal.aborted) return;
     const known = this.#leases.get(id);
     const lease = known ?? this.#add(id, asked.answeredAt);
+    if (lease.grantedTtl === null) this.#withoutTtl--;
     const isSeen = lease.hear(asked, expiry, grantedTtl);
     this.#schedule(lease);
-    if (isSeen || !known) this.#changed();
-  }
-
-  /** The number of keys of a lease, found out elsewhere. */
-  hearKeys(id: bigint, keys: number | 'denied', askedAt: number): void {
-    if (this.#leases.get(id)?.hearKeys(keys, askedAt)) this.#changed();
+    if (!known) this.#rearranged();
+    else if (isSeen && this.#asksAll) this.#moved(id);
+    else if (isSeen) this.#changed();
   }
 
   /** etcd reported that the lease no longer exists. */
@@ -97,16 +142,18 @@ export class LeaseBook implements Disposable {
     this.#ended.set(id, this.#clock());
     if (!lease) return;
     this.#remove(lease);
-    this.#changed();
+    this.#moved(id);
   }
 
   dispose(): void {
     this.#end.abort();
+    if (this.#gathering) clearTimeout(this.#gathering);
     this.#asks.dispose();
     this.#listeners.clear();
   }
 
   async #keepListing(signal: AbortSignal): Promise<void> {
+    let tookBefore = 0;
     while (!signal.aborted) {
       const askedAt = this.#clock();
       let took: number | null = null;
@@ -120,52 +167,87 @@ export class LeaseBook implements Disposable {
         if (isAborted(signal)) return;
         this.#failed(error);
       }
-      await pause(listWait(took, this.#isOverdue()), signal);
+      // A single slow listing may have waited for an election, which says nothing about its cost.
+      await pause(listWait(took && Math.min(took, tookBefore), this.#isOverdue()), signal);
+      tookBefore = took ?? 0;
     }
   }
 
   /** In slices, between which leases may be granted, end and be asked for. Rejects as `signal` does. */
-  async #apply({ ids, total, term }: LeaseListing, askedAt: number, signal: AbortSignal): Promise<void> {
+  async #apply(
+    { ids, total, term, isByEnd }: LeaseListing,
+    askedAt: number,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const before = this.#byEnd;
+    const isSwitched = isByEnd !== (before !== null);
     const untracked = total - ids.length;
-    let isChanged = this.phase.value.kind === 'loading' || untracked !== this.#untracked;
-    const listed = new Set<bigint>();
+    let isChanged = this.phase.value.kind === 'loading' || untracked !== this.#untracked || isSwitched;
+    // Set first, so that new leases are not asked for.
+    if (isByEnd) this.#byEnd ??= [];
+    const listed: TrackedLease[] = [];
     await eachInSlices(signal, ids, (id) => {
-      listed.add(id);
-      if (this.#leases.has(id) || (this.#ended.get(id) ?? -Infinity) > askedAt - LAG_MS) return;
-      this.#schedule(this.#add(id, askedAt));
-      isChanged = true;
+      const known = this.#leases.get(id);
+      if (known?.listedAt === askedAt) return;
+      if (!known && (this.#ended.get(id) ?? -Infinity) > askedAt - LAG_MS) return;
+      const lease = known ?? this.#add(id, askedAt);
+      if (!known) this.#schedule(lease);
+      isChanged ||= !known || (isByEnd && before?.[listed.length] !== lease);
+      lease.listedAt = askedAt;
+      listed.push(lease);
     });
+    this.#byEnd = isByEnd ? listed : null;
+    // A new leader extends all leases.
+    const isNewLeader = term > this.#term && this.#term > 0n;
     await eachInSlices(signal, this.#leases.values(), (lease) => {
-      if (listed.has(lease.id) || lease.heardAt > askedAt - LAG_MS) return;
-      this.#remove(lease);
-      isChanged = true;
+      if (lease.listedAt !== askedAt && lease.heardAt <= askedAt - LAG_MS) {
+        this.#remove(lease);
+        isChanged = true;
+      } else if (isNewLeader && this.#isFollowed(lease)) this.#asks.hurry(lease);
+      else if (isSwitched) this.#schedule(lease);
     });
     await eachInSlices(signal, this.#ended, ([id, at]) => {
       if (at <= askedAt - LAG_MS) this.#ended.delete(id);
     });
     this.#untracked = untracked;
-    // A new leader extends all leases.
-    if (term > this.#term && this.#term > 0n)
-      await eachInSlices(signal, this.#leases.values(), (lease) => this.#asks.hurry(lease));
+    if (isNewLeader && total > 0) this.#newLeaderAt = new Date().toISOString();
     if (term > this.#term) this.#term = term;
-    if (isChanged) this.#changed();
+    if (isChanged || isNewLeader) this.#rearranged();
   }
 
   #add(id: bigint, heardAt: number): TrackedLease {
     const lease = new TrackedLease(id, heardAt);
     this.#leases.set(id, lease);
+    this.#withoutTtl++;
     this.#ended.delete(id);
     return lease;
   }
 
   #remove(lease: TrackedLease): void {
-    this.#leases.delete(lease.id);
+    const { id, expiry, keys, firstKey } = lease;
+    lease.isGone = true;
+    this.#leases.delete(id);
     this.#asks.delete(lease);
+    if (lease.grantedTtl === null) this.#withoutTtl--;
+    // Out of sight it may have been renewed and then revoked.
+    if (!this.#inSight.has(id) || !expiry || expiry.earliest > this.#clock() || typeof keys !== 'number')
+      return;
+    const ranOut = { id: hexId(id), at: new Date().toISOString(), keys, firstKey };
+    this.#ranOut = [ranOut, ...this.#ranOut].slice(0, KEPT_RAN_OUT);
+  }
+
+  /** Whether etcd is asked for the lease. */
+  #isFollowed({ id, grantedTtl }: TrackedLease): boolean {
+    return !this.#byEnd || this.#inSight.has(id) || (this.#ttlReaders > 0 && grantedTtl === null);
   }
 
   #schedule(lease: TrackedLease): void {
-    const inSight = this.#inSight.has(lease.id);
-    this.#asks.set(lease, nextAsk(lease, inSight), inSight);
+    if (this.#inSight.has(lease.id)) this.#asks.set(lease, nextAsk(lease, true), true);
+    else if (this.#isFollowed(lease)) this.#asks.set(lease, nextAskAmong(lease, this.#leases.size), false);
+    else {
+      this.#asks.delete(lease);
+      lease.forgetEnd();
+    }
   }
 
   /** Asks for one lease; never fails. */
@@ -178,7 +260,7 @@ export class LeaseBook implements Disposable {
       const life = await this.#source.timeToLive(lease.id, { keys, signal: this.#end.signal });
       if (this.#leases.get(lease.id) !== lease) return;
       const asked = { askedAt, answeredAt: this.#clock() };
-      if (keys) this.hearKeys(lease.id, life.keys.length, askedAt);
+      if (keys && lease.hearKeys(life.keys, askedAt)) this.#changed();
       this.hear(lease.id, asked, heardExpiry(life.ttl, asked), life.grantedTtl);
     } catch (error) {
       if (this.#leases.get(lease.id) !== lease || this.#end.signal.aborted) return;
@@ -188,7 +270,7 @@ export class LeaseBook implements Disposable {
         return;
       }
       if (code === 'PERMISSION_DENIED' && keys) {
-        this.hearKeys(lease.id, 'denied', askedAt);
+        if (lease.hearKeys('denied', askedAt)) this.#changed();
         lease.askedAt = before;
       } else {
         lease.missAnswer(askedAt);
@@ -206,9 +288,23 @@ export class LeaseBook implements Disposable {
   }
 
   #isOverdue(): boolean {
+    // Among thousands some lease is always about to end, and those in sight are asked for anyway.
+    if (this.#byEnd) return false;
     const now = this.#clock();
     for (const { expiry } of this.#leases.values()) if (expiry && expiry.latest < now) return true;
     return false;
+  }
+
+  #moved(id: bigint): void {
+    if (this.#inSight.has(id) || this.#leases.size <= GATHERED.above) this.#rearranged();
+    else this.#gathering ??= setTimeout(() => this.#rearranged(), GATHERED.ms);
+  }
+
+  #rearranged(): void {
+    if (this.#gathering) clearTimeout(this.#gathering);
+    this.#gathering = null;
+    this.#arrangement++;
+    this.#changed();
   }
 
   #changed(): void {

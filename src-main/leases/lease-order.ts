@@ -1,38 +1,44 @@
 import type { LeasesQuery } from '@shared/contract/leases';
-import { readLeaseId } from '@shared/lease-id';
-import { hexId } from '../etcd/ids';
+import { eachInSlices, sortedInSlices } from '../base/pace/slices';
 import { expectedAt } from './expiry';
+import type { LeaseBook } from './lease-book';
 import type { TrackedLease } from './tracked-lease';
 
 export type LeaseOrder = Pick<LeasesQuery, 'sort' | 'descending' | 'search'>;
 
-/** The shown leases, sorted; of two equal ones the lower ID comes first. */
-export function ordered(leases: Iterable<TrackedLease>, order: LeaseOrder): TrackedLease[] {
-  const isFound = finder(order.search);
-  const shown: TrackedLease[] = [];
-  for (const lease of leases) if (isFound(lease)) shown.push(lease);
+/** So many leases are sorted within a slice of the event loop. */
+const SORTED_AT_ONCE = 4000;
+
+/**
+ * The leases that `finds` accepts, sorted; of two equal ones the lower ID comes first. Many are sorted in slices, and
+ * that promise rejects as `signal` does.
+ */
+export function ordered(
+  { leases, byEnd }: Pick<LeaseBook, 'leases' | 'byEnd'>,
+  order: LeaseOrder,
+  finds: (lease: TrackedLease) => boolean,
+  signal: AbortSignal,
+): readonly TrackedLease[] | Promise<readonly TrackedLease[]> {
+  const sorted = order.sort === 'remaining' ? byEnd : null;
+  if (!sorted && leases.size <= SORTED_AT_ONCE)
+    return [...leases.values()].filter(finds).sort(comparer(order));
+  const found: TrackedLease[] = [];
+  return eachInSlices(signal, sorted ?? leases.values(), (lease) => {
+    if (!lease.isGone && finds(lease)) found.push(lease);
+  }).then(() => {
+    if (!sorted) return sortedInSlices(signal, found, comparer(order));
+    return order.descending ? found.reverse() : found;
+  });
+}
+
+function comparer(order: LeaseOrder): (some: TrackedLease, other: TrackedLease) => number {
   const valueOf = values[order.sort];
   const sign = order.descending ? -1 : 1;
-  return shown.sort((some, other) => {
+  return (some, other) => {
     const [a, b] = [valueOf(some), valueOf(other)];
     if (a === b) return byId(some, other) * (order.sort === 'id' ? sign : 1);
     if (a === null) return 1;
     return b === null ? -1 : (a - b) * sign;
-  });
-}
-
-/** Finds digits of the 16 that etcdctl prints, and a whole ID or the beginning of one in decimal, as Go prints it. */
-function finder(text: string): (lease: TrackedLease) => boolean {
-  const search = text.trim().toLowerCase();
-  const id = readLeaseId(search);
-  // Of a decimal with fewer digits nobody could tell that it is none in hex: then it has to be the whole ID.
-  const isStart = /^(?:-\d*|\d{17,})$/.test(search);
-  const isDecimal = /^-?\d+$/.test(search) || isStart;
-  return (lease) => {
-    if (lease.digits.includes(search) || (id !== null && hexId(lease.id) === id)) return true;
-    if (!isDecimal) return false;
-    const decimal = BigInt.asIntN(64, lease.id).toString();
-    return isStart ? decimal.startsWith(search) : decimal === search;
   };
 }
 

@@ -13,8 +13,8 @@ beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });
   source = new FakeLeases(clock);
   leases = new ConnectionLeases(source, clock);
-  source.add(0x30n, 100);
-  source.add(0x10n, 300);
+  source.add(0x30n, 100, ['/web/1', 'db']);
+  source.add(0x10n, 300, ['/web/2']);
   source.add(0x20n, 200);
 });
 afterEach(async () => {
@@ -40,6 +40,12 @@ describe('a list of leases', () => {
     [{ search: '0' }, ['30', '20', '10']],
     [{ search: 'f' }, []],
     [{ search: '48' }, ['30']],
+    [{ search: 'ttl=200' }, ['20']],
+    [{ search: 'ttl<200' }, ['30']],
+    [{ search: 'TTL >= 200 s' }, ['20', '10']],
+    [{ search: '/web/' }, ['30', '10']],
+    [{ search: 'db' }, []],
+    [{ search: 'key:db' }, ['30']],
   ] as const)('of order %o is %o', async (order, expected) => {
     const view = open(order);
     await pass(1500);
@@ -61,6 +67,15 @@ describe('a list of leases', () => {
     leases.renewed(-5n, 150, { askedAt: clock(), answeredAt: clock() });
     leases.renewed(7587873906211629829n, 150, { askedAt: clock(), answeredAt: clock() });
     expect(ids(view)).toEqual(expected);
+    await view.dispose();
+  });
+
+  it('finds the lease of a key that is written later', async () => {
+    const view = open({ search: '/new' });
+    await pass(1500);
+    source.add(0x40n, 50, ['/new']);
+    await pass(1500);
+    expect(ids(view)).toEqual(['40']);
     await view.dispose();
   });
 

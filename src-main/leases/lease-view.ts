@@ -2,14 +2,20 @@ import { type LeaseRow, MAX_SIGHT } from '@shared/contract/leases';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';
+import { pause } from '../base/live';
 import type { ConnectionLeases } from './connection-leases';
 import type { LeaseBook } from './lease-book';
 import { type LeaseOrder, ordered } from './lease-order';
 import { rowOf } from './row';
+import { type LeaseSearch, readLeaseSearch } from './search';
 import type { TrackedLease } from './tracked-lease';
 
-/** Sorting the leases takes at most one part in this many of the time. */
-const SHARE = 20;
+/** Sorting the leases, and searching their keys, each take at most about one part in this many of the time. */
+const SHARE = 10;
+/** The shortest pause between two searches for keys. Milliseconds. */
+const KEYS_AGAIN_MS = 2000;
+/** Rows count as in sight once the list has stood still for so long, so that those flying by cost no call. Milliseconds. */
+const STILL_MS = 120;
 
 /** The leases of a connection in an order, as a live list. Rows in sight, as set by `look`, are kept up to date. */
 export class LeaseView implements ListSource<LeaseRow> {
@@ -20,20 +26,38 @@ export class LeaseView implements ListSource<LeaseRow> {
   readonly #told: Disposable;
   readonly #listeners = new Listeners();
   readonly #ended: () => void;
+  readonly #end = new AbortController();
+  readonly #ttls: Disposable | null;
+  #finds: (lease: TrackedLease) => boolean;
   #shown: readonly TrackedLease[] = [];
   #version = 0;
-  #isStale = true;
-  /** When the list may be sorted again, on the engine's clock. */
-  #nextAt = -Infinity;
-  #later: NodeJS.Timeout | null = null;
+  /** The book's arrangement that was sorted last; null when the search has found other leases since. */
+  #arrangement: number | null = null;
+  /** A sort in slices that is under way. */
+  #sorting: Promise<void> | null = null;
+  /** The pause after a long sort. */
+  #resting: NodeJS.Timeout | null = null;
+  #scrolling: NodeJS.Timeout | null = null;
   #sight: { readonly from: number; readonly to: number } = { from: 0, to: 0 };
+  /** Resolves when the list has what is known so far. Rejects when a search for keys fails. */
+  readonly ready: Promise<void>;
 
   constructor(leases: ConnectionLeases, order: LeaseOrder, ended: () => void = () => undefined) {
     this.#leases = leases;
     this.#order = order;
     this.#ended = ended;
     this.#held = leases.hold();
-    this.#told = leases.onChange(() => this.#changed());
+    const search = readLeaseSearch(order.search);
+    this.#finds = search.kind === 'key' ? () => false : search.finds;
+    this.#ttls = search.kind === 'ttl' || order.sort === 'granted' ? this.#held.book.readTtls() : null;
+    this.#told = leases.onChange(() => this.#tell());
+    this.ready = this.#open(search);
+  }
+
+  /** The leases that it shows now. */
+  get ids(): readonly bigint[] {
+    this.#refresh();
+    return this.#shown.map(({ id }) => id);
   }
 
   get length(): number {
@@ -57,7 +81,12 @@ export class LeaseView implements ListSource<LeaseRow> {
   look(from: number, to: number): void {
     this.#sight = { from, to: Math.min(to, from + MAX_SIGHT) };
     this.#refresh();
-    this.#tellSight();
+    if (this.#scrolling) clearTimeout(this.#scrolling);
+    else this.#tellSight();
+    this.#scrolling = setTimeout(() => {
+      this.#scrolling = null;
+      this.#tellSight();
+    }, STILL_MS);
   }
 
   /** The row of a lease; null when it is not shown. */
@@ -72,38 +101,79 @@ export class LeaseView implements ListSource<LeaseRow> {
   }
 
   async dispose(): Promise<void> {
-    if (this.#later) clearTimeout(this.#later);
+    if (this.#end.signal.aborted) return;
+    this.#end.abort();
+    for (const timer of [this.#resting, this.#scrolling]) if (timer) clearTimeout(timer);
     this.#listeners.clear();
     this.#ended();
     this.#held.book.look(this, []);
+    await this.#ttls?.dispose();
     await this.#told.dispose();
     await this.#held.dispose();
   }
 
-  #changed(): void {
-    this.#isStale = true;
-    const waitMs = this.#nextAt - this.#leases.clock();
-    if (waitMs <= 0) this.#tell();
-    else this.#later ??= setTimeout(() => this.#tell(), waitMs + 1);
+  async #open(search: LeaseSearch): Promise<void> {
+    if (search.kind === 'key') await this.#findKeys(search.prefix);
+    this.#refresh();
+    await this.#sorting;
+    if (search.kind === 'key') void this.#followKeys(search.prefix);
+  }
+
+  async #findKeys(prefix: Uint8Array): Promise<void> {
+    const ids = await this.#leases.source.ofKeys(prefix, this.#end.signal);
+    this.#finds = ({ id }) => ids.has(id);
+    this.#arrangement = null;
+    this.#tell();
+  }
+
+  async #followKeys(prefix: Uint8Array): Promise<void> {
+    const { signal } = this.#end;
+    await pause(KEYS_AGAIN_MS, signal);
+    while (!signal.aborted) {
+      const askedAt = this.#leases.clock();
+      // After a failure the list keeps what was found; the status says when nobody answers.
+      const tookMs = await this.#findKeys(prefix).then(
+        () => this.#leases.clock() - askedAt,
+        () => 0,
+      );
+      await pause(Math.max(KEYS_AGAIN_MS, SHARE * tookMs), signal);
+    }
   }
 
   #tell(): void {
-    if (this.#later) clearTimeout(this.#later);
-    this.#later = null;
     this.#version++;
     this.#listeners.tell();
   }
 
-  /** Sorts after changes: at once for a few thousand leases, less often for more. */
+  /** Sorts after changes: a few thousand leases at once, more in slices and less often. */
   #refresh(): void {
+    const { book } = this.#held;
+    if (this.#arrangement === book.arrangement || this.#sorting || this.#resting) return;
+    this.#arrangement = book.arrangement;
     const startedAt = this.#leases.clock();
-    if (!this.#isStale || startedAt < this.#nextAt) return;
-    this.#isStale = false;
-    this.#shown = ordered(this.#held.book.leases.values(), this.#order);
+    const sorted = ordered(book, this.#order, this.#finds, this.#end.signal);
+    if (sorted instanceof Promise) this.#sorting = this.#showLater(sorted, startedAt);
+    else this.#show(sorted, startedAt);
+  }
+
+  async #showLater(sorted: Promise<readonly TrackedLease[]>, startedAt: number): Promise<void> {
+    // It fails only when the list is closed.
+    this.#show(await sorted.catch(() => []), startedAt);
+    this.#sorting = null;
+    this.#tell();
+  }
+
+  #show(sorted: readonly TrackedLease[], startedAt: number): void {
+    if (this.#end.signal.aborted) return;
+    this.#shown = sorted;
+    this.#tellSight();
     const tookMs = this.#leases.clock() - startedAt;
     // A few milliseconds delay nobody.
-    this.#nextAt = tookMs < 5 ? -Infinity : startedAt + SHARE * tookMs;
-    this.#tellSight();
+    if (tookMs < 5) return;
+    this.#resting = setTimeout(() => {
+      this.#resting = null;
+      if (this.#arrangement !== this.#held.book.arrangement) this.#tell();
+    }, SHARE * tookMs);
   }
 
   #tellSight(): void {

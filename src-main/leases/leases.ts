@@ -14,6 +14,7 @@ import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
 import { hexId } from '../etcd/ids';
+import type { Jobs } from '../jobs/jobs';
 import { AttachedKeys } from './attached-keys';
 import { ConnectionLeases } from './connection-leases';
 import {
@@ -26,23 +27,34 @@ import {
 } from './etcdctl';
 import { followedLease } from './followed-lease';
 import { LeaseView } from './lease-view';
+import { revokeAll } from './revoke-all';
 import type { LeaseSource } from './source';
 
 export interface LeasesOptions {
   /** NOT_FOUND when the connection does not exist. */
   readonly source: (connection: ConnectionRef) => LeaseSource;
   readonly recorder: Recorder;
+  readonly jobs: Pick<Jobs, 'run'>;
   readonly log: Log;
   /** Milliseconds, monotonic; for tests. */
   readonly clock?: () => number;
 }
+
+interface OpenList {
+  readonly connection: ConnectionRef;
+  readonly view: LeaseView;
+  marked: readonly bigint[] | null;
+}
+
+/** The etcdctl log gets only the first revocations of a job; thousands would push everything else out. */
+const RECORDED_REVOKES = 20;
 
 /** The leases of all connections, and the actions on them. IDs are hex, as in the contract. */
 export class Leases implements Disposable {
   readonly #options: LeasesOptions;
   readonly #clock: () => number;
   readonly #leases: PerConnection<ConnectionLeases>;
-  readonly #views = new Map<string, LeaseView>();
+  readonly #views = new Map<string, OpenList>();
 
   constructor(options: LeasesOptions) {
     this.#options = options;
@@ -59,20 +71,20 @@ export class Leases implements Disposable {
   /** A list of leases, known by its name until it is disposed of. */
   view({ connection, list, ...order }: LeasesQuery): LeaseView {
     const view = new LeaseView(this.#of(connection), order, () => {
-      if (this.#views.get(list) === view) this.#views.delete(list);
+      if (this.#views.get(list)?.view === view) this.#views.delete(list);
     });
-    this.#views.set(list, view);
+    this.#views.set(list, { connection, view, marked: null });
     return view;
   }
 
   /** Declares that rows `[from, to)` of a list are in sight. Does nothing when the list is closed. */
   look(list: string, from: number, to: number): void {
-    this.#views.get(list)?.look(from, to);
+    this.#views.get(list)?.view.look(from, to);
   }
 
   /** The row of a lease in a list; null when it is not there. */
   find(list: string, id: string): number | null {
-    return this.#views.get(list)?.find(idOf(id)) ?? null;
+    return this.#views.get(list)?.view.find(idOf(id)) ?? null;
   }
 
   /** The lease, kept up to date while it has listeners. */
@@ -147,6 +159,36 @@ export class Leases implements Disposable {
     leases.stopKeepAlive(idOf(id));
     leases.ended(idOf(id));
     return { kind: 'revoked' };
+  }
+
+  /** Marks the leases that a list shows now, and counts them. NOT_FOUND. */
+  mark(list: string): number {
+    const open = this.#views.get(list);
+    if (!open) throw new Failure('NOT_FOUND', { what: 'list', name: list });
+    open.marked = open.view.ids;
+    return open.marked.length;
+  }
+
+  /** Starts a job that revokes the marked leases, and returns its ID. NOT_FOUND. */
+  revokeMarked(list: string): string {
+    const open = this.#views.get(list);
+    if (!open?.marked) throw new Failure('NOT_FOUND', { what: 'list', name: list });
+    const { connection, marked } = open;
+    open.marked = null;
+    const leases = this.#of(connection);
+    const told = new Set(marked.slice(0, RECORDED_REVOKES));
+    const revoke = async (id: bigint, signal: AbortSignal) => {
+      const send = () => leases.source.revoke(id, signal);
+      await (told.has(id) ? this.#recorded(connection, revokeCommand(hexId(id)), send) : send());
+      leases.stopKeepAlive(id);
+      leases.ended(id);
+    };
+    return this.#options.jobs.run({
+      kind: 'revokeLeases',
+      about: {},
+      connection,
+      work: (report) => revokeAll(marked, (id) => revoke(id, report.signal), report),
+    }).id;
   }
 
   /** Disposes of the leases of connections that are gone. */

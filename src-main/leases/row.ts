@@ -5,10 +5,10 @@ import type { TrackedLease } from './tracked-lease';
 
 /** The row of a lease at an instant of the engine's clock. */
 export function rowOf(
-  { id, expiry, grantedTtl, keys }: TrackedLease,
+  { id, expiry, grantedTtl, keys, firstKey }: TrackedLease,
   keepAlive: KeepAliveState | null,
   at: number,
 ): LeaseRow {
   const life = expiry && grantedTtl !== null ? { grantedTtl, remainingMs: expectedAt(expiry) - at } : null;
-  return { id: hexId(id), life, at, keys, keepAlive };
+  return { id: hexId(id), life, at, keys, firstKey, keepAlive };
 }

@@ -43,6 +43,14 @@ export function nextAsk({ askedAt, expiry, overdueAnswers, countAt }: AskState, 
   return Math.min(atEnd, askedAt + SIGHT_MS, Math.max(countAt, askedAt + SOONEST_MS));
 }
 
+/** Leases out of sight are asked for again so many times a second at most, all together. */
+const UNSEEN_RATE = 500;
+
+/** As `nextAsk` for a lease out of sight, but later when it is one of so many that etcd would feel it. */
+export function nextAskAmong(lease: AskState, count: number): number {
+  return Math.max(nextAsk(lease, false), (lease.askedAt ?? -Infinity) + (count / UNSEEN_RATE) * 1000);
+}
+
 /** When to count the keys of a lease in sight next, given the count of `askedAt`. */
 export function nextCount(keys: number | 'denied', askedAt: number): number {
   return askedAt + (keys === 'denied' ? DENIED_MS : Math.max(KEYS_MS, keys * KEYS_MS_EACH));

@@ -1,23 +1,18 @@
+import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
 import type { EtcdClient } from '../etcd/links/client';
 import { Lease } from '../etcd/gen/lease_pb';
 import { hexId } from '../etcd/ids';
-import { firstLeases, rawLeases } from '../etcd/calls/raw-leases';
+import { range } from '../etcd/calls/kv';
 import { grantLease, keepAliveOnce, type LeaseLife, revokeLease } from '../etcd/calls/lease';
-
-/** The existing leases, as one member knows them. */
-export interface LeaseListing {
-  readonly ids: readonly bigint[];
-  /** All leases: `ids` has MAX_LEASES at most. */
-  readonly total: number;
-  /** That member's Raft term: a new leader restarts the count of all leases. */
-  readonly term: bigint;
-}
+import { type LeaseListing, leaseLister } from './listing';
 
 /** A source of leases: a cluster, or a test's. Failures are `Failure`s. */
 export interface LeaseSource {
   /** TOO_OLD_FOR before etcd 3.3. */
   list(signal: AbortSignal): Promise<LeaseListing>;
+  /** The leases of the keys that start with `prefix`. PERMISSION_DENIED, LEASE_SEARCH_TOO_WIDE. */
+  ofKeys(prefix: Uint8Array, signal: AbortSignal): Promise<ReadonlySet<bigint>>;
   /** LEASE_NOT_FOUND; with `keys` also PERMISSION_DENIED. */
   timeToLive(id: bigint, options: { keys: boolean; signal?: AbortSignal | undefined }): Promise<LeaseLife>;
   grant(
@@ -39,9 +34,8 @@ const UNCOUNTED_TTL = 9_200_000_000;
 export function leaseSource(client: () => EtcdClient): LeaseSource {
   client();
   return {
-    async list(signal) {
-      return firstLeases(await client().call(rawLeases, {}, { signal }), signal);
-    },
+    list: leaseLister(client),
+    ofKeys: (prefix, signal) => leasesOfKeys(client(), prefix, signal),
     async timeToLive(id, { keys, signal }) {
       const options = signal ? { signal } : {};
       const answer = await client().call(Lease.method.leaseTimeToLive, { ID: id, keys }, options);
@@ -56,4 +50,28 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
     keepAlive: (id, signal) => keepAliveOnce(client(), id, signal ? { signal } : {}),
     revoke: (id, unsent) => revokeLease(client(), id, { unsent }),
   };
+}
+
+/** Keys that one search reads at most, and in one call. */
+const SEARCHED_KEYS = 10_000;
+const PAGE = 250;
+
+/** Reads the values, too: with `keys_only`, etcd 3.7 answers from its index, which has no leases. */
+async function leasesOfKeys(
+  client: EtcdClient,
+  prefix: Uint8Array,
+  signal: AbortSignal,
+): Promise<ReadonlySet<bigint>> {
+  const all = { key: prefix, rangeEnd: prefixEnd(prefix) };
+  const counted = await range(client, { ...all, countOnly: true }, { signal });
+  const count = Number(counted.count);
+  if (count > SEARCHED_KEYS) throw new Failure('LEASE_SEARCH_TOO_WIDE', { count, limit: SEARCHED_KEYS });
+  const page = { ...all, limit: BigInt(PAGE), revision: counted.header?.revision ?? 0n };
+  const leases = new Set<bigint>();
+  for (let read = 0, key = prefix; read < count; read += PAGE) {
+    const { kvs } = await range(client, { ...page, key }, { signal });
+    for (const { lease } of kvs) leases.add(lease);
+    key = Buffer.concat([kvs.at(-1)?.key ?? key, Uint8Array.of(0)]);
+  }
+  return leases;
 }

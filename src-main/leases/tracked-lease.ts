@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type AttachedKey, LEASE_KEY_BYTES } from '@shared/contract/leases';
 import { hexId } from '../etcd/ids';
 import { type Asked, type Expiry, expectedAt, narrowed } from './expiry';
 import { AGAIN_MS, type AskState, nextCount } from './schedule';
@@ -14,6 +16,10 @@ export class TrackedLease implements AskState {
   /** Seconds. */
   grantedTtl: number | null = null;
   keys: number | 'denied' | null = null;
+  firstKey: AttachedKey | null = null;
+  /** When the last listing that had it was requested. */
+  listedAt = -Infinity;
+  isGone = false;
   overdueAnswers = 0;
   /** When to count its keys next, if it is in sight then. */
   countAt = -Infinity;
@@ -44,11 +50,28 @@ export class TrackedLease implements AskState {
     this.countAt = Math.max(this.countAt, askedAt + AGAIN_MS);
   }
 
-  /** Applies the number of attached keys. Returns whether it changed. */
-  hearKeys(keys: number | 'denied', askedAt: number): boolean {
-    const before = this.keys;
-    this.keys = keys;
-    this.countAt = nextCount(keys, askedAt);
-    return keys !== before;
+  /** Applies the attached keys, which come unordered. Returns whether the change is visible. */
+  hearKeys(keys: readonly Uint8Array[] | 'denied', askedAt: number): boolean {
+    const before = [this.keys, this.firstKey];
+    this.keys = keys === 'denied' ? keys : keys.length;
+    this.firstKey = keys === 'denied' || keys.length === 0 ? null : shownKey(keys.reduce(lower));
+    // A client writes its keys just after the grant, so the first count may have come too soon.
+    this.countAt = this.keys === 0 && before[0] === null ? askedAt + AGAIN_MS : nextCount(this.keys, askedAt);
+    return !isDeepStrictEqual(before, [this.keys, this.firstKey]);
   }
+
+  /** Nobody asks for it any more, so a renewal would go unnoticed. The granted TTL never changes. */
+  forgetEnd(): void {
+    this.askedAt = null;
+    this.expiry = null;
+  }
+}
+
+/** A key as a window gets it. A copy, so that it does not keep etcd's whole answer in memory. */
+export function shownKey(key: Uint8Array): AttachedKey {
+  return { key: new Uint8Array(key.subarray(0, LEASE_KEY_BYTES)), size: key.length };
+}
+
+function lower(some: Uint8Array, other: Uint8Array): Uint8Array {
+  return Buffer.compare(some, other) <= 0 ? some : other;
 }

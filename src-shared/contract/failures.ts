@@ -301,6 +301,10 @@ const single = {
   LEASE_EXISTS: v.object({ lease: v.string() }),
   /** The time to live is longer than etcd accepts. Seconds. */
   LEASE_TTL_TOO_LARGE: v.object({ seconds: v.number() }),
+  /** A lease of `ttl` seconds was gone when a renewal got through, `seconds` after the one before. */
+  LEASE_RENEWED_TOO_LATE: v.object({ ttl: v.number(), seconds: v.number() }),
+  /** More keys start with the text of a search for leases than are read for it. */
+  LEASE_SEARCH_TOO_WIDE: v.object({ count: v.number(), limit: v.number() }),
   /** The database has reached its quota: writes are refused until space is freed and the alarm disarmed. */
   NO_SPACE: v.object({ endpoint: v.string() }),
   /** The requested revision is gone for good; `compacted` is the oldest one left, null when not known. Decimal. */

@@ -3,6 +3,7 @@ import { live, procedure } from './base';
 import { connectionRef } from './connection-ref';
 import { failureValue, type FailureValue } from './failures';
 import { keysJobs } from './keys';
+import { leasesJobs } from './leases';
 import { toolchainJobs } from './toolchain';
 
 /** The data of a text. */
@@ -16,7 +17,7 @@ interface KindOfJob {
 }
 
 /** All kinds of jobs. Each area declares its own in its file; the window has a text for each state and step. */
-export const jobKinds = { ...toolchainJobs, ...keysJobs } as const satisfies Readonly<
+export const jobKinds = { ...toolchainJobs, ...keysJobs, ...leasesJobs } as const satisfies Readonly<
   Record<string, KindOfJob>
 >;
 
@@ -31,7 +32,7 @@ export type JobSteps<K extends JobKind> = {
     : never;
 };
 
-export const jobUnits = ['bytes', 'keys', 'steps'] as const;
+export const jobUnits = ['bytes', 'keys', 'leases', 'steps'] as const;
 
 export const jobProgress = v.object({
   done: v.number(),

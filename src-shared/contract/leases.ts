@@ -28,9 +28,15 @@ export const keepAliveState = v.variant('kind', [
 ]);
 export type KeepAliveState = v.InferOutput<typeof keepAliveState>;
 
+/** Maximum bytes of a key in a row of attached keys. */
+export const LEASE_KEY_BYTES = 1024;
+/** The first bytes of a key, at most `LEASE_KEY_BYTES`, and its full size. */
+export const attachedKey = v.object({ key: bytes, size: count });
+export type AttachedKey = v.InferOutput<typeof attachedKey>;
+
 export const leaseRow = v.object({
   id: leaseId,
-  /** Its remaining time; null until etcd was asked. */
+  /** Its remaining time; null until etcd was asked. Of thousands, only those in sight are asked for. */
   life: v.nullable(
     v.object({
       /** The granted TTL, in seconds. */
@@ -43,6 +49,8 @@ export const leaseRow = v.object({
   at: v.number(),
   /** The number of attached keys: null until asked for, `denied` when the user may not read them all. */
   keys: v.nullable(v.union([count, v.literal('denied')])),
+  /** The lowest of its keys, which tells whose lease it is; null when none is known. */
+  firstKey: v.nullable(attachedKey),
   /** null when this app does not keep it alive. */
   keepAlive: v.nullable(keepAliveState),
 });
@@ -66,10 +74,14 @@ export const leasesQuery = v.object({
   /** Leases whose value is not known yet come last. */
   sort: v.picklist(leaseSorts),
   descending: v.boolean(),
-  /** Shows only leases with these digits in their 16-digit hex ID, or with this decimal ID; '' for all. */
+  /** An ID, the start of a key, or a TTL: see `readLeaseSearch`; '' for all. LEASE_SEARCH_TOO_WIDE. */
   search: v.string(),
 });
 export type LeasesQuery = v.InferOutput<typeof leasesQuery>;
+
+/** A lease whose time ran out while it was in sight, and the keys that it had last. */
+export const ranOutLease = v.object({ id: leaseId, at, keys: count, firstKey: v.nullable(attachedKey) });
+export type RanOutLease = v.InferOutput<typeof ranOutLease>;
 
 export const leasesStatus = v.object({
   phase: v.variant('kind', [
@@ -82,14 +94,14 @@ export const leasesStatus = v.object({
   count,
   /** Leases kept alive, and those that could not be, until the user has acknowledged it. */
   keepAlives: v.array(v.object({ id: leaseId, state: keepAliveState })),
+  /** Leases that etcd has yet to be asked for, before order and search are complete. */
+  unread: count,
+  /** When a new leader was last noticed, which restarts the count of all leases; null for never. */
+  newLeaderAt: v.nullable(at),
+  /** The latest few, newest first. */
+  ranOut: v.array(ranOutLease),
 });
 export type LeasesStatus = v.InferOutput<typeof leasesStatus>;
-
-/** Maximum bytes of a key in a row of attached keys. */
-export const LEASE_KEY_BYTES = 1024;
-/** The first bytes of a key, at most `LEASE_KEY_BYTES`, and its full size. */
-export const attachedKey = v.object({ key: bytes, size: count });
-export type AttachedKey = v.InferOutput<typeof attachedKey>;
 
 const ofLease = { connection: connectionRef, id: leaseId };
 const ofList = { list: v.string() };
@@ -104,10 +116,20 @@ export const revokeResult = v.variant('kind', [
 ]);
 export type RevokeResult = v.InferOutput<typeof revokeResult>;
 
+export const leasesJobs = {
+  /** Revokes leases. `count` are gone, including those that ended before their turn. */
+  revokeLeases: {
+    about: v.object({}),
+    steps: { revoking: v.object({}) },
+    result: v.object({ count }),
+  },
+} as const;
+
 /**
  * The leases of a connection. All windows share the data; etcd is not asked while nobody uses it. Leases are
  * listed every second (by any member, since etcd 3.3). The remaining time of a lease comes from the leader,
  * through any member: it is requested once, every second while the lease is in sight, and when it should end.
+ * Thousands of leases are listed by the leader, which sorts them by their end; then only those in sight are requested.
  */
 export const leases = {
   status: live(v.object({ connection: connectionRef }), leasesStatus),
@@ -146,4 +168,8 @@ export const leases = {
    * LEASE_NOT_FOUND.
    */
   revoke: procedure.input(v.object({ ...ofLease, confirmed: v.nullable(count) })).output(revokeResult),
+  /** Marks the leases that a list shows now, in place of those marked before, and counts them. NOT_FOUND. */
+  mark: procedure.input(v.object(ofList)).output(v.object({ count })),
+  /** Starts a job that revokes the marked leases, and none that came later. NOT_FOUND when the list has no marks. */
+  revokeMarked: procedure.input(v.object(ofList)).output(v.object({ job: v.string() })),
 };

@@ -3,6 +3,7 @@ import { bootstrap } from './bootstrap';
 import { failover } from './failover';
 import { kills } from './kills';
 import { lag } from './lag';
+import { leases } from './leases';
 import { link } from './link';
 import { list } from './list';
 import { start } from './start';
@@ -16,6 +17,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   failover,
   kills,
   lag,
+  leases,
   link,
   list,
   timeline,
@@ -24,7 +26,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
 };
 
 /** They measure the engine's event loop with a script that Node preloads, which Electron cannot do. */
-const SERVED_ONLY: ReadonlySet<string> = new Set(['kills', 'lag', 'watch']);
+const SERVED_ONLY: ReadonlySet<string> = new Set(['kills', 'lag', 'leases', 'watch']);
 
 /** Runs the named benches, or all when none is named, one after the other. Returns the exit code. */
 export async function run(names: readonly string[]): Promise<number> {

@@ -6,6 +6,7 @@ import { silentLog } from '../../src-main/base/log';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
 import { EtcdClient } from '../../src-main/etcd/links/client';
 import { put } from '../../src-main/etcd/calls/kv';
+import { Jobs } from '../../src-main/jobs/jobs';
 import { Leases } from '../../src-main/leases/leases';
 import { leaseSource } from '../../src-main/leases/source';
 import { implementer } from '../../src-main/rpc/implementer';
@@ -48,6 +49,7 @@ describe.each(transports)('leases over %s', (_name, serve) => {
     cluster = await startCluster({ size: 1 });
     etcd = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
     leases = new Leases({
+      jobs: new Jobs({ log: silentLog }),
       source: () => leaseSource(() => etcd),
       recorder: new CommandLog(),
       log: silentLog,

@@ -12,6 +12,7 @@ import { EtcdClient } from '../../src-main/etcd/links/client';
 import { put } from '../../src-main/etcd/calls/kv';
 import { plainSecurity } from '../../src-main/etcd/tls/security';
 import { noTokens, type Tokens, UserTokens } from '../../src-main/etcd/links/token';
+import { Jobs } from '../../src-main/jobs/jobs';
 import { Leases } from '../../src-main/leases/leases';
 import { type LeaseSource, leaseSource } from '../../src-main/leases/source';
 import { cleanEnv } from '../support/etcd/clean-env';
@@ -36,7 +37,12 @@ function leasesOf(
   const client = new EtcdClient({ endpoints: cluster.endpoints, credentials, log: silentLog });
   const recorder = new CommandLog();
   const source = wrap(leaseSource(() => client));
-  const leases = new Leases({ source: () => source, recorder, log: silentLog });
+  const leases = new Leases({
+    jobs: new Jobs({ log: silentLog }),
+    source: () => source,
+    recorder,
+    log: silentLog,
+  });
   open.push(client, leases);
   return {
     client,

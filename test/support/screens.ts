@@ -215,8 +215,16 @@ export const screens: readonly Screen[] = [
     },
   },
   {
+    name: 'leases-revoke-listed',
+    show: async ({ page }) => {
+      await page.getByRole('button', { name: 'Revoke listed…' }).click();
+      await page.getByLabel(/^Type \d+ to confirm/).waitFor();
+    },
+  },
+  {
     name: 'leases-grant',
     show: async ({ page }) => {
+      await page.keyboard.press('Escape');
       await page
         .getByRole('button', { name: /^Grant/ })
         .first()

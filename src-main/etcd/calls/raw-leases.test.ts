@@ -13,7 +13,7 @@ const read = async (bytes: Uint8Array, signal?: AbortSignal) => {
 };
 
 function answer(ids: readonly bigint[]): Uint8Array {
-  const message = { header: { raftTerm: 7n }, leases: ids.map((ID) => ({ ID })) };
+  const message = { header: { raftTerm: 7n, memberId: 3n }, leases: ids.map((ID) => ({ ID })) };
   return toBinary(LeaseLeasesResponseSchema, create(LeaseLeasesResponseSchema, message));
 }
 
@@ -22,7 +22,7 @@ describe('the answer of a raw listing of leases', () => {
     const id = fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n).filter((each) => each !== 0n);
     await fc.assert(
       fc.asyncProperty(fc.array(id), async (ids) => {
-        expect(await read(answer(ids))).toEqual({ ids, total: ids.length, term: 7n });
+        expect(await read(answer(ids))).toEqual({ ids, total: ids.length, term: 7n, member: 3n });
       }),
     );
   });

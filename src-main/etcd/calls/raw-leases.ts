@@ -3,7 +3,7 @@ import type { BytesValue, BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { MAX_LEASES } from '@shared/contract/leases';
 import { inSlices } from '../../base/pace/slices';
 import { Damaged, Fields } from '../fields';
-import { ResponseHeaderSchema } from '../gen/header_pb';
+import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
 import type { LeaseLeasesRequestSchema } from '../gen/lease_pb';
 import { Lease } from '../gen/lease_pb';
 import { MOST_OTHER_FIELDS } from '../limits';
@@ -25,20 +25,22 @@ const ID = 1;
 
 /** The answer of `rawLeases`. */
 export interface FirstLeases {
-  /** At most MAX_LEASES; of more, those with the lowest IDs, in etcd's order, which differs from call to call. */
+  /** At most MAX_LEASES; of more, those with the lowest IDs, in the order of the answer. */
   readonly ids: readonly bigint[];
   /** All leases. */
   readonly total: number;
   readonly term: bigint;
+  /** The member that answered. */
+  readonly member: bigint;
 }
 
 /** Reads the answer in slices. Rejects as `signal` does. */
 export async function firstLeases({ value: bytes }: BytesValue, signal?: AbortSignal): Promise<FirstLeases> {
   const lowest = new Lowest(MAX_LEASES);
-  let term = 0n;
+  let header = { raftTerm: 0n, memberId: 0n };
   await eachMessage(bytes, signal, ({ no, start, end }) => {
     if (no === LEASES) lowest.add(idIn(bytes, start, end).value);
-    else term = termIn(bytes, start, end);
+    else header = headerIn(bytes, start, end);
   });
   const { highest } = lowest;
   const ids: bigint[] = [];
@@ -47,7 +49,7 @@ export async function firstLeases({ value: bytes }: BytesValue, signal?: AbortSi
     const id = idIn(bytes, start, end);
     if (id.value <= highest) ids.push(id.int64);
   });
-  return { ids, total: lowest.added, term };
+  return { ids, total: lowest.added, term: header.raftTerm, member: header.memberId };
 }
 
 /** The lowest of numbers. */
@@ -103,11 +105,11 @@ function eachMessage(
 /** Throws Damaged. */
 function isRead({ no, start, end }: Fields, bytes: Uint8Array): void {
   if (no === LEASES) idIn(bytes, start, end);
-  else termIn(bytes, start, end);
+  else headerIn(bytes, start, end);
 }
 
-function termIn(bytes: Uint8Array, start: number, end: number): bigint {
-  return decoded(ResponseHeaderSchema, bytes.subarray(start, end)).raftTerm;
+function headerIn(bytes: Uint8Array, start: number, end: number): ResponseHeader {
+  return decoded(ResponseHeaderSchema, bytes.subarray(start, end));
 }
 
 /** The field with the ID; 0 is none. */

@@ -37,7 +37,14 @@ const [kept, ended]: LeasesStatus['keepAlives'] = [
 ];
 
 function textWith(keepAlives: LeasesStatus['keepAlives']): string {
-  leases.state.value = { phase: { kind: 'live' }, count: keepAlives.length, keepAlives };
+  leases.state.value = {
+    phase: { kind: 'live' },
+    count: keepAlives.length,
+    keepAlives,
+    unread: 0,
+    newLeaderAt: null,
+    ranOut: [],
+  };
   const UiDialog = { template: '<div><slot /><slot name="footer" /></div>' };
   return mount(DeleteConnection, {
     props: { open: true, connection },

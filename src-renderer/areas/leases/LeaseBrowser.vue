@@ -14,14 +14,16 @@ import UiFailure from '../../ui/UiFailure.vue';
 import ListView from '../../lists/ListView.vue';
 import { useLeaseClock } from './time/clock';
 import { leaseCell } from './columns';
-import { type LeaseSubject, useLeaseActions } from './lease-actions';
+import { type LeaseSubject, useLeaseActions, useShownActions } from './lease-actions';
 import EndedKeepAlives from './EndedKeepAlives.vue';
 import GrantLease from './GrantLease.vue';
 import LeaseDetails from './LeaseDetails.vue';
 import { useLeaseList } from './lease-list';
 import LeaseLine from './LeaseLine.vue';
+import LeaseNews from './LeaseNews.vue';
 import LeaseToolbar from './LeaseToolbar.vue';
 import RevokeLease from './RevokeLease.vue';
+import RevokeShown from './RevokeShown.vue';
 import { useLeases } from './store';
 
 /** The leases of one connection with their countdowns, and the details of the chosen one. */
@@ -29,7 +31,7 @@ const { connection } = defineProps<{ connection: ConnectionRef }>();
 const stopped = useStoppedCluster();
 const leases = useLeases();
 const clock = useLeaseClock();
-const { list, columns, active, choose } = useLeaseList(clock);
+const { name, list, columns, active, choose } = useLeaseList(clock);
 const { length, version, stale, error } = list;
 const toolbar = useTemplateRef<{ readonly focusSearch: () => void }>('toolbar');
 const lines = useTemplateRef<{ readonly focus: () => void }>('lines');
@@ -42,6 +44,8 @@ const actions = useLeaseActions((id) => {
   revoking.value = id;
   isRevoking.value = true;
 });
+const isRevokingShown = ref(false);
+const shownActions = useShownActions(() => (isRevokingShown.value = true));
 /** The lease whose details are open, as the palette needs it. */
 const chosen = computed<LeaseSubject | null>(() => {
   const id = leases.selected;
@@ -66,6 +70,7 @@ registerCommands(() => {
       run: () => toolbar.value?.focusSearch(),
     },
     ...actions.commands(group, chosen.value),
+    ...shownActions.commands(group, length.value),
   ];
 });
 const phase = computed(() => leases.state?.phase ?? null);
@@ -80,7 +85,10 @@ const trouble = computed(() => {
   const lasts = refused.value.code === 'PERMISSION_DENIED' || refused.value.code === 'TOO_OLD_FOR';
   return lasts || length.value === 0 ? refused.value : null;
 });
-const isEmpty = computed(() => length.value === 0 && version.value > 0 && phase.value?.kind === 'live');
+const isEmpty = computed(() => {
+  if (length.value > 0 || version.value === 0 || leases.state?.phase.kind !== 'live') return false;
+  return leases.search.trim() === '' ? leases.state.count === 0 : leases.state.unread === 0;
+});
 
 const remainingOf = (lease: LeaseRow | undefined) => (lease ? clock.remaining(lease) : null);
 
@@ -102,7 +110,13 @@ function closeDetails(): void {
 
 <template>
   <div class="flex h-full min-h-0 flex-col bg-canvas">
-    <LeaseToolbar ref="toolbar" :length="length" :stale="stale && version > 0" @grant="granting = true" />
+    <LeaseToolbar
+      ref="toolbar"
+      :actions="shownActions"
+      :length="length"
+      :stale="stale && version > 0"
+      @grant="granting = true"
+    />
     <EndedKeepAlives class="m-3" />
     <StoppedCluster v-if="stopped" class="m-3" :cluster="stopped" />
     <div v-else-if="error !== null || trouble !== null" class="m-3">
@@ -171,6 +185,13 @@ function closeDetails(): void {
         @close="closeDetails"
       />
     </div>
+    <LeaseNews :connection="connection" />
+    <RevokeShown
+      v-if="isRevokingShown"
+      v-model:open="isRevokingShown"
+      :list="name"
+      :search="leases.search.trim()"
+    />
     <GrantLease v-model:open="granting" :connection="connection" @granted="(id) => (leases.selected = id)" />
     <RevokeLease
       v-if="revoking !== null"

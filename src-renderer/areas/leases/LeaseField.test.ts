@@ -37,7 +37,14 @@ beforeEach(() => {
 afterEach(() => vi.useRealTimers());
 
 function lease(id: string, remainingMs: number, keys: LeaseRow['keys']): LeaseRow {
-  return { id, life: { grantedTtl: 7200, remainingMs }, at: performance.now(), keys, keepAlive: null };
+  return {
+    id,
+    life: { grantedTtl: 7200, remainingMs },
+    at: performance.now(),
+    keys,
+    firstKey: null,
+    keepAlive: null,
+  };
 }
 
 function show(text = '') {

@@ -4,7 +4,7 @@ import type { LeaseRow } from '@shared/contract/leases';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
-import { keysWords, type LeaseColumn } from './columns';
+import { firstKeyText, keysWords, type LeaseColumn } from './columns';
 import KeepAliveBadge from './KeepAliveBadge.vue';
 import { formatSeconds, timeLeft } from './time/lease-time';
 import TimeBar from '../../values/TimeBar.vue';
@@ -26,6 +26,7 @@ const spoken = computed(() => {
     parts.push(t('leases.spoken.left', { left: timeLeft(remainingMs), granted }));
   }
   if (typeof row.keys === 'number') parts.push(t('leases.spoken.keys', { n: keysWords(row) }, row.keys));
+  if (row.firstKey) parts.push(firstKeyText(row));
   if (row.keepAlive) parts.push(t(`leases.keepAlive.${row.keepAlive.kind}`));
   return formatList(parts);
 });
@@ -55,6 +56,9 @@ const spoken = computed(() => {
           :class="row.keys === 0 ? 'text-ink-faint' : ''"
           >{{ keysWords(row) }}</span
         >
+        <span v-else-if="column === 'firstKey'" class="cell font-mono text-xs text-ink-muted">{{
+          firstKeyText(row)
+        }}</span>
         <span v-else class="cell flex items-center">
           <KeepAliveBadge v-if="row.keepAlive" :state="row.keepAlive" />
         </span>

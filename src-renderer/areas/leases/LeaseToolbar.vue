@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { Clock, Plus } from '@lucide/vue';
+import { Clock, Plus, Trash2 } from '@lucide/vue';
 import { MAX_LEASES } from '@shared/contract/leases';
 import { computed, useTemplateRef } from 'vue';
+import type { Actions } from '../../actions/use-actions';
 import { failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import UiBadge from '../../ui/UiBadge.vue';
@@ -11,7 +12,11 @@ import { formatClock, formatNumber } from '../../words/format';
 import { useLeases } from './store';
 
 /** How many leases exist, whether that is current, and the button for a new one. */
-const { length, stale } = defineProps<{ length: number; stale: boolean }>();
+const { length, stale, actions } = defineProps<{
+  actions: Actions<number>;
+  length: number;
+  stale: boolean;
+}>();
 const emit = defineEmits<{ grant: [] }>();
 const leases = useLeases();
 const search = useTemplateRef<{ readonly focus: () => void }>('search');
@@ -24,6 +29,9 @@ const count = computed(() => {
   if (leases.search.trim() === '') return t('leases.count', { n: formatNumber(all) }, all);
   return t('leases.countOf', { n: formatNumber(length), all: formatNumber(all) });
 });
+/** Fewer unread leases are read before anybody could read their number. */
+const UNREAD_TOLD = 100;
+const unread = computed(() => leases.state?.unread ?? 0);
 /** Why the list may be out of date; null when it is current. */
 const doubt = computed(() => {
   const phase = leases.state?.phase;
@@ -59,15 +67,25 @@ const doubt = computed(() => {
     >
       <UiBadge tone="warn" :icon="Clock">{{ t('leases.stale') }}</UiBadge>
     </span>
-    <span class="flex-1"></span>
+    <span class="min-w-0 flex-1 truncate text-sm text-ink-muted">{{
+      unread > UNREAD_TOLD ? t('leases.unread', { n: formatNumber(unread) }) : ''
+    }}</span>
     <UiSearchInput
       ref="search"
       v-model="leases.search"
       mono
-      class="w-56 min-w-28 shrink"
+      class="w-64 min-w-28 shrink"
       :label="t('leases.search')"
       :placeholder="t('leases.searchHint')"
     />
+    <UiButton
+      class="destroys"
+      :icon="Trash2"
+      :disabled="length === 0 || actions.hindrance('revokeShown', length) !== null"
+      :data-hint="actions.hindrance('revokeShown', length)"
+      @click="actions.run('revokeShown', length)"
+      >{{ t('leases.revokeShown.open') }}</UiButton
+    >
     <UiButton variant="primary" :icon="Plus" @click="emit('grant')">{{ t('leases.grant.open') }}</UiButton>
   </div>
 </template>

@@ -23,6 +23,8 @@ const { state: followed } = fakeLive(calls.lease);
 const { state: members } = fakeLive(fakeEngine.members.watch);
 const { rows, asked } = fakeList(calls);
 fakeLive(fakeEngine.settings.watch);
+fakeLive(fakeEngine.jobs.watch);
+const noNews = { unread: 0, newLeaderAt: null, ranOut: [] };
 const { rows: attached } = fakeList(calls.attached);
 const shown = reactive<StorePart<typeof useConnection, 'ref' | 'ready' | 'cluster'>>({
   ref: null,
@@ -56,14 +58,22 @@ beforeEach(() => {
   calls.find.mockResolvedValue(null);
   shown.ref = { kind: 'local', cluster: 'c1' };
   shown.cluster = null;
-  status.value = { phase: { kind: 'live' }, count: 2, keepAlives: [] };
+  status.value = { ...noNews, phase: { kind: 'live' }, count: 2, keepAlives: [] };
   rows.value = [lease('7b', 42_300, { keys: 3 }), lease('694da209a43e8603', 3_605_000)];
 });
 afterEach(() => vi.useRealTimers());
 
 function lease(id: string, remainingMs: number, more: Partial<LeaseRow> = {}): LeaseRow {
   const grantedTtl = remainingMs > 60_000 ? 7200 : 60;
-  return { id, life: { grantedTtl, remainingMs }, at: performance.now(), keys: 0, keepAlive: null, ...more };
+  return {
+    id,
+    life: { grantedTtl, remainingMs },
+    at: performance.now(),
+    keys: 0,
+    firstKey: null,
+    keepAlive: null,
+    ...more,
+  };
 }
 
 function area() {
@@ -110,7 +120,7 @@ describe('the list', () => {
 
   it('counts down between the signals of the engine, and says when a lease is about to end', async () => {
     const view = area();
-    vi.advanceTimersByTime(2400);
+    vi.advanceTimersByTime(3000);
     await nextTick();
     expect(optionTexts(view)[0]).toContain('39 s');
     vi.advanceTimersByTime(40_200);
@@ -142,7 +152,7 @@ describe('the list', () => {
   it('says that a local cluster is stopped, with a button that starts it', async () => {
     const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
     const phase = { kind: 'failing', since: '2026-11-23T10:00:00.000Z', failure } as const;
-    status.value = { phase, count: 0, keepAlives: [] };
+    status.value = { ...noNews, phase, count: 0, keepAlives: [] };
     rows.value = [];
     shown.cluster = sampleCluster([{ kind: 'stopped' }]);
     const view = area();
@@ -157,7 +167,7 @@ describe('the list', () => {
 
   it('says that the quorum is lost while they are still asked for', async () => {
     rows.value = [];
-    status.value = { phase: { kind: 'loading' }, count: 0, keepAlives: [] };
+    status.value = { ...noNews, phase: { kind: 'loading' }, count: 0, keepAlives: [] };
     const view = area();
     await flushPromises();
     expect(view.text()).not.toContain('knows of no leader');
@@ -171,21 +181,21 @@ describe('the list', () => {
   it('says when no member could be asked, and keeps counting down', () => {
     const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
     const phase = { kind: 'failing', since: '2026-11-23T10:00:00.000Z', failure } as const;
-    status.value = { phase, count: 2, keepAlives: [] };
+    status.value = { ...noNews, phase, count: 2, keepAlives: [] };
     const view = area();
     expect(view.find('[role=toolbar]').text()).toContain('not up to date');
     expect(optionTexts(view)).toHaveLength(2);
   });
 
   it('says how many of very many leases it shows', () => {
-    status.value = { phase: { kind: 'live' }, count: 1_000_000, keepAlives: [] };
+    status.value = { ...noNews, phase: { kind: 'live' }, count: 1_000_000, keepAlives: [] };
     expect(area().find('[role=toolbar]').text()).toContain('the first 100,000 of 1,000,000 by ID');
   });
 
   it('says what the user has no permission to see', () => {
     const data = { user: 'ada', action: 'LeaseLeases', key: null };
     const phase = { kind: 'failing', since: '', failure: { code: 'PERMISSION_DENIED', data } } as const;
-    status.value = { phase, count: 0, keepAlives: [] };
+    status.value = { ...noNews, phase, count: 0, keepAlives: [] };
     rows.value = [];
     const view = area();
     expect(view.text()).toContain('ada');
@@ -193,6 +203,7 @@ describe('the list', () => {
   });
 
   it('says what to do when there is none', async () => {
+    status.value = { ...noNews, phase: { kind: 'live' }, count: 0, keepAlives: [] };
     rows.value = [];
     const view = area();
     expect(view.text()).toContain('No leases');
@@ -254,7 +265,7 @@ describe('a lease', () => {
   it('whose keep-alive failed is reported until the user dismisses it', async () => {
     const failure = { code: 'LEASE_NOT_FOUND', data: { lease: '7b' } } as const;
     const state = { kind: 'ended', at: '2026-11-23T10:00:00.000Z', failure } as const;
-    status.value = { phase: { kind: 'live' }, count: 0, keepAlives: [{ id: '7b', state }] };
+    status.value = { ...noNews, phase: { kind: 'live' }, count: 0, keepAlives: [{ id: '7b', state }] };
     const view = area();
     expect(view.text()).toContain('A lease is no longer kept alive');
     await press(view, 'Dismiss');

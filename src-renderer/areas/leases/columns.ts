@@ -1,3 +1,4 @@
+import { toText } from '@shared/bytes';
 import { type LeaseRow, leaseSorts } from '@shared/contract/leases';
 import { leaseText } from '@shared/lease-id';
 import { t } from '../../i18n/text';
@@ -7,7 +8,7 @@ import type { Column } from '../../ui/list/columns';
 import { formatNumber } from '../../words/format';
 import { formatSeconds, secondsLeft, timeLeft } from './time/lease-time';
 
-export const leaseColumns = ['id', 'remaining', 'granted', 'keys', 'keepAlive'] as const;
+export const leaseColumns = ['id', 'remaining', 'granted', 'keys', 'keepAlive', 'firstKey'] as const;
 export type LeaseColumn = (typeof leaseColumns)[number];
 
 const looks: Readonly<Record<LeaseColumn, Omit<Column<string>, 'id' | 'title'>>> = {
@@ -16,6 +17,7 @@ const looks: Readonly<Record<LeaseColumn, Omit<Column<string>, 'id' | 'title'>>>
   granted: { width: 80, figures: true },
   keys: { width: 56, figures: true },
   keepAlive: { width: 96 },
+  firstKey: { width: 160, grows: 2 },
 };
 
 /** The columns of the leases of a connection; those that end first come first. */
@@ -36,6 +38,12 @@ export function keysWords({ keys }: LeaseRow): string {
   return keys === 'denied' ? t('leases.keysDenied') : formatNumber(keys);
 }
 
+/** The first key of a lease, or the start of a long one; '' when none is known. */
+export function firstKeyText({ firstKey }: Pick<LeaseRow, 'firstKey'>): string {
+  if (!firstKey) return '';
+  return toText(firstKey.key) + (firstKey.size > firstKey.key.length ? '…' : '');
+}
+
 /** A cell as it is copied: times in seconds where the value is exact. */
 export function leaseCell(row: LeaseRow, column: LeaseColumn, remainingMs: number | null): CopiedCell {
   switch (column) {
@@ -53,6 +61,8 @@ export function leaseCell(row: LeaseRow, column: LeaseColumn, remainingMs: numbe
       };
     case 'keys':
       return { text: keysWords(row), value: row.keys };
+    case 'firstKey':
+      return { text: firstKeyText(row) };
     case 'keepAlive':
       return {
         text: row.keepAlive ? t(`leases.keepAlive.${row.keepAlive.kind}`) : '',

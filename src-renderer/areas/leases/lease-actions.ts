@@ -66,3 +66,20 @@ export function useLeaseActions(revoke: (id: string) => void): Actions<LeaseSubj
   ];
   return useActions('leases', all);
 }
+
+/** The actions on all the leases that a list shows; their subject is how many these are. */
+export function useShownActions(revoke: () => void): Actions<number> {
+  return useActions<number>('leases', [
+    {
+      id: 'revokeShown',
+      section: 'revoke',
+      title: () => t('leases.revokeShown.open'),
+      command: t('leases.command.revokeShown'),
+      icon: Trash2,
+      writes: true,
+      destroys: true,
+      applies: (count) => count > 0,
+      run: revoke,
+    },
+  ]);
+}

@@ -63,5 +63,5 @@ export function useLeaseList(clock: LeaseClock) {
     { immediate: true },
   );
 
-  return { list: { ...list, row }, columns, active, choose };
+  return { name, list: { ...list, row }, columns, active, choose };
 }

@@ -22,6 +22,8 @@ export const useLeases = defineStore('leases', () => {
   );
 
   const search = ref('');
+  /** The `newLeaderAt` whose notice was dismissed. */
+  const seenLeaderAt = ref<string | null>(null);
 
   /** The lease whose details are open; only valid for its connection. */
   const chosen = ref<{ readonly connection: string; readonly id: string } | null>(null);
@@ -77,6 +79,7 @@ export const useLeases = defineStore('leases', () => {
     stale: feed.stale,
     ended,
     search,
+    seenLeaderAt,
     selected,
     /** Whether an action of this name (`renew`, `keep`) is running on that lease. */
     busy: (name: string, id: string) => underWay.has(`${name} ${id}`),

@@ -280,6 +280,14 @@ export default {
     what: 'A lease with the ID {lease} already exists.',
     next: 'Choose another ID, or leave it empty to let etcd choose.',
   },
+  LEASE_RENEWED_TOO_LATE: {
+    what: 'The renewal came too late: none got through for {seconds} s, and the lease lasted {ttl} s. Its keys are deleted.',
+    next: 'Grant a new lease and write its keys again.',
+  },
+  LEASE_SEARCH_TOO_WIDE: {
+    what: '{count} keys start with this text, and a search reads {limit} at most.',
+    next: 'Type more of the key.',
+  },
   LEASE_TTL_TOO_LARGE: {
     what: 'A lease cannot live for {seconds} seconds.',
     next: 'etcd’s limit is 9,000,000,000 seconds.',

@@ -16,7 +16,7 @@ export default {
   clearEnded: 'Clear ended',
   tookTime: 'took {time}',
   amount: '{done} of {total}',
-  unit: { keys: '{n} key | {n} keys', steps: '{n} step | {n} steps' },
+  unit: { keys: '{n} key | {n} keys', leases: '{n} lease | {n} leases', steps: '{n} step | {n} steps' },
   rate: '{amount}/s',
   left: '{time} left',
   steps: 'Steps',
@@ -45,6 +45,14 @@ export default {
       cancelled: 'The installation of the system’s etcd package was cancelled',
       cutShort: 'The installation of the system’s etcd package was cut short',
       step: { installing: 'Installing' },
+    },
+    revokeLeases: {
+      running: 'Revoking leases',
+      done: '1 lease is gone, with its keys | {count} leases are gone, with their keys',
+      failed: 'Revoking stopped after {progress}. The list shows what is left.',
+      cancelled: 'Revoking was cancelled after {progress}. The rest is still there.',
+      cutShort: 'Revoking leases was cut short. Some of them may still be there.',
+      step: { revoking: 'Revoking the leases that were counted; newer ones are kept' },
     },
     removePrefix: {
       running: 'Deleting the keys that start with {prefix}',

@@ -12,8 +12,9 @@ export default {
     'No answer since {since}. Times count down from the last answer, but no lease ends while the cluster has no leader: {reason}',
   staleLink: 'Reconnecting. Times count down from the last answer.',
   denied: 'etcd lists leases only to users who can read all of their keys. Leases granted here are shown.',
-  search: 'Search by ID',
-  searchHint: 'Digits of an ID…',
+  search: 'Search by ID, key or TTL',
+  searchHint: 'ID, key or ttl=60',
+  unread: 'Still asking etcd about {n} leases…',
   ending: 'ending…',
   time: {
     seconds: '{n} s',
@@ -36,6 +37,7 @@ export default {
     granted: 'Granted',
     keys: 'Keys',
     keepAlive: 'Kept alive',
+    firstKey: 'First key',
   },
   keepAlive: { kept: 'kept alive', trying: 'trying…', ended: 'ended' },
   ended: {
@@ -43,6 +45,14 @@ export default {
     at: 'since {at}: {reason}',
     more: 'and {n} more',
     dismiss: 'Dismiss',
+  },
+  newLeader: {
+    title: 'Leases gained time at {at}, because a leader was elected.',
+    text: 'Only the leader counts leases down. A new one restarts each at its full time to live (or its last checkpoint) and adds a little, so the keys of a dead service stay longer. The list shows the new times.',
+  },
+  ranOut: {
+    label: 'Leases that ran out',
+    keys: 'ran out. It had no keys. | ran out, and etcd deleted {key} | ran out, and etcd deleted {key} and {more} more',
   },
   action: {
     once: 'Keep alive once',
@@ -124,6 +134,14 @@ export default {
     done: 'Lease {id} revoked',
     doneText: 'No keys were deleted with it. | 1 key was deleted with it. | {n} keys were deleted with it.',
   },
+  revokeShown: {
+    open: 'Revoke listed…',
+    title: 'Revoke the listed leases?',
+    text: 'They end now, and every key attached to them is deleted, whether or not it matches a search. Leases granted from now on are kept.',
+    all: 'No lease is left. | This is the only lease of the cluster. | No search is set, so this revokes all {n} leases in the list.',
+    found:
+      'No lease matches “{search}” any more. | 1 lease matches “{search}”. | {n} leases match “{search}”.',
+  },
   empty: {
     noCluster: 'No cluster, no leases',
     noClusterText: 'Create a cluster or connect to one to see its leases and the keys attached to them.',
@@ -131,7 +149,8 @@ export default {
     noneText:
       'A lease is a time to live that keys can share. Service discovery, locks and elections rely on leases. Each one counts down here.',
     noMatch: 'No leases match',
-    noMatchText: 'IDs are searched as etcdctl prints them, in 16 hex digits, and by the whole ID in decimal.',
+    noMatchText:
+      'Type hex digits of an ID or a whole decimal one, the start of a key, or the granted seconds: ttl=60, ttl>60, ttl<60. Put key: before a key that looks like an ID.',
   },
   command: {
     grant: 'Grant lease…',
@@ -140,6 +159,7 @@ export default {
     keep: 'Keep lease alive',
     stop: 'Stop keeping lease alive',
     revoke: 'Revoke lease…',
+    revokeShown: 'Revoke listed leases…',
     copyId: 'Copy lease ID',
   },
 };

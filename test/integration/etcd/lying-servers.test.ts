@@ -134,7 +134,7 @@ describe('a server that lies', () => {
     const book = new LeaseBook({ source: leaseSource(() => client), clock: () => performance.now() });
     ends.push(() => book.dispose());
     await until('the leases are listed', () => book.phase.value.kind === 'live', { deadlineMs: 30_000 });
-    expect([book.total, book.leases.size]).toEqual([1_000_000, 100_000]);
+    expect([book.status.count, book.leases.size]).toEqual([1_000_000, 100_000]);
     expect(server.calls.get('LeaseTimeToLive') ?? 0).toBeLessThan(100_000);
   });
 

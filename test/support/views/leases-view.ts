@@ -20,6 +20,18 @@ export class LeasesView {
     return ((await details.getAttribute('aria-label')) ?? '').replace('Lease ', '');
   }
 
+  async search(text: string): Promise<void> {
+    await this.page.getByLabel('Search by ID, key or TTL').fill(text);
+  }
+
+  /** Waits until the toolbar counts the leases so, such as `3 of 20`. */
+  async untilCounted(text: string, timeout = 30_000): Promise<void> {
+    await this.page
+      .getByRole('toolbar', { name: 'Leases' })
+      .getByText(text, { exact: true })
+      .waitFor({ timeout });
+  }
+
   row(id: string): Locator {
     return this.page.getByRole('option', { name: `Lease ${id}` });
   }

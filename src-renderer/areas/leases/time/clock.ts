@@ -3,8 +3,8 @@ import { onScopeDispose, ref, shallowRef, watch } from 'vue';
 import { engineInfo } from '../../../rpc/engine';
 import { EngineClock } from './engine-clock';
 
-/** Often enough that no second is skipped. */
-const TICK_MS = 200;
+/** All rows count down together, in one redraw. */
+const TICK_MS = 1000;
 
 /** Counts leases down by this window's clock between reports of the engine. One clock serves all visible leases. */
 export interface LeaseClock {

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { Failure } from '../base/failure';
+import { revokeAll } from './revoke-all';
+
+const ids = Array.from({ length: 200 }, (_, at) => BigInt(at));
+
+/** Revokes 200 leases; `atFifty` runs before the lease 50 is revoked. */
+function revoking(atFifty: (abort: AbortController) => void) {
+  const abort = new AbortController();
+  const seen = { revoked: 0, told: 0 };
+  const revoke = async (id: bigint) => {
+    await new Promise((resolve) => setImmediate(resolve));
+    if (id === 50n) atFifty(abort);
+    seen.revoked++;
+  };
+  const ended = revokeAll(ids, revoke, {
+    signal: abort.signal,
+    step: () => undefined,
+    progress: (count) => (seen.told = count?.done ?? 0),
+  });
+  return { seen, ended };
+}
+
+it('a lease that ended before its turn is no failure', async () => {
+  const { ended } = revoking(() => {
+    throw new Failure('LEASE_NOT_FOUND', { lease: '32' });
+  });
+  expect(await ended).toEqual({ count: 200 });
+});
+
+it.each([
+  ['a cancel', (abort: AbortController) => abort.abort()],
+  [
+    'a failure',
+    () => {
+      throw new Failure('NO_LEADER', { endpoint: 'x' });
+    },
+  ],
+])('after %s no more are sent, and the progress counts all that were', async (_, atFifty) => {
+  const { seen, ended } = revoking(atFifty);
+  await expect(ended).rejects.toThrow();
+  expect(seen.told).toBe(seen.revoked);
+  expect(seen.revoked).toBeGreaterThanOrEqual(65);
+  expect(seen.revoked).toBeLessThanOrEqual(66);
+});

@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { computed, ref, useId } from 'vue';
+import { t } from '../../i18n/text';
+import { useAttempt } from '../../rpc/attempt';
+import { engine } from '../../rpc/engine';
+import UiFailure from '../../ui/UiFailure.vue';
+import UiButton from '../../ui/buttons/UiButton.vue';
+import UiField from '../../ui/form/UiField.vue';
+import UiTextInput from '../../ui/form/UiTextInput.vue';
+import { useFirstField } from '../../ui/form/first-field';
+import UiDialog from '../../ui/overlays/UiDialog.vue';
+import { announceFailure } from '../../words/announce';
+import { formatNumber } from '../../words/format';
+
+/** Revokes the leases that a list shows when this opens, once the user has typed their number. */
+const { list, search } = defineProps<{ list: string; search: string }>();
+const open = defineModel<boolean>('open', { required: true });
+const form = useId();
+useFirstField();
+
+/** null while counting. */
+const count = ref<number | null>(null);
+const named = computed(() => ({ n: formatNumber(count.value ?? 0), search }));
+const typed = ref('');
+const ready = computed(() => count.value !== 0 && typed.value.replace(/\D/g, '') === String(count.value));
+const { busy, error, attempt } = useAttempt(announceFailure);
+
+async function mark(): Promise<void> {
+  count.value = null;
+  await attempt(async () => {
+    count.value = (await engine.leases.mark({ list })).count;
+  });
+}
+void mark();
+
+async function confirm(): Promise<void> {
+  if (!ready.value) return;
+  await attempt(async () => {
+    await engine.leases.revokeMarked({ list });
+    open.value = false;
+  });
+}
+</script>
+
+<template>
+  <UiDialog
+    v-model:open="open"
+    size="sm"
+    :title="t('leases.revokeShown.title')"
+    :description="t('leases.revokeShown.text')"
+  >
+    <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <template v-if="count !== null">
+        <p role="status" class="font-medium break-words">
+          {{ t(search === '' ? 'leases.revokeShown.all' : 'leases.revokeShown.found', named, count) }}
+        </p>
+        <UiField v-if="count > 0" v-slot="field" :label="t('leases.revoke.typeCount', named)">
+          <UiTextInput ref="first" v-bind="field" v-model="typed" mono />
+        </UiField>
+      </template>
+      <UiFailure v-if="error !== null" :error="error">
+        <template #actions>
+          <UiButton size="sm" @click="mark">{{ t('leases.revoke.retry') }}</UiButton>
+        </template>
+      </UiFailure>
+    </form>
+    <template #footer>
+      <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
+      <UiButton variant="danger" type="submit" :form="form" :busy="busy" :disabled="!ready">{{
+        t('leases.revoke.submit')
+      }}</UiButton>
+    </template>
+  </UiDialog>
+</template>
