@@ -40,6 +40,16 @@ it.each([
   const { seen, ended } = revoking(atFifty);
   await expect(ended).rejects.toThrow();
   expect(seen.told).toBe(seen.revoked);
-  expect(seen.revoked).toBeGreaterThanOrEqual(65);
-  expect(seen.revoked).toBeLessThanOrEqual(66);
+  expect(seen.revoked).toBeGreaterThanOrEqual(57);
+  expect(seen.revoked).toBeLessThanOrEqual(58);
+});
+
+it('a revocation that a dying leader swallows twice is sent again', async () => {
+  let attempts = 0;
+  const { seen, ended } = revoking(() => {
+    if (++attempts <= 2)
+      throw new Failure('OUTCOME_UNKNOWN', { action: 'LeaseRevoke', endpoint: 'x', because: [] });
+  });
+  await ended;
+  expect(seen.revoked).toBe(200);
 });

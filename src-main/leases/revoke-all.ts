@@ -4,7 +4,9 @@ import { Failure } from '../base/failure';
 import type { JobReport } from '../jobs/running-job';
 
 /** Each revocation is a Raft proposal of its own; those under way together share a write to disk. */
-const AT_A_TIME = 16;
+const AT_A_TIME = 8;
+/** A dying leader can swallow two attempts: one sent to it, and one that a follower forwards to it. */
+const ATTEMPTS = 4;
 
 /**
  * Calls `revoke` for each lease. After a failure or a cancel it sends no more, waits for those that were sent, and
@@ -25,11 +27,7 @@ export async function revokeAll(
       if (errors.length > 0) return;
       try {
         signal.throwIfAborted();
-        // A change of leader leaves the outcome open, and revoking twice does no harm.
-        await revoke(id).catch((error: unknown) => {
-          if (error instanceof Failure && error.code === 'OUTCOME_UNKNOWN') return revoke(id);
-          throw error;
-        });
+        await untilKnown(() => revoke(id));
         count++;
       } catch (error) {
         if (error instanceof Failure && error.code === 'LEASE_NOT_FOUND') count++;
@@ -46,4 +44,15 @@ export async function revokeAll(
   await Promise.all(Array.from({ length: AT_A_TIME }, work));
   if (errors.length > 0) throw errors[0];
   return { count };
+}
+
+/** Repeats a revocation whose outcome is unknown, because revoking twice does no harm. */
+async function untilKnown(revoke: () => Promise<void>, attempt = 1): Promise<void> {
+  try {
+    await revoke();
+  } catch (error) {
+    const isUnknown = error instanceof Failure && error.code === 'OUTCOME_UNKNOWN';
+    if (!isUnknown || attempt === ATTEMPTS) throw error;
+    await untilKnown(revoke, attempt + 1);
+  }
 }
