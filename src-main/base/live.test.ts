@@ -67,7 +67,7 @@ describe('follow', () => {
     const within = (from: number, to: number) =>
       times.filter((at) => at - start >= from && at - start < to).length;
     expect(within(0, 1000)).toBeGreaterThanOrEqual(20);
-    expect(within(0, 1000)).toBeLessThanOrEqual(23);
+    expect(within(0, 1000)).toBeLessThanOrEqual(25);
     expect(within(4000, 5000)).toBeGreaterThanOrEqual(9);
     expect(within(4000, 5000)).toBeLessThanOrEqual(10);
   });

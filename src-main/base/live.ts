@@ -44,7 +44,7 @@ const LASTING_BURST = 20;
  * A change in a few quick steps, such as the members' answers to an election, is shown without delays between the
  * steps.
  */
-const BURST = 3;
+const BURST = 5;
 
 /**
  * Yields the value at once, then after changes. The first few changes after a quiet time come at once; further

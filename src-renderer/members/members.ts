@@ -1,3 +1,4 @@
+import type { MembersState } from '@shared/contract/members';
 import { defineStore } from 'pinia';
 import { useUnderWay } from '../actions/under-way';
 import { engine } from '../rpc/engine';
@@ -13,7 +14,7 @@ export const useMembers = defineStore('members', () => {
   const feed = useLiveOf(
     () => connection.ref,
     (to, signal) => engine.members.watch({ connection: to }, { signal }),
-    { batched: true },
+    { batched: true, isOutcome },
   );
 
   /** Polls every member now; a failure becomes a toast. */
@@ -29,3 +30,11 @@ export const useMembers = defineStore('members', () => {
 
   return { state, trail, failure: feed.failure, error: feed.error, stale: feed.stale, refresh };
 });
+
+/** Whether an election is won, or the last member that was missing knows the leader. */
+function isOutcome(now: MembersState, before: MembersState): boolean {
+  const isWhole = ({ rows }: MembersState) => rows.every(({ status, failure }) => !failure && status?.leader);
+  return (
+    now.leader !== null && (now.leader.term !== before.leader?.term || (isWhole(now) && !isWhole(before)))
+  );
+}

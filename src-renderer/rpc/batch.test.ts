@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { batchUpdate } from './batch';
+import { nextTick, ref } from 'vue';
+import { batchUpdate, endBatch, useFrameLater } from './batch';
 
 const [members, clusters] = [{}, {}];
 let shown: string[];
@@ -21,7 +22,7 @@ afterEach(() => {
 it('a burst is shown at once, with the last state of each stream', () => {
   arrives(members, 'no leader');
   arrives(clusters, 'elected');
-  vi.advanceTimersByTime(10);
+  vi.advanceTimersByTime(30);
   arrives(members, 'n2 leads');
   expect(shown).toEqual([]);
   vi.advanceTimersByTime(10);
@@ -33,11 +34,33 @@ it.each([
   ['a hidden page has waited long enough', () => vi.advanceTimersByTime(50)],
 ])('a later state waits until %s', (_what, pass) => {
   arrives(members, 'first');
-  vi.advanceTimersByTime(20);
+  vi.advanceTimersByTime(40);
   arrives(members, 'second');
   vi.advanceTimersByTime(50);
   expect(shown).toEqual(['first']);
   pass();
   vi.advanceTimersByTime(1);
   expect(shown).toEqual(['first', 'second']);
+});
+
+it('the outcome of a burst waits neither for other states nor for a frame', () => {
+  for (const state of ['n2 leads', 'n3 leads']) {
+    arrives(members, state);
+    endBatch();
+    vi.advanceTimersByTime(0);
+    expect(shown.at(-1)).toBe(state);
+  }
+});
+
+it('what follows a frame later gets the latest value then', async () => {
+  const leader = ref('n1');
+  const later = useFrameLater(() => leader.value);
+  for (const name of ['n2', 'n3']) {
+    leader.value = name;
+    await nextTick();
+  }
+  expect(later.value).toBe('n1');
+  drawFrame();
+  vi.advanceTimersByTime(0);
+  expect(later.value).toBe('n3');
 });

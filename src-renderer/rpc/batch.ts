@@ -1,13 +1,16 @@
+import { shallowRef, type ShallowRef, watch } from 'vue';
+
 /**
  * An election reaches the window as up to eight states of two streams within 40 ms, the first of them already outdated. A state
- * waits this long for the others: with 12 ms, two of five elections were drawn twice. Milliseconds.
+ * waits this long for the others: drawing the candidates would delay the winner. Milliseconds.
  */
-const GATHER_MS = 20;
+const GATHER_MS = 40;
 /** A hidden page draws no frames. Milliseconds. */
 const FRAME_WITHIN_MS = 100;
 
 const waiting = new Map<object, () => void>();
-let isBusy = false;
+/** Cancels the next `showAll`; null when none is planned. */
+let cancel: (() => void) | null = null;
 
 /**
  * Calls `show` together with what else arrives just now, and not before the last changes are on the screen: browsers handle
@@ -15,25 +18,52 @@ let isBusy = false;
  */
 export function batchUpdate(source: object, show: () => void): void {
   waiting.set(source, show);
-  if (isBusy) return;
-  isBusy = true;
-  setTimeout(showAll, GATHER_MS);
+  cancel ??= afterMs(GATHER_MS, showAll);
+}
+
+/** Ends the wait for further states. Messages that have arrived already are still shown with the others. */
+export function endBatch(): void {
+  cancel?.();
+  cancel = afterMs(0, showAll);
+}
+
+/** Follows `source` one frame later, so that what takes long to draw does not delay what the user looks at. */
+export function useFrameLater<T>(source: () => T): Readonly<ShallowRef<T>> {
+  const later = shallowRef(source());
+  let isDue = false;
+  watch(source, () => {
+    if (isDue) return;
+    isDue = true;
+    afterFrame(() => {
+      isDue = false;
+      later.value = source();
+    });
+  });
+  return later;
 }
 
 function showAll(): void {
   const all = [...waiting.values()];
   waiting.clear();
-  isBusy = all.length > 0;
-  if (isBusy) afterFrame(showAll);
+  cancel = all.length > 0 ? afterFrame(showAll) : null;
   for (const show of all) show();
 }
 
-function afterFrame(run: () => void): void {
-  const end = () => {
+function afterMs(ms: number, run: () => void): () => void {
+  const timer = setTimeout(run, ms);
+  return () => clearTimeout(timer);
+}
+
+function afterFrame(run: () => void): () => void {
+  const stop = () => {
     clearTimeout(timer);
     cancelAnimationFrame(frame);
-    setTimeout(run);
   };
-  const timer = setTimeout(end, FRAME_WITHIN_MS);
+  const end = () => {
+    stop();
+    timer = setTimeout(run);
+  };
+  let timer = setTimeout(end, FRAME_WITHIN_MS);
   const frame = requestAnimationFrame(end);
+  return stop;
 }

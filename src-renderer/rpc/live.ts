@@ -10,7 +10,7 @@ import {
   type ShallowRef,
   watch,
 } from 'vue';
-import { batchUpdate } from './batch';
+import { batchUpdate, endBatch } from './batch';
 import { connection } from './engine';
 import { failureOf, LinkLost } from './failure';
 import { keepEqual } from './keep-equal';
@@ -28,9 +28,11 @@ export interface LiveState<T> {
 
 type Open<T> = (signal: AbortSignal) => Promise<AsyncIterable<T>>;
 
-interface LiveOptions {
+interface LiveOptions<T> {
   /** For states that change in bursts and take long to draw: see `batchUpdate`. The first value is shown at once. */
   readonly batched?: boolean;
+  /** Whether a batched state is the outcome of its burst, so that it waits for no other. */
+  readonly isOutcome?: (now: T, before: T) => boolean;
 }
 
 /** Wait before retrying a stream that failed for a reason other than the link. Milliseconds. */
@@ -40,7 +42,7 @@ const RETRY_MS = 1000;
  * Follows a live state of the engine until the effect scope ends. Opens it at once, and again after a
  * reconnect or when the stream breaks.
  */
-export function useLive<T>(open: Open<T>, options: LiveOptions = {}): LiveState<T> {
+export function useLive<T>(open: Open<T>, options: LiveOptions<T> = {}): LiveState<T> {
   return useLiveOf(
     () => true,
     (_key, signal) => open(signal),
@@ -56,7 +58,7 @@ export function useLive<T>(open: Open<T>, options: LiveOptions = {}): LiveState<
 export function useLiveOf<K, T>(
   key: () => K | null,
   open: (key: K, signal: AbortSignal) => Promise<AsyncIterable<T>>,
-  { batched = false }: LiveOptions = {},
+  { batched = false, isOutcome }: LiveOptions<T> = {},
 ): LiveState<T> {
   const state = shallowRef<T | null>(null);
   const error = shallowRef<unknown>(null);
@@ -86,6 +88,7 @@ export function useLiveOf<K, T>(
       };
       void followStream(() => open(now, signal), signal, {
         value: (value) => {
+          if (latest !== null && isOutcome?.(value, latest)) endBatch();
           latest = value;
           show(false, null);
         },

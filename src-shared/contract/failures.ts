@@ -386,5 +386,8 @@ export type FailureValue = {
 export const failureValue = oneOf(failures) as unknown as v.GenericSchema<FailureValue>;
 
 function oneOf(codes: Readonly<Record<string, v.GenericSchema>>) {
-  return v.union(Object.entries(codes).map(([code, data]) => v.object({ code: v.literal(code), data })));
+  return v.variant(
+    'code',
+    Object.entries(codes).map(([code, data]) => v.object({ code: v.literal(code), data })),
+  );
 }

@@ -11,6 +11,7 @@ import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
 import { useAreas } from '../../navigation/area';
 import { startPresenting } from '../../navigation/presenting';
+import { useFrameLater } from '../../rpc/batch';
 import { link } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
@@ -28,6 +29,8 @@ import StoryLines from './StoryLines.vue';
 const { kind } = defineProps<{ kind: ClusterKind }>();
 const members = useMembers();
 const { parts, choose, menuOf, draw } = kind.use();
+/** For the details and the table, which take longer to draw than ring and story. */
+const later = useFrameLater(() => parts.value && { ...parts.value, state: members.state });
 
 const added = useAreas().flatMap(({ ofCluster }) => ofCluster ?? []);
 const menus = added.flatMap(({ useMenu }) => useMenu?.() ?? []);
@@ -94,23 +97,24 @@ const header = computed(() => {
             @choose="choose"
           />
           <MemberDetail
-            v-if="parts.chosen && !isFolded"
+            v-if="later?.chosen && !isFolded"
             class="border-t border-line bg-surface @min-[600px]:absolute @min-[600px]:inset-y-0 @min-[600px]:right-0 @min-[600px]:w-[324px] @min-[600px]:border-t-0 @min-[600px]:border-l"
-            :view="parts.chosen"
-            :label="parts.detailLabel"
-            :facts="parts.facts"
+            :view="later.chosen"
+            :label="later.detailLabel"
+            :facts="later.facts"
           >
             <template v-if="kind.detailEnd" #end>
-              <component :is="kind.detailEnd" :view="parts.chosen" />
+              <component :is="kind.detailEnd" :view="later.chosen" />
             </template>
-            <component :is="kind.account" :view="parts.chosen" />
+            <component :is="kind.account" :view="later.chosen" />
           </MemberDetail>
         </div>
         <component :is="belowRing" v-for="({ belowRing }, index) in added" :key="index" />
         <MemberTable
+          v-if="later"
           class="max-h-[45%] shrink-0 border-t border-line"
-          :state="members.state"
-          :views="parts.members"
+          :state="later.state"
+          :views="later.members"
         />
       </template>
     </template>
