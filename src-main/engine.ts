@@ -3,6 +3,7 @@ import { type EngineRouter, openAreas } from './areas';
 import { errorText } from './base/failure';
 import { type Disposable, DisposableStore } from './base/lifecycle';
 import type { Log } from './base/log';
+import { limitHeapGrowth } from './base/memory/heap';
 import { type Ground, type GroundOptions, openGround } from './ground';
 import type { Area } from './rpc/area';
 
@@ -32,6 +33,7 @@ const DISPOSE_LIMIT_MS = 5000;
 
 /** Starts everything that a window talks to. Independent of the host: hosts pass its router to their transports. */
 export async function startEngine(options: EngineOptions): Promise<Engine> {
+  limitHeapGrowth();
   const { log } = options;
   const parts = new DisposableStore();
   try {

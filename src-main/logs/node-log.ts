@@ -4,6 +4,7 @@ import { errorText } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { DisposableStore } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
+import { Page } from '../base/memory/page';
 import { Breather } from '../base/pace/slices';
 import { Entry } from './entry';
 import type { Line } from './line-splitter';
@@ -22,7 +23,7 @@ export interface NodeLogOptions {
   readonly startBytes?: number;
 }
 
-/** 20,000 lines of etcd's log are about 6 MB of file, and 20 MB of memory. */
+/** 20,000 lines of etcd's log are about 6 MB of file. */
 const CAPACITY = 20_000;
 const START_BYTES = 8 * 1024 * 1024;
 /** etcd truncates its own long fields; nobody reads a line longer than this. */
@@ -48,6 +49,7 @@ export class NodeLog implements Disposable {
   readonly #changeListeners = new Listeners();
   readonly #raw: string[] = [];
   readonly #entries: Entry[] = [];
+  #page = new Page<LogRow>();
   #next = 0;
   #skipped = 0;
   #context: LogLevel = 'info';
@@ -196,7 +198,8 @@ export class NodeLog implements Disposable {
   #add(record: LogRecord): void {
     const row: LogRow = { seq: this.#next++, node: this.node, ...record };
     if (row.at !== null) this.#order = Math.max(this.#order, microsOf(row.at) || 0);
-    this.#entries.push(new Entry(row, this.#order || this.#undated));
+    this.#page = this.#page.turnIfFull();
+    this.#entries.push(new Entry(row, this.#order || this.#undated, this.#page));
     if (this.#entries.length > this.#capacity * 1.1) {
       this.#entries.splice(0, this.#entries.length - this.#capacity);
     }

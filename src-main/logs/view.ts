@@ -165,7 +165,7 @@ export class LogView implements ListSource<LogRow> {
       firsts.set(cursor.log.node, cursor.first);
     }
     const before = this.#entries.length;
-    this.#entries = this.#entries.filter(({ row }) => row.seq >= (firsts.get(row.node) ?? 0));
+    this.#entries = this.#entries.filter(({ seq, node }) => seq >= (firsts.get(node) ?? 0));
     this.#lost += before - this.#entries.length;
   }
 }
@@ -178,8 +178,7 @@ export function matching({
   search,
 }: Pick<LogQuery, 'minLevel' | 'search'>): (line: Entry) => boolean {
   const wanted = search.toLowerCase();
-  return (line) =>
-    rank[line.row.level] >= rank[minLevel] && (wanted === '' || line.haystack.includes(wanted));
+  return (line) => rank[line.level] >= rank[minLevel] && (wanted === '' || line.haystack.includes(wanted));
 }
 
 /** The index for an entry of `order`: after all that are not later. */

@@ -57,10 +57,12 @@ describe('a history', () => {
     ]);
   });
 
-  it('that cannot be written disturbs nobody', async () => {
+  it('that cannot be written still has its operations for the check', async () => {
     const history = new History(join(folder, 'missing', 'x.jsonl'), head);
-    history.add(line);
+    const lines = Array.from({ length: 1000 }, (_, sentAt) => ({ ...line, sentAt }));
+    for (const each of lines) history.add(each);
     await history.end();
+    expect(history.lines()).toEqual(lines);
   });
 
   it('makes room for itself: five are kept, and nothing else in the folder is touched', async () => {

@@ -1,10 +1,13 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import type { FailureCode } from '@shared/contract/failures';
 import type { WorkloadPlan } from '@shared/contract/workload';
+import { Page } from '../base/memory/page';
 import { PRIVATE_FILE } from '../base/private';
 
 /** About 200,000 operations. Bytes. */
 const MOST_BYTES = 32 * 2 ** 20;
+/** What a line takes, about. */
+const LINE_BYTES = 170;
 
 /** The first line of a history. */
 export interface HistoryHead {
@@ -58,6 +61,8 @@ export interface HistoryEnd {
 export class History {
   readonly #file: WriteStream;
   readonly #mostBytes: number;
+  #page = new Page<HistoryLine>();
+  readonly #pages = new Set<Page<HistoryLine>>();
   #bytes = 0;
   #complete = true;
 
@@ -75,7 +80,15 @@ export class History {
   }
 
   add(line: HistoryLine): void {
+    this.#page = this.#page.turnIfFull();
+    this.#pages.add(this.#page);
+    this.#page.add(line, LINE_BYTES);
     this.#write(line);
+  }
+
+  /** All that were added, whatever became of the file. */
+  lines(): readonly HistoryLine[] {
+    return [...this.#pages].flatMap(({ items }) => items);
   }
 
   /** Resolves when the file is closed, with whether it was asked to take every operation. */

@@ -81,8 +81,6 @@ class Load {
   readonly #ending = new AbortController();
   readonly #inFlight = new Set<Promise<unknown>>();
   readonly #history: History;
-  /** What the history has. */
-  readonly #lines: HistoryLine[] = [];
   /** The revision of the last acknowledged write of each key. */
   readonly #latest = new Map<string, bigint>();
   /** The value that each key had in the latest answer: what a swap expects. */
@@ -137,7 +135,7 @@ class Load {
     const isComplete = await this.#history.end();
     const missing = await this.#missing();
     // All keys went with the lease, so a read that found none is no contradiction.
-    const lines = this.#isLeaseOver ? this.#lines.filter((line) => !foundNothing(line)) : this.#lines;
+    const lines = this.#history.lines().filter((line) => !this.#isLeaseOver || !foundNothing(line));
     const wrong = isComplete ? contradictionsIn(lines).length : null;
     if (!auditors) return { missing, wrong };
     const audit = {
@@ -230,7 +228,7 @@ class Load {
       this.#trace.acknowledged(answeredAt, dueAt, isWrite);
       if (did.operation === 'put') this.#acknowledged(operation.key, revision);
       const answer = { ...did, answeredAt, revision: String(revision), failure: null };
-      if (isKept) this.#keep({ ...sent, ...answer, outcome: 'ok' });
+      if (isKept) this.#history.add({ ...sent, ...answer, outcome: 'ok' });
       return true;
     } catch (error) {
       if (!isFailure(error)) throw error;
@@ -239,7 +237,7 @@ class Load {
       this.#tally.failed(answeredAt, error.value, isUnknown);
       this.#trace.failed(dueAt, isWrite);
       const answer = { value: operation.value, answeredAt, revision: null, failure: error.code };
-      if (isKept) this.#keep({ ...sent, ...answer, outcome: isUnknown ? 'unknown' : 'failed' });
+      if (isKept) this.#history.add({ ...sent, ...answer, outcome: isUnknown ? 'unknown' : 'failed' });
       this.#isLeaseOver ||= error.code === 'LEASE_NOT_FOUND';
       const isExpected = this.#order.isAudited && error.code === 'NO_SPACE';
       if (lasting.has(error.code) && !isExpected) this.end({ kind: 'failed', failure: error.value });
@@ -250,11 +248,6 @@ class Load {
   /** Answers can overtake each other. */
   #acknowledged(key: string, revision: bigint): void {
     if (revision > (this.#latest.get(key) ?? 0n)) this.#latest.set(key, revision);
-  }
-
-  #keep(line: HistoryLine): void {
-    this.#lines.push(line);
-    this.#history.add(line);
   }
 
   async #ask(endpoint: string, { key: name, value }: Operation, expected: string | null): Promise<Answer> {

@@ -27,9 +27,12 @@ export interface LoadOptions {
   readonly tell: (progress: Progress) => void;
 }
 
+/** V8 would let the room for new objects grow to 48 MB, though an operation's objects live for milliseconds. */
+const resourceLimits = { maxYoungGenerationSizeMb: 6 };
+
 /** Runs a workload in a thread of its own. */
 export function startLoad(order: Order, { thread, log, tell }: LoadOptions): Loading {
-  const worker = thread === null ? deskHere() : new Worker(thread);
+  const worker = thread === null ? deskHere() : new Worker(thread, { resourceLimits });
   const close = () => {
     if (worker instanceof Worker) void worker.terminate();
     else worker.close();

@@ -32,6 +32,13 @@ export async function kills(): Promise<void> {
       unit: 'bytes',
       floor: median(bytes.slice(0, 5)),
     });
+    // V8 still compiles the engine's code during the first kills.
+    print({
+      name: 'kills.memory.warm',
+      value: median(bytes.slice(-5)),
+      unit: 'bytes',
+      floor: median(bytes.slice(10, 15)),
+    });
   } finally {
     socket.terminate();
     await home.dispose();
