@@ -225,7 +225,7 @@ function nameOf({ name, node, role, term }: MemberView): string {
                 :view="view"
                 :size="layout.card"
                 :chosen="view.id === chosen"
-                :figures="figuresOf(view, term)"
+                :figures="figuresOf(view, members)"
                 :figures-hint="figuresHintOf(view, term)"
                 :cut-from="cutFrom(view)"
               />

@@ -12,14 +12,14 @@ import {
   unreachable,
   up,
 } from '../../members/sample';
-import { figuresOf, headlineOf, termOf } from './card-figures';
+import { figuresOf, headlineOf } from './card-figures';
 
 /** What the cards of n1, the leader, and of n2 say. */
 function cards(state: NodeState, status: Partial<MemberStatus>, trail = sampleTrail): readonly string[] {
   const answers = state.kind === 'crashed' ? unreachable : {};
   const rows = [sampleRow(0), sampleRow(1, { status: sampleStatus(1, status), ...answers })];
   const views = viewNodes(sampleCluster([up, state]), sampleMembers(rows), trail);
-  return views.map((view) => [headlineOf(view), figuresOf(view, termOf(views)).join('')].join(' / '));
+  return views.map((view) => [headlineOf(view), figuresOf(view, views).join('')].join(' / '));
 }
 const unhealthy = {
   ...up,
@@ -43,10 +43,17 @@ describe('a card says of', () => {
     expect(cards(state, status)).toEqual(['leader / index 1,204', said]);
   });
 
+  it('a leader, no lower index than that of a follower that answered later', () => {
+    expect(cards(up, { raftIndex: '1210' })).toEqual([
+      'leader / index 1,210',
+      'follower / index 1,210, in sync',
+    ]);
+  });
+
   it('a node that we cut off, that in place of its index', () => {
     const faults = [{ id: 'f', at: '', fault: { kind: 'cut-off', node: 'n3' } as const }];
     const views = viewNodes(sampleCluster([up, up, up], { faults }), sampleMembers(), sampleTrail);
-    expect(views.map((view) => figuresOf(view, termOf(views)).join(''))).toEqual([
+    expect(views.map((view) => figuresOf(view, views).join(''))).toEqual([
       'index 1,204',
       'index 1,204, in sync',
       'cut off',
@@ -59,6 +66,6 @@ describe('a card says of', () => {
 
   it('a member without a leader, its index alone', () => {
     const views = viewNodes(sampleCluster(), { ...sampleMembers(), leader: null }, sampleTrail);
-    expect(views.map((view) => figuresOf(view, termOf(views)).join(''))[1]).toBe('index 1,204');
+    expect(views.map((view) => figuresOf(view, views).join(''))[1]).toBe('index 1,204');
   });
 });

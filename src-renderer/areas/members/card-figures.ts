@@ -5,11 +5,18 @@ import { formatNumber, formatShort } from '../../words/format';
 
 /** The highest term that any of them reports: the cluster's. null while none reports one. */
 export function termOf(members: readonly MemberView[]): string | null {
-  return members.reduce<string | null>(
-    (highest, { term }) =>
-      term !== null && (highest === null || BigInt(term) > BigInt(highest)) ? term : highest,
+  return highest(members.map(({ term }) => term));
+}
+
+function highest(figures: readonly (string | null)[]): string | null {
+  return figures.reduce(
+    (most, each) => (each !== null && (most === null || BigInt(each) > BigInt(most)) ? each : most),
     null,
   );
+}
+
+function indexOf({ term, row }: MemberView): string | null {
+  return term === null || row?.failure ? null : (row?.status?.raftIndex ?? null);
 }
 
 /** What matters most about a member: how it went down, else its role. */
@@ -31,14 +38,15 @@ export function figuresHintOf(view: MemberView, clusterTerm: string | null): str
  * The line below the headline, in parts of which the last matters most: that it is cut off, or a term other than the
  * cluster's, or how far the member is behind the leader, or its index. Empty while nothing of this is known.
  */
-export function figuresOf(view: MemberView, clusterTerm: string | null): readonly string[] {
+export function figuresOf(view: MemberView, members: readonly MemberView[]): readonly string[] {
   if (view.node?.state.kind === 'stopping') return [t('members.state.stopping')];
   if (view.isCutOff && view.role !== 'cutoff') return [t('members.role.cutoff')];
-  if (isOtherTerm(view, clusterTerm))
+  if (isOtherTerm(view, termOf(members)))
     return [t('members.ring.nodeTerm', { term: formatNumber(view.term ?? '') })];
   if (view.behind) return [t('members.ring.behind', { n: formatShort(view.behind) })];
-  const isOld = view.term === null || view.row?.failure;
-  const index = isOld ? null : (view.row?.status?.raftIndex ?? null);
+  // Members answer at different times, and a leader has committed all that its followers have.
+  const isLed = ({ role, term }: MemberView) => view.role === 'leader' && serves(role) && term === view.term;
+  const index = highest([view, ...members.filter(isLed)].map(indexOf));
   if (index === null) return [];
   const said = { index: formatNumber(index) };
   // One that hears no leader has all that was written only by chance.
