@@ -51,7 +51,15 @@ async function* onNodes(
     resume: (node) => clusters.resumeNode(id, node),
     'cut-off': (node) => clusters.disturb(id, { kind: 'cut-off', node }),
     flap: (node) => clusters.disturb(id, { kind: 'cut-off', node, flap: FLAP }),
-    'fail-disk': (node) => clusters.onData(id, node, 'failDisk'),
+    'fail-disk': async (node) => {
+      await clusters.onData(id, node, 'failDisk');
+      subject.timeline.add({
+        at: Date.now() * 1000,
+        node,
+        what: { kind: 'damaged', how: 'failDisk' },
+        line: null,
+      });
+    },
     replace: (node) => clusters.replaceNode(id, node),
   };
   if (verb === 'cut-off' && nodes.length > 1 && rest.length > 0)

@@ -38,5 +38,5 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
     close: os.close.handler(() => (closing ??= close().finally(() => (closing = null)))),
     report: os.report.handler(({ input }) => drill?.report(input.format) ?? null),
   };
-  return { router, dispose: () => drill?.dispose() } satisfies Area<unknown>;
+  return { router, dispose: () => closing ?? drill?.quit() } satisfies Area<unknown>;
 }

@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import type { ConnectionRef } from '@shared/contract/connection-ref';
 import type { DrillAction, DrillStep } from '@shared/contract/drill-script';
 import type { DrillNote, DrillOrder, DrillRun, ReportFormat } from '@shared/contract/drills';
+import type { Cluster } from '@shared/contract/local';
 import { workloadLimits } from '@shared/contract/workload';
 import { errorText, Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
@@ -85,9 +86,23 @@ export class Drill implements Disposable {
   async close(): Promise<void> {
     this.dispose();
     await this.ended;
+    const own = this.#cluster;
+    if (own) await this.#needs.clusters.remove(own.id, own.name);
+  }
+
+  /** As `close`, for an app that quits: waits for no check, and leaves a cluster that the user set to keep running. */
+  async quit(): Promise<void> {
     const { clusters } = this.#needs;
-    const own = clusters.state.value.clusters.find(({ id }) => id === this.#state.value.cluster?.id);
-    if (own) await clusters.remove(own.id, own.name);
+    this.dispose();
+    if (this.#state.value.phase.kind !== 'checking') await this.ended;
+    // Closing saves each record, which would bring a deleted folder back.
+    await clusters.close();
+    const own = this.#cluster;
+    if (own && !own.keepRunning) await clusters.remove(own.id, own.name);
+  }
+
+  get #cluster(): Cluster | undefined {
+    return this.#needs.clusters.state.value.clusters.find(({ id }) => id === this.#state.value.cluster?.id);
   }
 
   /** Takes no further step. Its cluster stays. */

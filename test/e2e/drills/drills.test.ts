@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type App, launch } from '../../support/app/app';
@@ -74,4 +74,30 @@ it('its report is saved as a file, and closing it leaves no cluster', async () =
   await button(page, 'Close and delete its cluster').click();
   await openArea(page, 'Cluster');
   await button(page, 'Create a 3-node cluster').waitFor();
+});
+
+it.each(['Cut the leader off', 'Lose the majority'])(
+  'the built-in drill “%s” holds its promises',
+  async (title) => {
+    const { page } = app;
+    await openArea(page, 'Drills');
+    await button(page, title).click();
+    await button(page, 'Run').click();
+    await page.getByText('Every promise held').waitFor({ timeout: 90_000 });
+    await page.getByRole('table', { name: 'Changes of leader' }).waitFor();
+    await button(page, 'Close and delete its cluster').click();
+    await button(page, 'Run').waitFor();
+  },
+);
+
+it('quitting in the middle of a built-in drill leaves no cluster', async () => {
+  const { page } = app;
+  const clusters = () => readdirSync(join(home.data, 'clusters'));
+  await openArea(page, 'Drills');
+  await button(page, 'Hang the leader').click();
+  await button(page, 'Run').click();
+  await page.getByText(/^Paused n\d$/).waitFor({ timeout: 60_000 });
+  expect(clusters()).toHaveLength(1);
+  await app.close();
+  expect(clusters()).toEqual([]);
 });

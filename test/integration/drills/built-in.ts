@@ -18,6 +18,7 @@ const shown: Readonly<Record<string, readonly string[]>> = {
   'replace-member': ['joins'],
   'snapshot-catch-up': ['sends-snapshot', 'restores-snapshot'],
   'flapping-link': ['fault'],
+  'failing-disk': ['damaged'],
 };
 
 /** The versions take turns, so that each of them meets drills of all kinds. */
