@@ -143,6 +143,7 @@ export function stateWord(node: ClusterNode): Words {
     named,
   });
   if (isJoining(node)) return word('joining');
+  if (state.kind === 'crashed' && state.isDataGone) return word('dataGone');
   if (state.kind === 'crashed')
     return state.byUs ? word('killed') : word('crashed', { signal: state.signal });
   if (state.kind === 'exited' && state.code !== null) return word('exitedCode', { code: state.code });

@@ -108,6 +108,8 @@ export const nodeState = v.variant('kind', [
     kind: v.literal('crashed'),
     signal: v.string(),
     byUs: v.boolean(),
+    /** Its data folder was deleted, so it cannot start again. */
+    isDataGone: v.optional(v.literal(true)),
     at,
     tail: v.array(v.string()),
   }),

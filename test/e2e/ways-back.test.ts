@@ -74,6 +74,7 @@ describe('a broken cluster is whole again', () => {
     await put('before the disk died');
     await damage('n3', 'Delete data');
     await untilDown('n3');
+    await app.page.getByRole('option', { name: /^n3.*data deleted/ }).waitFor();
     await put('while the disk was dead', 'n1', 'n2');
     await view.act('Start', 'n3');
     await details('n3').getByText('The data of node n3 is gone').waitFor();

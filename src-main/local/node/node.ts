@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FailureValue } from '@shared/contract/failures';
 import type { ClusterNode, NodeState } from '@shared/contract/local';
@@ -102,7 +102,9 @@ export class LocalNode {
   }
 
   snapshot(busy: boolean): ClusterNode {
-    const { clientPort, peerPort } = this.#record;
+    const { clientPort, peerPort, hasData } = this.#record;
+    const state = this.#state();
+    const isDataGone = state.kind === 'crashed' && !busy && hasData && !existsSync(this.dataFolder);
     return {
       name: this.name,
       clientPort,
@@ -110,7 +112,7 @@ export class LocalNode {
       clientUrl: clientUrl(this.#record),
       folder: this.folder,
       logFile: this.logFile,
-      state: this.#state(),
+      state: isDataGone ? { ...state, isDataGone } : state,
       openToPages: this.#process?.openToPages ?? false,
       joins: this.#record.joins ?? null,
       copiedAt: this.#record.copiedAt ?? null,

@@ -266,6 +266,8 @@ export default {
       stopped: 'Start it to bring it back.',
       killed: 'Start it: it replays its log and catches up with the others.',
       crashed: 'Start it: it replays its log and catches up with the others.',
+      dataGone:
+        'Its data was deleted, so it cannot start. While the others have a quorum, “Replace…” in its menu brings it back.',
       exited: 'Start it again. If it does not stay up, check the last lines of its log.',
       paused: 'Resume it: it follows the leader and catches up.',
     },

@@ -106,6 +106,7 @@ export default {
     exited: 'exited',
     exitedCode: 'exited ({code})',
     killed: 'killed',
+    dataGone: 'data deleted',
     crashed: 'crashed ({signal})',
     failed: 'failed',
   },

@@ -62,7 +62,12 @@ export function accountOf(state: NodeState, size: number, joining = false): Node
       const key = state.byUs ? 'killed' : 'crashed';
       const told = what(key, { at: formatClock(state.at), signal: state.signal });
       // After a deliberate kill, the log has nothing to explain.
-      return { ...plain, what: told, next: next(key), tail: state.byUs ? [] : state.tail };
+      return {
+        ...plain,
+        what: told,
+        next: next(state.isDataGone ? 'dataGone' : key),
+        tail: state.byUs ? [] : state.tail,
+      };
     }
     case 'failed':
       return { ...plain, what: what('failed', { at: formatClock(state.at) }), failure: state.failure };
