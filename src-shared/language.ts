@@ -15,3 +15,8 @@ export function languageOf(preferred: readonly string[]): Language {
   }
   return 'en';
 }
+
+/** The keys of nested texts: the names on the way to each, with dots between. */
+export type Leaves<T> = {
+  [K in keyof T & string]: T[K] extends string ? K : `${K}.${Leaves<T[K]>}`;
+}[keyof T & string];

@@ -16,7 +16,7 @@ import type { Timelines } from '../timeline/timelines';
 import type { Workloads } from '../workload/workloads';
 import { perform } from './actions';
 import { reportOf } from './report/report';
-import { reportText } from './report/report-text';
+import { reportText, type Seen } from './report/report-text';
 import { timelineSvg } from './report/timeline-svg';
 import { slugOf } from './slug';
 import { Subject } from './subject';
@@ -43,7 +43,7 @@ export class Drill implements Disposable {
   readonly #state: LiveValue<DrillRun>;
   readonly #abort = new AbortController();
   #goOn = (): void => undefined;
-  #picture = '';
+  #seen: Seen = { picture: '', stories: [] };
 
   constructor(order: DrillOrder, needs: DrillNeeds) {
     this.#order = order;
@@ -79,7 +79,7 @@ export class Drill implements Disposable {
   /** Null until it has ended. */
   report(format: ReportFormat): string | null {
     const run = this.#state.value;
-    return run.phase.kind === 'ended' ? reportText(format, run, run.phase.report, this.#picture) : null;
+    return run.phase.kind === 'ended' ? reportText(format, run, run.phase.report, this.#seen) : null;
   }
 
   /** Ends it, and deletes its cluster. Throws as deleting a cluster does. */
@@ -137,8 +137,12 @@ export class Drill implements Disposable {
     // A workload that somebody stopped, or whose hour is over, has not seen all of the drill.
     const isWhole = workload.state.value.run?.phase.kind === 'running';
     await workload.stop();
-    this.#picture = timelineSvg(subject.timeline);
-    const report = reportOf(this.#state.value, isWhole ? workload.state.value.run : null, subject.timeline);
+    const { timeline } = subject;
+    this.#seen = {
+      picture: timelineSvg(timeline),
+      stories: timeline.stories.map((story) => timeline.withClients(story)),
+    };
+    const report = reportOf(this.#state.value, isWhole ? workload.state.value.run : null, timeline);
     this.#tell({ phase: { kind: 'ended', report } });
   }
 

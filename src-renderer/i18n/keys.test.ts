@@ -3,7 +3,14 @@ import { texts } from './en/index';
 
 /** All that ships and can say a text; the texts themselves are left out. */
 const files = import.meta.glob<string>(
-  ['../**/*.vue', '../**/*.ts', '../../src-shared/**/*.ts', '!../**/*.test.ts', '!./en/*.ts'],
+  [
+    '../**/*.vue',
+    '../**/*.ts',
+    '../../src-shared/**/*.ts',
+    '!../**/*.test.ts',
+    '!./en/*.ts',
+    '!../../src-shared/story/en*.ts',
+  ],
   { query: '?raw', import: 'default', eager: true },
 );
 const sources = Object.values(files).join('\n');

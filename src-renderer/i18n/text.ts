@@ -1,13 +1,10 @@
+import type { Leaves } from '@shared/language';
 import { shown } from '@shared/visible-text';
 import { createI18n } from 'vue-i18n';
 import { language, type Texts, texts } from './language';
 
 /** Where a text stands: the names on the way to it, with dots between, such as `keys.tree.folder`. */
 export type TextKey = Leaves<Texts>;
-
-type Leaves<T> = {
-  [K in keyof T & string]: T[K] extends string ? K : `${K}.${Leaves<T[K]>}`;
-}[keyof T & string];
 
 /** The keys of the texts in one group: `TextsIn<'keys.create'>` has `title` in it. */
 export type TextsIn<Group extends string> = TextKey extends infer Key

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TestHome } from '../support/app/home';
@@ -44,6 +44,9 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     expect(JSON.parse(stdout)).toMatchObject({ outcome: 'held', etcd, operations: { lost: 0 } });
     expect(code).toBe(0);
     expect(readdirSync(home.folder)).toEqual(expect.arrayContaining(['a.html', 'a.quorate']));
+    expect(readFileSync(join(home.folder, 'a.html'), 'utf8')).toMatch(
+      /Killed (n\d)\..*took over from \1.*\1 \(leader, term \d+\) was killed at .*No acknowledged write was lost\./,
+    );
   });
 
   it('exits with 1 when a promise is broken', async () => {

@@ -1,6 +1,8 @@
 import type { DrillNote, DrillProblem } from '@shared/contract/drills';
 import type { FailureValue } from '@shared/contract/failures';
 import type { Span } from '@shared/contract/timeline';
+import { notes } from '@shared/story/en-notes';
+import { wording } from './en-story';
 
 const answer = (isAnswered: boolean) => (isAnswered ? 'answered' : 'not answered');
 
@@ -69,10 +71,13 @@ Built in: ${ids.join(', ')}`,
   outcome: { held: 'held', broken: 'BROKEN', undecided: 'not decided' },
   failoverTitles: ['Leader', 'Detected after', 'Elected after', 'First write after', 'No writes for'],
   operationTitles: ['Operations tried', 'Acknowledged', 'Failed', 'Of those, outcome unknown', 'Lost'],
+  storyTitles: ['Story', 'What was seen'],
+  wording,
   stepTitles: ['Step', 'What happened'],
   note: (note: DrillNote) => {
-    if (note.kind === 'did') return `${note.verb} ${note.nodes.join(', ')}`;
-    if (note.kind === 'expected') return `${note.what}: ${note.isMet ? 'as expected' : 'NOT AS EXPECTED'}`;
+    if (note.kind === 'did') return notes.did[note.verb].replace('{nodes}', note.nodes.join(', '));
+    if (note.kind === 'expected')
+      return `${note.isMet ? '' : 'EXPECTED, BUT NOT SEEN: '}${notes.expected[note.what]}`;
     return `${note.running} running: linearizable read ${answer(note.linearizable)}, serializable read ${answer(note.serializable)}`;
   },
   span: ({ phase, term, isCutOff }: Span) =>

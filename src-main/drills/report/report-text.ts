@@ -7,11 +7,20 @@ import {
   type ReportFormat,
   summaryOf,
 } from '@shared/contract/drills';
+import type { Story } from '@shared/contract/stories';
+import { sentenceIn, titleIn } from '@shared/story/sentences';
 import { escapeHtml } from '../../base/notice-page';
 import { language, texts } from '../../base/texts';
 
 /** Its first row has the titles. */
 type Table = readonly (readonly string[])[];
+
+/** What the timeline showed when the drill ended. */
+export interface Seen {
+  /** SVG. */
+  readonly picture: string;
+  readonly stories: readonly Story[];
+}
 
 const STYLE = [
   'body{font:15px/1.5 system-ui;color:#1c1d26;background:#fff;max-width:1000px;margin:2rem auto;padding:1rem}',
@@ -24,21 +33,22 @@ export function reportText(
   format: ReportFormat,
   run: DrillRun,
   report: DrillReport,
-  picture: string,
+  { picture, stories }: Seen,
 ): string {
   const { title, nodes, startedAt, steps } = run;
   const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
   if (format === 'json') return `${JSON.stringify({ ...about, ...report, steps }, null, 2)}\n`;
   const summary = `${texts.drill.summary[summaryOf(report)]} ${texts.drill.about(about)}`;
-  const tables = tablesOf(run, report).filter((table) => table.length > 1);
+  const tables = tablesOf(run, report, stories).filter((table) => table.length > 1);
   if (format === 'md') return `${[`# ${plain(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
   const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;
   const body = `<h1>${escapeHtml(title)}</h1><p>${escapeHtml(summary)}</p>${picture}${tables.map(htmlOf).join('')}`;
   return `<!doctype html><html lang="${language}">${head}${body}</html>\n`;
 }
 
-function tablesOf({ steps }: DrillRun, report: DrillReport): readonly Table[] {
+function tablesOf({ steps }: DrillRun, report: DrillReport, stories: readonly Story[]): readonly Table[] {
   const words = texts.drill;
+  const { wording } = words;
   const ms = (micros: number | null) => (micros === null ? '–' : `${Math.round(micros / 1000)} ms`);
   return [
     [
@@ -56,7 +66,20 @@ function tablesOf({ steps }: DrillRun, report: DrillReport): readonly Table[] {
       ]),
     ],
     [words.operationTitles, operationFigures.map((name) => String(report.operations[name] ?? '–'))],
-    [words.stepTitles, ...steps.map(({ title, notes }) => [title, notes.map(words.note).join('; ')])],
+    [
+      words.stepTitles,
+      ...steps.map(({ title, notes }) => [
+        title,
+        wording.inTurn(notes.map((note) => `${words.note(note)}.`)),
+      ]),
+    ],
+    [
+      words.storyTitles,
+      ...stories.map((story) => [
+        titleIn(wording, story),
+        wording.inTurn(story.parts.map((part) => sentenceIn(wording, part))),
+      ]),
+    ],
   ];
 }
 

@@ -1,3 +1,5 @@
+import { notes } from '@shared/story/en-notes';
+
 /** Drills. What a drill says to its audience stands in its own YAML. */
 export default {
   title: 'Drills',
@@ -48,28 +50,7 @@ export default {
     checking: 'Checking what the clients were told…',
     failed: 'The drill stopped because of an error in Quorate. Close it and try again.',
   },
-  did: {
-    kill: 'Killed {nodes}',
-    stop: 'Stopped {nodes}',
-    start: 'Started {nodes}',
-    restart: 'Restarted {nodes}',
-    pause: 'Paused {nodes}',
-    resume: 'Resumed {nodes}',
-    'cut-off': 'Cut off {nodes}',
-    flap: 'The links of {nodes} flap',
-    'fail-disk': 'The disk of {nodes} fails',
-    replace: 'Replaced {nodes}',
-  },
-  expected: {
-    'new-leader': 'A leader is elected',
-    'no-leader': 'Nobody leads',
-    healthy: 'All nodes are healthy',
-    writes: 'The leader acknowledges writes',
-    'no-writes': 'The affected nodes acknowledge no write',
-    snapshot: 'It gets a snapshot',
-    'no-space': 'The NOSPACE alarm is raised',
-    'history-gone': 'Old revisions are gone',
-  },
+  ...notes,
   awaits: 'Waiting to see: {what}',
   unmet: 'Expected, but not seen: {what}',
   read: '{running} running: a linearizable read {linearizable}, a serializable one {serializable}',

@@ -20,7 +20,7 @@ import ui from './ui';
 import watch from './watch';
 import workload from './workload';
 import replay from './replay';
-import story from './story';
+import story from '@shared/story/en';
 import timeline from './timeline';
 
 /** How figures are written, as a BCP 47 tag. */

@@ -121,15 +121,6 @@ export default {
     fenced: 'The counter refused {client}: its token {token} is older than {newest}.',
     damages: '{client} overwrote the counter, although its token {token} is older than {newest}.',
   },
-  saw: {
-    discovery: 'During the failover, consumers got {answered} answers, and {failed} requests failed.',
-    config: 'After the failover, {watching} of {of} apps are watching their settings.',
-    election: '{client} led its election when etcd lost its leader.',
-    lock: '{client} held the lock when etcd lost its leader.',
-    kept: 'It kept its lease.',
-    keptLate: 'It waited {time} for etcd, and kept its lease.',
-    lost: 'It lost its lease.',
-  },
   lessons: 'Things to try',
   etcd: {
     led: 'etcd’s leader is {name}',

@@ -37,6 +37,7 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
         async (ground) => {
           const { drill, report, notes, timeline } = await runDrill(ground, await scriptOf(id), nodes);
           expect(report.outcome, drill.report('md') ?? '').toBe('held');
+          expect(drill.report('md')).not.toMatch(/undefined|null|[{}]/);
           const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
           for (const fact of told[id] ?? []) expect(facts).toContainEqual(expect.objectContaining(fact));
           for (const kind of shown[id] ?? [])

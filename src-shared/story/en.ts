@@ -58,6 +58,15 @@ export default {
     leads: '{node} was seen to lead in term {term}{after}. Its votes were not seen.',
     follows: '{node} heard from {peer} and accepted it as the leader.',
   },
+  saw: {
+    discovery: 'During the failover, consumers got {answered} answers, and {failed} requests failed.',
+    config: 'After the failover, {watching} of {of} apps are watching their settings.',
+    election: '{client} led its election when etcd lost its leader.',
+    lock: '{client} held the lock when etcd lost its leader.',
+    kept: 'It kept its lease.',
+    keptLate: 'It waited {time} for etcd, and kept its lease.',
+    lost: 'It lost its lease.',
+  },
   clients: {
     outage: 'No write was acknowledged for {time}.',
     failed: 'No operation failed. | One operation failed. | In all, {n} operations failed.',
