@@ -39,13 +39,14 @@ export class Self {
 
   /** Repeats a call until etcd answers it, so the call must be safe to repeat. null when its lease has ended. */
   async insist<T>(call: () => Promise<T>): Promise<T | null> {
-    for (; ; await pause(RETRY_MS)) {
+    for (;;) {
       try {
         return await call();
       } catch (error) {
         if (!isFailure(error)) throw error;
         if (error.code === 'LEASE_NOT_FOUND') return null;
       }
+      await pause(RETRY_MS);
     }
   }
 

@@ -56,11 +56,13 @@ export class Playground {
     needs: PlaygroundNeeds,
   ) {
     this.#needs = needs;
-    this.#mirror = this.#store.add(needs.sites.hold(plot.site)).value.mirror;
+    const site = this.#store.add(needs.sites.hold(plot.site)).value;
+    this.#mirror = site.mirror;
     this.#store.add(this.#mirror.onChange(() => this.#findExpired()));
     const tell = (testimony: Testimony, term: string) =>
       this.#note(testimony, { kind: 'testimony', testimony, term });
-    this.#store.add(witness(needs.members.state, () => this.state, tell));
+    const now = () => ({ ...this.state, holding: site.state.value.entries[0]?.lease });
+    this.#store.add(witness(needs.members.state, now, tell));
     for (const role of firstClients[plot.site.pattern]) this.add(role);
   }
 

@@ -6,7 +6,10 @@ import type { Live } from '../../base/live';
 /** After an election, clients get this long to renew their leases and to resume their watches. Milliseconds. */
 const SETTLE_MS = 3000;
 
-type Clients = Pick<PlaygroundState, 'pattern' | 'clients'>;
+interface Clients extends Pick<PlaygroundState, 'pattern' | 'clients'> {
+  /** The lease of the oldest key, which holds. Its client may not have heard that yet. */
+  readonly holding: string | null | undefined;
+}
 
 /** Tells what a playground's clients saw of each change of etcd's leader, with the new leader's term. */
 export function witness(
@@ -37,7 +40,7 @@ export function witness(
 }
 
 /** Only clients that ran at both times count; null when none of them has anything to tell. */
-export function testimonyOf({ pattern, clients }: Clients, later: readonly PlayClient[]): Testimony | null {
+function testimonyOf({ pattern, clients, holding }: Clients, later: readonly PlayClient[]): Testimony | null {
   const pairs = clients.flatMap((was) => {
     const is = later.find(({ pid }) => pid === was.pid);
     return is?.condition === 'running' && was.condition === 'running' && was.role !== 'instance'
@@ -50,7 +53,7 @@ export function testimonyOf({ pattern, clients }: Clients, later: readonly PlayC
   if (pattern === 'discovery') return { pattern, answered: grown('answered'), failed: grown('failed') };
   if (pattern === 'config')
     return { pattern, watching: pairs.filter(({ is }) => is.belief.isInTouch).length, of: pairs.length };
-  const holder = pairs.find(({ was }) => was.phase === 'holding' || was.phase === 'releasing');
+  const holder = pairs.find(({ was }) => was.lease !== null && was.lease === holding);
   if (!holder) return null;
   const { was, is } = holder;
   return {

@@ -57,7 +57,10 @@ export class SiteView implements Disposable {
     this.#listed = { at: Date.now(), clusterId };
     this.#entries = this.#entriesOf(keys);
     this.#held = { by: this.#holderOf(this.#inOrder()), since: null };
-    if (isSameCluster) return this.#noteAll(String(this.mirror.revision), before, this.#entries);
+    if (isSameCluster) {
+      this.#noteAll(String(this.mirror.revision), before, this.#entries);
+      return;
+    }
     this.#history = new History();
     // After a compaction there is no earlier revision, and so no change to tell.
     if (this.#site.pattern === 'config') this.#recallLatestChange(keys).catch(() => undefined);

@@ -1,10 +1,10 @@
+import type { Pattern } from '@shared/contract/playground';
 import {
   fillProgram,
   PROGRAM_FILES,
   type ProgramLanguage,
-  type ProgramPattern,
   type ProgramValues,
-} from '@shared/programs';
+} from '@shared/patterns/programs';
 
 /** The languages of the programs, in the order in which they are offered. */
 export const LANGUAGES = ['go', 'python', 'node', 'java', 'etcdctl'] as const;
@@ -16,7 +16,7 @@ const sources = import.meta.glob<string>('../../../resources/programs/*/*', {
 
 /** The program of a pattern, ready to run on a cluster without TLS or passwords. It is loaded on first use. */
 export async function programOf(
-  pattern: ProgramPattern,
+  pattern: Pattern,
   language: ProgramLanguage,
   values: ProgramValues,
 ): Promise<string> {

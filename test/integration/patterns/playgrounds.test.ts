@@ -124,7 +124,7 @@ it.each(inTurn(3))('a lock loses an update only when tokens are not checked, on 
       await playground.act(paused, 'resume');
       return paused;
     };
-    await holder((await holder()).name);
+    await holder();
     expect(await killLeader()).toMatchObject({ pattern: 'lock', keptLease: true });
     await holder(await hit('kill'));
     const cutOff = await hit('cut-off');

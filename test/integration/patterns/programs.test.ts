@@ -1,6 +1,6 @@
+import type { Pattern } from '@shared/contract/playground';
 import * as v from 'valibot';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { ProgramPattern } from '../../../src-shared/programs';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import {
   languagesAtHand,
@@ -55,7 +55,7 @@ describe.each(languagesAtHand())('the %s program', (language) => {
   // Wrong quoting would change this name in every language.
   const nameOf = (test: string) => `/${language}/it's "ü" $HOME \\u0022 {x}/${test}`;
 
-  async function start(pattern: ProgramPattern, name: string, ...args: string[]) {
+  async function start(pattern: Pattern, name: string, ...args: string[]) {
     const program = await startProgram(
       pattern,
       language,

@@ -79,12 +79,12 @@ async function start({ clusters, connections, patterns, timelines }: Ground, siz
         ),
       ),
     /** Acts on the holder, or on the first client, and returns its name. */
-    async hit(action: ClientAction): Promise<string> {
+    hit: async (action: ClientAction) => {
       await playground.act(null, action);
       return (await event(action)).client;
     },
     /** Returns what the story of that failover says of the playground. */
-    async killLeader() {
+    killLeader: async () => {
       const { timeline } = (await timelines.hold(connection)).value;
       await clusters.killNode(cluster, await leader());
       const facts = () => timeline.stories.at(-1)?.parts.map(({ fact }) => fact);

@@ -1,3 +1,4 @@
+import type { Pattern } from '@shared/contract/playground';
 import { execFile, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
@@ -8,9 +9,8 @@ import {
   fillProgram,
   PROGRAM_FILES,
   type ProgramLanguage,
-  type ProgramPattern,
   type ProgramValues,
-} from '../../../src-shared/programs';
+} from '../../../src-shared/patterns/programs';
 import { cleanEnv } from '../etcd/clean-env';
 import { etcdFolders } from '../etcd/etcd';
 import { until } from '../until';
@@ -38,7 +38,7 @@ export interface RunningProgram {
 
 /** Starts a program as the window offers it. Downloads nothing. */
 export async function startProgram(
-  pattern: ProgramPattern,
+  pattern: Pattern,
   language: ProgramLanguage,
   values: ProgramValues,
   args: readonly string[] = [],

@@ -47,7 +47,7 @@ const options = computed(() => {
 const problems = computed(() =>
   editor.refusal?.kind === 'invalid' ? editor.refusal.problems.filter((each) => each.name === name) : [],
 );
-const row = useTemplateRef('row');
+const row = useTemplateRef<HTMLElement>('row');
 watch(problems, ({ length }) => length > 0 && row.value?.scrollIntoView({ block: 'nearest' }), {
   flush: 'post',
 });

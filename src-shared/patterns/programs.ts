@@ -1,6 +1,3 @@
-/** The patterns that have programs: the folders of `resources/programs/`. */
-export type ProgramPattern = 'discovery' | 'config' | 'election' | 'lock';
-
 /** The file of each language in a pattern's folder. */
 export const PROGRAM_FILES = {
   go: 'main.go',
