@@ -5,9 +5,9 @@ about: >-
 steps:
   - title: A healthy cluster
     say: >-
-      One node leads. It sends every write to the others, and
-      acknowledges it once a majority has it. Clients are reading and
-      writing all the time.
+      The nodes elected a leader when they started. It acknowledges a
+      write once a majority has it. The term counts elections, and the
+      index counts the writes that a workload keeps sending.
   - title: Kill the leader
     say: >-
       The leader’s heartbeats stop. Each follower waits a random time,

@@ -8,7 +8,7 @@ steps:
     say: >-
       A consumer calls the instances that it finds in etcd. Three
       candidates have elected one of them. Three workers take turns at
-      a lock. Each is a real process.
+      a lock. Beside them, a workload reads and writes.
   - title: Kill the leader
     say: >-
       The consumer goes on with the addresses it knows. The others

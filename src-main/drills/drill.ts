@@ -174,11 +174,8 @@ export class Drill implements Disposable {
   async #startPlaygrounds({ id, signal }: Subject): Promise<void> {
     const patterns = this.#needs.patterns.get({ kind: 'local', cluster: id });
     for (const pattern of this.#order.script.playgrounds) await patterns.start(pattern);
-    const isConnecting = () =>
-      patterns.value.some(({ clients }) =>
-        clients.some(({ condition, belief }) => condition === 'running' && belief.phase === 'connecting'),
-      );
-    while (isConnecting() && !signal.aborted) await pause(LOOK_EVERY_MS, signal);
+    await Promise.all(patterns.value.map(({ pattern }) => patterns.playground(pattern).restore()));
+    signal.throwIfAborted();
   }
 
   /** Whether all went as expected. */

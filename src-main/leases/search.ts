@@ -8,15 +8,16 @@ export type LeaseSearch =
   | { readonly kind: 'key'; readonly prefix: Uint8Array };
 
 /**
- * Reads a search: hex or decimal digits are an ID; `ttl=60`, `ttl<60`, `ttl>=60` and so on compare the granted seconds;
+ * Reads a search: hex or decimal digits are an ID; `ttl=60`, `ttl<60`, `ttl>=10m` and so on compare the granted time;
  * anything else is the start of a key, and so is what follows `key:`.
  */
 export function readLeaseSearch(typed: string): LeaseSearch {
   const text = typed.trim();
   if (text === '') return { kind: 'id', finds: () => true };
   if (/^-?(?:0x)?[\da-f]*$/i.test(text)) return { kind: 'id', finds: byId(text.toLowerCase()) };
-  const [, sign, seconds] = /^ttl *([<>]=?|[=:]) *(\d+) *s?$/i.exec(text) ?? [];
-  if (sign !== undefined) return { kind: 'ttl', finds: byTtl(sign.replace(':', '='), Number(seconds)) };
+  const [, sign, number, unit = ''] = /^ttl *([<>]=?|[=:]) *(\d+) *(?:s|(m)(?:in)?)?$/i.exec(text) ?? [];
+  if (sign !== undefined)
+    return { kind: 'ttl', finds: byTtl(sign.replace(':', '='), Number(number) * (unit ? 60 : 1)) };
   const key = text.replace(/^key: *(?=.)/, '');
   const parsed = fromText(key);
   return { kind: 'key', prefix: 'bytes' in parsed ? parsed.bytes : new TextEncoder().encode(key) };

@@ -52,6 +52,7 @@ export function patternsArea({ patterns, connections, commands }: Needs, os: Imp
     stop: os.stop.handler(({ input }) => patterns.get(input.connection).stop(input.pattern)),
     add: os.add.handler(({ input }) => playground(input).add(input.role)),
     act: os.act.handler(({ input }) => playground(input).act(input.client, input.action)),
+    restore: os.restore.handler(({ input }) => playground(input).restore()),
     fence: os.fence.handler(({ input }) => playground(input).fence(input.checksTokens)),
   };
   return { router, retain: (isThere) => patterns.retain(isThere) } satisfies Area<unknown>;

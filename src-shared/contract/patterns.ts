@@ -153,6 +153,8 @@ export const patterns = {
   act: procedure
     .input(v.object({ ...ofPlayground, client: v.nullable(v.string()), action: clientAction }))
     .output(v.void()),
+  /** Brings back every client that is away, and waits a few seconds at most until all take part. */
+  restore: procedure.input(v.object(ofPlayground)).output(v.void()),
   /** Sets whether the resource checks fencing tokens. */
   fence: procedure.input(v.object({ ...ofPlayground, checksTokens: v.boolean() })).output(v.void()),
 };

@@ -102,6 +102,11 @@ export function allows(
   return rules[action];
 }
 
+/** The action that brings a client back; undefined when it takes part. */
+export function wayBack(client: PlayClient) {
+  return (['start', 'resume', 'reconnect', 'campaign'] as const).find((action) => allows(client, action));
+}
+
 /** Something that was done to a client, or that happened to it. */
 export const clientEvent = v.variant('kind', [
   v.object({ kind: v.picklist([...clientActions, 'crashes', 'registers', 'expires', 'learns']), client }),

@@ -61,15 +61,16 @@ export default {
   saw: {
     discovery: 'During the failover, consumers got {answered} answers, and {failed} requests failed.',
     config: 'After the failover, {watching} of {of} apps are watching their settings.',
-    election: '{client} led its election when etcd lost its leader.',
+    election: '{client} was the elected candidate when etcd lost its leader.',
     lock: '{client} held the lock when etcd lost its leader.',
     kept: 'It kept its lease.',
-    keptLate: 'It waited {time} for etcd, and kept its lease.',
+    keptLate: 'Renewing was delayed by {time}, but it kept its lease.',
     lost: 'It lost its lease.',
   },
   clients: {
     outage: 'No write was acknowledged for {time}.',
-    failed: 'No operation failed. | One operation failed. | In all, {n} operations failed.',
+    failed:
+      'No operation failed. | One operation failed. | Meanwhile, {n} operations of the workload failed.',
     lost: 'No acknowledged write was lost. | At the end of the workload, 1 key lacked its last acknowledged write. | At the end of the workload, {n} keys lacked their last acknowledged write.',
     'not-yet': 'Losses are checked at the end.',
     unknown: 'Lost writes were not checked for.',

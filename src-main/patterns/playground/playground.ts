@@ -9,6 +9,7 @@ import {
   type PlayClient,
   type PlaygroundState,
   type Testimony,
+  wayBack,
 } from '@shared/contract/playground';
 import { Failure } from '../../base/failure';
 import { DisposableStore } from '../../base/lifecycle';
@@ -26,8 +27,8 @@ import { Resource } from './resource';
 import { witness } from './witness';
 
 const JOURNAL_LINES = 60;
-/** An action on "the holder" waits for one while a dead holder's lease runs out. Milliseconds. */
-const [HOLDER_MS, LOOK_MS] = [8000, 20];
+/** Long enough for a process to start, or for a dead holder's lease to run out. Milliseconds. */
+const [PATIENCE_MS, LOOK_MS] = [15_000, 20];
 
 export interface PlaygroundNeeds {
   readonly sites: Sites;
@@ -93,6 +94,17 @@ export class Playground {
     this.#report({ kind: action, client: order.name });
   }
 
+  /** See `patterns.restore` in the contract. */
+  async restore(): Promise<void> {
+    for (const client of this.state.clients) {
+      const action = wayBack(client);
+      if (action) await this.act(client.name, action);
+    }
+    const takesPart = ({ belief, isKeyGone }: PlayClient) =>
+      belief.isInTouch && (belief.phase === 'watching' || (belief.key !== null && !isKeyGone));
+    await this.#until(() => this.state.clients.every(takesPart));
+  }
+
   fence(checksTokens: boolean): void {
     this.#resource.fence(checksTokens);
     this.#needs.changed();
@@ -138,14 +150,18 @@ export class Playground {
     this.#needs.changed();
   }
 
-  async #mainClient(): Promise<ClientProcess | undefined> {
+  #mainClient(): Promise<ClientProcess | undefined> {
     const find = () =>
       [...this.#clients.values()].find(
         ({ condition, order: { role }, belief: { phase } }) =>
           condition === 'running' &&
           (phase === 'holding' || phase === 'registered' || (phase === 'watching' && role === 'app')),
       );
-    const patience = AbortSignal.timeout(HOLDER_MS);
+    return this.#until(find);
+  }
+
+  async #until<T>(find: () => T): Promise<T> {
+    const patience = AbortSignal.timeout(PATIENCE_MS);
     while (!find() && !patience.aborted && !this.#store.disposed) await pause(LOOK_MS);
     return find();
   }

@@ -39,7 +39,9 @@ watch([open, language], async ([, wanted]) => {
     <div class="flex flex-wrap items-center gap-3 pb-3">
       <UiSegmented v-model="language" :options="options" :label="t('patterns.program.language')" />
       <p class="text-ink-muted">
-        {{ t('patterns.program.text') }} {{ connection.remote && t('patterns.program.secured') }}
+        {{ t('patterns.program.text') }}
+        {{ site.pattern === 'discovery' ? t('patterns.program.servesNothing') : '' }}
+        {{ connection.remote && t('patterns.program.secured') }}
       </p>
     </div>
     <div class="h-[55vh]">

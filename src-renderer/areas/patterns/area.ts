@@ -15,4 +15,5 @@ export const patternsArea: Area = {
   },
   always: renderless(registerPatternCommands),
   ofCluster: { belowRing: PlaygroundStrip },
+  onStage: { below: defineAsyncComponent(() => import('./playground/PlaygroundStage.vue')) },
 };

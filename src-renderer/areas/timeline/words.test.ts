@@ -32,7 +32,7 @@ it.each<[text: string, fact: Fact]>([
     { kind: 'toppled', peer: 'n2', term: '2', hasPreVote: false },
   ],
   [
-    'No write was acknowledged for 1.41 s. In all, 37 operations failed. No acknowledged write was lost.',
+    'No write was acknowledged for 1.41 s. Meanwhile, 37 operations of the workload failed. No acknowledged write was lost.',
     { kind: 'clients', outage: 1.41e6, failed: 37, lost: 0 },
   ],
 ])('a story says: %s', (text, fact) => {

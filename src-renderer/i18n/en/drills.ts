@@ -70,7 +70,7 @@ export default {
     script: 'Each step went as planned',
     kept: 'Each key has its last acknowledged write',
     order: 'Each read saw the latest write',
-    search: 'A search found a valid order for each key',
+    search: 'All clients saw each key change in one order',
     watch: 'A watch got each write once and in order',
     lease: 'No lease ended early',
     lock: 'The lock never had two holders',

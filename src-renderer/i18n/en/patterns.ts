@@ -142,6 +142,7 @@ export default {
     button: 'Program…',
     title: '{pattern} as a program',
     text: 'It uses this cluster and this prefix. Run it, and its keys appear here.',
+    servesNothing: 'It only registers an address, so the consumer’s calls to it will fail.',
     secured: 'If the cluster needs a login or certificates, add them yourself.',
     language: 'Language',
     code: 'Code',

@@ -76,6 +76,7 @@ export default {
   },
   holding: { candidate: 'Leads', worker: 'Holds the lock' },
   mistaken: { candidate: 'Thinks it leads', worker: 'Thinks it holds the lock' },
+  calls: '{answered} calls answered, {failed} failed',
   outOfTouch: 'Waiting for etcd',
   fact: {
     lease: 'Lease',
@@ -118,15 +119,16 @@ export default {
     leads: '{client} leads with token {token}.',
     locks: '{client} got the lock with token {token}.',
     applies: '{client} has revision {revision}.',
-    fenced: 'The counter refused {client}: its token {token} is older than {newest}.',
-    damages: '{client} overwrote the counter, although its token {token} is older than {newest}.',
+    fenced: 'The counter refused {client}: it has token {token}, and a later holder has {newest}.',
+    damages: '{client} overwrote the counter with token {token}, although a later holder has {newest}.',
   },
   lessons: 'Things to try',
   etcd: {
     led: 'etcd’s leader is {name}',
+    weakened: '{name} leads now. Start the stopped node before you kill another.',
     vacant: 'etcd has no leader',
     remote: 'Quorate can kill nodes only in a local cluster.',
-    ring: 'See the clients below the ring',
+    ring: 'See it under Cluster',
   },
   lesson: {
     register: {
@@ -159,7 +161,7 @@ export default {
     },
     campaign: {
       title: 'How it works',
-      text: 'Each candidate creates a key with a lease: a 5-second timer that it resets every second. The oldest key leads, and only that candidate raises the counter below. When it resigns, the next one takes over at once.',
+      text: 'Each candidate creates a key with a lease: a 5-second timer that it resets every second. The oldest key leads, and only that candidate raises the counter below, which stands for a database outside etcd. When it resigns, the next one takes over at once.',
       button: 'Let the leader resign',
     },
     deadLeader: {
@@ -169,12 +171,12 @@ export default {
     },
     twoLeaders: {
       title: 'Two leaders',
-      text: 'A leader that cannot reach etcd does not hear that its lease ran out, so two candidates think they lead. Each new leader has a higher number, its fencing token, and the counter refuses older ones. Turn that check off to see the damage.',
+      text: 'A leader that cannot reach etcd does not hear that its lease ran out, so two candidates think they lead. etcd numbers keys as they are created, so each new leader has a higher number: its fencing token. The counter refuses older ones. Turn that check off to see the damage.',
       button: 'Cut off the leading candidate',
     },
     turns: {
       title: 'How it works',
-      text: 'Each worker creates a key with a lease: a 5-second timer that it resets every second. The oldest key holds the lock. That worker reads the counter, works for 2 seconds, writes it back plus one, and deletes its key.',
+      text: 'Each worker creates a key with a lease: a 5-second timer that it resets every second. The oldest key holds the lock. That worker reads a counter outside etcd, works for 2 seconds, writes it back plus one, and deletes its key.',
     },
     deadHolder: {
       title: 'A crash',
@@ -193,7 +195,7 @@ export default {
     },
     failover: {
       title: 'etcd fails',
-      text: 'etcd is a cluster with a leader of its own. When that node dies, the others elect a new one in a second or two, and every lease gets its full time again. Soon after, “What happened” tells what the clients noticed.',
+      text: 'etcd is a cluster with a leader of its own. When that node dies, the others elect a new one in a second or two. Watches go on where they were, and leases get their full time again. Soon after, “What happened” tells what the clients noticed.',
       button: 'Kill etcd’s leader',
     },
   },

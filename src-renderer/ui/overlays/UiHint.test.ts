@@ -25,7 +25,7 @@ function at(selector: string): HTMLElement {
   return found;
 }
 async function point(selector: string, waitMs = 0): Promise<void> {
-  at(selector).dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
+  at(selector).dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));
   vi.advanceTimersByTime(waitMs);
   await flushPromises();
 }
@@ -122,7 +122,7 @@ it('no hint covers a card that is pressed or pulled', async () => {
   setUp();
   await press('#index');
   expect(hint()).toBeNull();
-  at('#index').dispatchEvent(new PointerEvent('pointerover', { bubbles: true, buttons: 1 }));
+  at('#index').dispatchEvent(new PointerEvent('pointermove', { bubbles: true, buttons: 1 }));
   await vi.advanceTimersByTimeAsync(500);
   expect(hint()).toBeNull();
 });
@@ -133,4 +133,13 @@ it('a click on a figure leaves its hint open', async () => {
   await vi.advanceTimersByTimeAsync(100);
   await press('#figure');
   expect(hint()).toBe('Since the start');
+});
+
+it('a hint makes way when a presenter takes the next step', async () => {
+  setUp();
+  await point('#figure', 500);
+  expect(hint()).toBe('Since the start');
+  document.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
+  await point('#figure', 500);
+  expect(hint()).toBeNull();
 });

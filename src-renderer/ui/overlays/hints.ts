@@ -43,7 +43,8 @@ export class Hints {
       name: Name,
       take: (event: DocumentEventMap[Name]) => void,
     ) => document.addEventListener(name, take, { capture: true, passive: true, signal });
-    on('pointerover', ({ pointerType, buttons, target }) => {
+    // Only a pointer that moves asks for a hint: what appears below a resting one does not.
+    on('pointermove', ({ pointerType, buttons, target }) => {
       if (pointerType !== 'touch') this.#over(buttons ? null : target);
     });
     // A pointer that leaves the window comes over nothing else.
@@ -53,6 +54,7 @@ export class Hints {
     on('pointerdown', ({ target }) => this.#press(target));
     on('keydown', ({ key }) => {
       this.#isMoving = key === 'Tab' || key.startsWith('Arrow') || key === 'Home' || key === 'End';
+      if (key.startsWith('Arrow') || key.startsWith('Page')) this.close();
     });
     on('focusin', ({ target }) => this.#isMoving && hinted(target) === target && this.#show(hinted(target)));
     on('focusout', ({ target }) => target === this.#shown.value?.element && this.close());

@@ -34,7 +34,7 @@ it('every playground tells what it saw when etcd’s leader is killed, and so do
   const told = {
     'Service discovery': /consumers got [1-9]\d* answers/,
     'Shared configuration': '3 of 3 apps are watching',
-    'Leader election': /led its election .* kept its lease/,
+    'Leader election': /was the elected candidate .* kept its lease/,
     'Distributed lock': /held the lock when .* kept its lease/,
   };
   for (const pattern of Object.keys(told)) await view.start(pattern);
@@ -93,6 +93,10 @@ it('apps that were away catch up, and a change is tried, rolled out and rolled b
 
 it('a cut-off leader thinks it leads, and the counter refuses it', async () => {
   await view.open('Leader election');
+  // A lesson brings back the clients that it needs.
+  await view.act('Kill', 'candidate-2');
+  await view.act('Kill', 'candidate-3');
+  await view.page.getByRole('button', { name: 'Start candidate-3' }).waitFor();
   await view.tab('Two leaders');
   await view.click('Cut off the leading candidate');
   await view.reads('Thinks it leads');

@@ -1,16 +1,18 @@
 <script setup lang="ts">
 import { Play, Zap } from '@lucide/vue';
-import type { PlaygroundState } from '@shared/contract/playground';
+import { type PlaygroundState, wayBack } from '@shared/contract/playground';
 import { computed } from 'vue';
 import { commands, runCommand } from '../../../actions/commands';
+import { isSameConnection } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
 import { useMembers } from '../../../members/members';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
+import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiTabs from '../../../ui/UiTabs.vue';
 import { usePlaygrounds } from '../state/playgrounds';
-import { actionIcons, wayBack } from './client-actions';
+import { actionIcons } from './client-actions';
 import { type Lesson, lessons } from './lessons';
 
 /** Things to try in a playground: what will happen, a button that causes it, and buttons that undo it. */
@@ -30,10 +32,13 @@ const open = computed({
   set: (id) => playgrounds.lessons.set(prefix, id),
 });
 
-async function begin(lesson: Extract<Lesson, { action: string }>): Promise<void> {
-  if ('checksTokens' in lesson) await playgrounds.fence(pattern, lesson.checksTokens);
-  await playgrounds.act(pattern, null, lesson.action);
-}
+const begin = (lesson: Lesson) =>
+  playgrounds.teach(pattern, async (to) => {
+    if ('checksTokens' in lesson) await engine.patterns.fence({ ...to, checksTokens: lesson.checksTokens });
+    if ('action' in lesson) await engine.patterns.act({ ...to, client: null, action: lesson.action });
+    // The command kills in the cluster on show, which may be another one by now.
+    else if (isSameConnection(to.connection, connection.ref)) runCommand('local.killLeader');
+  });
 
 const waysBack = computed(() =>
   playground.clients.flatMap((client) => {
@@ -43,6 +48,11 @@ const waysBack = computed(() =>
 );
 const leader = computed(() => members.state?.leader);
 const hasStoppedNodes = computed(() => commands.value.some(({ id }) => id === 'local.startRest'));
+const etcdText = computed(() => {
+  if (!connection.cluster) return t('playground.etcd.remote');
+  if (!leader.value) return t('playground.etcd.vacant');
+  return t(hasStoppedNodes.value ? 'playground.etcd.weakened' : 'playground.etcd.led', leader.value);
+});
 </script>
 
 <template>
@@ -55,7 +65,7 @@ const hasStoppedNodes = computed(() => commands.value.some(({ id }) => id === 'l
             v-if="'action' in lesson"
             variant="primary"
             :icon="actionIcons[lesson.action]"
-            :busy="playgrounds.isBusy(pattern, 'holder')"
+            :busy="playgrounds.isBusy(pattern, 'lesson')"
             @click="begin(lesson)"
             >{{ t(`playground.lesson.${lesson.id}.button`) }}</UiButton
           >
@@ -63,13 +73,17 @@ const hasStoppedNodes = computed(() => commands.value.some(({ id }) => id === 'l
             v-else-if="lesson.id === 'failover' && connection.cluster"
             variant="primary"
             :icon="Zap"
-            :disabled="!leader"
-            @click="runCommand('local.killLeader')"
+            :disabled="!leader || hasStoppedNodes"
+            :busy="playgrounds.isBusy(pattern, 'lesson')"
+            @click="begin(lesson)"
             >{{ t('playground.lesson.failover.button') }}</UiButton
           >
-          <UiButton v-if="hasStoppedNodes" :icon="Play" @click="runCommand('local.startRest')">{{
-            t('local.header.startRest')
-          }}</UiButton>
+          <UiButton
+            v-if="hasStoppedNodes && lesson.id === 'failover'"
+            :icon="Play"
+            @click="runCommand('local.startRest')"
+            >{{ t('local.header.startRest') }}</UiButton
+          >
           <UiButton
             v-for="{ name, action } in waysBack"
             :key="name"
@@ -78,11 +92,7 @@ const hasStoppedNodes = computed(() => commands.value.some(({ id }) => id === 'l
             >{{ t(`playground.action.${action}`, { name }) }}</UiButton
           >
           <template v-if="lesson.id === 'failover'">
-            <span class="flex-1 text-sm text-ink-muted" role="status">{{
-              !connection.cluster
-                ? t('playground.etcd.remote')
-                : t(leader ? 'playground.etcd.led' : 'playground.etcd.vacant', { ...leader })
-            }}</span>
+            <span class="flex-1 text-sm text-ink-muted" role="status">{{ etcdText }}</span>
             <PlaceLink class="text-sm leading-6" area="members" :parts="{}" :title="t('members.title')">{{
               t('playground.etcd.ring')
             }}</PlaceLink>

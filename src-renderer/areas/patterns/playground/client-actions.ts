@@ -18,11 +18,6 @@ export const actionIcons = {
   remove: X,
 };
 
-/** The action that brings a client back; undefined when it takes part. */
-export function wayBack(client: PlayClient) {
-  return (['start', 'resume', 'reconnect', 'campaign'] as const).find((action) => allows(client, action));
-}
-
 /** What can be done with a client of that playground. */
 export function useClientActions(pattern: Pattern): Actions<PlayClient> {
   const playgrounds = usePlaygrounds();

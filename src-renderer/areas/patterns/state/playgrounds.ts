@@ -31,7 +31,7 @@ export const usePlaygrounds = defineStore('patterns.playgrounds', () => {
     of: (pattern: Pattern) => all.value.find((each) => each.pattern === pattern) ?? null,
     /** The lesson that is open in each playground, by its prefix. */
     lessons: reactive(new Map<string, string>()),
-    isBusy: (pattern: Pattern, what: 'start' | 'holder') => busy(nameOf(pattern, what)),
+    isBusy: (pattern: Pattern, what: 'start' | 'lesson') => busy(nameOf(pattern, what)),
     start: (pattern: Pattern) => on(pattern, 'start', (to) => engine.patterns.start(to)),
     stop: (pattern: Pattern) =>
       on(pattern, 'stop', async (to) => {
@@ -39,8 +39,11 @@ export const usePlaygrounds = defineStore('patterns.playgrounds', () => {
       }),
     add: (pattern: Pattern, role: ClientRole) =>
       on(pattern, 'add', (to) => engine.patterns.add({ ...to, role })),
-    act: (pattern: Pattern, client: string | null, action: ClientAction) =>
-      on(pattern, client ?? 'holder', (to) => engine.patterns.act({ ...to, client, action })),
+    act: (pattern: Pattern, client: string, action: ClientAction) =>
+      on(pattern, client, (to) => engine.patterns.act({ ...to, client, action })),
+    /** A lesson begins with all clients, whatever the lessons before have done to them. */
+    teach: (pattern: Pattern, lesson: Call) =>
+      on(pattern, 'lesson', (to) => engine.patterns.restore(to).then(() => lesson(to))),
     fence: (pattern: Pattern, checksTokens: boolean) =>
       on(pattern, 'fence', (to) => engine.patterns.fence({ ...to, checksTokens })),
   };
