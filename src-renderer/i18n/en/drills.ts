@@ -69,7 +69,7 @@ export default {
   promise: {
     script: 'Each step went as planned',
     kept: 'Each key has its last acknowledged write',
-    order: 'Each read saw the latest write',
+    order: 'Each operation saw the latest write',
     search: 'All clients saw each key change in one order',
     watch: 'A watch got each write once and in order',
     lease: 'No lease ended early',
