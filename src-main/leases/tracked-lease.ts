@@ -1,11 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type AttachedKey, LEASE_KEY_BYTES } from '@shared/contract/leases';
 import { hexId } from '../etcd/ids';
-import { type Asked, type Expiry, expectedAt, narrowed } from './expiry';
+import { type Asked, type Expiry, narrowed } from './expiry';
 import { AGAIN_MS, type AskState, nextCount } from './schedule';
-
-/** A smaller change of the expected end is not reported, because nobody could see it. Milliseconds. */
-const SEEN_MS = 100;
 
 /** What is known about one lease. Instants are on the engine's clock, in milliseconds. */
 export class TrackedLease implements AskState {
@@ -32,17 +29,16 @@ export class TrackedLease implements AskState {
     this.digits = hexId(id).padStart(16, '0');
   }
 
-  /** Applies etcd's answer. Returns whether the change is visible. */
+  /** Applies etcd's answer. Returns whether it is the first one, or shows a renewal. */
   hear({ askedAt, answeredAt }: Asked, expiry: Expiry, grantedTtl: number | null): boolean {
-    const before = this.expiry && expectedAt(this.expiry);
     const grantedBefore = this.grantedTtl;
     this.askedAt = askedAt;
     this.heardAt = answeredAt;
     this.overdueAnswers = expiry.earliest < askedAt ? this.overdueAnswers + 1 : 0;
     this.expiry = narrowed(this.expiry, expiry);
     this.grantedTtl = grantedTtl ?? grantedBefore;
-    const moved = before === null ? Infinity : Math.abs(expectedAt(this.expiry) - before);
-    return moved > SEEN_MS || this.grantedTtl !== grantedBefore;
+    // A narrower estimate moves the end by about half a second at most, which is not worth a redraw.
+    return this.expiry === expiry || this.grantedTtl !== grantedBefore;
   }
 
   /** The request of `askedAt` failed. Its keys are counted later, or it would be asked for again at once. */
