@@ -131,6 +131,8 @@ const atEnd = () => maxOffset(list.value) - offset.value < rowHeight / 2;
 function onScroll(): void {
   const element = scroller.value;
   if (!element || Math.abs(element.scrollTop - placed) < 1) return;
+  // A list that grew taller scrolls by itself, before the observer reports its new height.
+  viewport.value = element.clientHeight;
   placed = element.scrollTop;
   offset.value = clampOffset(element.scrollTop * scaleOf(list.value), list.value);
   follow.value = atEnd();
@@ -261,7 +263,7 @@ onBeforeUnmount(() => observer?.disconnect());
         v-bind="place(index)"
         :style="{ height: `${rowHeight}px` }"
         :class="rowClass(index)"
-        class="overflow-hidden"
+        class="overflow-clip"
         :data-index="index"
       >
         <div v-if="role === 'grid'" role="gridcell" class="h-full">
