@@ -6,6 +6,8 @@ import { shown } from './large-parts';
 
 export interface RunOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** Its standard input; none by default. */
+  readonly input?: Uint8Array | undefined;
   /** The program and its children are killed when they take longer. */
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
@@ -27,18 +29,20 @@ const MAX_CHARACTERS = 64 * 1024;
 /** In a process group of its own, a wrapper script can be ended together with its children. */
 const ownGroup = process.platform !== 'win32';
 
-export const runProgram: RunProgram = (file, args, { environment, timeoutMs, signal }) =>
+export const runProgram: RunProgram = (file, args, { environment, input, timeoutMs, signal }) =>
   new Promise((resolve, reject) => {
     const child: ChildProcess = spawn(file, [...args], {
       env: { ...environment },
       detached: ownGroup,
       windowsHide: true,
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: [input ? 'pipe' : 'ignore', 'pipe', 'pipe'],
     });
     child.once('error', (error) => {
       settle();
       reject(error);
     });
+    // A program need not read its input.
+    child.stdin?.on('error', () => undefined).end(input);
     const output = collect(child.stdout);
     const errors = collect(child.stderr);
     let ended: BinaryReason | null = null;

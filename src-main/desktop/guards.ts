@@ -3,8 +3,8 @@ import { errorText } from '../base/failure';
 import type { Log } from '../base/log';
 import { PAGE_ORIGIN, PAGE_URL } from './page-protocol';
 
-/** The only permissions for a page: writing to the clipboard after a click, and the whole screen to present. */
-const ALLOWED: ReadonlySet<string> = new Set(['clipboard-sanitized-write', 'fullscreen']);
+/** The only permissions for a page: writing to the clipboard after a click, the whole screen to present, and alerts. */
+const ALLOWED: ReadonlySet<string> = new Set(['clipboard-sanitized-write', 'fullscreen', 'notifications']);
 
 /** Refuses permissions and devices to every page of the session. */
 export function guardSession(session: Session): void {

@@ -99,7 +99,15 @@ export class Fields {
     if (this.end > this.#limit) throw new Damaged('cut-off');
   }
 
+  /** Most tags and lengths have one byte. */
   #varint(): number {
+    const first = this.#bytes[this.end] ?? 0;
+    if (first >= 0x80 || this.end >= this.#limit) return this.#longVarint();
+    this.end++;
+    return first;
+  }
+
+  #longVarint(): number {
     let value = 0;
     const most = Math.min(this.#limit, this.end + VARINT_BYTES);
     for (let factor = 1; this.end < most; factor *= 128) {

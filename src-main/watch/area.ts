@@ -1,25 +1,30 @@
+import { randomUUID } from 'node:crypto';
 import type { WatchRow } from '@shared/contract/watch';
+import { Failure } from '../base/failure';
+import type { HostCapabilities } from '../base/host';
 import type { Log } from '../base/log';
 import type { Recorder } from '../base/recorder';
 import type { Connections } from '../connections/connections';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
-import { EventView } from './event-view';
-import { eventOf } from './rows';
+import { EventView } from './log/event-view';
+import { eventOf } from './log/rows';
+import { createFile } from './readers/new-file';
+import { summaries } from './readers/summary';
 import { sessionSource } from './session-feed';
 import { Watches } from './watches';
 
-export function watchRouter(os: Implementer['watch'], watches: Watches) {
+export function watchRouter(os: Implementer['watch'], watches: Watches, host: Needs['host']) {
   const views = new ListViews<WatchRow>();
   return {
     state: os.state.handler(({ input, signal }) => serveLive(watches.state(input.connection), signal)),
-    start: os.start.handler(async ({ input: { connection, range, from }, signal }) => ({
-      watch: await watches.start(connection, range, from, signal),
+    start: os.start.handler(async ({ input: { connection, range, from, options }, signal }) => ({
+      watch: await watches.start(connection, range, from, signal, options),
     })),
     stop: os.stop.handler(({ input }) => watches.stop(input.watch)),
     pause: os.pause.handler(({ input }) => watches.get(input.watch).pause(input.paused)),
-    clear: os.clear.handler(({ input }) => watches.get(input.watch).log.clear()),
+    clear: os.clear.handler(({ input }) => watches.get(input.watch).clear()),
     log: {
       open: os.log.open.handler(({ input, signal }) =>
         views.open(new EventView(watches.get(input.watch).log, input), signal),
@@ -30,23 +35,42 @@ export function watchRouter(os: Implementer['watch'], watches: Watches) {
       const entry = watches.get(watch).log.entry(seq);
       return entry && eventOf(seq, entry);
     }),
+    summary: os.summary.handler(({ input, signal }) =>
+      summaries(watches.get(input.watch), input.filter, signal),
+    ),
+    startFile: os.startFile.handler(async ({ input: { watch, folder, ...wanted } }) => {
+      const { files } = watches.get(watch);
+      const file = await createFile(folder);
+      await files.start({ ...file, ...wanted });
+      return { path: file.path };
+    }),
+    stopFile: os.stopFile.handler(({ input }) => watches.get(input.watch).files.stop(input.purpose)),
+    dismissFile: os.dismissFile.handler(({ input }) => watches.get(input.watch).files.dismiss(input.purpose)),
+    alerts: os.alerts.handler(({ signal }) => serveLive(watches.alerts(), signal)),
+    setAlert: os.setAlert.handler(({ input: { watch, alert, rule } }) => {
+      // Whoever may set a command has a shell.
+      if (rule.command !== '' && !host.terminal) throw new Failure('TERMINAL_OFF', {});
+      watches.get(watch).alerts.set(alert ?? randomUUID(), rule);
+    }),
+    removeAlert: os.removeAlert.handler(({ input }) => watches.get(input.watch).alerts.remove(input.alert)),
   };
 }
 
 interface Needs {
   readonly connections: Pick<Connections, 'client'>;
   readonly commands: Recorder;
+  readonly host: Pick<HostCapabilities, 'terminal'>;
   readonly log: Log;
 }
 
 /** Registers the area of each connection's live watches. */
-export function watchArea({ connections, commands, log }: Needs, os: Implementer['watch']) {
+export function watchArea({ connections, commands, host, log }: Needs, os: Implementer['watch']) {
   const watches = new Watches({
     source: (ref) => sessionSource(connections.client(ref), log),
     recorder: commands,
   });
   return {
-    router: watchRouter(os, watches),
+    router: watchRouter(os, watches, host),
     retain: (isThere) => watches.retain(isThere),
     dispose: () => watches.dispose(),
   } satisfies Area<unknown>;

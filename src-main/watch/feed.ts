@@ -1,8 +1,10 @@
 import type { KeyRange } from '@shared/contract/keys';
 import type { FailureValue } from '@shared/contract/failures';
+import type { WatchOptions } from '@shared/contract/watch';
 import type { Disposable } from '../base/lifecycle';
 import type { Event } from '../etcd/gen/mvcc_pb';
 import type { WentBack } from '../etcd/links/lineage';
+import type { RevisionTime } from '../etcd/revision-times';
 
 /** Receives the events of a range, in order. */
 export interface FeedListener {
@@ -33,4 +35,21 @@ export interface Feed extends Disposable {
 }
 
 /** Opens a feed of `range` from `revision` on, until it is disposed of; no call follows after that. */
-export type OpenFeed = (range: KeyRange, revision: bigint, listener: FeedListener) => Feed;
+export type OpenFeed = (
+  range: KeyRange,
+  revision: bigint,
+  listener: FeedListener,
+  options: WatchOptions,
+) => Feed;
+
+/** What watches need from a connection. */
+export interface WatchSource {
+  readonly open: OpenFeed;
+  /**
+   * The first revision of a watch that should begin at `from`, or now (null), as confirmed by the cluster.
+   * REVISION_COMPACTED, REVISION_FUTURE, PERMISSION_DENIED.
+   */
+  beginning(range: KeyRange, from: bigint | null, signal?: AbortSignal): Promise<bigint>;
+  /** See `RevisionTimes.around`. */
+  seenAround(at: number): RevisionTime | null;
+}

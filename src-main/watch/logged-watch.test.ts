@@ -1,7 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { EventSchema } from '../etcd/gen/mvcc_pb';
-import { EventView } from './event-view';
+import { EventView } from './log/event-view';
 import type { FeedListener } from './feed';
 import { LoggedWatch } from './logged-watch';
 

@@ -1,10 +1,15 @@
 import type { FailureValue } from '@shared/contract/failures';
-import type { WatchInfo, WatchMarker, WatchPhase, WatchRange } from '@shared/contract/watch';
-import { type Disposable, DisposableStore } from '../base/lifecycle';
+import { budgets, defaultOptions } from '@shared/contract/watch';
+import type { WatchInfo, WatchMarker, WatchOptions, WatchPhase, WatchRange } from '@shared/contract/watch';
+import { type Disposable, DisposableStore, toDisposable } from '../base/lifecycle';
 import type { Event } from '../etcd/gen/mvcc_pb';
-import { EventLog, type EventLogBounds } from './event-log';
+import { EventLog, type EventLogBounds } from './log/event-log';
 import type { Feed, FeedListener, OpenFeed } from './feed';
+import { Rate } from './log/rate';
 import { keyRangeOf } from './range';
+import { Alerts } from './readers/alerts';
+import { LogFiles } from './readers/log-files';
+import { Ticker } from './ticker';
 
 export interface LoggedWatchOptions {
   readonly id: string;
@@ -12,13 +17,19 @@ export interface LoggedWatchOptions {
   /** The first revision to log. */
   readonly from: bigint;
   readonly open: OpenFeed;
+  readonly options?: WatchOptions;
+  /** The first entry of the log. */
+  readonly marker?: WatchMarker | undefined;
+  /** Replaces the budget of the options. */
   readonly bounds?: EventLogBounds | undefined;
   /** Milliseconds since 1970. */
   readonly now?: () => number;
   /** A time that only goes on, whatever becomes of the time of day, in milliseconds. */
   readonly steady?: () => number;
-  /** Called after each change of `info`. */
+  /** Called after changes of `info`; for its figures as `Ticker` does. */
   readonly changed: () => void;
+  /** The same for its alerts. */
+  readonly alerted?: () => void;
 }
 
 /**
@@ -31,9 +42,13 @@ const CONFIRM_MS = 1000;
 export class LoggedWatch implements Disposable {
   readonly id: string;
   readonly log: EventLog;
+  readonly rate: Rate;
+  readonly files: LogFiles;
+  readonly alerts: Alerts;
   /** Resolves when a member serves it (null), or when etcd refuses it. */
   readonly taken: Promise<FailureValue | null>;
   readonly #options: LoggedWatchOptions;
+  readonly #chosen: WatchOptions;
   readonly #now: () => number;
   readonly #steady: () => number;
   readonly #startedAt: number;
@@ -45,6 +60,9 @@ export class LoggedWatch implements Disposable {
   /** The same by the steady clock. */
   #lostTick: number;
   #started = false;
+  #gap: WatchInfo['gap'] = null;
+  /** How many readers hold it back. */
+  #holds = 0;
   #settle: (failure: FailureValue | null) => void = () => undefined;
   /** Resumed but not confirmed yet: the server may still report that the next revisions are compacted. */
   #resumed: { at: number; revision: string; endpoint: string; afterMs: number } | null = null;
@@ -56,7 +74,9 @@ export class LoggedWatch implements Disposable {
 
   constructor(options: LoggedWatchOptions) {
     this.id = options.id;
-    this.log = new EventLog(options.bounds);
+    this.#chosen = options.options ?? defaultOptions;
+    this.log = new EventLog(options.bounds ?? budgets[this.#chosen.budget]);
+    if (options.marker) this.log.mark(options.marker, Date.now());
     this.#options = options;
     this.#now = options.now ?? Date.now;
     this.#startedAt = this.#now();
@@ -65,22 +85,32 @@ export class LoggedWatch implements Disposable {
     this.#phase = { kind: 'resuming', since: iso(this.#startedAt), failure: null };
     this.#covered = options.from - 1n;
     this.taken = new Promise((resolve) => (this.#settle = resolve));
-    this.#store.add(this.log.onChange(options.changed));
+    this.rate = new Rate(this.#steady);
+    const figures = this.#store.add(new Ticker(options.changed, () => !this.rate.rests));
+    const alerted = this.#store.add(new Ticker(() => options.alerted?.()));
+    this.files = this.#store.add(new LogFiles(this, figures.changed));
+    this.alerts = this.#store.add(new Alerts(this, alerted.changed));
+    this.#store.add(this.log.onChange(figures.changed));
     this.#store.defer(() => this.#close());
     this.#store.defer(() => clearTimeout(this.#confirming));
     this.#follow();
   }
 
   get info(): WatchInfo {
-    const { received, paused, waiting, dropped } = this.log;
+    const { received, deletions, paused, waiting, dropped } = this.log;
     return {
       id: this.id,
       range: this.#options.range,
+      options: this.#chosen,
       from: this.#options.from.toString(),
       startedAt: iso(this.#startedAt),
       phase: this.#phase,
       revision: this.#revision.toString(),
       received,
+      deletions,
+      rate: this.rate.latest,
+      gap: this.#gap,
+      files: this.files.infos,
       paused,
       waiting,
       dropped,
@@ -90,10 +120,24 @@ export class LoggedWatch implements Disposable {
   /** Pauses the log; or shows what waited and fetches what was left at etcd. */
   pause(paused: boolean): void {
     this.log.pause(paused);
-    if (!paused && this.#phase.kind === 'held') {
-      this.#lost(null);
-      this.#follow();
-    }
+    this.#goOn();
+    this.#options.changed();
+  }
+
+  /** Removes what the log shows. */
+  clear(): void {
+    // While it is paused, the gap may be among the entries that wait.
+    if (!this.log.paused) this.#gap = null;
+    this.log.clear();
+  }
+
+  /** Leaves further events at etcd, from the end of the current revision until the result is disposed of. */
+  holdBack(): Disposable {
+    this.#holds++;
+    return toDisposable(() => {
+      this.#holds--;
+      this.#goOn();
+    });
   }
 
   dispose(): Promise<void> {
@@ -108,7 +152,7 @@ export class LoggedWatch implements Disposable {
   /** Follows from the first revision that it does not have yet. */
   #follow(): void {
     const range = keyRangeOf(this.#options.range);
-    this.#feed = this.#options.open(range, this.#covered + 1n, this.#listener());
+    this.#feed = this.#options.open(range, this.#covered + 1n, this.#listener(), this.#chosen);
   }
 
   #listener(): FeedListener {
@@ -121,6 +165,7 @@ export class LoggedWatch implements Disposable {
         if (this.#resumed) this.#resumed = { ...this.#resumed, revision: (to + 1n).toString() };
         else if (this.#phase.kind === 'live') this.#noteLoss();
         this.#complete = false;
+        this.#gap = 'compacted';
         this.#mark({ kind: 'missed', from: from.toString(), to: to.toString() });
       },
       uncertain: (revision) => {
@@ -132,6 +177,7 @@ export class LoggedWatch implements Disposable {
         this.#resumed = null;
         this.#complete = false;
         this.#covered = 0n;
+        this.#gap = 'other-history';
         const kind = told.kind === 'earlier' ? 'other-history' : told.kind;
         this.#mark({ kind, last: told.from.toString(), revision: told.to.toString() });
       },
@@ -182,10 +228,22 @@ export class LoggedWatch implements Disposable {
 
   #events(events: readonly Event[]): void {
     this.#confirmResumed();
+    this.rate.add(events.length);
     this.log.add(events, this.#now());
     const last = events.at(-1)?.kv?.modRevision ?? 0n;
     // All of a revision is fetched again, or nothing.
-    if (this.log.waitsLong && this.#revision >= last) this.#hold();
+    if (this.#mustWait && this.#revision >= last) this.#hold();
+  }
+
+  get #mustWait(): boolean {
+    return this.log.waitsLong || this.#holds > 0;
+  }
+
+  /** Fetches what was left at etcd, once nothing holds it back. */
+  #goOn(): void {
+    if (this.#phase.kind !== 'held' || this.#mustWait || this.#store.disposed) return;
+    this.#lost(null);
+    this.#follow();
   }
 
   /** Leaves further events at etcd, which has room for them. */

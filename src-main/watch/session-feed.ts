@@ -1,19 +1,24 @@
 import type { KeyRange } from '@shared/contract/keys';
+import type { WatchOptions } from '@shared/contract/watch';
 import { DisposableStore } from '../base/lifecycle';
 import { Failure } from '../base/failure';
 import type { Log } from '../base/log';
+import { WatchCreateRequest_FilterType as Filter } from '../etcd/gen/watch_pb';
 import type { EtcdClient } from '../etcd/links/client';
 import { range as readRange } from '../etcd/calls/kv';
 import { namingPermitted, withPermitted } from '../etcd/calls/grants';
 import { namingOldest } from '../etcd/watch/oldest-revision';
 import { WatchSession, type WatchState } from '../etcd/watch/watch';
-import type { FeedListener } from './feed';
-import type { WatchSource } from './watches';
+import type { FeedListener, WatchSource } from './feed';
 
-/** Watches through `client`. Each event includes the previous value. */
+const filtersFor = { all: [], put: [Filter.NODELETE], delete: [Filter.NOPUT] };
+
+/** Watches through `client`. */
 export function sessionSource(client: EtcdClient, log: Log): WatchSource {
   return {
-    open: (range, revision, listener) => openSession(client, range, revision, listener, log),
+    open: (range, revision, listener, options) =>
+      openSession(client, { ...range, ...options }, revision, listener, log),
+    seenAround: (at) => client.lineage.times.around(at),
     beginning: (range, from, signal) =>
       namingPermitted(client, range, () => beginning(client, range, from, log, signal)),
   };
@@ -21,7 +26,7 @@ export function sessionSource(client: EtcdClient, log: Log): WatchSource {
 
 function openSession(
   client: EtcdClient,
-  { key, rangeEnd }: KeyRange,
+  { key, rangeEnd, withPrevious, types }: KeyRange & WatchOptions,
   startRevision: bigint,
   listener: FeedListener,
   log: Log,
@@ -30,7 +35,7 @@ function openSession(
   const session = store.add(
     new WatchSession(
       client,
-      { key, rangeEnd, startRevision, prevKv: true },
+      { key, rangeEnd, startRevision, prevKv: withPrevious, filters: filtersFor[types] },
       {
         events: (events) => listener.events(events),
         gap: ({ lostFrom, lostTo }) => listener.missed(lostFrom, lostTo),

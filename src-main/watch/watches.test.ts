@@ -39,6 +39,7 @@ function testWatches() {
       if (removed) throw new Failure('NOT_FOUND', { what: 'connection', name: 'one' });
       return {
         open: feed,
+        seenAround: () => null,
         beginning: (_range, from) =>
           from !== null && from > 10n
             ? Promise.reject(new Failure('REVISION_FUTURE', { revision: from.toString() }))

@@ -1,26 +1,24 @@
 import { randomUUID } from 'node:crypto';
-import { MAX_WATCHES, type WatchesState, type WatchRange } from '@shared/contract/watch';
+import {
+  defaultOptions,
+  MAX_WATCHES,
+  type WatchesState,
+  type WatchFrom,
+  type WatchOptions,
+  type WatchRange,
+} from '@shared/contract/watch';
 import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { AlertInfo } from '@shared/contract/watch-rules';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { type Live, pause } from '../base/live';
 import { type Recorder, recorded } from '../base/recorder';
 import { watchCommand } from './etcdctl';
-import type { OpenFeed } from './feed';
+import type { WatchSource } from './feed';
 import { LoggedWatch } from './logged-watch';
 import { keyRangeOf } from './range';
-import type { KeyRange } from '@shared/contract/keys';
-
-/** What watches need from a connection. */
-export interface WatchSource {
-  readonly open: OpenFeed;
-  /**
-   * The first revision of a watch that should begin at `from`, or now (null), as confirmed by the cluster.
-   * REVISION_COMPACTED, REVISION_FUTURE, PERMISSION_DENIED.
-   */
-  beginning(range: KeyRange, from: bigint | null, signal?: AbortSignal): Promise<bigint>;
-}
+import { type Start, startSince } from './since';
 
 export interface WatchesOptions {
   /** NOT_FOUND when the connection does not exist. */
@@ -41,6 +39,7 @@ export class Watches implements Disposable {
   readonly #options: WatchesOptions;
   readonly #held = new Map<string, Held>();
   readonly #listeners = new Listeners();
+  readonly #alertListeners = new Listeners();
 
   constructor(options: WatchesOptions) {
     this.#options = options;
@@ -57,18 +56,36 @@ export class Watches implements Disposable {
     };
   }
 
+  /** The alerts of all watches. */
+  alerts(): Live<{ alerts: AlertInfo[] }> {
+    const held = this.#held;
+    const of = ({ connection, watch }: Held) =>
+      watch.alerts.infos.map((info) => ({ ...info, connection, watch: watch.id }));
+    return {
+      get value() {
+        return { alerts: [...held.values()].flatMap(of) };
+      },
+      onChange: (listener) => this.#alertListeners.add(listener),
+    };
+  }
+
   /**
    * Starts a watch; returns its ID when a member has accepted it, or after two seconds. For errors see the
    * contract.
    */
-  start(
+  async start(
     connection: ConnectionRef,
     range: WatchRange,
-    from: string | null,
+    from: WatchFrom,
     signal?: AbortSignal,
+    options = defaultOptions,
   ): Promise<string> {
-    const run = () => this.#start(connection, range, from, signal);
-    const command = watchCommand(range, from);
+    const start =
+      from === null || typeof from === 'string'
+        ? { from }
+        : await startSince(this.#options.source(connection), keyRangeOf(range), from.minutes, signal);
+    const run = () => this.#start(connection, range, start, options, signal);
+    const command = watchCommand(range, start.from, options);
     return recorded(this.#options.recorder, { connection, area: 'watch', command }, run);
   }
 
@@ -85,6 +102,7 @@ export class Watches implements Disposable {
     if (!held) return;
     this.#held.delete(id);
     this.#changed();
+    this.#alertListeners.tell();
     await held.watch.dispose();
   }
 
@@ -102,7 +120,8 @@ export class Watches implements Disposable {
   async #start(
     connection: ConnectionRef,
     range: WatchRange,
-    from: string | null,
+    { from, marker }: Start,
+    options: WatchOptions,
     signal?: AbortSignal,
   ): Promise<string> {
     const limit = () => {
@@ -119,8 +138,11 @@ export class Watches implements Disposable {
       id,
       range,
       from: first,
+      marker,
+      options,
       open: source.open,
       changed: () => this.#changed(),
+      alerted: () => this.#alertListeners.tell(),
     });
     const refused = await Promise.race([watch.taken, pause(TAKEN_WITHIN_MS, signal)]);
     if (refused || signal?.aborted) {

@@ -39,7 +39,8 @@ function inputText(reason: InputReason): string {
   return t(`reasons.input.${reason.kind}`, plain(reason));
 }
 
-function binaryText(reason: BinaryReason): string {
+/** Why a program did not do its work, as a clause. */
+export function binaryText(reason: BinaryReason): string {
   return reason.kind === 'ended' && reason.code === null
     ? t('reasons.binary.endedBySignal', plain(reason))
     : t(`reasons.binary.${reason.kind}`, plain(reason));

@@ -42,8 +42,8 @@ export interface ListWindow<R> {
 const MARGIN = 100;
 /** Rows read once more before the next ones: a list that drops its oldest rows moves while it is read. */
 const OVERLAP = 100;
-/** The rows around the shown ones are fetched when the list has not changed for so long. Milliseconds. */
-const QUIET_MS = 200;
+/** The rows around the shown ones are fetched when the list has not changed for so long; a flooded log changes every 500. Milliseconds. */
+const QUIET_MS = 750;
 
 interface Range {
   readonly from: number;

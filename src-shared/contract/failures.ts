@@ -313,6 +313,8 @@ const single = {
   REVISION_FUTURE: v.object({ revision: v.string() }),
   /** The connection has the maximum number of watches. */
   TOO_MANY_WATCHES: v.object({ limit: v.number() }),
+  /** The watch has the maximum number of alerts. */
+  TOO_MANY_ALERTS: v.object({ limit: v.number() }),
   /**
    * The user has more roles, or their roles more permissions or separate ranges of keys, than are looked into; or the keys
    * in these take up more (`size`, in KiB).

@@ -4,6 +4,7 @@ import { bytes } from './bytes';
 import { failureValue } from './failures';
 import { connectionRef } from './connection-ref';
 import { keyRange } from './keys';
+import { alertInfo, alertRule, condition, keyChange } from './watch-rules';
 
 /** A 64-bit revision, version or count, decimal. */
 const decimal = v.pipe(v.string(), v.digits());
@@ -23,6 +24,49 @@ export const watchRange = v.variant('kind', [
 ]);
 export type WatchRange = v.InferOutput<typeof watchRange>;
 
+/** Where a watch begins: at a revision, some minutes ago as far as that is known, or now (null). */
+const watchFrom = v.nullable(v.union([decimal, v.object({ minutes: v.pipe(v.number(), v.minValue(0)) })]));
+export type WatchFrom = v.InferOutput<typeof watchFrom>;
+
+/** What a log holds at most: events, and bytes of their keys and values. */
+export const budgets = {
+  small: { events: 25_000, bytes: 16 * 2 ** 20 },
+  medium: { events: 100_000, bytes: 64 * 2 ** 20 },
+  large: { events: 400_000, bytes: 256 * 2 ** 20 },
+} as const;
+
+export const watchOptions = v.object({
+  /** Whether etcd sends the previous value with each event, which costs it a read. */
+  withPrevious: v.boolean(),
+  /** The events that etcd sends. */
+  types: v.picklist(['all', 'put', 'delete']),
+  budget: v.picklist(['small', 'medium', 'large']),
+});
+export type WatchOptions = v.InferOutput<typeof watchOptions>;
+export const defaultOptions: WatchOptions = { withPrevious: true, types: 'all', budget: 'medium' };
+
+/**
+ * `export`: what the filter shows now. `tee`: what passes the filter from now on. `keep`: the whole log and all that
+ * follows, so that whatever leaves the log is in the file. Each file has the markers, too, so its gaps can be seen.
+ */
+export const filePurposes = ['export', 'tee', 'keep'] as const;
+export type FilePurpose = (typeof filePurposes)[number];
+const purpose = v.picklist(filePurposes);
+
+const fileInfo = v.object({
+  purpose,
+  path: v.string(),
+  /** `incomplete`: it failed, or was stopped before all was written. */
+  state: v.picklist(['writing', 'done', 'incomplete']),
+  failure: v.nullable(failureValue),
+  /** What is written so far. */
+  events: count,
+  bytes: count,
+  /** Events that the log had dropped when the file began. */
+  droppedBefore: count,
+});
+export type FileInfo = v.InferOutput<typeof fileInfo>;
+
 export const watchPhase = v.variant('kind', [
   /** Served by that endpoint. */
   v.object({ kind: v.literal('live'), endpoint: v.string() }),
@@ -30,7 +74,7 @@ export const watchPhase = v.variant('kind', [
   v.object({ kind: v.literal('behind'), endpoint: v.string(), revision: decimal }),
   /** Not served now; resumes at the next revision as soon as a member serves it. */
   v.object({ kind: v.literal('resuming'), since: at, failure: v.nullable(failureValue) }),
-  /** Paused for so long that further events are left at etcd; they are fetched when the pause ends. */
+  /** Further events are left at etcd until a long pause ends, or until a file or the alerts have caught up. */
   v.object({ kind: v.literal('held') }),
   /**
    * Refused by etcd (the permission is gone, or the password changed). The log stays; the watch resumes at the
@@ -43,6 +87,7 @@ export type WatchPhase = v.InferOutput<typeof watchPhase>;
 export const watchInfo = v.object({
   id: v.string(),
   range: watchRange,
+  options: watchOptions,
   /** The first revision that it covers. */
   from: decimal,
   startedAt: at,
@@ -51,6 +96,13 @@ export const watchInfo = v.object({
   revision: decimal,
   /** Events since the start. */
   received: count,
+  /** How many of them are deletions. */
+  deletions: count,
+  /** Events in the last whole second. */
+  rate: count,
+  /** Why events are missing, if any went missing since the log was last cleared. */
+  gap: v.nullable(v.picklist(['compacted', 'other-history'])),
+  files: v.array(fileInfo),
   /** Whether new events are hidden from the log's views. */
   paused: v.boolean(),
   /** Events since it was paused; 0 when it is not. */
@@ -62,11 +114,6 @@ export type WatchInfo = v.InferOutput<typeof watchInfo>;
 
 export const watchesState = v.object({ watches: v.array(watchInfo) });
 export type WatchesState = v.InferOutput<typeof watchesState>;
-
-/** What happened to a key: a PUT of a new key, a PUT of an existing key, or a DELETE. */
-export const keyChanges = ['created', 'modified', 'deleted'] as const;
-export const keyChange = v.picklist(keyChanges);
-export type KeyChangeKind = v.InferOutput<typeof keyChange>;
 
 /** Maximum bytes of a key or a value in a row. */
 export const ROW_BYTES = 1024;
@@ -84,15 +131,22 @@ const eventRow = v.object({
   key: cut,
   /** null for a deletion. */
   value: v.nullable(cut),
-  /** The previous value; null when there was none (`created`), or when a compaction removed it (any other change). */
+  /** The previous value; null when there was none (`created`), it was not asked for, or a compaction removed it. */
   previous: v.nullable(cut),
   /** The key's lease, for a deleted key the one it had; null for none. */
   lease: v.nullable(leaseId),
+  /** In a grouped list: this is the last of `count` matching events of one transaction, which begin at number `first`. */
+  group: v.optional(v.object({ first: count, count })),
 });
 export type EventRow = v.InferOutput<typeof eventRow>;
 
 /** What happened to the watch itself. */
 export const watchMarker = v.variant('kind', [
+  /**
+   * The watch was to begin some minutes ago. It begins after the revision that was seen at the time `seen`. That is
+   * later than wanted when earlier times are `unknown`; when that revision is `compacted`, it begins at the oldest one.
+   */
+  v.object({ kind: v.literal('since'), seen: at, reach: v.picklist(['whole', 'unknown', 'compacted']) }),
   v.object({ kind: v.literal('started'), revision: decimal, endpoint: v.string() }),
   /**
    * Resumed, `afterMs` after the loss of the previous member was noticed (a hung one is noticed within some
@@ -129,13 +183,23 @@ export type MarkerRow = v.InferOutput<typeof markerRow>;
 export const watchRow = v.variant('kind', [eventRow, markerRow]);
 export type WatchRow = v.InferOutput<typeof watchRow>;
 
-export const watchQuery = v.object({
-  watch: v.string(),
+const eventFilter = v.object({
   /** Shows only events with these bytes in key or value (for a deletion: the deleted value); empty for all. */
   search: bytes,
   within: v.picklist(['any', 'key', 'value']),
   /** The kinds of changes to show. Markers are always shown. */
   changes: v.array(keyChange),
+  condition: v.optional(condition),
+});
+export type EventFilter = v.InferOutput<typeof eventFilter>;
+
+export const watchQuery = v.object({
+  watch: v.string(),
+  ...eventFilter.entries,
+  /** Whether the events of one transaction share a row. */
+  grouped: v.optional(v.boolean()),
+  /** Shows only the entries with these numbers and those between them. */
+  between: v.optional(v.object({ first: count, last: count })),
 });
 export type WatchQuery = v.InferOutput<typeof watchQuery>;
 
@@ -155,14 +219,27 @@ export const watchEvent = v.object({
 });
 export type WatchEvent = v.InferOutput<typeof watchEvent>;
 
-/** Maximum watches of one connection: each may use 64 MiB. */
+export const RATE_SECONDS = 120;
+export const BUSIEST_KEYS = 100;
+
+const watchSummary = v.object({
+  /** Events that the watch received in each of the last `RATE_SECONDS`, oldest first, whatever the filter. */
+  rates: v.array(count),
+  /** How many different keys the filtered log has. */
+  keys: count,
+  /** The `BUSIEST_KEYS` of them with the most changes, most first. */
+  busiest: v.array(v.object({ key: cut, changes: count, deletions: count })),
+});
+export type WatchSummary = v.InferOutput<typeof watchSummary>;
+
+/** Maximum watches of one connection: each may use its whole budget. */
 export const MAX_WATCHES = 12;
 
 const ofWatch = { watch: v.string() };
 
 /**
  * Logs of changes. A watch belongs to its connection, not to a window: all windows see it, and it continues
- * without any, until it is stopped or its connection is gone. The last 100,000 events or 64 MiB are kept.
+ * without any, until it is stopped or its connection is gone. Its files and alerts end with it.
  */
 export const watch = {
   /** All watches of a connection, oldest first. */
@@ -173,7 +250,14 @@ export const watch = {
    * TOO_MANY_WATCHES.
    */
   start: procedure
-    .input(v.object({ connection: connectionRef, range: watchRange, from: v.nullable(decimal) }))
+    .input(
+      v.object({
+        connection: connectionRef,
+        range: watchRange,
+        from: watchFrom,
+        options: v.optional(watchOptions),
+      }),
+    )
     .output(v.object(ofWatch)),
   /** Stops a watch and discards its log. */
   stop: procedure.input(v.object(ofWatch)).output(v.void()),
@@ -184,4 +268,24 @@ export const watch = {
   log: list(watchQuery, watchRow),
   /** null when the log dropped it, or it is a marker. VALUE_TOO_LARGE, also for the previous value; KEY_TOO_LONG. */
   event: procedure.input(v.object({ ...ofWatch, seq: count })).output(v.nullable(watchEvent)),
+  /** Comes once a second. */
+  summary: live(v.object({ ...ofWatch, filter: eventFilter }), watchSummary),
+  /**
+   * Starts a new file of JSON lines in a folder of the engine's machine, and finishes the previous file of that purpose.
+   * Throws the failures of files; later ones are in the watch's state.
+   */
+  startFile: procedure
+    .input(v.object({ ...ofWatch, purpose, filter: eventFilter, folder: v.string() }))
+    .output(v.object({ path: v.string() })),
+  /** Returns when the file is closed. */
+  stopFile: procedure.input(v.object({ ...ofWatch, purpose })).output(v.void()),
+  /** Takes a closed file out of the watch's state. It stays on disk. */
+  dismissFile: procedure.input(v.object({ ...ofWatch, purpose })).output(v.void()),
+  /** The alerts of all watches of all connections. The engine runs their commands; windows notify and sound. */
+  alerts: live(v.object({}), v.object({ alerts: v.array(alertInfo) })),
+  /** Adds an alert (`alert` null) or changes one. TOO_MANY_ALERTS; TERMINAL_OFF for a command where the host offers no shell. */
+  setAlert: procedure
+    .input(v.object({ ...ofWatch, alert: v.nullable(v.string()), rule: alertRule }))
+    .output(v.void()),
+  removeAlert: procedure.input(v.object({ ...ofWatch, alert: v.string() })).output(v.void()),
 };

@@ -1,5 +1,6 @@
 import type { ListSignal } from '@shared/contract/base';
-import { keyChanges, type WatchesState, type WatchRow } from '@shared/contract/watch';
+import type { WatchesState, WatchRow } from '@shared/contract/watch';
+import { keyChanges, MAX_ALERTS, noCondition } from '@shared/contract/watch-rules';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
@@ -39,7 +40,7 @@ describe.each(transports)('watches over %s', (_name, serve) => {
     cluster = await startCluster({ size: 1 });
     etcd = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
     watches = new Watches({ source: () => sessionSource(etcd, silentLog), recorder: commands });
-    served = await serve({ watch: watchRouter(implementer(silentLog).watch, watches) });
+    served = await serve({ watch: watchRouter(implementer(silentLog).watch, watches, { terminal: false }) });
   }, 30_000);
   afterAll(async () => {
     abort.abort();
@@ -139,5 +140,23 @@ describe.each(transports)('watches over %s', (_name, serve) => {
     });
     await start('1');
     expect(commands.entries.at(-1)?.line).toBe("etcdctl watch --prev-kv --prefix --rev=1 ''");
+  });
+
+  it('alerts are limited, and have no command where the host offers no terminal', async () => {
+    const { client } = await served.connect();
+    const { watch } = await client.watch.start({ connection, range: { kind: 'all' }, from: null });
+    const rule = {
+      name: 'a',
+      changes: [],
+      condition: noCondition,
+      quietSeconds: 1,
+      notifies: true,
+      sounds: true,
+    };
+    const add = (command: string) =>
+      client.watch.setAlert({ watch, alert: null, rule: { ...rule, command } });
+    await expect(add('true')).rejects.toMatchObject({ code: 'TERMINAL_OFF' });
+    for (let count = 0; count < MAX_ALERTS; count++) await add('');
+    await expect(add('')).rejects.toMatchObject({ code: 'TOO_MANY_ALERTS' });
   });
 });

@@ -1,7 +1,14 @@
 import { spawn } from 'node:child_process';
 import { delimiter } from 'node:path';
-import type { EventRow, WatchInfo, WatchMarker, WatchRange, WatchRow } from '@shared/contract/watch';
-import { keyChanges } from '@shared/contract/watch';
+import type {
+  EventFilter,
+  EventRow,
+  WatchInfo,
+  WatchMarker,
+  WatchRange,
+  WatchRow,
+} from '@shared/contract/watch';
+import { keyChanges } from '@shared/contract/watch-rules';
 import type { ConnectionRef } from '@shared/contract/connection-ref';
 import * as v from 'valibot';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -12,7 +19,7 @@ import { EtcdClient } from '../../src-main/etcd/links/client';
 import { openCredentials } from '../../src-main/etcd/links/credentials';
 import { compact, put, range, txn } from '../../src-main/etcd/calls/kv';
 import { watchCommand } from '../../src-main/watch/etcdctl';
-import { type EventFilter, EventView } from '../../src-main/watch/event-view';
+import { EventView } from '../../src-main/watch/log/event-view';
 import { LoggedWatch } from '../../src-main/watch/logged-watch';
 import { sessionSource } from '../../src-main/watch/session-feed';
 import { Watches } from '../../src-main/watch/watches';

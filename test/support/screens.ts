@@ -190,6 +190,49 @@ export const screens: readonly Screen[] = [
     },
   },
   {
+    name: 'watch-summary',
+    show: async ({ page }) => {
+      await button(page, 'Summary').click();
+      await seen(page, 'Keys that change most');
+      await button(page, 'Filter').click();
+      await seen(page, 'Key pattern');
+    },
+  },
+  {
+    name: 'watch-save',
+    show: async ({ page }) => {
+      await button(page, 'Filter').click();
+      await button(page, 'Save…').click();
+      await page.getByRole('radio', { name: 'Keep all' }).click();
+    },
+  },
+  {
+    name: 'watch-new-alert',
+    show: async ({ page }) => {
+      for (const name of ['Save', 'Alerts', 'New alert…']) await button(page, name).click();
+      await page.getByLabel('Key pattern').fill('/jobs/*');
+      await page.getByRole('switch', { name: 'Desktop notification' }).click();
+    },
+  },
+  {
+    name: 'watch-alerts',
+    show: async ({ page, etcdctl }) => {
+      await button(page, 'Save alert').click();
+      await seen(page, 'Has not fired yet');
+      for (const job of ['backup', 'report']) await etcdctl('put', `/jobs/${job}`, 'due');
+      await page.getByText(/^Last fired/).waitFor();
+    },
+  },
+  {
+    name: 'watch-transaction',
+    show: async ({ page, etcdctl }) => {
+      await etcdctl('del', '--prefix', '/jobs/');
+      await button(page, 'Group').click();
+      await new WatchView(page).value('+1 more').click();
+      await seen(page, 'Deleted value');
+    },
+  },
+  {
     name: 'leases-empty',
     show: async ({ page }) => {
       await openArea(page, 'Leases');

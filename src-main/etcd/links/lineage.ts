@@ -11,6 +11,7 @@ import { KV, RangeRequestSchema } from '../gen/kv_pb';
 import { StatusResponseSchema } from '../gen/maintenance_pb';
 import { hexId } from '../ids';
 import { COUNT_LIMIT } from '../limits';
+import { RevisionTimes } from '../revision-times';
 import { rpcPath } from '../rpcs';
 import { decoded } from './answer';
 
@@ -72,6 +73,8 @@ const PROOF = 2;
  * linearizable answer is below it.
  */
 export class Lineage {
+  /** When the present history was seen at which revision. */
+  readonly times = new RevisionTimes();
   readonly #clusters = new LiveValue<readonly ClusterGroup[] | null>(null);
   readonly #wentBack = new Listeners<[WentBack]>();
   readonly #moved = new Listeners();
@@ -143,6 +146,7 @@ export class Lineage {
     this.#history++;
     this.#clusterId = 0n;
     this.#proven = 0n;
+    this.times.clear();
     this.#refuted.clear();
     this.keep([]);
     this.keep(endpoints);
@@ -172,6 +176,7 @@ export class Lineage {
       this.reached(revision);
       this.#refute(asked, revision);
     }
+    this.times.note(this.newest);
   }
 
   /**
@@ -205,6 +210,7 @@ export class Lineage {
     this.#history++;
     this.#clusterId = clusterId;
     this.#proven = to;
+    this.times.clear();
     this.#refuted.clear();
     this.#claim([]);
     this.#wentBack.tell({ kind, from, to });

@@ -8,6 +8,7 @@ import { LiveValue, pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import { asFailure, isTokenStale } from '../failures';
 import type { Event } from '../gen/mvcc_pb';
+import type { WatchCreateRequest_FilterType } from '../gen/watch_pb';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
 import type { WentBack } from '../links/lineage';
@@ -26,6 +27,8 @@ export interface WatchRange {
   readonly startRevision?: bigint;
   /** Whether events include the key's previous value. */
   readonly prevKv?: boolean;
+  /** The types of events that etcd leaves out. */
+  readonly filters?: WatchCreateRequest_FilterType[];
 }
 
 /** Revisions lost to a compaction before they could be read. */
@@ -191,13 +194,21 @@ export class WatchSession implements Disposable {
       if (this.#ended.signal.aborted) return { link, failure: null };
       this.#staying = new AbortController();
       const { signal } = this.#staying;
-      const { key, rangeEnd = new Uint8Array(0), prevKv = false } = this.#range;
+      const { key, rangeEnd = new Uint8Array(0), prevKv = false, filters = [] } = this.#range;
       const startRevision = this.#assembler.next;
       const { lineage, health } = this.#client;
       const failure = await watchAt({
         link: found,
         // etcd takes a time that grows with the square of a revision's events to send it in parts: 70 s for 300,000.
-        request: { key, rangeEnd, prevKv, startRevision, progressNotify: true, fragment: this.#inParts },
+        request: {
+          key,
+          rangeEnd,
+          prevKv,
+          filters,
+          startRevision,
+          progressNotify: true,
+          fragment: this.#inParts,
+        },
         health,
         take: (response) => this.#take(response, found, startRevision),
         lineage,

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import { formatNumber } from '../../words/format';
+import { useAlerts } from './alerts/alerts';
 import { rangeName, useWatches } from './watches';
 
 /** Asks before closing a watch whose log would be lost. */
@@ -12,14 +13,22 @@ const emit = defineEmits<{ done: [] }>();
 const watches = useWatches();
 
 const what = computed(() => (watch ? rangeName(watch.range) : ''));
-const received = computed(() => watch?.received ?? 0);
+const alerts = useAlerts();
+const text = computed(() => {
+  if (!watch) return '';
+  return [
+    t('watch.closing.text', { n: formatNumber(watch.received) }, watch.received),
+    ...(alerts.of(watch.id).length > 0 ? [t('watch.closing.alerts')] : []),
+    ...(watch.files.length > 0 ? [t('watch.closing.files')] : []),
+  ].join(' ');
+});
 </script>
 
 <template>
   <UiConfirm
     :open="watch !== undefined"
     :title="t('watch.closing.title', { what })"
-    :text="t('watch.closing.text', { n: formatNumber(received) }, received)"
+    :text="text"
     :submit="t('watch.closing.submit')"
     @update:open="emit('done')"
     @confirm="watch && watches.stop(watch.id)"

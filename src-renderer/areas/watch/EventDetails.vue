@@ -14,7 +14,7 @@ import { useEvent } from './event';
 import EventValue from './EventValue.vue';
 
 /** Everything etcd reported about one change, to read and to copy. */
-const { watch, seq } = defineProps<{ watch: string; seq: number }>();
+const { watch, seq, withPrevious } = defineProps<{ watch: string; seq: number; withPrevious: boolean }>();
 const emit = defineEmits<{ close: [] }>();
 const state = useEvent(() => ({ watch, seq }));
 
@@ -76,10 +76,12 @@ const facts = computed(() => {
             :title="t('keys.key.openLease')"
             >{{ leaseText(event.lease) }}</PlaceLink
           >
-          <template v-else>{{ t('watch.details.noLease') }}</template>
+          <template v-else>{{
+            t(event.version === null ? 'watch.state.unknown' : 'watch.details.noLease')
+          }}</template>
         </dd>
       </dl>
-      <EventValue class="min-h-0 flex-1" :event="event" />
+      <EventValue class="min-h-0 flex-1" :event="event" :with-previous="withPrevious" />
     </template>
     <p v-else-if="state.kind === 'gone'" class="p-3 text-ink-muted">{{ t('watch.details.gone') }}</p>
     <UiFailure v-else-if="state.kind === 'failed'" class="m-3" :error="state.error" />

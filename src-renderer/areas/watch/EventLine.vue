@@ -11,7 +11,12 @@ import type { EventColumn } from './columns';
 import { markerText } from './marker-text';
 
 /** One event of a watch in one row, or something that happened to the watch itself. Undefined while it loads. */
-const { row, columns } = defineProps<{ row: WatchRow | undefined; columns: readonly EventColumn[] }>();
+const { row, columns, withPrevious } = defineProps<{
+  row: WatchRow | undefined;
+  columns: readonly EventColumn[];
+  /** Whether the watch asks for previous values. */
+  withPrevious?: boolean | undefined;
+}>();
 
 const looks = {
   created: 'text-ok',
@@ -44,7 +49,8 @@ function valuePieces({ value: now, previous }: EventRow): readonly Piece[] {
 
 /** Whether there was a previous value that a compaction removed before the change arrived. */
 const isPreviousGone = computed(
-  () => event.value !== null && event.value.change !== 'created' && event.value.previous === null,
+  () =>
+    withPrevious && event.value !== null && event.value.change !== 'created' && event.value.previous === null,
 );
 
 /** A removal followed by an addition: draws them apart. */
@@ -78,6 +84,12 @@ function replaces(index: number): boolean {
           <span class="sr-only">{{ t(`watch.changeWord.${event.change}`) }}</span>
           <span v-if="event.change === 'created'" aria-hidden="true">{{
             t('watch.changeNote.created')
+          }}</span>
+        </span>
+        <span v-else-if="column === 'key' && event.group" class="cell flex items-center gap-2 text-xs">
+          <KeyText class="overflow-hidden font-mono text-ellipsis" :text="shortText(event.key)" one-line />
+          <span class="rounded-sm bg-accent/15 px-1.5">{{
+            t('watch.group.more', { n: formatNumber(event.group.count - 1) })
           }}</span>
         </span>
         <span v-else-if="column === 'key'" class="cell font-mono text-xs"

@@ -13,7 +13,7 @@ import { autoMode, showValue, type ValueMode } from '../../values/value-mode';
 import { copiedKey } from '../../values/key-text';
 
 /** The value of a change: the new value, as a diff or in full; for a deletion, the deleted value. */
-const { event } = defineProps<{ event: WatchEvent }>();
+const { event, withPrevious } = defineProps<{ event: WatchEvent; withPrevious: boolean }>();
 
 type View = ValueMode | 'diff';
 /** The user's last choice; the best available view when that one is not possible. */
@@ -76,7 +76,7 @@ async function copyAs(copied: string, title: string): Promise<void> {
       />
     </div>
     <p v-if="event.change !== 'created' && event.previous === null" class="px-3 py-1 text-sm text-ink-muted">
-      {{ t('watch.details.noPrevious') }}
+      {{ t(withPrevious ? 'watch.details.noPrevious' : 'watch.details.notAsked') }}
     </p>
     <div v-if="value !== null" class="min-h-0 flex-1 px-1.5 pb-1.5">
       <UiDiff

@@ -1,51 +1,47 @@
 <script setup lang="ts">
 import { Eye } from '@lucide/vue';
 import { computed, ref, toRefs, useId, watch } from 'vue';
-import { MAX_WATCHES, type WatchRange } from '@shared/contract/watch';
+import { defaultOptions, MAX_WATCHES, type WatchFrom, type WatchRange } from '@shared/contract/watch';
 import { failureSentence } from '../../i18n/failure-text';
 import { partsFor } from '../../i18n/range-text';
 import { t } from '../../i18n/text';
 import { failureOf } from '../../rpc/failure';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiFailure from '../../ui/UiFailure.vue';
+import { choice } from '../../ui/form/choice';
 import UiField from '../../ui/form/UiField.vue';
+import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiSegmented from '../../ui/form/UiSegmented.vue';
 import UiTextInput from '../../ui/form/UiTextInput.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { formatNumber } from '../../words/format';
 import { checkStart, type Mistake, mistakeOf, useStartForms } from './start-form';
+import StartOptions from './StartOptions.vue';
 import { useWatches, watchOf } from './watches';
 
 /**
- * Asks what to watch: a key, a prefix or everything, from a chosen revision. Input stays when the watch is refused, and
+ * Asks what to watch: a key, a prefix, a range or everything, and from when. Input stays when the watch is refused, and
  * when the user leaves the area. Remounted for each connection.
  */
 const open = defineModel<boolean>('open', { required: true });
 const watches = useWatches();
 const form = useId();
 
-const kinds = ['all', 'prefix', 'key'] as const;
-const { kind, key, from, revision } = toRefs(useStartForms().of(JSON.stringify(watches.connection)));
+const input = useStartForms().of(JSON.stringify(watches.connection));
+const { kind, key, end, from, minutes, revision } = toRefs(input);
 const isRevision = computed(() => from.value === 'revision');
 const mistake = ref<Mistake | null>(null);
 const busy = ref(false);
-watch([kind, key, from, revision], () => (mistake.value = null));
+watch(input, () => (mistake.value = null));
 
-const kindOptions = computed(() => kinds.map((value) => ({ value, label: t(`watch.start.kinds.${value}`) })));
-const chosenKind = computed({
-  get: () => kind.value,
-  set: (value: string) => (kind.value = kinds.find((each) => each === value) ?? 'all'),
-});
-const fromOptions = computed(() => [
-  { value: 'now', label: t('watch.start.now') },
-  { value: 'revision', label: t('watch.start.revision') },
-]);
-const chosenFrom = computed({
-  get: () => from.value,
-  set: (value: string) => (from.value = value === 'revision' ? 'revision' : 'now'),
-});
+const kinds = computed(() =>
+  choice(input, 'kind', ['all', 'prefix', 'key', 'range'], (each) => t(`watch.start.kinds.${each}`)),
+);
+const starts = computed(() =>
+  choice(input, 'from', ['now', 'minutes', 'revision'], (each) => t(`watch.start.starts.${each}`)),
+);
 
-function sentence(of: 'key' | 'revision'): string | null {
+function sentence(of: NonNullable<Mistake['field']>): string | null {
   const found = mistake.value;
   if (found?.field !== of) return null;
   if (typeof found.failure === 'string') return t(found.failure);
@@ -63,12 +59,7 @@ const parts = computed(() => {
 });
 
 async function submit(): Promise<void> {
-  const checked = checkStart({
-    kind: kind.value,
-    key: key.value,
-    from: from.value,
-    revision: revision.value,
-  });
+  const checked = checkStart(input);
   if (!checked.ok) {
     mistake.value = checked.mistake;
     return;
@@ -79,7 +70,7 @@ async function submit(): Promise<void> {
 /** Watches what is permitted, each range in a watch of its own. */
 async function startParts(): Promise<void> {
   const [wanted, limit] = [parts.value, MAX_WATCHES];
-  const checked = checkStart({ kind: 'all', key: '', from: from.value, revision: revision.value });
+  const checked = checkStart({ ...input, kind: 'all' });
   if (!checked.ok) mistake.value = checked.mistake;
   else if (watches.watches.length + wanted.length > limit)
     mistake.value = { field: null, error: { code: 'TOO_MANY_WATCHES', data: { limit } } };
@@ -88,18 +79,19 @@ async function startParts(): Promise<void> {
 
 /** Watches everything from now on, without any question unless that is refused. */
 async function watchAll(): Promise<void> {
-  kind.value = 'all';
-  from.value = 'now';
+  Object.assign(input, defaultOptions, { kind: 'all', from: 'now' });
   await submit();
   if (mistake.value) open.value = true;
 }
 defineExpose({ watchAll });
 
-async function start(ranges: readonly WatchRange[], at: string | null): Promise<void> {
+async function start(ranges: readonly WatchRange[], at: WatchFrom): Promise<void> {
   busy.value = true;
   mistake.value = null;
   try {
-    for (const range of ranges) await watches.start(range, at);
+    const { withPrevious, types, budget } = input;
+    for (const range of ranges) await watches.start(range, at, { withPrevious, types, budget });
+    end.value = '';
     key.value = '';
     revision.value = '';
     open.value = false;
@@ -120,13 +112,8 @@ async function start(ranges: readonly WatchRange[], at: string | null): Promise<
       novalidate
       @submit.prevent="submit"
     >
-      <UiSegmented v-model="chosenKind" :options="kindOptions" :label="t('watch.start.what')" />
-      <UiField
-        v-if="kind !== 'all'"
-        v-slot="field"
-        :label="t(kind === 'key' ? 'watch.start.key' : 'watch.start.prefix')"
-        :error="keyError"
-      >
+      <UiSegmented v-bind="kinds" :label="t('watch.start.what')" />
+      <UiField v-if="kind !== 'all'" v-slot="field" :label="t(`watch.start.keys.${kind}`)" :error="keyError">
         <UiTextInput
           v-bind="field"
           v-model="key"
@@ -135,12 +122,21 @@ async function start(ranges: readonly WatchRange[], at: string | null): Promise<
         />
       </UiField>
       <p v-else-if="keyError !== null" class="text-xs text-danger" role="alert">{{ keyError }}</p>
+      <UiField
+        v-if="kind === 'range'"
+        v-slot="field"
+        :label="t('watch.start.end')"
+        :hint="t('watch.start.endText')"
+        :error="sentence('end')"
+      >
+        <UiTextInput v-bind="field" v-model="end" mono />
+      </UiField>
       <UiButton v-if="parts.length > 0" class="self-start" :icon="Eye" :busy="busy" @click="startParts">
         {{ t('watch.start.parts', { n: formatNumber(parts.length) }, parts.length) }}
       </UiButton>
       <div class="flex items-center gap-2">
         <span class="text-sm font-medium text-ink-muted">{{ t('watch.start.from') }}</span>
-        <UiSegmented v-model="chosenFrom" :options="fromOptions" :label="t('watch.start.from')" />
+        <UiSegmented v-bind="starts" :label="t('watch.start.from')" />
       </div>
       <UiField
         v-if="isRevision"
@@ -151,6 +147,16 @@ async function start(ranges: readonly WatchRange[], at: string | null): Promise<
       >
         <UiTextInput v-bind="field" v-model="revision" mono class="max-w-40" />
       </UiField>
+      <UiField
+        v-if="from === 'minutes'"
+        v-slot="field"
+        :label="t('watch.start.minutes')"
+        :hint="t('watch.start.minutesText')"
+        :error="sentence('minutes') ?? revisionError"
+      >
+        <UiNumberInput v-bind="field" v-model="minutes" :min="1" class="max-w-40" />
+      </UiField>
+      <StartOptions :model-value="input" />
       <UiFailure v-if="mistake?.field === null" :error="mistake.error" />
     </form>
     <template #footer>

@@ -1,5 +1,6 @@
 import type { FailureValue } from '@shared/contract/failures';
 import type { EventRow, WatchEvent, WatchInfo, WatchMarker, WatchRow } from '@shared/contract/watch';
+import { defaultOptions } from '@shared/contract/watch';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -14,13 +15,14 @@ import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import WatchArea from './WatchArea.vue';
 import EventLine from './EventLine.vue';
-import { useWatchFilter } from './filter';
+import { useWatchFilter } from './filter/filter';
 import { rangeName, useWatches } from './watches';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const calls = fakeEngine.watch;
 const { state } = fakeLive(calls.state);
 const { rows, asked } = fakeList(calls.log);
+fakeLive(calls.alerts);
 fakeLive(fakeEngine.settings.watch);
 const shown = reactive<StorePart<typeof useConnection, 'ref' | 'cluster'>>({ ref: null, cluster: null });
 
@@ -80,7 +82,12 @@ function watchOf(id: string, more: Partial<WatchInfo> = {}): WatchInfo {
     startedAt: '2026-11-23T10:00:00.000Z',
     phase: { kind: 'live', endpoint: 'http://127.0.0.1:2379' },
     revision: '9',
+    options: defaultOptions,
     received: 3,
+    deletions: 0,
+    rate: 0,
+    gap: null,
+    files: [],
     paused: false,
     waiting: 0,
     dropped: 0,
@@ -134,7 +141,12 @@ describe('the watch area', () => {
       ?.trigger('click');
     await flushPromises();
     const connection = shown.ref;
-    expect(calls.start).toHaveBeenLastCalledWith({ connection, range: { kind: 'all' }, from: null });
+    expect(calls.start).toHaveBeenLastCalledWith({
+      connection,
+      range: { kind: 'all' },
+      from: null,
+      options: defaultOptions,
+    });
     expect(wrapper.find('form').exists()).toBe(false);
 
     runCommand('watch.new');
@@ -148,6 +160,7 @@ describe('the watch area', () => {
       connection,
       range: { kind: 'prefix', key: Uint8Array.of(0x2f, 0x61, 0xff) },
       from: '7',
+      options: defaultOptions,
     });
   });
 
@@ -259,6 +272,19 @@ describe('the watch area', () => {
     expect(badge.text()).toBe('resuming…');
     expect(badge.attributes('aria-description')).toContain('It resumes at revision 10');
     expect(badge.attributes('aria-description')).toContain('http://e1 knows of no leader');
+  });
+
+  it('says what is missing: events that were compacted, dropped, or did not fit on the disk', () => {
+    const file = { path: '/f', events: 9, bytes: 90, droppedBefore: 2 };
+    const files: WatchInfo['files'] = [
+      { ...file, purpose: 'keep', state: 'writing', failure: null },
+      { ...file, purpose: 'tee', state: 'incomplete', failure: { code: 'DISK_FULL', data: { path: '/f' } } },
+    ];
+    state.value = { watches: [watchOf('a', { gap: 'compacted', dropped: 7, files })] };
+    const wrapper = area();
+    expect(wrapper.get('[role="tab"]').text()).toContain('compacted');
+    expect(wrapper.text()).toContain('5 older rows in the file · 2 older rows dropped');
+    expect(wrapper.get('[role="alert"]').text()).toContain('The disk is full');
   });
 
   it('filters in the engine, refuses an invalid search, and says when nothing matches', async () => {

@@ -9,14 +9,17 @@ import FirstConnection from '../../members/FirstConnection.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiFailure from '../../ui/UiFailure.vue';
+import { useAlerts } from './alerts/alerts';
 import CloseWatch from './CloseWatch.vue';
 import NewWatch from './NewWatch.vue';
 import { useWatches } from './watches';
 import WatchLog from './WatchLog.vue';
 import WatchTabs from './WatchTabs.vue';
+import WatchTools from './WatchTools.vue';
 
 /** What changes in the connection, as it happens: any number of watches, one of them shown. */
 const watches = useWatches();
+const alerts = useAlerts();
 const stopped = useStoppedCluster();
 const panel = useId();
 const isStarting = ref(false);
@@ -27,11 +30,12 @@ function togglePause(): void {
   if (watches.current) void watches.togglePause(watches.current);
 }
 
-/** The watch to close although its log is not empty. */
+/** The watch to close although it has changes, files or alerts. */
 const closing = ref<string | null>(null);
 const asked = computed(() => watches.watches.find(({ id }) => id === closing.value));
 function close(id: string): void {
-  if (watches.watches.some((each) => each.id === id && each.received > 0)) closing.value = id;
+  const isUsed = watches.watches.some((each) => each.id === id && each.received + each.files.length > 0);
+  if (isUsed || alerts.of(id).length > 0) closing.value = id;
   else void watches.stop(id);
 }
 
@@ -46,7 +50,7 @@ function onSpace(event: KeyboardEvent): void {
 registerCommands(() => {
   const group = t('watch.command.group');
   const enabled = () => watches.current !== null;
-  const current = watches.current?.id ?? '';
+  const current = () => watches.current?.id ?? '';
   return [
     {
       id: 'watch.new',
@@ -68,14 +72,14 @@ registerCommands(() => {
       group,
       title: t('watch.command.clear'),
       enabled,
-      run: () => void watches.clear(current),
+      run: () => void watches.clear(current()),
     },
     {
       id: 'watch.close',
       group,
       title: t('watch.command.close'),
       enabled,
-      run: () => close(current),
+      run: () => close(current()),
     },
   ];
 });
@@ -104,7 +108,9 @@ registerCommands(() => {
         @select="watches.select"
         @close="close"
         @start="isStarting = true"
-      />
+      >
+        <WatchTools :watch="watches.current" />
+      </WatchTabs>
       <WatchLog
         :id="panel"
         ref="log"

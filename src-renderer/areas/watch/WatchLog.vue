@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Eye, FunnelX } from '@lucide/vue';
-import type { WatchInfo, WatchQuery, WatchRow } from '@shared/contract/watch';
-import { computed, nextTick, ref, useTemplateRef, watch, watchEffect } from 'vue';
+import type { EventRow, WatchInfo, WatchQuery, WatchRow } from '@shared/contract/watch';
+import { computed, nextTick, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useList } from '../../rpc/list';
@@ -9,12 +9,16 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import ListView from '../../lists/ListView.vue';
+import AlertsPane from './alerts/AlertsPane.vue';
 import { eventCell, useEventColumns } from './columns';
 import { useEventActions } from './event-actions';
 import EventDetails from './EventDetails.vue';
 import EventLine from './EventLine.vue';
 import { whyEmpty } from './empty-log';
-import { useWatchFilter } from './filter';
+import FileStrip from './files/FileStrip.vue';
+import { useWatchFilter } from './filter/filter';
+import SummaryPane from './summary/SummaryPane.vue';
+import TransactionList from './TransactionList.vue';
 import { rangeName, useWatches } from './watches';
 import WatchToolbar from './WatchToolbar.vue';
 
@@ -33,7 +37,7 @@ const ROW_HEIGHT = 22;
 
 const list = useList<WatchQuery, WatchRow>(
   engine.watch.log,
-  () => filter.queryFor(info.id),
+  () => ({ watch: info.id, ...filter.applied, grouped: filter.grouped }),
   () => watches.follows(info.id),
 );
 const { length, version, stale, error } = list;
@@ -41,23 +45,27 @@ const { length, version, stale, error } = list;
 const active = ref<number | null>(null);
 /** Number of the change whose details are open; it stays while the log moves on. */
 const selected = ref<number | null>(null);
+/** The chosen row, when it stands for several changes. */
+const transaction = shallowRef<EventRow | null>(null);
 /** A chosen row that is still loading. */
 const pending = ref<number | null>(null);
+/** The active row moves when older ones are dropped, which must not open it again. */
+let chosen: number | null = null;
 watchEffect(() => {
   const row = pending.value === null ? undefined : list.row(pending.value);
   if (!row) return;
-  if (row.kind === 'event') selected.value = row.seq;
+  if (row.kind === 'event' && row.seq !== chosen) show(row);
+  chosen = row.seq;
   pending.value = null;
 });
-watch(
-  () => info.id,
-  () => close(),
-);
+watch([() => info.id, () => watches.pane, () => filter.grouped], close);
 
-const actions = useEventActions(
-  () => info.id,
-  (seq) => (selected.value = seq),
-);
+function show(row: EventRow): void {
+  selected.value = row.group?.first ?? row.seq;
+  transaction.value = row.group ? row : null;
+}
+
+const actions = useEventActions(() => info.id, show);
 const menuOf = (row: WatchRow) => (row.kind === 'event' ? actions.menu(row) : []);
 
 /** A chosen change stays in place: following would scroll it away while the user reads it. */
@@ -68,14 +76,18 @@ function choose(index: number | null): void {
 }
 
 function close(): void {
+  chosen = null;
   active.value = null;
   selected.value = null;
+  transaction.value = null;
   pending.value = null;
 }
 
-/** The focus returns to where the user chose the change. */
-function closeDetails(): void {
+/** Closes what stands beside the log, and returns the focus to the log. */
+function closeSide(): void {
+  if (selected.value === null) watches.pane = null;
   selected.value = null;
+  transaction.value = null;
   void nextTick(() => lines.value?.focus());
 }
 
@@ -91,6 +103,7 @@ const empty = computed(() => {
   if (filter.narrows) return 'noMatch';
   return whyEmpty(info);
 });
+const withPrevious = computed(() => info.options.withPrevious);
 const what = computed(() => rangeName(info.range));
 defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
 </script>
@@ -131,7 +144,9 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
             @type="toolbar?.focusSearch()"
             @keydown.esc="close"
           >
-            <template #row="{ row, columns: shown }"><EventLine :row="row" :columns="shown" /></template>
+            <template #row="{ row, columns: shown }"
+              ><EventLine :row="row" :columns="shown" :with-previous="withPrevious"
+            /></template>
           </ListView>
         </div>
         <UiEmpty
@@ -158,14 +173,37 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
           </template>
         </UiEmpty>
       </div>
-      <EventDetails
-        v-if="selected !== null"
-        class="w-2/5 min-w-80"
-        :watch="info.id"
-        :seq="selected"
-        @close="closeDetails"
-        @keydown.esc="closeDetails"
-      />
+      <div
+        v-if="selected !== null || watches.pane"
+        role="presentation"
+        class="flex w-2/5 min-w-80 flex-col"
+        @keydown.esc="closeSide"
+      >
+        <TransactionList
+          v-if="transaction"
+          :key="transaction.seq"
+          :watch="info.id"
+          :row="transaction"
+          @choose="(seq) => (selected = seq)"
+        />
+        <EventDetails
+          v-if="selected !== null"
+          class="flex-1"
+          :watch="info.id"
+          :seq="selected"
+          :with-previous="withPrevious"
+          @close="closeSide"
+        />
+        <SummaryPane v-else-if="watches.pane === 'summary'" class="flex-1" :watch="info" @close="closeSide" />
+        <AlertsPane
+          v-else
+          class="flex-1"
+          :watch="info.id"
+          @show="(seq) => (selected = seq)"
+          @close="closeSide"
+        />
+      </div>
     </div>
+    <FileStrip v-for="file in info.files" :key="file.purpose" :watch="info.id" :file="file" />
   </div>
 </template>

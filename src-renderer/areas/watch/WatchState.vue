@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { CircleOff, CircleQuestionMark, Pause, Radio, RotateCw } from '@lucide/vue';
+import { CircleOff, CircleQuestionMark, Pause, Radio, RotateCw, TriangleAlert } from '@lucide/vue';
 import type { WatchInfo } from '@shared/contract/watch';
 import { computed } from 'vue';
 import { failureSentence, failureText } from '../../i18n/failure-text';
@@ -25,7 +25,7 @@ const shown = computed(() => {
       return {
         tone: 'danger',
         icon: CircleOff,
-        text: t('watch.state.failed'),
+        text: t(phase.failure.code === 'PERMISSION_DENIED' ? 'watch.state.denied' : 'watch.state.failed'),
         hint: failureSentence(phase.failure),
       } as const;
     case 'resuming': {
@@ -41,6 +41,13 @@ const shown = computed(() => {
       } as const;
     }
     case 'held':
+      if (!paused)
+        return {
+          tone: 'warn',
+          icon: RotateCw,
+          text: t('watch.state.behind'),
+          hint: t('watch.state.slowHint'),
+        } as const;
       return {
         tone: 'accent',
         icon: Pause,
@@ -82,5 +89,15 @@ const shown = computed(() => {
     :aria-description="shown.hint"
   >
     <UiBadge :tone="shown.tone" :icon="shown.icon">{{ shown.text }}</UiBadge>
+  </span>
+  <span
+    v-if="watch.gap"
+    :data-hint="t('watch.gapHint')"
+    tabindex="0"
+    role="note"
+    class="inline-flex rounded-sm"
+    :aria-description="t('watch.gapHint')"
+  >
+    <UiBadge tone="warn" :icon="TriangleAlert">{{ t(`watch.gap.${watch.gap}`) }}</UiBadge>
   </span>
 </template>

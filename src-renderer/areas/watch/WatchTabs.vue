@@ -4,11 +4,12 @@ import type { WatchInfo } from '@shared/contract/watch';
 import { nextTick, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
+import { formatNumber, formatShort } from '../../words/format';
 import { rangeName } from './watches';
 
 /**
  * The watches of the connection, one of them visible. Arrow keys, Home and End move between them, Delete
- * closes one. Not built on `UiTabs`, because these tabs share one panel and can be closed.
+ * closes one. Not built on `UiTabs`, because these tabs share one panel and can be closed. The slot stands at the right.
  */
 const { watches, current, panel, stale } = defineProps<{
   watches: readonly WatchInfo[];
@@ -21,15 +22,17 @@ const { watches, current, panel, stale } = defineProps<{
 const emit = defineEmits<{ select: [id: string]; close: [id: string]; start: [] }>();
 const list = useTemplateRef<HTMLElement>('list');
 
-function nameOf({ range }: WatchInfo): string {
-  return rangeName(range);
+function nameOf({ range, options: { types } }: WatchInfo): string {
+  return types === 'all' ? rangeName(range) : `${rangeName(range)} · ${t(`watch.start.types.${types}`)}`;
 }
 
 /** The state in a word, when it is known and not simply live. */
-function stateOf({ phase, paused }: WatchInfo): string {
+function stateOf({ phase, paused, gap }: WatchInfo): string {
   if (stale) return '';
   if (phase.kind === 'failed' || phase.kind === 'resuming') return t(`watch.tabState.${phase.kind}`);
-  return paused ? t('watch.tabState.paused') : '';
+  if (paused) return t('watch.tabState.paused');
+  if (phase.kind !== 'live') return t('watch.tabState.behind');
+  return gap === null ? '' : t(`watch.gap.${gap}`);
 }
 
 function onKeydown(event: KeyboardEvent): void {
@@ -99,10 +102,16 @@ watch(
           <span
             v-if="stateOf(each) !== ''"
             class="text-xs"
-            :class="each.phase.kind === 'live' || each.phase.kind === 'held' ? 'text-paused' : 'text-warn'"
+            :class="each.paused && ['live', 'held'].includes(each.phase.kind) ? 'text-paused' : 'text-warn'"
             >{{ stateOf(each) }}</span
           >
         </button>
+        <span
+          v-if="!stale"
+          class="min-w-12 pr-0.5 text-right text-xs text-ink-faint tabular-nums"
+          :data-hint="t('watch.rateHint', { n: formatNumber(each.received) })"
+          >{{ t('watch.rate', { n: formatShort(BigInt(each.rate)) }) }}</span
+        >
         <UiIconButton
           :icon="X"
           size="sm"
@@ -113,5 +122,6 @@ watch(
       </div>
     </div>
     <UiIconButton class="mb-1 ml-1" size="sm" :icon="Plus" :label="t('watch.open')" @click="emit('start')" />
+    <slot />
   </div>
 </template>

@@ -13,7 +13,7 @@ import { showValue } from '../../values/value-mode';
 import { announceFailure, copyAnnounced } from '../../words/announce';
 
 /** The actions on a change in the log of `watch`. */
-export function useEventActions(watch: () => string, open: (seq: number) => void): Actions<EventRow> {
+export function useEventActions(watch: () => string, open: (row: EventRow) => void): Actions<EventRow> {
   /** A row has only the start of key and value: what is used is the whole. */
   async function withWhole({ seq }: EventRow, use: (event: WatchEvent) => unknown): Promise<void> {
     try {
@@ -45,7 +45,7 @@ export function useEventActions(watch: () => string, open: (seq: number) => void
       section: 'open',
       title: () => t('watch.details.show'),
       icon: PanelRightOpen,
-      run: ({ seq }) => open(seq),
+      run: open,
     },
     {
       id: 'openKey',
@@ -67,7 +67,7 @@ export function useEventActions(watch: () => string, open: (seq: number) => void
       title: () => t('watch.details.copyValue'),
       icon: Copy,
       hindrance: ({ value, previous }) =>
-        value === null && previous === null ? t('watch.details.noPrevious') : null,
+        value === null && previous === null ? t('watch.details.noValue') : null,
       run: (row) => void copy(row, valueOf, () => t('watch.details.valueCopied')),
     },
   ];

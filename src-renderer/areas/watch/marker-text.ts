@@ -1,12 +1,13 @@
 import type { WatchMarker } from '@shared/contract/watch';
 import { failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
-import { formatMs, formatNumber } from '../../words/format';
+import { formatDateTime, formatMs, formatNumber } from '../../words/format';
 
 /** What happened to a watch, as a sentence. */
 export function markerText(marker: WatchMarker): string {
   const { kind } = marker;
   if (kind === 'ended') return t('watch.marker.ended', { reason: failureText(marker.failure).what });
+  if (kind === 'since') return t(`watch.marker.since.${marker.reach}`, { seen: formatDateTime(marker.seen) });
   if (kind === 'missed') {
     const one = marker.from === marker.to ? 'missedOne' : 'missed';
     return t(`watch.marker.${one}`, { from: formatNumber(marker.from), to: formatNumber(marker.to) });

@@ -2,7 +2,7 @@ import type { FailureValue } from '@shared/contract/failures';
 import { describe, expect, it } from 'vitest';
 import { checkStart, mistakeOf, type StartInput } from './start-form';
 
-const typed: StartInput = { kind: 'prefix', key: '/a/', from: 'now', revision: '' };
+const typed: StartInput = { kind: 'prefix', key: '/a/', end: '', from: 'now', minutes: 10, revision: '' };
 const bytes = (text: string) => new TextEncoder().encode(text);
 
 describe('the form of a new watch', () => {
@@ -28,6 +28,22 @@ describe('the form of a new watch', () => {
       { ok: false, mistake: { field: 'key', failure: { code: 'KEY_EMPTY', data: {} } } },
     ],
     [{ key: '' }, { ok: false, mistake: { field: 'key', failure: 'watch.start.prefixEmpty' } }],
+    [
+      { kind: 'range', end: '/a/b', from: 'minutes' },
+      {
+        ok: true,
+        range: { kind: 'range', key: bytes('/a/'), rangeEnd: bytes('/a/b') },
+        from: { minutes: 10 },
+      },
+    ],
+    [
+      { kind: 'range', end: '/a/' },
+      { ok: false, mistake: { field: 'end', failure: 'watch.start.endTooEarly' } },
+    ],
+    [
+      { from: 'minutes', minutes: null },
+      { ok: false, mistake: { field: 'minutes', failure: 'watch.start.noMinutes' } },
+    ],
   ])('reads %j', (change, expected) => {
     expect(checkStart({ ...typed, ...change })).toEqual(expected);
   });

@@ -1,6 +1,6 @@
 import { bytesEqual, prefixEnd, toText } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
-import type { WatchInfo, WatchRange } from '@shared/contract/watch';
+import type { WatchFrom, WatchInfo, WatchOptions, WatchRange } from '@shared/contract/watch';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowReactive } from 'vue';
 import { rangeText } from '../../i18n/range-text';
@@ -45,15 +45,21 @@ export const useWatches = defineStore('watches', () => {
     else still.add(id);
   }
 
+  /** What stands beside the log while no change is chosen. */
+  const pane = ref<'summary' | 'alerts' | null>(null);
+  function togglePane(which: typeof pane.value): void {
+    pane.value = pane.value === which ? null : which;
+  }
+
   function select(id: string): void {
     wanted.value = id;
   }
 
   /** Starts a watch and shows it. Throws the engine's refusal, for the form to show. */
-  async function start(range: WatchRange, from: string | null): Promise<void> {
+  async function start(range: WatchRange, from: WatchFrom, options: WatchOptions): Promise<void> {
     const to = connection.value;
     if (to === null) return;
-    const { watch } = await engine.watch.start({ connection: to, range, from });
+    const { watch } = await engine.watch.start({ connection: to, range, from, options });
     wanted.value = watch;
   }
 
@@ -82,6 +88,8 @@ export const useWatches = defineStore('watches', () => {
     state: feed.state,
     error: feed.error,
     stale: feed.stale,
+    pane,
+    togglePane,
     select,
     follows,
     follow,

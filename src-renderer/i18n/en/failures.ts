@@ -306,6 +306,10 @@ export default {
     what: 'Revision {revision} has not been reached yet.',
     next: 'Choose a revision up to the current one.',
   },
+  TOO_MANY_ALERTS: {
+    what: 'This watch already has {limit} alerts, the most it can have.',
+    next: 'Remove one, or add this one to another watch.',
+  },
   TOO_MANY_WATCHES: {
     what: 'There are already {limit} watches, the most that a connection can have.',
     next: 'Close one that you no longer need: each keeps up to 64 MiB of changes.',

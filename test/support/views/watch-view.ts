@@ -88,6 +88,11 @@ export class WatchView {
     );
   }
 
+  /** Fails unless the log sticks to its end. */
+  async expectFollowing(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Follow', pressed: true }).waitFor();
+  }
+
   /** Rows that report missed changes. */
   missed(): Promise<number> {
     return this.#rows.filter({ hasText: 'Missed revision' }).count();

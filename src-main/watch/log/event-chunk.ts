@@ -1,9 +1,13 @@
-import { type Event, Event_EventType } from '../etcd/gen/mvcc_pb';
+import type { WatchMarker } from '@shared/contract/watch';
+import { type Event, Event_EventType } from '../../etcd/gen/mvcc_pb';
 
 /** Maximum events of a chunk, which are dropped together. */
 export const CHUNK_EVENTS = 1024;
 /** A chunk with this many bytes takes no further event; a single larger event still gets a chunk of its own. */
 const CHUNK_BYTES = 512 * 1024;
+
+/** What the columns take for each place, in bytes. */
+export const PLACE_BYTES = 62;
 
 /** The content of a place: the kinds of events, or a marker. */
 export const place = { created: 0, modified: 1, deleted: 2, marker: 3 } as const;
@@ -12,7 +16,7 @@ const none = new Uint8Array(0);
 
 /**
  * A run of events, packed: numbers in columns; keys, values and previous values end to end. Creates no object for
- * an event, and keeps nothing of the message that brought it. Places are `[0, count)` and never change once added.
+ * an event, and keeps nothing of the message that brought it. Places are `[0, count)` and do not change until it is reused.
  */
 export class EventChunk {
   #count = 0;
@@ -27,10 +31,19 @@ export class EventChunk {
   readonly #previousRevision = new BigInt64Array(CHUNK_EVENTS);
   /** Three for each event: where its key, value and previous value end in `#bytes`. */
   readonly #ends = new Uint32Array(3 * CHUNK_EVENTS);
+  readonly #markers = new Map<number, WatchMarker>();
   #bytes = Buffer.allocUnsafeSlow(16 * 1024);
 
   /** `first` is the log's number of its place 0. */
-  constructor(readonly first: number) {}
+  constructor(public first: number) {}
+
+  /** Empties it for further events. Nobody may read its old places any more. */
+  reuse(first: number): this {
+    this.first = first;
+    this.#count = 0;
+    this.#markers.clear();
+    return this;
+  }
 
   get count(): number {
     return this.#count;
@@ -57,16 +70,16 @@ export class EventChunk {
     return this.#finish(at, kv?.key ?? none, kv?.value ?? none, prevKv?.value ?? none);
   }
 
-  /** Adds a place for a marker, whose details are kept elsewhere. */
-  addMarker(at: number): void {
+  addMarker(marker: WatchMarker, at: number): void {
+    this.#markers.set(this.#count, marker);
     this.#what[this.#count] = place.marker;
     this.#finish(at, none, none, none);
   }
 
-  /** Frees the memory reserved for further events. */
+  /** Frees the memory reserved for further events, unless that is little. */
   seal(): void {
     const used = this.#end(this.#count - 1, 2);
-    if (used === this.#bytes.length) return;
+    if (used >= 0.9 * this.#bytes.length) return;
     const exact = Buffer.allocUnsafeSlow(used);
     this.#bytes.copy(exact, 0, 0, used);
     this.#bytes = exact;
@@ -74,6 +87,11 @@ export class EventChunk {
 
   what(index: number): number {
     return this.#what[index] ?? place.marker;
+  }
+
+  /** null for an event. */
+  marker(index: number): WatchMarker | null {
+    return this.#markers.get(index) ?? null;
   }
 
   at(index: number): number {
@@ -123,7 +141,8 @@ export class EventChunk {
   #finish(at: number, key: Uint8Array, value: Uint8Array, previous: Uint8Array): number {
     const index = this.#count;
     const begin = this.#end(index - 1, 2);
-    const [value0, previous0] = [begin + key.length, begin + key.length + value.length];
+    const value0 = begin + key.length;
+    const previous0 = value0 + value.length;
     const end = previous0 + previous.length;
     this.#grow(end, begin);
     this.#bytes.set(key, begin);

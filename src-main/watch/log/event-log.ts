@@ -1,8 +1,8 @@
-import type { WatchMarker } from '@shared/contract/watch';
-import type { Disposable } from '../base/lifecycle';
-import { Listeners } from '../base/listeners';
-import type { Event } from '../etcd/gen/mvcc_pb';
-import { EventChunk, place } from './event-chunk';
+import { budgets, type WatchMarker } from '@shared/contract/watch';
+import type { Disposable } from '../../base/lifecycle';
+import { Listeners } from '../../base/listeners';
+import { type Event, Event_EventType } from '../../etcd/gen/mvcc_pb';
+import { EventChunk, place, PLACE_BYTES } from './event-chunk';
 
 export interface EventLogBounds {
   readonly events: number;
@@ -10,9 +10,7 @@ export interface EventLogBounds {
   readonly bytes: number;
 }
 
-export const defaultBounds: EventLogBounds = { events: 100_000, bytes: 64 * 1024 * 1024 };
-
-/** An event or marker of the log: its place in a chunk. Valid until the next change of the log. */
+/** An event or marker of the log: its place in a chunk. Valid until the next change of the log, unless it comes from a `span`. */
 export interface Entry {
   readonly chunk: EventChunk;
   readonly index: number;
@@ -28,17 +26,22 @@ export interface Entry {
 export class EventLog {
   readonly #bounds: EventLogBounds;
   readonly #chunks: EventChunk[] = [];
-  readonly #markers = new Map<number, WatchMarker>();
+  readonly #readers = new Listeners<[from: number, bytes: number]>();
   readonly #listeners = new Listeners();
+  /** Chunks that a `span` may still read. */
+  readonly #lent = new WeakSet<EventChunk>();
+  /** A dropped chunk, to be filled again: only a full garbage collection would free it. */
+  #spare: EventChunk | null = null;
   #first = 0;
   #end = 0;
   #bytes = 0;
   #received = 0;
   #receivedBytes = 0;
+  #deletions = 0;
   #dropped = 0;
   #pause: { readonly end: number; readonly received: number; readonly bytes: number } | null = null;
 
-  constructor(bounds: EventLogBounds = defaultBounds) {
+  constructor(bounds: EventLogBounds = budgets.medium) {
     this.#bounds = bounds;
   }
 
@@ -60,6 +63,11 @@ export class EventLog {
   /** How many events were ever added. */
   get received(): number {
     return this.#received;
+  }
+
+  /** How many of them are deletions. */
+  get deletions(): number {
+    return this.#deletions;
   }
 
   /** How many events the bounds dropped. */
@@ -86,23 +94,20 @@ export class EventLog {
   /** Adds copies of events in order, all received at `at` (milliseconds since 1970). */
   add(events: readonly Event[], at: number): void {
     if (events.length === 0) return;
+    let bytes = 0;
     for (const event of events) {
-      const bytes = this.#chunk().add(event, at);
+      bytes += this.#chunk().add(event, at);
       this.#end++;
-      this.#received++;
-      this.#bytes += bytes;
-      this.#receivedBytes += bytes;
-      this.#bound();
+      if (event.type === Event_EventType.DELETE) this.#deletions++;
     }
-    this.#changed();
+    this.#received += events.length;
+    this.#added(events.length, bytes);
   }
 
   mark(marker: WatchMarker, at: number): void {
-    this.#markers.set(this.#end, marker);
-    this.#chunk().addMarker(at);
+    this.#chunk().addMarker(marker, at);
     this.#end++;
-    this.#bound();
-    this.#changed();
+    this.#added(1, 0);
   }
 
   pause(paused: boolean): void {
@@ -121,8 +126,20 @@ export class EventLog {
   /** The entry with that number; null when it is not held. Cheap: a search in the list of chunks. */
   entry(seq: number): Entry | null {
     if (seq < this.#first || seq >= this.#end) return null;
-    const chunk = this.#chunkOf(seq);
-    return chunk ? { chunk, index: seq - chunk.first, marker: this.#markers.get(seq) ?? null } : null;
+    const chunk = this.#chunks[this.#chunkOf(seq)];
+    return chunk ? entryAt(chunk, seq - chunk.first) : null;
+  }
+
+  /** The held entries `[from, to)`, to be read once. They stay readable when the log drops them; nothing is copied. */
+  span(from: number, to: number): Iterable<Entry> {
+    const chunks = this.#chunks.slice(this.#chunkOf(from), this.#chunkOf(to) + 1);
+    for (const chunk of chunks) this.#lent.add(chunk);
+    return entriesIn(chunks, from, to);
+  }
+
+  /** Calls `reader` with all new entries and the memory that they take, even while the log is paused. */
+  onAdded(reader: (span: Iterable<Entry>, bytes: number) => void): Disposable {
+    return this.#readers.add((from, bytes) => reader(this.span(from, this.#end), bytes));
   }
 
   /** Calls `listener` once after each change. */
@@ -130,12 +147,21 @@ export class EventLog {
     return this.#listeners.add(listener);
   }
 
+  #added(entries: number, bytes: number): void {
+    this.#bytes += bytes;
+    this.#receivedBytes += bytes;
+    this.#readers.tell(this.#end - entries, bytes + entries * PLACE_BYTES);
+    this.#bound();
+    this.#changed();
+  }
+
   /** The chunk for the next entry. */
   #chunk(): EventChunk {
     const last = this.#chunks.at(-1);
     if (last && !last.full) return last;
     last?.seal();
-    const next = new EventChunk(this.#end);
+    const next = this.#spare?.reuse(this.#end) ?? new EventChunk(this.#end);
+    this.#spare = null;
     this.#chunks.push(next);
     return next;
   }
@@ -155,13 +181,15 @@ export class EventLog {
     const index = seq - chunk.first;
     const kind = chunk.what(index) === place.marker ? 'marker' : 'event';
     this.#bytes -= chunk.size(index);
-    this.#markers.delete(seq);
-    if (index + 1 === chunk.count) this.#chunks.shift();
+    if (index + 1 === chunk.count) {
+      this.#chunks.shift();
+      if (!this.#lent.has(chunk)) this.#spare = chunk;
+    }
     return kind;
   }
 
-  /** The last chunk that begins at or before `seq`. */
-  #chunkOf(seq: number): EventChunk | undefined {
+  /** The index of the last chunk that begins at or before `seq`. */
+  #chunkOf(seq: number): number {
     let low = 0;
     let high = this.#chunks.length - 1;
     while (low < high) {
@@ -169,10 +197,22 @@ export class EventLog {
       if ((this.#chunks[middle]?.first ?? Infinity) <= seq) low = middle;
       else high = middle - 1;
     }
-    return this.#chunks[low];
+    return low;
   }
 
   #changed(): void {
     this.#listeners.tell();
+  }
+}
+
+function entryAt(chunk: EventChunk, index: number): Entry {
+  return { chunk, index, marker: chunk.marker(index) };
+}
+
+/** Takes each chunk out of `chunks` when it gets there, which frees it afterwards. */
+function* entriesIn(chunks: EventChunk[], from: number, to: number): Generator<Entry, void> {
+  for (let chunk = chunks.shift(); chunk; chunk = chunks.shift()) {
+    const end = Math.min(chunk.count, to - chunk.first);
+    for (let index = Math.max(0, from - chunk.first); index < end; index++) yield entryAt(chunk, index);
   }
 }

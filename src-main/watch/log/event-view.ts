@@ -1,18 +1,14 @@
-import { keyChanges, type WatchQuery, type WatchRow } from '@shared/contract/watch';
-import type { Disposable } from '../base/lifecycle';
-import { Listeners } from '../base/listeners';
-import type { ListSource } from '../base/list';
-import { place } from './event-chunk';
+import type { EventRow, WatchQuery, WatchRow } from '@shared/contract/watch';
+import type { Disposable } from '../../base/lifecycle';
+import { Listeners } from '../../base/listeners';
+import type { ListSource } from '../../base/list';
 import type { Entry, EventLog } from './event-log';
+import { FloodPace } from './flood-pace';
+import { type Matcher, matcherOf } from './matcher';
 import { rowOf } from './rows';
 
 /** How long one slice of filtering may block the event loop, in milliseconds. */
 const SLICE_MS = 6;
-/** Entries between two checks of the clock. */
-const LOOK_EVERY = 256;
-
-/** Which events of a log are shown; see `watchQuery`. */
-export type EventFilter = Pick<WatchQuery, 'search' | 'within' | 'changes'>;
 
 /**
  * The entries of a log that match a filter, as a list that follows the log. Each entry is checked once, when it
@@ -21,24 +17,34 @@ export type EventFilter = Pick<WatchQuery, 'search' | 'within' | 'changes'>;
  */
 export class EventView implements ListSource<WatchRow> {
   readonly #log: EventLog;
-  readonly #matches: ((entry: Entry) => boolean) | null;
+  readonly #matches: Matcher | null;
+  readonly #isGrouped: boolean;
+  /** Number of the first entry after those that it may show. */
+  readonly #end: number;
   readonly #listeners = new Listeners();
   readonly #subscription: Disposable;
   /** Numbers of the matching entries; those before `#head` were dropped by the log. */
   #hits: number[] = [];
+  /** The hits that stand for several events of a transaction. Such a hit is the last of them. */
+  readonly #groups = new Map<number, EventRow['group']>();
+  /** Revision of the last hit; null for a marker. */
+  #revision: bigint | null = null;
   #head = 0;
   #forgotten = 0;
   /** Number of the next entry to check. */
   #next: number;
   #version = 0;
   #slice: NodeJS.Immediate | null = null;
-  /** Length and `dropped` as last reported; every change alters at least one of them. */
+  /** Length, `dropped` and the last hit as last reported; every change alters at least one of them. */
   #told = '';
+  readonly #pace = new FloodPace(() => this.#listeners.tell());
 
-  constructor(log: EventLog, filter: EventFilter) {
+  constructor(log: EventLog, { grouped = false, between, ...filter }: Omit<WatchQuery, 'watch'>) {
     this.#log = log;
-    this.#matches = matcher(filter);
-    this.#next = log.first;
+    this.#matches = matcherOf(filter) ?? (grouped || between ? () => true : null);
+    this.#isGrouped = grouped;
+    this.#next = between?.first ?? log.first;
+    this.#end = between ? between.last + 1 : Infinity;
     this.#subscription = log.onChange(() => {
       if (!this.#slice) this.#advance();
     });
@@ -64,7 +70,9 @@ export class EventView implements ListSource<WatchRow> {
     for (let at = Math.max(from, 0); at < Math.min(to, this.length); at++) {
       const seq = this.#matches ? this.#hits[this.#head + at] : this.#log.first + at;
       const entry = seq === undefined ? null : this.#log.entry(seq);
-      if (seq !== undefined && entry) rows.push(rowOf(seq, entry));
+      if (seq === undefined || !entry) continue;
+      const [row, group] = [rowOf(seq, entry), this.#groups.get(seq)];
+      rows.push(group && row.kind === 'event' ? { ...row, group } : row);
     }
     return rows;
   }
@@ -76,6 +84,7 @@ export class EventView implements ListSource<WatchRow> {
   async dispose(): Promise<void> {
     if (this.#slice) clearImmediate(this.#slice);
     this.#slice = null;
+    this.#pace.dispose();
     this.#listeners.clear();
     await this.#subscription.dispose();
   }
@@ -88,23 +97,36 @@ export class EventView implements ListSource<WatchRow> {
     this.#tell();
   }
 
-  #search(matches: (entry: Entry) => boolean): void {
+  #search(matches: Matcher): void {
     this.#next = Math.max(this.#next, this.#log.first);
     const until = performance.now() + SLICE_MS;
-    for (let looked = 1; this.#next < this.#log.visibleEnd; looked++) {
+    while (this.#next < Math.min(this.#log.visibleEnd, this.#end)) {
       const seq = this.#next++;
       const entry = this.#log.entry(seq);
-      if (entry && matches(entry)) this.#hits.push(seq);
-      if (looked % LOOK_EVERY === 0 && performance.now() > until) {
+      if (entry && matches(entry)) this.#hit(seq, entry);
+      if (performance.now() > until) {
         this.#slice = setImmediate(() => this.#advance());
         return;
       }
     }
   }
 
+  #hit(seq: number, { chunk, index, marker }: Entry): void {
+    const revision = marker || !this.#isGrouped ? null : chunk.revision(index);
+    const continues = revision !== null && revision === this.#revision && this.length > 0;
+    const before = continues ? this.#hits.pop() : undefined;
+    this.#revision = revision;
+    this.#hits.push(seq);
+    if (before === undefined) return;
+    const { first, count } = this.#groups.get(before) ?? { first: before, count: 1 };
+    this.#groups.delete(before);
+    this.#groups.set(seq, { first, count: count + 1 });
+  }
+
   /** Removes what the log has dropped. */
   #forget(): void {
-    while ((this.#hits[this.#head] ?? Infinity) < this.#log.first) this.#head++;
+    const oldest = () => this.#hits[this.#head] ?? Infinity;
+    for (; oldest() < this.#log.first; this.#head++) this.#groups.delete(oldest());
     if (this.#head < 4096 || this.#head < this.#hits.length / 2) return;
     this.#hits = this.#hits.slice(this.#head);
     this.#forgotten += this.#head;
@@ -113,27 +135,10 @@ export class EventView implements ListSource<WatchRow> {
 
   /** Reports nothing when nothing matched: a quiet list costs its window nothing. */
   #tell(): void {
-    const now = `${this.length} ${this.dropped}`;
+    const now = `${this.length} ${this.dropped} ${this.#hits.at(-1) ?? ''}`;
     if (now === this.#told) return;
     this.#told = now;
     this.#version++;
-    this.#listeners.tell();
+    this.#pace.changed(this.length + this.dropped);
   }
-}
-
-/** null for a filter that matches everything. */
-function matcher({ search, within, changes }: EventFilter): ((entry: Entry) => boolean) | null {
-  const kinds: readonly number[] = changes.map((change) => place[change]);
-  const all = keyChanges.every((change) => changes.includes(change));
-  if (all && search.length === 0) return null;
-  const sought = Buffer.from(search);
-  const has = (bytes: Buffer) => bytes.includes(sought);
-  return ({ chunk, index, marker }) => {
-    if (marker) return true;
-    const what = chunk.what(index);
-    if (!all && !kinds.includes(what)) return false;
-    if (search.length === 0) return true;
-    if (within !== 'value' && has(chunk.key(index))) return true;
-    return within !== 'key' && has(what === place.deleted ? chunk.previous(index) : chunk.value(index));
-  };
 }

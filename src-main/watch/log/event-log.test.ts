@@ -1,6 +1,6 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { type Event, EventSchema } from '../etcd/gen/mvcc_pb';
+import { type Event, EventSchema } from '../../etcd/gen/mvcc_pb';
 import { EventLog } from './event-log';
 import { eventOf, rowOf } from './rows';
 
@@ -95,4 +95,17 @@ describe('the log of a watch', () => {
     const entry = log.entry(0);
     expect(Buffer.from((entry && eventOf(0, entry)?.value) ?? []).toString()).toBe('abc');
   });
+});
+
+it('a span stays as it was while the log fills dropped chunks again', () => {
+  const log = new EventLog({ events: 10, bytes: 1e9 });
+  const add = (from: number, to: number) => {
+    for (let at = from; at < to; at++)
+      log.add([create(EventSchema, { kv: { key: Buffer.from(`${at}`) } })], 0);
+  };
+  add(0, 5000);
+  const early = log.span(4998, 5000);
+  add(5000, 10_000);
+  const keys = [...early, ...log.span(9999, 10_000)].map(({ chunk, index }) => chunk.key(index).toString());
+  expect(keys).toEqual(['4998', '4999', '9999']);
 });

@@ -1,13 +1,15 @@
 import { create } from '@bufbuild/protobuf';
-import type { KeyChangeKind, WatchMarker, WatchRow } from '@shared/contract/watch';
-import { keyChanges, ROW_BYTES } from '@shared/contract/watch';
+import type { EventFilter, WatchMarker, WatchRow } from '@shared/contract/watch';
+import type { KeyChangeKind } from '@shared/contract/watch-rules';
+import { ROW_BYTES } from '@shared/contract/watch';
+import { keyChanges } from '@shared/contract/watch-rules';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Event, Event_EventType, EventSchema } from '../etcd/gen/mvcc_pb';
+import { type Event, Event_EventType, EventSchema } from '../../etcd/gen/mvcc_pb';
 import { EventLog } from './event-log';
-import { type EventFilter, EventView } from './event-view';
+import { EventView } from './event-view';
 import { eventOf } from './rows';
-import { until } from '../../test/support/until';
+import { until } from '../../../test/support/until';
 
 interface Change {
   readonly change: KeyChangeKind;

@@ -1,15 +1,9 @@
 import { MAX_PATH } from '@shared/contract/keys';
-import {
-  type CutBytes,
-  type KeyChangeKind,
-  keyChanges,
-  ROW_BYTES,
-  type WatchEvent,
-  type WatchRow,
-} from '@shared/contract/watch';
-import { Failure } from '../base/failure';
-import { shownValue } from '../base/large-parts';
-import { hexId } from '../etcd/ids';
+import { type CutBytes, ROW_BYTES, type WatchEvent, type WatchRow } from '@shared/contract/watch';
+import { type KeyChangeKind, keyChanges } from '@shared/contract/watch-rules';
+import { Failure } from '../../base/failure';
+import { shownValue } from '../../base/large-parts';
+import { hexId } from '../../etcd/ids';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
 
@@ -55,17 +49,19 @@ export function eventOf(seq: number, { chunk, index, marker }: Entry): WatchEven
   };
 }
 
-function changeAt(what: number): KeyChangeKind {
+/** The kind of change that a place of a chunk holds. */
+export function changeAt(what: number): KeyChangeKind {
   return keyChanges.find((change) => place[change] === what) ?? 'modified';
 }
 
-function cut(bytes: Uint8Array): CutBytes {
+/** A copy of as many bytes as a row shows. */
+export function cut(bytes: Uint8Array): CutBytes {
   return { bytes: copy(bytes.subarray(0, ROW_BYTES)), size: bytes.length };
 }
 
 /** A plain copy, since the result may outlive the chunk. */
 function copy(bytes: Uint8Array): Uint8Array {
-  return Uint8Array.from(bytes);
+  return new Uint8Array(bytes);
 }
 
 function known(revision: bigint): string | null {

@@ -1,0 +1,32 @@
+/** The cluster had reached `revision` at the time `at`, in milliseconds since 1970. */
+export interface RevisionTime {
+  readonly at: number;
+  readonly revision: bigint;
+}
+
+const EVERY_MS = 1000;
+/** Beyond that, the older half loses every second entry. The last half hour always stays exact. */
+const MOST = 4096;
+
+/** When the cluster was seen at which revision. etcd itself stores no times. */
+export class RevisionTimes {
+  #times: RevisionTime[] = [];
+
+  /** Notes the newest known revision, at most once a second. Forgets what it contradicts. */
+  note(revision: bigint, at = Date.now()): void {
+    if (revision <= 0n) return;
+    this.#times.length = this.#times.findLastIndex((each) => each.revision <= revision && each.at <= at) + 1;
+    if (at - (this.#times.at(-1)?.at ?? -Infinity) < EVERY_MS) return;
+    if (this.#times.push({ at, revision }) > MOST)
+      this.#times = this.#times.filter((_, index) => index % 2 === 0 || index > MOST / 2);
+  }
+
+  /** The last entry up to that time, or else the first one; null when there is none. */
+  around(at: number): RevisionTime | null {
+    return this.#times.findLast((each) => each.at <= at) ?? this.#times[0] ?? null;
+  }
+
+  clear(): void {
+    this.#times = [];
+  }
+}

@@ -1,0 +1,26 @@
+/** Larger values are not parsed, because that cannot be done in slices. Bytes. */
+const MOST_PARSED = 2 ** 20;
+
+/**
+ * Reads the field at a path such as `spec.ports[0].name` or `labels["app.kubernetes.io/name"]`: a string as it is,
+ * anything else as JSON. The result is null when the value is not JSON or lacks the field.
+ */
+export function fieldOf(path: string): (value: Buffer) => Buffer | null {
+  const names = [...path.matchAll(/"([^"]*)"|[^.[\]]+/g)].map(([plain, quoted]) => quoted ?? plain);
+  return (value) => {
+    // Saves most values that are not JSON the cost of an exception.
+    if (value.length > MOST_PARSED || !/^\s*([[{]|$)/.test(value.toString('latin1', 0, 8))) return null;
+    try {
+      const found = names.reduce<unknown>(partOf, JSON.parse(value.toString()));
+      if (found === undefined) return null;
+      return Buffer.from(typeof found === 'string' ? found : JSON.stringify(found));
+    } catch {
+      return null;
+    }
+  };
+}
+
+function partOf(whole: unknown, name: string): unknown {
+  const hasIt = typeof whole === 'object' && whole !== null && Object.hasOwn(whole, name);
+  return hasIt ? Reflect.get(whole, name) : undefined;
+}

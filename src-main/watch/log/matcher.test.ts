@@ -1,0 +1,67 @@
+import { create } from '@bufbuild/protobuf';
+import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-rules';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { EventSchema } from '../../etcd/gen/mvcc_pb';
+import { EventLog } from './event-log';
+import { EventView } from './event-view';
+import { matcherOf } from './matcher';
+import { patternOf } from './pattern';
+
+const pod = (replicas: number) =>
+  Buffer.from(JSON.stringify({ replicas, ports: [{ name: 'http' }], 'a.b': null }));
+const event = (modRevision: bigint) =>
+  create(EventSchema, {
+    kv: { key: Buffer.from('/pods/a*'), value: pod(10), version: 2n, lease: -1n, modRevision },
+    prevKv: { value: pod(3) },
+  });
+
+it.each<[Partial<Condition>, boolean]>([
+  [{ key: '/*/a\\x2a' }, true],
+  [{ key: '/pods/' }, false],
+  [{ lease: 'ffffffffffffffff' }, true],
+  [{ lease: 'any' }, true],
+  [{ lease: 'none' }, false],
+  [{ test: 'contains', operand: 'http' }, true],
+  [{ test: 'below', operand: '1' }, false],
+  [{ field: 'replicas', test: 'above', operand: '9' }, true],
+  [{ field: 'replicas', test: 'isNot', operand: '10' }, false],
+  [{ field: 'replicas', test: 'changed' }, true],
+  [{ field: 'ports', test: 'changed' }, false],
+  [{ field: '.ports[0].name', test: 'matches', operand: 'h*p' }, true],
+  [{ field: '["a.b"]', test: 'is', operand: 'null' }, true],
+  [{ field: '__proto__' }, false],
+])('the condition %j is %s', (part, holds) => {
+  const log = new EventLog();
+  log.add([event(2n)], 0);
+  const matches = matcherOf({ condition: { ...noCondition, ...part } });
+  expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([holds]);
+});
+
+it('a pattern agrees with its regular expression, and ends where that would not', () => {
+  fc.assert(
+    fc.property(
+      fc.stringMatching(/^[ab*]{0,6}$/),
+      fc.stringMatching(/^[ab]{0,6}$/),
+      (pattern, text) =>
+        patternOf(pattern)(Buffer.from(text)) === new RegExp(`^${pattern.replaceAll('*', '.*')}$`).test(text),
+    ),
+    { numRuns: 2000 },
+  );
+  expect(patternOf(`${'*a'.repeat(400)}*b*`)(Buffer.alloc(2 ** 20, 'a'))).toBe(false);
+});
+
+it('a transaction is one row, even when it comes in parts and the log drops its start', async () => {
+  const log = new EventLog({ events: 3, bytes: 1e9 });
+  const view = new EventView(log, {
+    search: new Uint8Array(0),
+    within: 'any',
+    changes: [...keyChanges],
+    grouped: true,
+  });
+  const groups = () => view.rows(0, 9).map((row) => row.kind === 'event' && (row.group ?? row.seq));
+  log.add([2n, 3n, 3n].map(event), 0);
+  await expect.poll(groups).toEqual([0, { first: 1, count: 2 }]);
+  log.add([3n, 4n].map(event), 0);
+  await expect.poll(groups).toEqual([{ first: 1, count: 3 }, 4]);
+});

@@ -1,0 +1,103 @@
+import type { EventFilter } from '@shared/contract/watch';
+import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-rules';
+import { signedLeaseId } from '@shared/lease-id';
+import { place } from './event-chunk';
+import type { Entry } from './event-log';
+import { fieldOf } from './json-field';
+import { bytesOf, patternOf } from './pattern';
+
+export type Matcher = (entry: Entry) => boolean;
+
+/** The test of a filter, which every marker passes; null for a filter that matches everything. */
+export function matcherOf(filter: Partial<EventFilter>): Matcher | null {
+  const { condition = noCondition } = filter;
+  // The cheapest come first.
+  const tests = [
+    byChange(filter),
+    byLease(condition),
+    byKey(condition),
+    bySearch(filter),
+    byValue(condition),
+  ].filter((test) => test !== null);
+  if (tests.length === 0) return null;
+  return (entry) => entry.marker !== null || tests.every((test) => test(entry));
+}
+
+/** The value of a PUT, or the one that a DELETE removed; null when that is not known. */
+export function valueOf(entry: Entry): Buffer | null {
+  return entry.chunk.what(entry.index) === place.deleted ? previousOf(entry) : entry.chunk.value(entry.index);
+}
+
+function previousOf({ chunk, index }: Entry): Buffer | null {
+  return chunk.previousRevision(index) === null ? null : chunk.previous(index);
+}
+
+function byChange({ changes }: Partial<EventFilter>): Matcher | null {
+  if (!changes || keyChanges.every((change) => changes.includes(change))) return null;
+  const kinds: ReadonlySet<number> = new Set(changes.map((change) => place[change]));
+  return ({ chunk, index }) => kinds.has(chunk.what(index));
+}
+
+function byLease({ lease }: Condition): Matcher | null {
+  if (lease === null) return null;
+  if (lease === 'any') return ({ chunk, index }) => chunk.lease(index) !== 0n;
+  const id = lease === 'none' ? 0n : signedLeaseId(lease);
+  return ({ chunk, index }) => chunk.lease(index) === id;
+}
+
+function byKey({ key }: Condition): Matcher | null {
+  if (key === '') return null;
+  const fits = patternOf(key);
+  return ({ chunk, index }) => fits(chunk.key(index));
+}
+
+function bySearch({ search, within }: Partial<EventFilter>): Matcher | null {
+  if (!search || search.length === 0) return null;
+  const sought = Buffer.from(search);
+  return (entry) =>
+    (within !== 'value' && entry.chunk.key(entry.index).includes(sought)) ||
+    (within !== 'key' && valueOf(entry)?.includes(sought) === true);
+}
+
+function byValue({ field, test, operand }: Condition): Matcher | null {
+  if (field === '' && test === 'any') return null;
+  const read = field === '' ? (value: Buffer) => value : fieldOf(field);
+  const holds = comparison(test, operand);
+  return (entry) => {
+    const value = valueOf(entry);
+    const now = value && read(value);
+    if (test !== 'changed' || entry.chunk.what(entry.index) !== place.modified)
+      return now !== null && holds(now);
+    const previous = previousOf(entry);
+    if (!previous) return false;
+    const before = read(previous);
+    return now && before ? !now.equals(before) : now !== before;
+  };
+}
+
+function comparison(test: Condition['test'], operand: string): (value: Buffer) => boolean {
+  const bytes = bytesOf(operand);
+  switch (test) {
+    case 'any':
+    case 'changed':
+      return () => true;
+    case 'is':
+      return (value) => value.equals(bytes);
+    case 'isNot':
+      return (value) => !value.equals(bytes);
+    case 'contains':
+      return (value) => value.includes(bytes);
+    case 'matches':
+      return patternOf(operand);
+    case 'above':
+      return (value) => numberIn(value) > Number(operand);
+    case 'below':
+      return (value) => numberIn(value) < Number(operand);
+  }
+}
+
+/** NaN when the value is not a number. */
+function numberIn(value: Buffer): number {
+  const text = value.toString('latin1').trim();
+  return text === '' ? NaN : Number(text);
+}

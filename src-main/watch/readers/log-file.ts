@@ -1,0 +1,114 @@
+import type { EventFilter, FileInfo, FilePurpose } from '@shared/contract/watch';
+import { errorText, Failure, isFailure } from '../../base/failure';
+import { fileFailure } from '../../base/files/file-failure';
+import type { Disposable } from '../../base/lifecycle';
+import { Breather } from '../../base/pace/slices';
+import type { Entry } from '../log/event-log';
+import { type Matcher, matcherOf } from '../log/matcher';
+import { Backlog, type Followed } from './backlog';
+import { jsonLine } from './json-line';
+import type { NewFile } from './new-file';
+
+export interface LogFileOptions extends NewFile {
+  readonly purpose: FilePurpose;
+  readonly filter: EventFilter;
+}
+
+/** How long a file that is stopped may go on with the entries that wait. The app has 5 s to close. Milliseconds. */
+const FINISH_MS = 2000;
+
+/** Writes a log to a file, in slices; see `filePurposes`. After a failure the file ends with a whole line. */
+export class LogFile implements Disposable {
+  readonly #handle: NewFile['handle'];
+  readonly #matches: Matcher | null;
+  readonly #changed: () => void;
+  readonly #ended: Promise<void>;
+  readonly #cut = new AbortController();
+  #backlog: Backlog | null;
+  #info: FileInfo;
+
+  /** Takes ownership of the file. Calls `changed` after each change of `info`. */
+  constructor(watch: Followed, { path, handle, purpose, filter }: LogFileOptions, changed: () => void) {
+    const { log } = watch;
+    this.#handle = handle;
+    this.#changed = changed;
+    this.#matches = purpose === 'keep' ? null : matcherOf(filter);
+    this.#backlog = purpose === 'export' ? null : new Backlog(watch);
+    this.#info = {
+      purpose,
+      path,
+      state: 'writing',
+      failure: null,
+      events: 0,
+      bytes: 0,
+      droppedBefore: log.dropped,
+    };
+    const end = { export: log.visibleEnd, keep: log.end, tee: log.first }[purpose];
+    this.#ended = this.#run(log.span(log.first, end));
+  }
+
+  get info(): FileInfo {
+    return this.#info;
+  }
+
+  /** Cancels an export. Any other file first gets the entries that wait. */
+  async dispose(): Promise<void> {
+    this.#backlog?.dispose();
+    const timer = setTimeout(() => this.#cut.abort(), this.#backlog ? FINISH_MS : 0);
+    await this.#ended;
+    clearTimeout(timer);
+  }
+
+  async #run(past: Iterable<Entry>): Promise<void> {
+    try {
+      await this.#write(past);
+      for await (const entries of this.#backlog ?? []) await this.#write(entries);
+      await this.#handle.close();
+      this.#set({ state: 'done' });
+    } catch (error) {
+      this.#backlog?.dispose();
+      this.#backlog = null;
+      // The first error is the one to report.
+      await this.#handle.truncate(this.#info.bytes).catch(() => undefined);
+      await this.#handle.close().catch(() => undefined);
+      const failure = error === this.#cut.signal.reason ? null : failureOf(error, this.#info.path).value;
+      this.#set({ state: 'incomplete', failure });
+    }
+  }
+
+  async #write(entries: Iterable<Entry>): Promise<void> {
+    const breather = new Breather();
+    let [text, events] = ['', 0];
+    for (const entry of entries) {
+      if (breather.isDue) {
+        await this.#append(text, events);
+        [text, events] = ['', 0];
+        await breather.breathe();
+      }
+      if (this.#matches?.(entry) === false) continue;
+      text += jsonLine(entry);
+      if (!entry.marker) events++;
+    }
+    await this.#append(text, events);
+  }
+
+  async #append(text: string, events: number): Promise<void> {
+    this.#cut.signal.throwIfAborted();
+    if (text === '') return;
+    const bytes = Buffer.from(text);
+    await this.#handle.appendFile(bytes);
+    this.#set({ events: this.#info.events + events, bytes: this.#info.bytes + bytes.length });
+  }
+
+  #set(change: Partial<FileInfo>): void {
+    this.#info = { ...this.#info, ...change };
+    this.#changed();
+  }
+}
+
+function failureOf(error: unknown, path: string): Failure {
+  const known = fileFailure(error, path, 'write');
+  return isFailure(known)
+    ? known
+    : new Failure('FILE_UNUSABLE', { path, code: '', detail: errorText(error) });
+}

@@ -1,0 +1,29 @@
+import { randomUUID } from 'node:crypto';
+import { type FileHandle, mkdir } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { onDisk } from '../../base/files/file-failure';
+import { refuseForeign } from '../../base/files/own-folder';
+import { openRegular } from '../../base/files/regular-file';
+import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/private';
+
+/** An empty file that is open for writing. */
+export interface NewFile {
+  readonly path: string;
+  readonly handle: Pick<FileHandle, 'appendFile' | 'truncate' | 'close'>;
+}
+
+/**
+ * Creates a file for a log, and its folder, which may be relative to the user's home. The engine chooses the name, so a
+ * window can neither overwrite a file nor plant one that another program runs. Fails as `onDisk` does.
+ */
+export function createFile(folder: string): Promise<NewFile> {
+  const full = resolve(homedir(), folder.replace(/^~(?=[/\\]|$)/, '.'));
+  const time = new Date().toISOString().replace(/[-:]|\.\d+/g, '');
+  const path = join(full, `watch-${time}-${randomUUID().slice(0, 8)}.jsonl`);
+  return onDisk(full, 'create', async () => {
+    refuseForeign(path);
+    await mkdir(full, { recursive: true, mode: PRIVATE_FOLDER });
+    return { path, handle: await openRegular(path, 'replace', PRIVATE_FILE) };
+  });
+}

@@ -1,0 +1,117 @@
+<script setup lang="ts">
+import { type AlertRule, COMMAND_SECONDS, MAX_QUIET_SECONDS } from '@shared/contract/watch-rules';
+import { computed, reactive, ref, useId } from 'vue';
+import { failureSentence } from '../../../i18n/failure-text';
+import { t } from '../../../i18n/text';
+import { useAttempt } from '../../../rpc/attempt';
+import { engine, engineInfo } from '../../../rpc/engine';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import { choice } from '../../../ui/form/choice';
+import UiField from '../../../ui/form/UiField.vue';
+import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
+import UiSelect from '../../../ui/form/UiSelect.vue';
+import UiSwitch from '../../../ui/form/UiSwitch.vue';
+import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import { showToast } from '../../../ui/overlays/toast';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiFailure from '../../../ui/UiFailure.vue';
+import { announceFailure } from '../../../words/announce';
+import { formatNumber } from '../../../words/format';
+import { conditionOf, formOf, lengthMistake } from '../filter/condition-form';
+import ConditionFields from '../filter/ConditionFields.vue';
+import { changeChoiceNames, changeChoiceOf, changeChoices } from '../filter/filter';
+import { mayNotify } from './signals';
+
+/** Edits the rule of an alert, or of a new one (`alert` null). Mounted for each edit. */
+const { watch, alert, rule } = defineProps<{ watch: string; alert: string | null; rule: AlertRule }>();
+const emit = defineEmits<{ done: [] }>();
+const id = useId();
+const { busy, error, attempt } = useAttempt(announceFailure);
+
+const form = reactive({ ...rule, changes: changeChoiceOf(rule.changes), condition: formOf(rule.condition) });
+const quiet = ref<number | null>(rule.quietSeconds);
+const changes = computed(() =>
+  choice(form, 'changes', changeChoiceNames, (each) => t(`watch.changeKinds.${each}`)),
+);
+const mistakes = computed(() => {
+  const isInRange = quiet.value !== null && quiet.value >= 1 && quiet.value <= MAX_QUIET_SECONDS;
+  return {
+    name: lengthMistake(form.name),
+    command: lengthMistake(form.command),
+    quiet: isInRange ? null : t('watch.alert.quietRange', { n: formatNumber(MAX_QUIET_SECONDS) }),
+  };
+});
+const hasShell = computed(() => engineInfo.value?.terminal === true);
+const commandHint = computed(() =>
+  hasShell.value
+    ? t('watch.alert.commandText', { seconds: COMMAND_SECONDS })
+    : failureSentence({ code: 'TERMINAL_OFF', data: {} }),
+);
+const usualName = computed(() => form.condition.key || t('watch.alert.unnamed'));
+
+async function askToNotify(): Promise<void> {
+  if (!(await mayNotify()))
+    showToast({ tone: 'warn', title: t('watch.alert.blocked'), text: t('watch.alert.blockedText') });
+}
+
+async function save(): Promise<void> {
+  const condition = conditionOf(form.condition);
+  if (!condition || quiet.value === null || Object.values(mistakes.value).some((each) => each !== null))
+    return;
+  if (form.notifies) void askToNotify();
+  const typed = {
+    ...form,
+    name: form.name.trim() || usualName.value,
+    changes: [...changeChoices[form.changes]],
+    condition,
+    quietSeconds: quiet.value,
+    command: form.command.trim(),
+  };
+  await engine.watch.setAlert({ watch, alert, rule: typed });
+  emit('done');
+}
+</script>
+
+<template>
+  <UiDialog
+    open
+    :title="t(alert === null ? 'watch.alert.newTitle' : 'watch.alert.editTitle')"
+    @update:open="emit('done')"
+  >
+    <form :id="id" class="flex flex-col gap-3" novalidate @submit.prevent="attempt(save)">
+      <UiField v-slot="field" :label="t('watch.alert.name')" :error="mistakes.name">
+        <UiTextInput v-bind="field" v-model="form.name" :placeholder="usualName" />
+      </UiField>
+      <ConditionFields v-model="form.condition">
+        <UiField v-slot="field" :label="t('watch.changes')">
+          <UiSelect v-bind="changes" :id="field.id" :label="t('watch.changes')" />
+        </UiField>
+      </ConditionFields>
+      <div class="grid grid-cols-2 gap-2 border-t border-line pt-3">
+        <div class="flex flex-col justify-center gap-2 pr-4">
+          <UiSwitch v-model="form.notifies" :label="t('watch.alert.notifies')" />
+          <UiSwitch v-model="form.sounds" :label="t('watch.alert.sounds')" />
+        </div>
+        <UiField v-slot="field" :label="t('watch.alert.quiet')" :error="mistakes.quiet">
+          <UiNumberInput v-bind="field" v-model="quiet" :min="1" :max="MAX_QUIET_SECONDS" suffix="s" />
+        </UiField>
+      </div>
+      <UiField v-slot="field" :label="t('watch.alert.command')" :hint="commandHint" :error="mistakes.command">
+        <UiTextInput
+          v-bind="field"
+          v-model="form.command"
+          mono
+          :disabled="!hasShell"
+          :placeholder="t('watch.alert.commandHint')"
+        />
+      </UiField>
+      <UiFailure v-if="error !== null" :error="error" />
+    </form>
+    <template #footer>
+      <UiButton @click="emit('done')">{{ t('ui.cancel') }}</UiButton>
+      <UiButton type="submit" :form="id" variant="primary" :busy="busy">{{
+        t('watch.alert.submit')
+      }}</UiButton>
+    </template>
+  </UiDialog>
+</template>

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { type FilePurpose, filePurposes, type WatchInfo } from '@shared/contract/watch';
+import { computed, ref, useId } from 'vue';
+import { t } from '../../../i18n/text';
+import { useAttempt } from '../../../rpc/attempt';
+import { engine, engineInfo } from '../../../rpc/engine';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiField from '../../../ui/form/UiField.vue';
+import UiRadios from '../../../ui/form/UiRadios.vue';
+import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiFailure from '../../../ui/UiFailure.vue';
+import { announceFailure } from '../../../words/announce';
+import { useWatchFilter } from '../filter/filter';
+
+/** Asks what of a watch's log goes to a file, and into which folder. */
+const { watch } = defineProps<{ watch: WatchInfo }>();
+const open = defineModel<boolean>('open', { required: true });
+const filter = useWatchFilter();
+const form = useId();
+const { busy, error, attempt } = useAttempt(announceFailure, () => open.value);
+
+const options = filePurposes.map((value) => ({
+  value,
+  label: t(`watch.file.purposes.${value}`),
+  hint: t(`watch.file.hints.${value}`),
+}));
+const chosen = ref('export');
+const purpose = computed<FilePurpose>(() => filePurposes.find((each) => each === chosen.value) ?? 'export');
+const replaces = computed(() =>
+  watch.files.some((file) => file.purpose === purpose.value && file.state === 'writing'),
+);
+const typed = ref('');
+const usual = computed(() => `${engineInfo.value?.dataFolder ?? '~'}/watches`);
+
+const submit = () =>
+  attempt(async () => {
+    const folder = typed.value.trim() || usual.value;
+    await engine.watch.startFile({ watch: watch.id, purpose: purpose.value, filter: filter.applied, folder });
+    open.value = false;
+  });
+</script>
+
+<template>
+  <UiDialog v-model:open="open" :title="t('watch.file.title')">
+    <form :id="form" class="flex flex-col gap-3" @submit.prevent="submit">
+      <UiRadios v-model="chosen" :options="options" :label="t('watch.file.what')" />
+      <p v-if="replaces" class="text-xs text-warn">{{ t('watch.file.replaces') }}</p>
+      <UiField v-slot="field" :label="t('watch.file.folder')" :hint="t('watch.file.folderText')">
+        <UiTextInput v-bind="field" v-model="typed" mono :placeholder="usual" />
+      </UiField>
+      <UiFailure v-if="error !== null" :error="error" />
+    </form>
+    <template #footer>
+      <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
+      <UiButton type="submit" :form="form" variant="primary" :busy="busy">{{
+        t('watch.file.submit')
+      }}</UiButton>
+    </template>
+  </UiDialog>
+</template>

@@ -1,0 +1,93 @@
+import { fromText, toText } from '@shared/bytes';
+import type { CutBytes, WatchQuery } from '@shared/contract/watch';
+import {
+  type KeyChangeKind,
+  keyChanges,
+  isNarrowing,
+  MAX_RULE_TEXT,
+  noCondition,
+} from '@shared/contract/watch-rules';
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef, watch } from 'vue';
+import { useSearchText } from '../../../ui/form/search-text';
+import { conditionOf, formOf } from './condition-form';
+
+/** The choices of the filter, and the changes they let through. */
+export const changeChoices = {
+  all: keyChanges,
+  put: ['created', 'modified'],
+  created: ['created'],
+  modified: ['modified'],
+  deleted: ['deleted'],
+} as const satisfies Readonly<Record<string, readonly KeyChangeKind[]>>;
+export type ChangeChoice = keyof typeof changeChoices;
+export const changeChoiceNames = [
+  'all',
+  'put',
+  'created',
+  'modified',
+  'deleted',
+] as const satisfies readonly ChangeChoice[];
+
+/** The choice that lets these changes through. */
+export function changeChoiceOf(changes: readonly KeyChangeKind[]): ChangeChoice {
+  return changeChoiceNames.find((name) => changeChoices[name].join() === changes.join()) ?? 'all';
+}
+
+/** So many bytes always fit into a pattern, with a star after them. */
+const PATTERN_BYTES = MAX_RULE_TEXT / 4 - 1;
+
+/** The filter of a watch's log. A store, so that it survives switching areas. */
+export const useWatchFilter = defineStore('watch-filter', () => {
+  /** Escaped text. */
+  const { typed, search } = useSearchText();
+  const within = ref<WatchQuery['within']>('any');
+  const changes = ref<ChangeChoice>('all');
+
+  const parsed = computed(() => fromText(search.value));
+  /**
+   * Where the search text is invalid; null when it is valid. While it is invalid, the previous search stays
+   * in effect.
+   */
+  const mistake = computed(() => (parsed.value.ok ? null : parsed.value));
+  const bytes = ref<Uint8Array>(new Uint8Array(0));
+  watch(parsed, (now) => {
+    if (now.ok) bytes.value = now.bytes;
+  });
+
+  const grouped = ref(false);
+  const form = ref(formOf(noCondition));
+  /** The last condition that had no mistake. */
+  const condition = shallowRef(noCondition);
+  watch(
+    () => conditionOf(form.value),
+    (now) => (condition.value = now ?? condition.value),
+  );
+
+  const narrows = computed(
+    () => changes.value !== 'all' || bytes.value.length > 0 || isNarrowing(condition.value),
+  );
+  /** The filter as the engine takes it. */
+  const applied = computed(() => ({
+    search: bytes.value,
+    within: within.value,
+    changes: [...changeChoices[changes.value]],
+    condition: condition.value,
+  }));
+
+  /** Shows the changes of one key. A very long key is matched by its start. */
+  function showKey(key: CutBytes): void {
+    const start = toText(key.bytes.subarray(0, PATTERN_BYTES)).replaceAll('*', '\\x2a');
+    form.value.key = key.size > PATTERN_BYTES ? `${start}*` : start;
+  }
+
+  /** Shows everything again, at once. */
+  function clear(): void {
+    changes.value = 'all';
+    typed.value = '';
+    within.value = 'any';
+    form.value = formOf(noCondition);
+  }
+
+  return { typed, within, changes, mistake, narrows, grouped, form, condition, applied, showKey, clear };
+});

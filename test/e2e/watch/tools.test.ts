@@ -1,0 +1,145 @@
+import { readFile } from 'node:fs/promises';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { putOperation, txn } from '../../../src-main/etcd/calls/kv';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { type App, launch } from '../../support/app/app';
+import { TestHome } from '../../support/app/home';
+import { startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { button, seen } from '../../support/screens';
+import { until } from '../../support/until';
+import { openArea } from '../../support/views/area';
+import { ConnectionView } from '../../support/views/connection-view';
+import { WatchView } from '../../support/views/watch-view';
+
+let home: TestHome;
+let cluster: TestCluster;
+let app: App;
+let page: Page;
+let view: WatchView;
+
+const put = (key: string, load: number) => cluster.etcdctl(['put', key, JSON.stringify({ load })]);
+const field = (name: string) => page.getByRole('textbox', { name });
+
+beforeAll(async () => {
+  [home, cluster] = await Promise.all([TestHome.make(), startCluster({ size: 1 })]);
+  app = await launch(home);
+  ({ page } = app);
+  view = new WatchView(page);
+  const connection = new ConnectionView(page);
+  await connection.openNew();
+  await connection.type({ Name: 'Staging', Endpoints: cluster.endpoints.join() });
+  await connection.saveAndConnect();
+  await connection.member('n1', 'leader').waitFor();
+});
+afterAll(async () => {
+  await home.dispose();
+  await cluster.dispose();
+});
+
+it('a watch on a range brings the changes of the last minutes', async () => {
+  for (const [key, load] of [
+    ['/a', 1],
+    ['/b', 2],
+    ['/b', 95],
+    ['/c', 99],
+  ] as const)
+    await put(key, load);
+  await cluster.etcdctl(['del', '--prefix', '/']);
+  await view.open();
+  await button(page, 'New watch…').click();
+  for (const name of ['Range', 'Minutes ago']) await page.getByRole('radio', { name }).click();
+  await field('First key').fill('/a');
+  await field('End of the range').fill('/c');
+  await view.submit();
+  await view.value('when Quorate first saw this cluster').waitFor();
+  await view.untilRows(7);
+});
+
+it('an empty log still follows after a first change of several screens', async () => {
+  await view.type({ prefix: 'burst/' });
+  await page.getByRole('radio', { name: 'Now' }).click();
+  await view.submit();
+  await seen(page, 'No changes yet');
+  const client = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
+  onTestFinished(() => client.dispose());
+  await txn(client, {
+    success: Array.from({ length: 100 }, (_, at) => putOperation({ key: Buffer.from(`burst/${at}`) })),
+  });
+  await view.event('PUT', 'burst/99').waitFor();
+  await put('burst/last', 0);
+  await view.untilRows(102);
+  await view.expectFollowing();
+  await button(page, 'Close the watch on burst/…').click();
+  await button(page, 'Close watch').click();
+});
+
+it('a transaction is one row, which opens its changes', async () => {
+  await button(page, 'Group').click();
+  await view.value('+1 more').click();
+  await page.getByRole('region', { name: 'Change to /a' }).waitFor();
+  await page.getByRole('listbox', { name: 'Transaction at revision 6' }).press('ArrowDown');
+  await page.getByRole('region', { name: 'Change to /b' }).waitFor();
+  await button(page, 'Group').click();
+});
+
+it('the summary leads to the key that changes most, and a JSON field narrows that', async () => {
+  await button(page, 'Summary').click();
+  const first = page.getByRole('listbox', { name: 'Keys that change most' }).getByRole('option').first();
+  expect(await first.innerText()).toMatch(/\/b\s+3$/);
+  await first.dblclick();
+  await view.untilRows(5);
+  await page.getByRole('button', { name: /^Filter/ }).click();
+  await field('JSON field').fill('load');
+  await page.getByRole('combobox', { name: 'Condition' }).click();
+  await page.getByRole('option', { name: 'is above' }).click();
+  await seen(page, 'Type a number.');
+  await field('Compared with').fill('90');
+  await field('Compared with').press('Escape');
+  await view.untilRows(4);
+});
+
+it('what is shown is saved, after a folder that cannot be used', async () => {
+  await button(page, 'Save…').click();
+  await field('Folder').fill('/dev/null/logs');
+  await field('Folder').press('Enter');
+  await page.getByText('Something else is at').waitFor();
+  await field('Folder').fill('');
+  await field('Folder').press('Enter');
+  await seen(page, 'Saved to');
+  const text = await readFile(await page.getByText(/\.jsonl$/).innerText(), 'utf8');
+  expect(text.match(/(?<="change":")\w+/g)).toEqual(['modified', 'deleted']);
+});
+
+it('an alert notifies and sounds in another area, and a second window knows when it fired', async () => {
+  if (app.host === 'serve') await page.context().grantPermissions(['notifications']);
+  const signals = await page.evaluateHandle(() => {
+    const made: string[] = [];
+    window.Notification = class extends Notification {
+      readonly counted = made.push('notification');
+    };
+    window.OscillatorNode = class extends OscillatorNode {
+      readonly counted = made.push('tone');
+    };
+    return made;
+  });
+  await button(page, 'Alerts').click();
+  await button(page, 'New alert…').click();
+  await page.getByRole('switch', { name: 'Sound' }).click();
+  await button(page, 'Save alert').click();
+  await seen(page, 'Has not fired yet');
+  await openArea(page, 'Cluster');
+  for (const load of [5, 91, 92]) await put('/b', load);
+  await until('it signals', async () => (await signals.jsonValue()).join() === 'notification,tone');
+
+  const second = await app.newWindow();
+  await openArea(second, 'Watch');
+  await button(second, 'Alerts (1)').click();
+  await second.getByText(/^Last fired /).waitFor();
+  await seen(second, 'Fired once · 1 more match while quiet');
+  await button(second, '/b was modified').click();
+  await button(second, 'Close details').click();
+  await button(second, 'Remove /b').click();
+  await seen(second, 'No alerts');
+});
