@@ -1,10 +1,9 @@
-// The floor of `bench watch`: a watcher of bare grpc-js. ENDPOINT COUNT: watches all keys with their previous
-// values, prints `ready` when the server has accepted the watch, and `done` after COUNT events; it is then
-// killed. It only counts events in the bytes of each answer, where field 11 is an event, and skips all other
-// fields.
+// The floor of `bench watch`: a watcher of bare grpc-js. ENDPOINT: watches all keys with their previous values until
+// it is killed. Prints `ready` when the server has accepted the watch. When it reads a number, it prints that as soon as
+// it has had so many events. It only counts events in the bytes of each answer, where field 11 is an event.
 const { Client, credentials } = require('@grpc/grpc-js');
 
-const [endpoint = '', count = '0'] = process.argv.slice(2);
+const [endpoint = ''] = process.argv.slice(2);
 const same = (bytes) => bytes;
 const client = new Client(endpoint, credentials.createInsecure(), { 'grpc.max_receive_message_length': -1 });
 const call = client.makeBidiStreamRequest('/etcdserverpb.Watch/Watch', same, same);
@@ -13,19 +12,19 @@ call.write(Buffer.from([0x0a, 0x08, 0x0a, 0x01, 0x00, 0x12, 0x01, 0x00, 0x30, 0x
 
 let ready = false;
 let events = 0;
+let wanted = -1;
+const answer = () => events === wanted && process.stdout.write(`${events}\n`);
+process.stdin.on('data', (line) => {
+  wanted = Number(line);
+  answer();
+});
 call.on('data', (bytes) => {
   if (!ready) process.stdout.write('ready\n');
   ready = true;
   events += countEvents(bytes);
-  if (events >= Number(count)) {
-    process.stdout.write('done\n');
-    client.close();
-  }
+  answer();
 });
-// Keeps running, because its CPU time is read before it ends.
-setTimeout(() => undefined, 1e9);
 call.on('error', (error) => {
-  if (events >= Number(count)) return;
   process.stderr.write(`${error.message}\n`);
   process.exit(1);
 });

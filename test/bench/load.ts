@@ -22,20 +22,34 @@ export async function bareWatcher(
   writer: BareWriter,
   endpoint: string,
 ): Promise<{ rate: number; cpu: number }> {
+  const bare = await startBareWatcher(endpoint);
+  try {
+    const before = cpuMs(bare.pid);
+    const rate = await rateOf(writer, () => bare.counted(EVENTS));
+    return { rate, cpu: cpuMs(bare.pid) - before };
+  } finally {
+    bare.dispose();
+  }
+}
+
+/** Starts `bare-watcher.cjs`. `counted` resolves when it has had exactly so many events. */
+export async function startBareWatcher(endpoint: string) {
   const script = resolve('test/bench/bare-watcher.cjs');
-  const child = spawn(process.execPath, [script, endpoint.replace('http://', ''), `${EVENTS}`], {
-    stdio: ['ignore', 'pipe', 'inherit'],
+  const child = spawn(process.execPath, [script, new URL(endpoint).host], {
+    stdio: ['pipe', 'pipe', 'inherit'],
   });
   let said = '';
   child.stdout.on('data', (chunk: Buffer) => (said += chunk.toString()));
-  try {
-    await until(() => said.includes('ready') || null, 10_000);
-    const before = cpuMs(child.pid);
-    const rate = await rateOf(writer, () => until(() => said.includes('done') || null, WITHIN_MS));
-    return { rate, cpu: cpuMs(child.pid) - before };
-  } finally {
-    child.kill('SIGKILL');
+  const dispose = () => void child.kill('SIGKILL');
+  await until(() => said.includes('ready') || null, 10_000).catch((error: unknown) => {
+    dispose();
+    throw error;
+  });
+  function counted(events: number): Promise<unknown> {
+    child.stdin.write(`${events}\n`);
+    return until(() => said.includes(`\n${events}\n`) || null, WITHIN_MS);
   }
+  return { pid: child.pid, counted, dispose };
 }
 
 /** Events a second from the first write until `taken` resolves. */

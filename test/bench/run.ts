@@ -9,7 +9,9 @@ import { list } from './list';
 import { start } from './start';
 import { timeline } from './timeline';
 import { value } from './value';
-import { watch } from './watch';
+import { watchLocal } from './watch/local';
+import { watchRemote } from './watch/remote';
+import { soak } from './watch/soak';
 
 const benches: Readonly<Record<string, () => Promise<void>>> = {
   start,
@@ -22,14 +24,24 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   list,
   timeline,
   value,
-  watch,
+  'watch.local': watchLocal,
+  'watch.remote': watchRemote,
+  soak,
 };
 
-/** They measure the engine's event loop with a script that Node preloads, which Electron cannot do. */
-const SERVED_ONLY: ReadonlySet<string> = new Set(['kills', 'lag', 'leases', 'watch']);
+/** They look into the engine's process, through its socket or a script that Node preloads. Electron has neither. */
+const SERVED_ONLY: ReadonlySet<string> = new Set([
+  'kills',
+  'lag',
+  'leases',
+  'watch.local',
+  'watch.remote',
+  'soak',
+]);
 
-/** Runs the named benches, or all when none is named, one after the other. Returns the exit code. */
-export async function run(names: readonly string[]): Promise<number> {
+/** Runs the named benches, or all when none is named, one after the other; `watch` names both of its parts. Returns the exit code. */
+export async function run(asked: readonly string[]): Promise<number> {
+  const names = asked.flatMap((name) => (name === 'watch' ? ['watch.local', 'watch.remote'] : [name]));
   const unknown = names.filter((name) => !(name in benches));
   if (unknown.length > 0) {
     process.stderr.write(`No bench ${unknown.join(', ')}; there are: ${Object.keys(benches).join(', ')}\n`);

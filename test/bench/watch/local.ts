@@ -1,16 +1,16 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
-import { silentLog } from '../../src-main/base/log';
-import { EtcdClient } from '../../src-main/etcd/links/client';
-import { e2eHost, launch } from '../support/app/app';
-import { nodesIn } from '../support/app/cluster-record';
-import { TestHome } from '../support/app/home';
-import { KeysView } from '../support/views/keys-view';
-import { WatchView } from '../support/views/watch-view';
-import { createByOneClick } from './cluster';
-import { framesWhile, framesWhileScrolling } from './frames';
-import { DEFAULT_MAX_TXN_OPS, fill } from './keys';
+import { silentLog } from '../../../src-main/base/log';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { e2eHost, launch } from '../../support/app/app';
+import { nodesIn } from '../../support/app/cluster-record';
+import { TestHome } from '../../support/app/home';
+import { KeysView } from '../../support/views/keys-view';
+import { WatchView } from '../../support/views/watch-view';
+import { createByOneClick } from '../cluster';
+import { framesWhile, framesWhileScrolling } from '../frames';
+import { DEFAULT_MAX_TXN_OPS, fill } from '../keys';
 import {
   bareWatcher,
   cpuMs,
@@ -22,10 +22,10 @@ import {
   rateOf,
   residentBytes,
   WITHIN_MS,
-} from './load';
-import { print, until } from './measure';
-import { statusBarSays } from './window';
-import { BareWriter } from './writer';
+} from '../load';
+import { print, until } from '../measure';
+import { statusBarSays } from '../window';
+import { BareWriter } from '../writer';
 
 /**
  * Writes events to 100,000 keys in a cluster of three, at a steady rate, in transactions. Measures how many events
@@ -35,7 +35,7 @@ import { BareWriter } from './writer';
  * against idle. Then repeats the load while dragging through the open tree, and compares what engine and page hold
  * after it with after the first.
  */
-export async function watch(): Promise<void> {
+export async function watchLocal(): Promise<void> {
   const home = await TestHome.make();
   const file = join(home.folder, 'delay.json');
   const app = await launch(home, {
@@ -72,6 +72,7 @@ export async function watch(): Promise<void> {
       const [cpu, main] = [cpuMs(pid) - cpuBefore, mainThreadCpuMs(pid) - mainBefore];
       const pageCpu = (await pageCpuMs(page)) - pageBusyBefore;
       const busy = await delaySince();
+      await new WatchView(page).expectFollowing();
 
       const keys = new KeysView(page);
       await keys.open();
