@@ -228,3 +228,20 @@ test.each<Told>([{ term: 2n ** 63n }, { index: 2n ** 63n }, { clusterId: 7n }])(
     expect(groups(lineage)).toBeNull();
   },
 );
+
+test.each([
+  [1n, 60n, []],
+  [1n, 40n, [{ kind: 'earlier', from: 50n, to: 40n }]],
+  [2n, 60n, [{ kind: 'other-cluster', from: 50n, to: 60n }]],
+])(
+  'edited endpoints that lead to cluster %d at revision %d are compared with the old ones',
+  (clusterId, revision, expected) => {
+    const lineage = lineageOf('a');
+    const told = histories(lineage);
+    read(lineage, 50n);
+    lineage.restart(['a']);
+    status(lineage, 'a', { clusterId, revision });
+    if (clusterId === 1n) read(lineage, revision);
+    expect(told).toEqual(expected);
+  },
+);

@@ -88,6 +88,8 @@ export class Lineage {
   #history = 0;
   #clusterId = 0n;
   #proven = 0n;
+  /** What was known before `restart`, until an answer shows whether it still holds. */
+  #former: { readonly clusterId: bigint; readonly proven: bigint } | null = null;
   #claims: ReadonlyMap<string, Claim> = new Map();
   /** What endpoints claimed that was not true. They are believed again when they claim less. */
   readonly #refuted = new Map<string, bigint>();
@@ -143,6 +145,7 @@ export class Lineage {
 
   /** Forgets all, since these endpoints may be those of another cluster. */
   restart(endpoints: readonly string[]): void {
+    if (this.#clusterId !== 0n) this.#former ??= { clusterId: this.#clusterId, proven: this.#proven };
     this.#history++;
     this.#clusterId = 0n;
     this.#proven = 0n;
@@ -177,6 +180,16 @@ export class Lineage {
       this.#refute(asked, revision);
     }
     this.times.note(this.newest);
+    this.#compareWithFormer(header, isProof);
+  }
+
+  /** A watch outlives a change of the endpoints, and must not go on in another cluster as if nothing had happened. */
+  #compareWithFormer({ clusterId, revision: to }: ResponseHeader, isProof: boolean): void {
+    if (!this.#former || to <= 0n || to >= COUNT_LIMIT) return;
+    const [isOther, from] = [this.#former.clusterId !== clusterId, this.#former.proven];
+    if (!isOther && !isProof) return;
+    this.#former = null;
+    if (isOther || to < from) this.#wentBack.tell({ kind: isOther ? 'other-cluster' : 'earlier', from, to });
   }
 
   /**
