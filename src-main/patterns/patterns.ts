@@ -96,6 +96,8 @@ export class Patterns implements Live<PlaygroundState[]>, Disposable {
       program: join(host.threads, 'playground.js'),
       log,
       changed: () => this.#listeners.tell(),
+      lineage: connections.client(this.#connection).lineage,
+      outdated: () => void this.stop(pattern),
     };
     const plot = await claimPlot(connections.client(this.#connection), pattern, this.#ended.signal);
     this.#running.set(pattern, new Playground(plot, needs));

@@ -70,6 +70,8 @@ const change = v.object({
       service: v.string(),
       before: v.nullable(v.string()),
       after: v.nullable(v.string()),
+      /** The one that it had before. */
+      lease: v.nullish(v.string()),
     }),
   ),
 });
@@ -91,8 +93,13 @@ const siteState = v.object({
 });
 export type SiteState = v.InferOutput<typeof siteState>;
 
-/** `value` null deletes the key. `modRevision` is the one that the user saw; 0 for no key. */
-export const edit = v.object({ name: escaped, value: v.nullable(escaped), modRevision: revision });
+/** `value` null deletes the key. `modRevision` is the one that the user saw; 0 for no key. `lease` is for a new key. */
+export const edit = v.object({
+  name: escaped,
+  value: v.nullable(escaped),
+  modRevision: revision,
+  lease: v.nullish(hexId),
+});
 export type Edit = v.InferOutput<typeof edit>;
 
 /** `name` is '' for the configuration as a whole; `detail` is the validator's text. */

@@ -21,6 +21,9 @@ export function canaryOf(value = ''): Canary | null {
 
 export type SettingType = 'boolean' | 'integer' | 'number' | 'duration' | 'json' | 'string';
 
+/** As many as a configuration can have keys. */
+const MOST_PROPERTIES = 1000;
+
 const lenient = <T extends v.GenericSchema>(schema: T) => v.fallback(v.optional(schema), undefined);
 const property = v.object({
   type: lenient(v.picklist(['boolean', 'integer', 'number', 'string', 'object', 'array'])),
@@ -35,7 +38,7 @@ export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefi
     v.object({ properties: v.record(v.string(), lenient(property)) }),
     jsonOf(plainOf(schema)),
   );
-  return new Map(read.success ? Object.entries(read.output.properties) : []);
+  return new Map(read.success ? Object.entries(read.output.properties).slice(0, MOST_PROPERTIES) : []);
 }
 
 /** Whether a text is a value of that type. A duration is one as Go writes it. */

@@ -12,10 +12,12 @@ import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
 import type { CallOptions } from '../links/channel';
 import type { EtcdClient } from '../links/client';
+import { nextKey } from '../ranges';
 import { WatchSession } from './watch';
 
 /** What a mirror holds at most: keys, and their size with their values. */
 const MOST = { keys: 1000, kib: 1024 };
+const FIRST_PAGE = 16;
 /** Failures that another try will not mend soon. */
 const LASTING = new Set([
   'PREFIX_TOO_LARGE',
@@ -36,20 +38,32 @@ export interface MirrorFollower {
   changed(key: string, kv: KeyValue | null, revision: bigint): void;
 }
 
-/** Reads a small range in one call, now or at `revision`. PREFIX_TOO_LARGE, and as `range` fails. */
+/** Reads a small range, now or at `revision`. PREFIX_TOO_LARGE, and as `range` fails. */
 export async function readKeys(
   client: EtcdClient,
   of: KeyRange & { readonly revision?: bigint },
   options?: CallOptions,
 ) {
-  const { kvs, header } = await range(client, { ...of, limit: BigInt(MOST.keys + 1) }, options);
-  const bytes = kvs.reduce((sum, kv) => sum + sizeOf(kv), 0);
-  if (isTooMuch(kvs.length, bytes)) throw new Failure('PREFIX_TOO_LARGE', MOST);
-  return {
-    keys: new Map(kvs.map((kv) => [toText(kv.key), copyOf(kv)])),
-    bytes,
-    revision: header?.revision ?? 0n,
-  };
+  const keys = new Map<string, KeyValue>();
+  let { key, revision = 0n } = of;
+  for (let bytes = 0, read = 0; ;) {
+    // etcd limits an answer only by its keys, so each page asks for as many as the sizes so far leave room for.
+    const fitting = bytes === 0 ? 0 : Math.floor((read * MOST.kib * 1024) / bytes);
+    const limit = BigInt(FIRST_PAGE + Math.min(fitting, MOST.keys));
+    const { kvs, header, count, more } = await range(client, { ...of, key, revision, limit }, options);
+    bytes = kvs.reduce((sum, kv) => sum + sizeOf(kv), bytes);
+    refuseTooMuch(read + Math.max(kvs.length, Number(count)), bytes);
+    read += kvs.length;
+    revision ||= header?.revision ?? 0n;
+    for (const kv of kvs) keys.set(toText(kv.key), copyOf(kv));
+    if (!more) return { keys, bytes, revision };
+    key = nextKey(kvs.at(-1)?.key ?? key);
+  }
+}
+
+/** PREFIX_TOO_LARGE when a mirror cannot hold so many keys, or keys and values of that size. */
+export function refuseTooMuch(keys: number, bytes: number): void {
+  if (isTooMuch(keys, bytes)) throw new Failure('PREFIX_TOO_LARGE', MOST);
 }
 
 /**
@@ -127,12 +141,14 @@ export class Mirror implements Disposable {
       const end = () => {
         isOver = true;
         session.dispose();
+        void reconnects.dispose();
         resolve();
       };
       const events = (batch: readonly Event[]) => {
-        if (isOver || !batch.every((event) => this.#apply(event))) end();
+        if (isOver || !this.#apply(batch)) end();
         else this.#listeners.tell();
       };
+      const reconnects = this.#client.onReconnect(end);
       const listener = { events, gap: end, uncertain: end, wentBack: end };
       const session = new WatchSession(this.#client, { ...this.#range, startRevision }, listener, this.#log);
       session.state.onChange(() => {
@@ -145,20 +161,31 @@ export class Mirror implements Disposable {
     });
   }
 
-  /** False when the event does not fit. */
-  #apply({ type, kv }: Event): boolean {
-    if (!kv) return true;
-    if (isTooMuch(0, sizeOf(kv))) return false;
-    const key = toText(kv.key);
-    const before = this.#keys.get(key);
-    const after = type === Event_EventType.PUT ? copyOf(kv) : null;
-    const bytes = this.bytes + sizeOf(after) - sizeOf(before);
-    if (isTooMuch(this.#keys.size + (before ? 0 : 1), bytes)) return false;
-    if (after) this.#keys.set(key, after);
-    else this.#keys.delete(key);
+  /** Takes all events or, when they do not fit, none: half a transaction is a state that never existed. */
+  #apply(events: readonly Event[]): boolean {
+    if (events.some(({ kv }) => isTooMuch(0, sizeOf(kv)))) return false;
+    const changes = events.flatMap(({ type, kv }) =>
+      kv
+        ? {
+            key: toText(kv.key),
+            after: type === Event_EventType.PUT ? copyOf(kv) : null,
+            revision: kv.modRevision,
+          }
+        : [],
+    );
+    let [count, bytes] = [this.#keys.size, this.bytes];
+    for (const [key, after] of new Map(changes.map((each) => [each.key, each.after]))) {
+      count += Number(after !== null) - Number(this.#keys.has(key));
+      bytes += sizeOf(after) - sizeOf(this.#keys.get(key));
+    }
+    if (isTooMuch(count, bytes)) return false;
     this.bytes = bytes;
-    this.revision = kv.modRevision;
-    this.#follower?.changed(key, after, kv.modRevision);
+    for (const { key, after, revision } of changes) {
+      if (after) this.#keys.set(key, after);
+      else this.#keys.delete(key);
+      this.revision = revision;
+      this.#follower?.changed(key, after, revision);
+    }
     return true;
   }
 

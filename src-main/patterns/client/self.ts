@@ -4,12 +4,11 @@ import type { Belief, ClientEvent } from '@shared/contract/playground';
 import { isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { silentLog } from '../../base/log';
+import { Backoff } from '../../base/pace/backoff';
 import { EtcdClient } from '../../etcd/links/client';
 import { openCredentials } from '../../etcd/links/credentials';
 import { Mirror } from '../../etcd/watch/mirror';
 import type { ClientOrder, FromClient, Told } from './protocol';
-
-const RETRY_MS = 100;
 
 /** What every client has, whatever its role: a connection of its own, a watch on the playground's keys, and a line to the engine. */
 export class Self {
@@ -39,6 +38,7 @@ export class Self {
 
   /** Repeats a call until etcd answers it, so the call must be safe to repeat. null when its lease has ended. */
   async insist<T>(call: () => Promise<T>): Promise<T | null> {
+    const backoff = new Backoff();
     for (;;) {
       try {
         return await call();
@@ -46,7 +46,7 @@ export class Self {
         if (!isFailure(error)) throw error;
         if (error.code === 'LEASE_NOT_FOUND') return null;
       }
-      await pause(RETRY_MS);
+      await pause(backoff.next());
     }
   }
 

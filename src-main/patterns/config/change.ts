@@ -1,12 +1,13 @@
 import { toText } from '@shared/bytes';
 import type { ChangeResult, ConfigChange, Edit } from '@shared/contract/patterns';
+import { signedLeaseId } from '@shared/lease-id';
 import { CANARY, type Canary } from '@shared/patterns/config';
 import { bytesOf, escapedOf } from '@shared/patterns/text';
 import { type EtcdctlCommand, recorded, type Recorder } from '../../base/recorder';
 import { operation, quoted } from '../../base/txn-text';
 import { deleteOperation, putOperation, txn, unchangedSince } from '../../etcd/calls/kv';
 import type { EtcdClient } from '../../etcd/links/client';
-import { readKeys } from '../../etcd/watch/mirror';
+import { readKeys, refuseTooMuch } from '../../etcd/watch/mirror';
 import { rangeOf } from '../sites/range';
 import { problemsOf } from './validate';
 
@@ -23,12 +24,14 @@ interface Write {
   readonly key: Uint8Array;
   readonly value: Uint8Array | null;
   readonly modRevision: bigint;
+  /** Counts for a new key only. */
+  readonly lease: bigint;
 }
 
 /** See `patterns.change` in the contract. Costs a read of the whole configuration, and a transaction. */
 export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
-  { client, commands, lease, unsent }: Needs,
+  { client, commands, lease: usualLease, unsent }: Needs,
 ): Promise<ChangeResult> {
   const options = { clusterId: BigInt(`0x${clusterId}`), unsent };
   const range = rangeOf({ pattern: 'config', prefix });
@@ -39,22 +42,29 @@ export async function changeConfig(
   const problems = problemsOf(config, edits);
   if (problems.length > 0) return { kind: 'invalid', problems };
 
-  const writeOf = ({ name, value, modRevision }: Edit): Write => ({
+  const writeOf = ({ name, value, modRevision, lease }: Edit): Write => ({
     key: bytesOf(prefix + name),
     value: value === null ? null : bytesOf(value),
     modRevision: BigInt(modRevision),
+    lease: lease ? signedLeaseId(lease) : usualLease,
   });
   const writes = (canary ? [canaryEdit({ apps: canary, edits })] : edits).map(writeOf);
+  const after = new Map([...keys.values(), ...writes].map((each) => [toText(each.key), each]));
+  const sizes = [...after.values()].flatMap(({ key, value }) => (value ? key.length + value.length : []));
+  refuseTooMuch(
+    sizes.length,
+    sizes.reduce((sum, size) => sum + size, 0),
+  );
   const guarded = canary ? [...writes, ...edits.map(writeOf)] : writes;
   const request = {
     compare: guarded.map(({ key, modRevision }) => unchangedSince(key, modRevision)),
-    success: writes.map(({ key, value, modRevision }) =>
+    success: writes.map(({ key, value, modRevision, lease }) =>
       value
         ? putOperation({ key, value, ...(modRevision === 0n ? { lease } : { ignoreLease: true }) })
         : deleteOperation({ key }),
     ),
   };
-  const action = { connection, area: 'keys', command: commandOf(guarded, writes, lease) } as const;
+  const action = { connection, area: 'keys', command: commandOf(guarded, writes) } as const;
   const { succeeded, header } = await recorded(commands, action, () => txn(client, request, options));
   return succeeded ? { kind: 'saved', revision: String(header?.revision) } : { kind: 'conflict' };
 }
@@ -63,12 +73,12 @@ function canaryEdit(canary: Canary): Edit {
   return { name: CANARY, value: escapedOf(JSON.stringify(canary)), modRevision: '0' };
 }
 
-function commandOf(guarded: readonly Write[], writes: readonly Write[], lease: bigint): EtcdctlCommand {
-  const ofNewKey = lease === 0n ? [] : [`--lease=${lease.toString(16)}`];
+function commandOf(guarded: readonly Write[], writes: readonly Write[]): EtcdctlCommand {
+  const ofNewKey = (lease: bigint) => (lease === 0n ? [] : [`--lease=${lease.toString(16)}`]);
   const conditions = guarded.map(({ key, modRevision }) => `mod(${quoted(key)}) = "${modRevision}"`);
-  const operations = writes.map(({ key, value, modRevision }) =>
+  const operations = writes.map(({ key, value, modRevision, lease }) =>
     value
-      ? operation('put', modRevision === 0n ? ofNewKey : ['--ignore-lease'], [key, value])
+      ? operation('put', modRevision === 0n ? ofNewKey(lease) : ['--ignore-lease'], [key, value])
       : operation('del', [], [key]),
   );
   return { words: ['txn'], stdin: `${conditions.join('\n')}\n\n${operations.join('\n')}\n\n\n` };

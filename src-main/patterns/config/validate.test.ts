@@ -43,3 +43,23 @@ it.each([
 ])('setting %s to %s finds the schema unusable', (name, value) => {
   expect(() => blamed(name, value)).toThrow('SCHEMA_UNUSABLE');
 });
+
+it.each([
+  [{ additionalProperties: { type: 'string' } }, true],
+  [{ properties: { x: { type: ['string', 'null'] } } }, true],
+  [
+    {
+      $schema: 'http://json-schema.org/draft-04/schema#',
+      properties: { x: { type: 'integer', minimum: 0, exclusiveMinimum: true } },
+    },
+    true,
+  ],
+  [{ properties: { x: false } }, false],
+  [{ properties: { x: { maximum: 0 } } }, false],
+  [{ additionalProperties: false }, false],
+])('whether %j allows x = 1 is %s', (rules, isAllowed) => {
+  const problems = problemsOf(new Map([['$schema', JSON.stringify(rules)]]), [
+    { name: 'x', value: '1', modRevision: '0' },
+  ]);
+  expect(problems.length === 0).toBe(isAllowed);
+});

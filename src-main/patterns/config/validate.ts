@@ -33,27 +33,41 @@ export function problemsOf(before: Config, edits: readonly Edit[]): Problem[] {
     .slice(0, MOST_PROBLEMS);
 }
 
+/** etcd has only text. `8080` is tried as a number, and then as a string, which the schema may ask for in a way that a form cannot see. */
 function check(config: Config, schema: string): Problem[] {
+  const typed = validate(config, schema, new Set());
+  const mistyped = new Set(
+    typed.filter(({ keyword }) => ['type', 'enum', 'const'].includes(keyword)).map(({ name }) => name),
+  );
+  return (mistyped.size > 0 ? validate(config, schema, mistyped) : typed).map(({ name, detail }) => ({
+    name,
+    detail,
+  }));
+}
+
+function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
   const properties = propertiesOf(schema);
   const settings = [...config]
     .filter(([name]) => isSetting(name))
     .map(([key, value]) => {
       const [name, text] = [plainOf(key) ?? key, plainOf(value) ?? value];
-      const type = typeOf(text, properties.get(name));
+      const type = asText.has(key) ? 'string' : typeOf(text, properties.get(name));
       return [
         name,
         type !== 'string' && type !== 'duration' && isOfType[type](text) ? jsonOf(text) : text,
       ] as const;
     });
-  let problems: Problem[] = [];
+  let problems: (Problem & { keyword: string })[] = [];
   const run = () => {
-    const { errors } = new Validator(JSON.parse(plainOf(schema) ?? '') as Schema, '2020-12', false).validate(
-      Object.fromEntries(settings),
-    );
+    const parsed = JSON.parse(plainOf(schema) ?? '') as Schema;
+    const draft =
+      (['4', '7'] as const).find((each) => parsed.$schema?.includes(`draft-0${each}`)) ?? '2020-12';
+    const { errors } = new Validator(parsed, draft, false).validate(Object.fromEntries(settings));
     problems = errors
-      // These only repeat the error before or after them.
-      .filter(({ keyword }) => keyword !== 'properties' && keyword !== 'false')
-      .map(({ instanceLocation, error }) => ({
+      // These only announce the error after them.
+      .filter(({ keyword }) => keyword !== 'properties' && keyword !== 'additionalProperties')
+      .map(({ keyword, instanceLocation, error }) => ({
+        keyword,
         name: escapedOf(nameAt(instanceLocation)),
         detail: error.slice(0, 300),
       }));

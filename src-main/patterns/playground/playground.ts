@@ -16,6 +16,7 @@ import { DisposableStore } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import type { Access } from '../../etcd/links/credentials';
+import type { Lineage } from '../../etcd/links/lineage';
 import type { Mirror } from '../../etcd/watch/mirror';
 import type { MembersSource } from '../../members/source';
 import type { Timeline } from '../../timeline/timeline';
@@ -38,6 +39,9 @@ export interface PlaygroundNeeds {
   readonly program: string;
   readonly log: Log;
   readonly changed: () => void;
+  readonly lineage: Pick<Lineage, 'onWentBack'>;
+  /** Called when the cluster is another one, or has another history: no token or lease means anything then. */
+  readonly outdated: () => void;
 }
 
 /** Real clients that use one pattern on a cluster, what they believe, and what etcd knows of them. */
@@ -60,6 +64,7 @@ export class Playground {
     const site = this.#store.add(needs.sites.hold(plot.site)).value;
     this.#mirror = site.mirror;
     this.#store.add(this.#mirror.onChange(() => this.#findExpired()));
+    this.#store.add(needs.lineage.onWentBack(needs.outdated));
     const tell = (testimony: Testimony, term: string) =>
       this.#note(testimony, { kind: 'testimony', testimony, term });
     const now = () => ({ ...this.state, holding: site.state.value.entries[0]?.lease });

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Site } from '@shared/contract/patterns';
 import { type Pattern, PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import sample from '../../../resources/sample-config.json';
+import { isFailure } from '../../base/failure';
 import { deleteOperation, deleteRange, putOperation, txn } from '../../etcd/calls/kv';
 import { grantLease, keepAliveOnce, revokeLease } from '../../etcd/calls/lease';
 import type { EtcdClient } from '../../etcd/links/client';
@@ -41,11 +42,15 @@ export async function claimPlot(client: EtcdClient, pattern: Pattern, signal: Ab
   );
   await txn(client, { success: pattern === 'config' ? settings : [deleteOperation(all)] }, { signal });
   const { clusterId } = client.lineage;
+  // The lease ends when somebody revokes it, or the machine sleeps. A configuration then begins again.
+  const renew = () =>
+    keepAliveOnce(client, lease).catch(async (error: unknown) => {
+      if (!isFailure(error) || error.code !== 'LEASE_NOT_FOUND' || pattern !== 'config') return;
+      await grantLease(client, { ttl: TTL, id: lease }, { clusterId });
+      await txn(client, { success: settings }, { clusterId });
+    });
   // A renewal that fails is followed by five more before the lease ends.
-  const renewing = setInterval(
-    () => void keepAliveOnce(client, lease).catch(() => undefined),
-    (TTL / 6) * 1000,
-  );
+  const renewing = setInterval(() => void renew().catch(() => undefined), (TTL / 6) * 1000);
   const clear = async (limitMs: number) => {
     clearInterval(renewing);
     const options = { signal: AbortSignal.timeout(limitMs), clusterId };

@@ -87,6 +87,8 @@ export class SiteView implements Disposable {
     const [before, after] = await Promise.all([at(latest - 1n), at(latest)]);
     if (history !== this.#history || history.changes.length > 0) return;
     this.#noteAll(String(latest), before, after);
+    // Keys that were deleted since have no revision to go by.
+    this.#noteAll(String(this.mirror.revision), after, this.#entries);
     this.#publish();
   }
 
@@ -103,6 +105,7 @@ export class SiteView implements Disposable {
       service,
       before: before?.[part] ?? null,
       after: after?.[part] ?? null,
+      lease: before?.lease,
     });
   }
 

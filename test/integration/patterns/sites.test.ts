@@ -100,6 +100,19 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     });
   });
 
+  it('a site of several pages is whole, and is listed again when the connection leads to another cluster', async () => {
+    const other = await startCluster({ folder, size: 1 });
+    onTestFinished(() => other.dispose());
+    await other.etcdctl(['put', 'moved/there', '1']);
+    await Promise.all(Array.from({ length: 40 }, (_, n) => set(`moved/${n}`, '')));
+    const { own, shows } = look({ pattern: 'config', prefix: 'moved/' });
+    const before = await shows(({ entries }) => entries.length === 40);
+    own.reconnect({ endpoints: other.endpoints });
+    expect((await shows(({ clusterId }) => clusterId !== before.clusterId)).entries).toMatchObject([
+      { name: 'there' },
+    ]);
+  });
+
   it('a prefix that outgrows the view says so', async () => {
     const { shows } = look({ pattern: 'config', prefix: 'large/' });
     await shows(({ status }) => status === 'live');
@@ -122,6 +135,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       const edits: Edit[] = [
         { name: 'a', value: '\\xff', modRevision },
         { name: 'b', value: '', modRevision: '0' },
+        { name: 'c', value: '', modRevision: '0', lease: id.toString(16) },
       ];
       const needs = { client, commands: { record: () => undefined }, lease: 0n };
       return (
@@ -139,6 +153,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     expect(entries).toMatchObject([
       { value: '\\xff', lease: id.toString(16) },
       { value: '', lease: null },
+      { lease: id.toString(16) },
     ]);
   });
 

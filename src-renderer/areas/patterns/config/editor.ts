@@ -51,7 +51,8 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
 
   function keep(draft: Draft): void {
     undo(draft.name);
-    if (draft.value !== saved(draft.name)) drafts.value = [...drafts.value, draft];
+    // While a save is under way, the old value is an edit, too.
+    if (busy.value || draft.value !== saved(draft.name)) drafts.value = [...drafts.value, draft];
   }
 
   /** Drafts that were sent go when they are saved; what was typed meanwhile stays. */
@@ -69,7 +70,13 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
         canary,
       });
       if (result.kind !== 'saved') return void (refusal.value = result);
-      drafts.value = drafts.value.filter((each) => !edits.includes(each));
+      drafts.value = drafts.value.flatMap((draft) => {
+        const sent = canary ? undefined : edits.find(({ name }) => name === draft.name);
+        if (edits.includes(draft) || sent?.value === draft.value) return [];
+        return sent?.modRevision === draft.modRevision
+          ? { ...draft, modRevision: sent.value === null ? '0' : result.revision }
+          : draft;
+      });
       showToast({ tone: 'ok', title: t('patterns.config.saved', result) });
     });
 
@@ -96,7 +103,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     /** The edits that undo a change; null once one of its keys has another value. */
     reversalOf: ({ keys }: SiteChange) =>
       keys.every(({ name, after }) => saved(name) === after)
-        ? keys.map(({ name, before }) => editOf(name, before))
+        ? keys.map(({ name, before, lease }) => ({ ...editOf(name, before), lease }))
         : null,
   });
 }
