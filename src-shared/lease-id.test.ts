@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readLeaseId, signedLeaseId } from './lease-id';
+import { isIdSearch, readLeaseId, signedLeaseId } from './lease-id';
 
 describe("a lease's ID in the notation of another program", () => {
   it.each([
@@ -45,4 +45,8 @@ describe("a lease's ID in the notation of another program", () => {
       }),
     );
   });
+});
+
+it('a short word is no search for an ID', () => {
+  expect(['db', 'feed', '0xdb', '4db', 'ffffffff'].map(isIdSearch)).toEqual([false, false, true, true, true]);
 });

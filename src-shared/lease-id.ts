@@ -26,3 +26,8 @@ export function readLeaseId(text: string): string | null {
   if (id === 0n || id > largest || id < -(2n ** 63n)) return null;
   return BigInt.asUintN(64, id).toString(16);
 }
+
+/** Whether a search for leases looks at their IDs. A word such as "db" or "feed" is hex, too, but means a key. */
+export function isIdSearch(text: string): boolean {
+  return /^-?(?:0x)?[\da-f]*$/i.test(text) && !/^[a-f]{1,7}$/i.test(text);
+}

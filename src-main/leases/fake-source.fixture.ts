@@ -77,6 +77,10 @@ export class FakeLeases implements LeaseSource {
     }, signal);
   }
 
+  clusterId() {
+    return 1n;
+  }
+
   revoke(id: bigint, signal?: AbortSignal) {
     return this.#answer(() => {
       this.#get(id);

@@ -45,7 +45,7 @@ describe('a list of leases', () => {
     [{ search: 'ttl<3 min' }, ['30']],
     [{ search: 'TTL >= 200 s' }, ['20', '10']],
     [{ search: '/web/' }, ['30', '10']],
-    [{ search: 'db' }, []],
+    [{ search: 'db' }, ['30']],
     [{ search: 'key:db' }, ['30']],
   ] as const)('of order %o is %o', async (order, expected) => {
     const view = open(order);
@@ -57,7 +57,7 @@ describe('a list of leases', () => {
   it.each([
     ['-5', ['fffffffffffffffb']],
     ['-', ['fffffffffffffffb']],
-    ['fffb', ['fffffffffffffffb']],
+    ['fffffffb', ['fffffffffffffffb']],
     ['7587873906211629829', ['694d8b1d8c332b05']],
     ['75878739062116298', ['694d8b1d8c332b05']],
     ['694D8B1D', ['694d8b1d8c332b05']],

@@ -43,7 +43,7 @@ export interface LeasesOptions {
 interface OpenList {
   readonly connection: ConnectionRef;
   readonly view: LeaseView;
-  marked: readonly bigint[] | null;
+  marked: { readonly ids: readonly bigint[]; readonly clusterId: bigint } | null;
 }
 
 /** The etcdctl log gets only the first revocations of a job; thousands would push everything else out. */
@@ -165,8 +165,8 @@ export class Leases implements Disposable {
   mark(list: string): number {
     const open = this.#views.get(list);
     if (!open) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    open.marked = open.view.ids;
-    return open.marked.length;
+    open.marked = { ids: open.view.ids, clusterId: this.#of(open.connection).source.clusterId() };
+    return open.marked.ids.length;
   }
 
   /** Starts a job that revokes the marked leases, and returns its ID. NOT_FOUND. */
@@ -176,9 +176,9 @@ export class Leases implements Disposable {
     const { connection, marked } = open;
     open.marked = null;
     const leases = this.#of(connection);
-    const told = new Set(marked.slice(0, RECORDED_REVOKES));
+    const told = new Set(marked.ids.slice(0, RECORDED_REVOKES));
     const revoke = async (id: bigint, signal: AbortSignal) => {
-      const send = () => leases.source.revoke(id, signal);
+      const send = () => leases.source.revoke(id, signal, marked.clusterId);
       await (told.has(id) ? this.#recorded(connection, revokeCommand(hexId(id)), send) : send());
       leases.stopKeepAlive(id);
       leases.ended(id);
@@ -187,7 +187,7 @@ export class Leases implements Disposable {
       kind: 'revokeLeases',
       about: {},
       connection,
-      work: (report) => revokeAll(marked, (id) => revoke(id, report.signal), report),
+      work: (report) => revokeAll(marked.ids, (id) => revoke(id, report.signal), report),
     }).id;
   }
 

@@ -1,5 +1,5 @@
 import { fromText } from '@shared/bytes';
-import { leaseText, readLeaseId } from '@shared/lease-id';
+import { isIdSearch, leaseText, readLeaseId } from '@shared/lease-id';
 import type { TrackedLease } from './tracked-lease';
 
 /** What a search looks at. Only etcd knows the leases of keys, so that kind has no `finds`. */
@@ -14,7 +14,7 @@ export type LeaseSearch =
 export function readLeaseSearch(typed: string): LeaseSearch {
   const text = typed.trim();
   if (text === '') return { kind: 'id', finds: () => true };
-  if (/^-?(?:0x)?[\da-f]*$/i.test(text)) return { kind: 'id', finds: byId(text.toLowerCase()) };
+  if (isIdSearch(text)) return { kind: 'id', finds: byId(text.toLowerCase()) };
   const [, sign, number, unit = ''] = /^ttl *([<>]=?|[=:]) *(\d+) *(?:s|(m)(?:in)?)?$/i.exec(text) ?? [];
   if (sign !== undefined)
     return { kind: 'ttl', finds: byTtl(sign.replace(':', '='), Number(number) * (unit ? 60 : 1)) };

@@ -21,7 +21,10 @@ export interface LeaseSource {
   ): Promise<{ readonly id: bigint; readonly ttl: number }>;
   /** Returns the new TTL in seconds. LEASE_NOT_FOUND. */
   keepAlive(id: bigint, signal?: AbortSignal): Promise<number>;
-  revoke(id: bigint, signal?: AbortSignal): Promise<void>;
+  /** OTHER_CLUSTER when another cluster answers than `clusterId`, if that is given. */
+  revoke(id: bigint, signal?: AbortSignal, clusterId?: bigint): Promise<void>;
+  /** The cluster that answers; 0 while that is not known. */
+  clusterId(): bigint;
 }
 
 /** Far longer than etcd grants. Seconds. */
@@ -48,7 +51,9 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
     },
     grant: (lease, unsent) => grantLease(client(), lease, { unsent }),
     keepAlive: (id, signal) => keepAliveOnce(client(), id, signal ? { signal } : {}),
-    revoke: (id, unsent) => revokeLease(client(), id, { unsent }),
+    revoke: (id, unsent, clusterId) =>
+      revokeLease(client(), id, { unsent, ...(clusterId ? { clusterId } : {}) }),
+    clusterId: () => client().lineage.clusterId,
   };
 }
 
@@ -56,11 +61,12 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
 const SEARCHED_KEYS = 10_000;
 const PAGE = 250;
 
-/** Reads the values, too: with `keys_only`, etcd 3.7 answers from its index, which has no leases. */
+/** Reads the values, too, when the keys alone show no lease: with `keys_only`, etcd 3.7 answers from its index, which has no leases. */
 async function leasesOfKeys(
   client: EtcdClient,
   prefix: Uint8Array,
   signal: AbortSignal,
+  keysOnly = true,
 ): Promise<ReadonlySet<bigint>> {
   const all = { key: prefix, rangeEnd: prefixEnd(prefix) };
   const counted = await range(client, { ...all, countOnly: true }, { signal });
@@ -69,9 +75,9 @@ async function leasesOfKeys(
   const page = { ...all, limit: BigInt(PAGE), revision: counted.header?.revision ?? 0n };
   const leases = new Set<bigint>();
   for (let read = 0, key = prefix; read < count; read += PAGE) {
-    const { kvs } = await range(client, { ...page, key }, { signal });
-    for (const { lease } of kvs) leases.add(lease);
+    const { kvs } = await range(client, { ...page, key, keysOnly }, { signal });
+    for (const { lease } of kvs) if (lease !== 0n) leases.add(lease);
     key = Buffer.concat([kvs.at(-1)?.key ?? key, Uint8Array.of(0)]);
   }
-  return leases;
+  return keysOnly && count > 0 && leases.size === 0 ? leasesOfKeys(client, prefix, signal, false) : leases;
 }

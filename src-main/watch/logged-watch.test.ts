@@ -154,6 +154,17 @@ describe('a logged watch', () => {
     expect(watch.info).toMatchObject({ phase: { kind: 'live', endpoint }, waiting: 0, received: 7 });
   });
 
+  it('goes on during a long pause while a file or an alert reads', () => {
+    const feed = playedFeed();
+    const watch = watchOf(feed);
+    watch.log.onAdded(() => undefined);
+    feed.listener.following(endpoint, 5n);
+    watch.pause(true);
+    feed.cover(30n);
+    feed.listener.events(puts(5, 30));
+    expect(watch.info.phase.kind).toBe('live');
+  });
+
   it('keeps its log when etcd ends it, and says why', () => {
     const feed = playedFeed();
     const watch = watchOf(feed);

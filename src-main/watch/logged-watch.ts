@@ -88,8 +88,14 @@ export class LoggedWatch implements Disposable {
     this.rate = new Rate(this.#steady);
     const figures = this.#store.add(new Ticker(options.changed, () => !this.rate.rests));
     const alerted = this.#store.add(new Ticker(() => options.alerted?.()));
-    this.files = this.#store.add(new LogFiles(this, figures.changed));
-    this.alerts = this.#store.add(new Alerts(this, alerted.changed));
+    const withReaders =
+      ({ changed }: Ticker) =>
+      () => {
+        this.#goOn();
+        changed();
+      };
+    this.files = this.#store.add(new LogFiles(this, withReaders(figures)));
+    this.alerts = this.#store.add(new Alerts(this, withReaders(alerted)));
     this.#store.add(this.log.onChange(figures.changed));
     this.#store.defer(() => this.#close());
     this.#store.defer(() => clearTimeout(this.#confirming));
@@ -236,7 +242,8 @@ export class LoggedWatch implements Disposable {
   }
 
   get #mustWait(): boolean {
-    return this.log.waitsLong || this.#holds > 0;
+    // A pause is for the eyes: files and alerts go on, even if that pushes out what is shown.
+    return (this.log.waitsLong && !this.log.isRead) || this.#holds > 0;
   }
 
   /** Fetches what was left at etcd, once nothing holds it back. */

@@ -91,7 +91,7 @@ describe.each(transports)('leases over %s', (_name, serve) => {
     expect(await two.leases.find({ list: 'list-of-two', id: 'beef' })).toEqual({ row: 0 });
     expect(await two.leases.find({ list: 'list-of-two', id: 'dead' })).toBeNull();
     expect(await two.leases.find({ list: 'no such list', id: 'beef' })).toBeNull();
-    expect(await (await openList(two, 'list-of-hits', { search: 'BEE' }))()).toHaveLength(1);
+    expect(await (await openList(two, 'list-of-hits', { search: '0BEE' }))()).toHaveLength(1);
     expect(await (await openList(two, 'list-of-none', { search: 'c0de' }))()).toEqual([]);
   });
 

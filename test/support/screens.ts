@@ -227,7 +227,7 @@ export const screens: readonly Screen[] = [
     name: 'watch-transaction',
     show: async ({ page, etcdctl }) => {
       await etcdctl('del', '--prefix', '/jobs/');
-      await button(page, 'Group').click();
+      await button(page, 'Transactions').click();
       await new WatchView(page).value('+1 more').click();
       await seen(page, 'Deleted value');
     },

@@ -91,6 +91,11 @@ export class EventLog {
     return this.waiting >= this.#bounds.events / 2 || bytes >= this.#bounds.bytes / 2;
   }
 
+  /** Whether a file or an alert reads new entries. */
+  get isRead(): boolean {
+    return this.#readers.size > 0;
+  }
+
   /** Adds copies of events in order, all received at `at` (milliseconds since 1970). */
   add(events: readonly Event[], at: number): void {
     if (events.length === 0) return;

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { EventSchema } from '../../etcd/gen/mvcc_pb';
 import { EventLog } from './event-log';
 import { EventView } from './event-view';
+import { fieldOf } from './json-field';
 import { matcherOf } from './matcher';
 import { patternOf } from './pattern';
 
@@ -37,6 +38,13 @@ it.each<[Partial<Condition>, boolean]>([
   const matches = matcherOf({ condition: { ...noCondition, ...part } });
   expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([holds]);
 });
+
+it.each(['9007199254740993', '1.0', '-2e+3'])(
+  'the number %s in a field is read as it is written',
+  (number) => {
+    expect(fieldOf('id')(Buffer.from(`{"a\\"1":"2","id":${number}}`))?.toString()).toBe(number);
+  },
+);
 
 it('a pattern agrees with its regular expression, and ends where that would not', () => {
   fc.assert(

@@ -42,7 +42,8 @@ function byLease({ lease }: Condition): Matcher | null {
   if (lease === null) return null;
   if (lease === 'any') return ({ chunk, index }) => chunk.lease(index) !== 0n;
   const id = lease === 'none' ? 0n : signedLeaseId(lease);
-  return ({ chunk, index }) => chunk.lease(index) === id;
+  // Without its previous value, nobody knows which lease a deleted key had.
+  return (entry) => entry.chunk.lease(entry.index) === id && valueOf(entry) !== null;
 }
 
 function byKey({ key }: Condition): Matcher | null {

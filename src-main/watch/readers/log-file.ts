@@ -1,3 +1,4 @@
+import { access } from 'node:fs/promises';
 import type { EventFilter, FileInfo, FilePurpose } from '@shared/contract/watch';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
@@ -64,6 +65,8 @@ export class LogFile implements Disposable {
       await this.#write(past);
       for await (const entries of this.#backlog ?? []) await this.#write(entries);
       await this.#handle.close();
+      // Writing to a file that was deleted does not fail.
+      await access(this.#info.path);
       this.#set({ state: 'done' });
     } catch (error) {
       this.#backlog?.dispose();

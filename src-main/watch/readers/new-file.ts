@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { type FileHandle, mkdir } from 'node:fs/promises';
+import { existsSync, mkdirSync } from 'node:fs';
+import type { FileHandle } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { onDisk } from '../../base/files/file-failure';
 import { refuseForeign } from '../../base/files/own-folder';
 import { openRegular } from '../../base/files/regular-file';
@@ -23,7 +24,14 @@ export function createFile(folder: string): Promise<NewFile> {
   const path = join(full, `watch-${time}-${randomUUID().slice(0, 8)}.jsonl`);
   return onDisk(full, 'create', async () => {
     refuseForeign(path);
-    await mkdir(full, { recursive: true, mode: PRIVATE_FOLDER });
+    makeFolder(full);
     return { path, handle: await openRegular(path, 'replace', PRIVATE_FILE) };
   });
+}
+
+/** Level by level, because Node's `recursive` never ends below /proc. */
+function makeFolder(path: string): void {
+  if (existsSync(path) || dirname(path) === path) return;
+  makeFolder(dirname(path));
+  mkdirSync(path, PRIVATE_FOLDER);
 }

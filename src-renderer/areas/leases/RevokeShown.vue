@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { isIdSearch } from '@shared/lease-id';
 import { computed, ref, useId } from 'vue';
 import { t } from '../../i18n/text';
 import { useAttempt } from '../../rpc/attempt';
@@ -53,6 +54,9 @@ async function confirm(): Promise<void> {
       <template v-if="count !== null">
         <p role="status" class="font-medium break-words">
           {{ t(search === '' ? 'leases.revokeShown.all' : 'leases.revokeShown.found', named, count) }}
+        </p>
+        <p v-if="search !== '' && isIdSearch(search)" class="text-warn">
+          {{ t('leases.revokeShown.byId', named) }}
         </p>
         <UiField v-if="count > 0" v-slot="field" :label="t('leases.revoke.typeCount', named)">
           <UiTextInput ref="first" v-bind="field" v-model="typed" mono />

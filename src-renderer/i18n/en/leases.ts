@@ -139,6 +139,7 @@ export default {
     title: 'Revoke the listed leases?',
     text: 'They end now, and every key attached to them is deleted, whether or not it matches a search. Leases granted from now on are kept.',
     all: 'No lease is left. | This is the only lease of the cluster. | No search is set, so this revokes all {n} leases in the list.',
+    byId: 'They match by their ID. To search their keys, type key:{search}',
     found:
       'No lease matches “{search}” any more. | 1 lease matches “{search}”. | {n} leases match “{search}”.',
   },

@@ -19,7 +19,8 @@ export default {
     options: 'Options',
     types: { all: 'PUT and DELETE', put: 'PUT only', delete: 'DELETE only' },
     previous: 'Previous values',
-    previousText: 'Shows what changed and what was deleted. Costs etcd one more read for each change.',
+    previousText:
+      'Shows what changed and what was deleted; filters and alerts on these need it, too. Costs etcd one more read for each change.',
     budget: 'Keep in memory',
     budgetOf: '{n} changes or {size}',
     revisionLabel: 'Revision to start from',
@@ -95,7 +96,7 @@ export default {
     'The log keeps the last {n} changes or {size} in memory. “Keep all” under “Save…” keeps older ones in a file.',
   filter: 'Filter',
   group: {
-    label: 'Group',
+    label: 'Transactions',
     hint: 'Shows each transaction as one row',
     more: '+{n} more',
     title: 'Transaction at revision {revision}',

@@ -76,12 +76,12 @@ it('an empty log still follows after a first change of several screens', async (
 });
 
 it('a transaction is one row, which opens its changes', async () => {
-  await button(page, 'Group').click();
+  await button(page, 'Transactions').click();
   await view.value('+1 more').click();
   await page.getByRole('region', { name: 'Change to /a' }).waitFor();
   await page.getByRole('listbox', { name: 'Transaction at revision 6' }).press('ArrowDown');
   await page.getByRole('region', { name: 'Change to /b' }).waitFor();
-  await button(page, 'Group').click();
+  await button(page, 'Transactions').click();
 });
 
 it('the summary leads to the key that changes most, and a JSON field narrows that', async () => {
