@@ -40,6 +40,7 @@ export function figuresHintOf(view: MemberView, clusterTerm: string | null): str
  */
 export function figuresOf(view: MemberView, members: readonly MemberView[]): readonly string[] {
   if (view.node?.state.kind === 'stopping') return [t('members.state.stopping')];
+  if (view.node?.state.kind === 'crashed' && view.node.state.isDataGone) return [];
   if (view.isCutOff && view.role !== 'cutoff') return [t('members.role.cutoff')];
   if (isOtherTerm(view, termOf(members)))
     return [t('members.ring.nodeTerm', { term: formatNumber(view.term ?? '') })];

@@ -258,6 +258,7 @@ export default {
         missed: 'It exited while Quorate was not watching.',
         'given-up': 'Quorate stopped it at {at}: it would have waited forever.',
       },
+      dataGone: 'It ended at {at} ({signal}). Its data was deleted, so it cannot start.',
       killed: 'You killed it at {at} (SIGKILL). Its data is just as the crash left it.',
       crashed: 'Something outside Quorate ended it at {at} with {signal}.',
       failed: 'It could not be started at {at}.',
@@ -266,8 +267,7 @@ export default {
       stopped: 'Start it to bring it back.',
       killed: 'Start it: it replays its log and catches up with the others.',
       crashed: 'Start it: it replays its log and catches up with the others.',
-      dataGone:
-        'Its data was deleted, so it cannot start. While the others have a quorum, “Replace…” in its menu brings it back.',
+      dataGone: 'While the others have a quorum, “Replace…” in its menu brings it back.',
       exited: 'Start it again. If it does not stay up, check the last lines of its log.',
       paused: 'Resume it: it follows the leader and catches up.',
     },

@@ -59,13 +59,13 @@ export function accountOf(state: NodeState, size: number, joining = false): Node
         : { ...plain, what: told, next: next('exited'), tail };
     }
     case 'crashed': {
-      const key = state.byUs ? 'killed' : 'crashed';
+      const key = state.isDataGone ? 'dataGone' : state.byUs ? 'killed' : 'crashed';
       const told = what(key, { at: formatClock(state.at), signal: state.signal });
       // After a deliberate kill, the log has nothing to explain.
       return {
         ...plain,
         what: told,
-        next: next(state.isDataGone ? 'dataGone' : key),
+        next: next(key),
         tail: state.byUs ? [] : state.tail,
       };
     }
