@@ -19,6 +19,8 @@ const none = new Uint8Array(0);
  * an event, and keeps nothing of the message that brought it. Places are `[0, count)` and do not change until it is reused.
  */
 export class EventChunk {
+  /** How many readers may still need it. It is reused only when there are none. */
+  lent = 0;
   #count = 0;
   readonly #what = new Uint8Array(CHUNK_EVENTS);
   readonly #hasPrevious = new Uint8Array(CHUNK_EVENTS);

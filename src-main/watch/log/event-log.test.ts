@@ -1,7 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { type Event, EventSchema } from '../../etcd/gen/mvcc_pb';
-import { EventLog } from './event-log';
+import { type Entry, EventLog } from './event-log';
 import { eventOf, rowOf } from './rows';
 
 function put(revision: number, value = 'v', key = 'k'): Event {
@@ -108,4 +108,25 @@ it('a span stays as it was while the log fills dropped chunks again', () => {
   add(5000, 10_000);
   const keys = [...early, ...log.span(9999, 10_000)].map(({ chunk, index }) => chunk.key(index).toString());
   expect(keys).toEqual(['4998', '4999', '9999']);
+});
+
+it.each([
+  [1, 2],
+  [5120, 9],
+])('a reader that reads after every %d events sees each one, in %d chunks', (every, count) => {
+  const log = new EventLog({ events: 10, bytes: 1e9 });
+  const waiting: Iterable<Entry>[] = [];
+  const [keys, chunks] = [new Array<number>(), new Set()];
+  log.onAdded((span) => waiting.push(span));
+  for (let at = 1; at <= 10_240; at++) {
+    log.add([create(EventSchema, { kv: { key: Buffer.from(`${at}`) } })], 0);
+    for (const span of at % every === 0 ? waiting.splice(0) : []) {
+      for (const { chunk, index } of span) {
+        keys.push(Number(chunk.key(index)));
+        chunks.add(chunk);
+      }
+    }
+  }
+  expect(keys).toEqual(Array.from({ length: 10_240 }, (_, at) => at + 1));
+  expect(chunks.size).toBe(count);
 });

@@ -28,8 +28,6 @@ export class EventLog {
   readonly #chunks: EventChunk[] = [];
   readonly #readers = new Listeners<[from: number, bytes: number]>();
   readonly #listeners = new Listeners();
-  /** Chunks that a `span` may still read. */
-  readonly #lent = new WeakSet<EventChunk>();
   /** A dropped chunk, to be filled again: only a full garbage collection would free it. */
   #spare: EventChunk | null = null;
   #first = 0;
@@ -137,19 +135,31 @@ export class EventLog {
 
   /** The held entries `[from, to)`, to be read once. They stay readable when the log drops them; nothing is copied. */
   span(from: number, to: number): Iterable<Entry> {
-    const chunks = this.#chunks.slice(this.#chunkOf(from), this.#chunkOf(to) + 1);
-    for (const chunk of chunks) this.#lent.add(chunk);
-    return entriesIn(chunks, from, to);
+    return entriesIn(this.#lend(from, to), from, to);
   }
 
-  /** Calls `reader` with all new entries and the memory that they take, even while the log is paused. */
+  /**
+   * Calls `reader` with all new entries and the memory that they take, even while the log is paused. It may read them later, but
+   * each is valid only until it takes the next.
+   */
   onAdded(reader: (span: Iterable<Entry>, bytes: number) => void): Disposable {
-    return this.#readers.add((from, bytes) => reader(this.span(from, this.#end), bytes));
+    return this.#readers.add((from, bytes) =>
+      reader(
+        entriesIn(this.#lend(from, this.#end), from, this.#end, (chunk) => chunk.lent--),
+        bytes,
+      ),
+    );
   }
 
   /** Calls `listener` once after each change. */
   onChange(listener: () => void): Disposable {
     return this.#listeners.add(listener);
+  }
+
+  #lend(from: number, to: number): EventChunk[] {
+    const chunks = this.#chunks.slice(this.#chunkOf(from), this.#chunkOf(to) + 1);
+    for (const chunk of chunks) chunk.lent++;
+    return chunks;
   }
 
   #added(entries: number, bytes: number): void {
@@ -188,7 +198,7 @@ export class EventLog {
     this.#bytes -= chunk.size(index);
     if (index + 1 === chunk.count) {
       this.#chunks.shift();
-      if (!this.#lent.has(chunk)) this.#spare = chunk;
+      if (chunk.lent === 0) this.#spare = chunk;
     }
     return kind;
   }
@@ -215,9 +225,15 @@ function entryAt(chunk: EventChunk, index: number): Entry {
 }
 
 /** Takes each chunk out of `chunks` when it gets there, which frees it afterwards. */
-function* entriesIn(chunks: EventChunk[], from: number, to: number): Generator<Entry, void> {
+function* entriesIn(
+  chunks: EventChunk[],
+  from: number,
+  to: number,
+  done?: (chunk: EventChunk) => void,
+): Generator<Entry, void> {
   for (let chunk = chunks.shift(); chunk; chunk = chunks.shift()) {
     const end = Math.min(chunk.count, to - chunk.first);
     for (let index = Math.max(0, from - chunk.first); index < end; index++) yield entryAt(chunk, index);
+    done?.(chunk);
   }
 }

@@ -33,7 +33,8 @@ export async function runAlertCommand(
         QUORATE_CHANGE: changeAt(chunk.what(index)),
         QUORATE_REVISION: chunk.revision(index).toString(),
       },
-      input: valueOf(entry) ?? undefined,
+      // A copy, because the log reuses its memory.
+      input: Buffer.from(valueOf(entry) ?? []),
       timeoutMs: COMMAND_SECONDS * 1000,
       signal,
     });
