@@ -45,7 +45,7 @@ export function isNarrowing({ key, lease, field, test }: Condition): boolean {
 /** Maximum alerts of one watch. */
 export const MAX_ALERTS = 16;
 export const MAX_QUIET_SECONDS = 86_400;
-/** An alert's command and its children are killed after this time. */
+/** An alert's command that still runs after this time is killed with its children. What it has left in the background stays. */
 export const COMMAND_SECONDS = 10;
 
 export const alertRule = v.object({

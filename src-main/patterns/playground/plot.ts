@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import type { Site } from '@shared/contract/patterns';
 import { type Pattern, PLAYGROUND_PREFIX } from '@shared/contract/playground';
-import sample from '../../../resources/sample-config.json';
 import { isFailure } from '../../base/failure';
 import { deleteOperation, deleteRange, putOperation, txn } from '../../etcd/calls/kv';
 import { grantLease, keepAliveOnce, revokeLease } from '../../etcd/calls/lease';
 import type { EtcdClient } from '../../etcd/links/client';
 import { rangeOf } from '../sites/range';
+import sample from './sample-config.json';
 
 /** When the app crashes, the keys of a configuration are gone after this time. Seconds. */
 const TTL = 60;
