@@ -44,6 +44,8 @@ describe.each(etcdFolders())('a local cluster of etcd $version', (etcd) => {
     expect(change.lost).toMatchObject({ node: first, how: 'killed' });
     expect(change.electedAt > (change.lost?.at ?? '')).toBe(true);
 
+    // The log names the leader before its health check passes.
+    await nodeState(clusters, id, second, 'up');
     await fixture.etcdctl(clusterOf(clusters, id), 'put', 'while', 'away');
     await clusters.startNode(id, first);
     await nodeState(clusters, id, first, 'up');
