@@ -25,6 +25,9 @@ const INTERACTIVE = new Set([
   'treeitem',
 ]);
 
+/** The library marks the guards of its toasts by nothing but their style. */
+const TOAST_GUARD = 'position: fixed; border: 0px; width: 1px; height: 1px;';
+
 interface AxNode {
   readonly nodeId: string;
   readonly ignored: boolean;
@@ -82,7 +85,7 @@ function isWorkedWith({ ignored, role, properties = [] }: AxNode): boolean {
 
 /**
  * null for an element that takes the focus only by a script or because it scrolls, and for the library's invisible
- * guards at both ends of a menu, which pass the focus on.
+ * guards at both ends of a menu and of the toasts, which pass the focus on.
  */
 async function tagOf(session: CDPSession, of: AxNode): Promise<string | null> {
   const { role, backendDOMNodeId = 0 } = of;
@@ -90,6 +93,7 @@ async function tagOf(session: CDPSession, of: AxNode): Promise<string | null> {
   const attributes = pairs(node.attributes ?? []);
   if (isPlain(of) && attributes.get('tabindex') !== '0') return null;
   if (attributes.has('data-reka-focus-guard') || (await isBehind(session, backendDOMNodeId))) return null;
+  if (node.localName === 'span' && attributes.get('style')?.startsWith(TOAST_GUARD)) return null;
   const said = [...attributes].map(([name, value]) => `${name}="${value.slice(0, 60)}"`).join(' ');
   return `${String(role?.value)}: <${node.localName} ${said}>`;
 }
