@@ -63,3 +63,9 @@ it.each([
   ]);
   expect(problems.length === 0).toBe(isAllowed);
 });
+
+it('a wrong type inside a JSON setting is refused, although the schema would allow text there', () => {
+  const rules = JSON.stringify({ properties: { db: { properties: { port: { type: 'integer' } } } } });
+  const edits = [{ name: 'db', value: '{"port":"x"}', modRevision: '0' }];
+  expect(problemsOf(new Map([['$schema', rules]]), edits)).toMatchObject([{ name: 'db' }]);
+});

@@ -36,9 +36,7 @@ export function problemsOf(before: Config, edits: readonly Edit[]): Problem[] {
 /** etcd has only text. `8080` is tried as a number, and then as a string, which the schema may ask for in a way that a form cannot see. */
 function check(config: Config, schema: string): Problem[] {
   const typed = validate(config, schema, new Set());
-  const mistyped = new Set(
-    typed.filter(({ keyword }) => ['type', 'enum', 'const'].includes(keyword)).map(({ name }) => name),
-  );
+  const mistyped = new Set(typed.filter(({ mayBeText }) => mayBeText).map(({ name }) => name));
   return (mistyped.size > 0 ? validate(config, schema, mistyped) : typed).map(({ name, detail }) => ({
     name,
     detail,
@@ -57,7 +55,7 @@ function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
         type !== 'string' && type !== 'duration' && isOfType[type](text) ? jsonOf(text) : text,
       ] as const;
     });
-  let problems: (Problem & { keyword: string })[] = [];
+  let problems: (Problem & { mayBeText: boolean })[] = [];
   const run = () => {
     const parsed = JSON.parse(plainOf(schema) ?? '') as Schema;
     const draft =
@@ -67,7 +65,8 @@ function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
       // These only announce the error after them.
       .filter(({ keyword }) => keyword !== 'properties' && keyword !== 'additionalProperties')
       .map(({ keyword, instanceLocation, error }) => ({
-        keyword,
+        // Only when the setting as a whole is refused, not a field in it.
+        mayBeText: ['type', 'enum', 'const'].includes(keyword) && instanceLocation.split('/').length === 2,
         name: escapedOf(nameAt(instanceLocation)),
         detail: error.slice(0, 300),
       }));
