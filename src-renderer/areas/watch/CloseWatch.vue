@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { WatchInfo } from '@shared/contract/watch';
 import { computed } from 'vue';
+import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import { formatNumber } from '../../words/format';
@@ -16,11 +17,11 @@ const what = computed(() => (watch ? rangeName(watch.range) : ''));
 const alerts = useAlerts();
 const text = computed(() => {
   if (!watch) return '';
-  return [
+  return inTurn([
     t('watch.closing.text', { n: formatNumber(watch.received) }, watch.received),
     ...(alerts.of(watch.id).length > 0 ? [t('watch.closing.alerts')] : []),
     ...(watch.files.length > 0 ? [t('watch.closing.files')] : []),
-  ].join(' ');
+  ]);
 });
 </script>
 
