@@ -242,7 +242,7 @@ export class LoggedWatch implements Disposable {
   }
 
   get #mustWait(): boolean {
-    // A pause is for the eyes: files and alerts go on, even if that pushes out what is shown.
+    // A pause only freezes the view: files and alerts go on, even if that pushes out what is shown.
     return (this.log.waitsLong && !this.log.isRead) || this.#holds > 0;
   }
 

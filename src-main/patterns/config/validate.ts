@@ -13,7 +13,7 @@ const MOST_PROBLEMS = 20;
 type Config = ReadonlyMap<string, string>;
 
 /**
- * What edits would break of a configuration's schema. What is wrong already in other settings does not count, so that one bad value
+ * Checks edits against the configuration's schema. Ignores existing errors in other settings, so that one bad value
  * cannot block all changes. SCHEMA_UNUSABLE.
  */
 export function problemsOf(before: Config, edits: readonly Edit[]): Problem[] {

@@ -51,7 +51,7 @@ export class Playground {
   readonly #clients = new Map<string, ClientProcess>();
   readonly #resource = new Resource();
   readonly #mirror: Mirror;
-  /** The token that each kind of event of each client was last told for: once is enough. */
+  /** The last token reported for each client and kind of event, so that nothing is reported twice. */
   readonly #told = new Map<string, string>();
   #journal: PlaygroundState['journal'] = [];
 
@@ -194,7 +194,7 @@ export class Playground {
     this.#told.set(topic, token);
   }
 
-  /** The routine stays out of the timeline, and of the lock's turns the journal keeps the first after anything else. */
+  /** Reports only the first of several lock handovers in a row, and keeps applied revisions out of the timeline. */
   #report(event: ClientEvent): void {
     const last = this.#journal[0]?.what;
     if (event.kind === 'locks' && last && 'kind' in last && last.kind === 'locks') return;

@@ -29,7 +29,7 @@ const count = computed(() => {
   if (leases.search.trim() === '') return t('leases.count', { n: formatNumber(all) }, all);
   return t('leases.countOf', { n: formatNumber(length), all: formatNumber(all) });
 });
-/** Fewer unread leases are read before anybody could read their number. */
+/** Fewer leases load so quickly that their count would only flash up. */
 const UNREAD_TOLD = 100;
 const unread = computed(() => leases.state?.unread ?? 0);
 /** Why the list may be out of date; null when it is current. */
