@@ -43,7 +43,7 @@ const titled = (/** @type {string} */ name) => `${name.charAt(0).toUpperCase()}$
 /** The files of the skeleton, by path. */
 const files = (/** @type {string} */ name) => ({
   [`src-shared/contract/${name}.ts`]: `import * as v from 'valibot';
-import { live } from './base';
+import { live } from './base/procedures';
 
 export const ${name}State = v.object({ since: v.string() });
 

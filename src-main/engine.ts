@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type EngineRouter, openAreas } from './areas';
 import { errorText } from './base/failure';
 import { type Disposable, DisposableStore } from './base/lifecycle';

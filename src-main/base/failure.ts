@@ -1,4 +1,4 @@
-import type { FailureCode, FailureData, FailureValue } from '@shared/contract/failures';
+import type { FailureCode, FailureData, FailureValue } from '@shared/contract/base/failures';
 
 /** An expected failure, with its code of the contract. Anything else that is thrown is a bug. */
 export class Failure<C extends FailureCode = FailureCode> extends Error {

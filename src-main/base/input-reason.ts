@@ -1,4 +1,4 @@
-import type { InputReason } from '@shared/contract/reasons';
+import type { InputReason } from '@shared/contract/base/reasons';
 
 /** What valibot found wrong with an input, without valibot's English. Takes its issue, or the standard schema's that is one. */
 export function inputReason(issue: unknown): InputReason {

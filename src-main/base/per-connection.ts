@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Disposable } from './lifecycle';
 import { type Lent, Shared } from './shared';
 

@@ -1,6 +1,6 @@
 import type { CommandArea, CommandHindrance } from '@shared/contract/etcdctl';
-import type { FailureValue } from '@shared/contract/failures';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { errorText, Failure } from './failure';
 
 /** An `etcdctl` command without its connection flags. Bytes that are not text are passed as bytes. */

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
-import type { BinaryReason } from '@shared/contract/reasons';
+import type { BinaryReason } from '@shared/contract/base/reasons';
 import { shown } from './large-parts';
 
 export interface RunOptions {

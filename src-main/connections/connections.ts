@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { EtcdClient } from '../etcd/links/client';
 import type { Access } from '../etcd/links/credentials';
 import type { MembersSource } from '../members/source';

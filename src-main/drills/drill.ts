@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { DrillAction, DrillStep } from '@shared/contract/drill-script';
 import type { DrillNote, DrillOrder, DrillRun, ReportFormat } from '@shared/contract/drills';
 import type { Cluster } from '@shared/contract/local';

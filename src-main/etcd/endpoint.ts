@@ -1,4 +1,4 @@
-import type { InputReason } from '@shared/contract/reasons';
+import type { InputReason } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
 
 /** What gRPC dials for an endpoint. */

@@ -1,5 +1,5 @@
 import { status as Status } from '@grpc/grpc-js';
-import type { ConnectionReason, Damage } from '@shared/contract/reasons';
+import type { ConnectionReason, Damage } from '@shared/contract/base/reasons';
 import { errorText, Failure, isFailure } from '../base/failure';
 import { shown } from '../base/large-parts';
 import { Damaged } from './fields';

@@ -1,4 +1,4 @@
-import type { Damage } from '@shared/contract/reasons';
+import type { Damage } from '@shared/contract/base/reasons';
 
 /** Wire types of protobuf's encoding; the two of its old groups are in no message of etcd. */
 const VARINT = 0;

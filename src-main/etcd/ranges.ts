@@ -1,4 +1,4 @@
-import type { PermittedRange } from '@shared/contract/failures';
+import type { PermittedRange } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
 
 /** The ranges that a user's roles grant, as `mergeRanges` makes them. */

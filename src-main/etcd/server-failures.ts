@@ -1,4 +1,4 @@
-import { type AnswerReason, damages } from '@shared/contract/reasons';
+import { type AnswerReason, damages } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
 import { ANSWER_MIB } from './limits';
 import type { Subject } from './subject';

@@ -1,6 +1,6 @@
 import type { CommandArea } from '@shared/contract/etcdctl';
-import type { FailureValue } from '@shared/contract/failures';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Disposable } from '../base/lifecycle';
 import { withoutLargeParts } from '../base/large-parts';
 import { Listeners } from '../base/listeners';

@@ -1,5 +1,5 @@
 import type { CommandQuery, CommandRow } from '@shared/contract/etcdctl';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';

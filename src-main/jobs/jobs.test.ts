@@ -1,5 +1,5 @@
 import { ENDED_JOBS, type Job } from '@shared/contract/jobs';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Failure } from '../base/failure';
 import { silentLog } from '../base/log';

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import {
   ENDED_JOBS,
   type Job,

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';

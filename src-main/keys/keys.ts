@@ -10,7 +10,7 @@ import type {
   RemovePrefixResult,
   RemoveResult,
 } from '@shared/contract/keys';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Disposable } from '../base/lifecycle';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { KeyChange, KeyRange, KeysStatus } from '@shared/contract/keys';
 import { Backoff, refusedWait } from '../base/pace/backoff';
 import { errorText, Failure } from '../base/failure';

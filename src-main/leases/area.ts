@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { AttachedKey, LeaseRow } from '@shared/contract/leases';
 import type { Log } from '../base/log';
 import type { Recorder } from '../base/recorder';

@@ -1,5 +1,5 @@
 import type { KeepAliveState, LeasesStatus } from '@shared/contract/leases';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { Live } from '../base/live';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { errorText, Failure } from '../base/failure';
 
 /** Converts a thrown failure to data, for a state that outlives the call. A bug's error becomes an ETCD_ERROR. */

@@ -5,8 +5,8 @@ import type {
   LeaseState,
   RevokeResult,
 } from '@shared/contract/leases';
-import type { FailureValue } from '@shared/contract/failures';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Happening, Moment } from '@shared/contract/moments';
 import { Failure } from '../base/failure';
 import type { HostCapabilities } from '../base/host';

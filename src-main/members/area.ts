@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
 import type { HeldWrites } from '@shared/contract/members';
 import type { Live } from '../base/live';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { answeredRow, healthyStatus } from './rows.fixture';
 import { emptyRow, isNotRunning, isSettled, named, nextRow } from './row';
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { FailureValue } from '@shared/contract/failures';
-import type { ConnectionReason } from '@shared/contract/reasons';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { ConnectionReason } from '@shared/contract/base/reasons';
 import { keepsStatus, type MemberRow, type MemberStatus } from '@shared/contract/members';
 
 /** An observed endpoint. `name` is the name of our node; `running` is whether to ask it at all. */

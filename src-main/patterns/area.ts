@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Pattern } from '@shared/contract/playground';
 import { signedLeaseId } from '@shared/lease-id';
 import { isFailure } from '../base/failure';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type Pattern, patternNames, type PlaygroundState } from '@shared/contract/playground';
 import { Failure } from '../base/failure';
 import type { HostCapabilities } from '../base/host';

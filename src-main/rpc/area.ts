@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { AreaName } from '@shared/contract/contract';
 import type { Implementer } from './implementer';
 

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { type ListSignal, MAX_ROWS } from '@shared/contract/base';
+import { type ListSignal, MAX_ROWS } from '@shared/contract/base/procedures';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import type { ListSource } from '../base/list';

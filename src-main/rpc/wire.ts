@@ -1,5 +1,5 @@
 import type { Base64 } from '@shared/base64';
-import { wireWith } from '@shared/contract/bytes';
+import { wireWith } from '@shared/contract/base/bytes';
 
 /** Node's own base64, which by itself would skip over anything that is none. */
 export const nodeBase64: Base64 = {

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { LogLine, Recording } from '@shared/contract/timeline';
 import { Failure } from '../base/failure';
 import { onDisk } from '../base/files/file-failure';

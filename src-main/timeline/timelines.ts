@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type Disposable, DisposableStore, toDisposable } from '../base/lifecycle';
 import { PerConnection } from '../base/per-connection';
 import { type Lent, Shared } from '../base/shared';

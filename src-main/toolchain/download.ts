@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
-import type { DownloadReason } from '@shared/contract/reasons';
+import type { DownloadReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { onDisk } from '../base/files/file-failure';
 import { DownloadError, get } from './http';

@@ -3,7 +3,7 @@ import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
 import type { Socket } from 'node:net';
 import { connect as connectSecure } from 'node:tls';
-import type { DownloadReason } from '@shared/contract/reasons';
+import type { DownloadReason } from '@shared/contract/base/reasons';
 import type { Environment } from './proxy';
 import { proxyFor } from './proxy';
 import { isSafeBase } from './release';

@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ArchiveReason } from '@shared/contract/reasons';
+import type { ArchiveReason } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
 import { refuseForeign } from '../base/files/own-folder';
 import { PRIVATE_FOLDER } from '../base/private';

@@ -1,5 +1,5 @@
-import type { FailureValue } from '@shared/contract/failures';
-import type { BinaryReason } from '@shared/contract/reasons';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { BinaryReason } from '@shared/contract/base/reasons';
 import type { Stats } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { errorText, Failure } from '../base/failure';

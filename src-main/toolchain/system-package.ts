@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
-import type { PackageReason } from '@shared/contract/reasons';
+import type { PackageReason } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
 import { programOnPath } from './find';
 import type { Environment } from './proxy';

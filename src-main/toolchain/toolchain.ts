@@ -1,4 +1,4 @@
-import type { BusyAction } from '@shared/contract/reasons';
+import type { BusyAction } from '@shared/contract/base/reasons';
 import type { ToolchainState } from '@shared/contract/toolchain';
 import { errorText, Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';

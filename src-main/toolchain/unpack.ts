@@ -7,7 +7,7 @@ import { createGunzip } from 'node:zlib';
 import { extract } from 'tar';
 import type { Entry } from 'yauzl';
 import { openPromise } from 'yauzl';
-import type { ArchiveReason } from '@shared/contract/reasons';
+import type { ArchiveReason } from '@shared/contract/base/reasons';
 import { errorText, Failure } from '../base/failure';
 import { fileFailure } from '../base/files/file-failure';
 import { headerOf, wrongArchitecture } from './probe';

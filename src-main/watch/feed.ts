@@ -1,5 +1,5 @@
 import type { KeyRange } from '@shared/contract/keys';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { WatchOptions } from '@shared/contract/watch';
 import type { Disposable } from '../base/lifecycle';
 import type { Event } from '../etcd/gen/mvcc_pb';

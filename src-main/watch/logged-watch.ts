@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { budgets, defaultOptions } from '@shared/contract/watch';
 import type { WatchInfo, WatchMarker, WatchOptions, WatchPhase, WatchRange } from '@shared/contract/watch';
 import { type Disposable, DisposableStore, toDisposable } from '../base/lifecycle';

@@ -1,5 +1,5 @@
-import type { FailureValue } from '@shared/contract/failures';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { MAX_WATCHES, type WatchRange } from '@shared/contract/watch';
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../base/failure';

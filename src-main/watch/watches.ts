@@ -7,7 +7,7 @@ import {
   type WatchOptions,
   type WatchRange,
 } from '@shared/contract/watch';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { AlertInfo } from '@shared/contract/watch-rules';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';

@@ -1,5 +1,5 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
-import type { FailureCode } from '@shared/contract/failures';
+import type { FailureCode } from '@shared/contract/base/failures';
 import type { WorkloadPlan } from '@shared/contract/workload';
 import { Page } from '../base/memory/page';
 import { PRIVATE_FILE } from '../base/private';

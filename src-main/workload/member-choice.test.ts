@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { expect, it } from 'vitest';
 import type { EndpointHealth } from '../etcd/links/endpoint-link';
 import { memberFor } from './member-choice';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { STEPS } from '@shared/contract/workload';
 import { describe, expect, it } from 'vitest';
 import { Tally } from './tally';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { STEP_MS, STEPS, type WorkloadFigures } from '@shared/contract/workload';
 import { Latencies } from './latencies';
 import { Silence } from './silence';

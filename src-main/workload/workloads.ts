@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { HostCapabilities } from '../base/host';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { describe, expect, it } from 'vitest';
 import { sampleCluster, up } from '../members/sample';
 import { chooseConnection, type KnownConnections } from './choice';

@@ -1,5 +1,5 @@
 import type { Cluster } from '@shared/contract/local';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isRunning } from './running';
 
 /** The connections that exist; null means "not known yet". */

@@ -1,4 +1,4 @@
-import { connectionRef, type ConnectionRef } from '@shared/contract/connection-ref';
+import { connectionRef, type ConnectionRef } from '@shared/contract/base/connection-ref';
 import * as v from 'valibot';
 
 /** Where the chosen connection survives a reload of its window, and where the next window finds the latest choice. */

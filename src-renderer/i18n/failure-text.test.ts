@@ -1,5 +1,5 @@
-import { failures, type FailureValue } from '@shared/contract/failures';
-import type { HostAction } from '@shared/contract/reasons';
+import { failures, type FailureValue } from '@shared/contract/base/failures';
+import type { HostAction } from '@shared/contract/base/reasons';
 import { expect, test } from 'vitest';
 import { LinkLost } from '../rpc/failure';
 import { texts } from './en/index';

@@ -1,6 +1,6 @@
 import { toText } from '@shared/bytes';
-import type { FailureValue } from '@shared/contract/failures';
-import type { ConnectionReason, HostAction } from '@shared/contract/reasons';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { ConnectionReason, HostAction } from '@shared/contract/base/reasons';
 import { failureOf, LinkLost } from '../rpc/failure';
 import { namedOf } from './failure-words';
 import { compareMinors, minorOf } from '@shared/etcd/versions';

@@ -1,5 +1,5 @@
 import { bytesEqual, fromText, prefixEnd } from '@shared/bytes';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { formatList } from './list';
 import { permittedText } from './range-text';
 import { reasonText } from './reason-text';

@@ -1,5 +1,5 @@
 import { bytesEqual, prefixEnd, toText } from '@shared/bytes';
-import type { FailureValue, PermittedRange } from '@shared/contract/failures';
+import type { FailureValue, PermittedRange } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
 import { formatList } from './list';
 import { t } from './text';

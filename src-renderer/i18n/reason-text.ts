@@ -1,11 +1,11 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type {
   ArchiveReason,
   BinaryReason,
   DownloadReason,
   InputReason,
   PackageReason,
-} from '@shared/contract/reasons';
+} from '@shared/contract/base/reasons';
 import { type Named, t } from './text';
 
 /** Why it failed, for the codes that have a reason of their own; null for the others. A clause, without a full stop. */

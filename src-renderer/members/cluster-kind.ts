@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Component, ComputedRef } from 'vue';
 import type { Connection } from '../connection/current';
 import type { MenuItem } from '../ui/overlays/menu';

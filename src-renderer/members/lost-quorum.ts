@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { keepsStatus, type MembersState } from '@shared/contract/members';
 import { computed, type ComputedRef } from 'vue';
 import { useMembers } from './members';

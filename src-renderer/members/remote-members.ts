@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
 import { lag, leadingRow, type LeaderTrail } from './leader-trail';
 import type { MemberView } from './nodes';

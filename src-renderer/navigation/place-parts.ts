@@ -1,5 +1,5 @@
 import type { AreaName } from '@shared/contract/contract';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { onScopeDispose, shallowReactive } from 'vue';
 
 type Texts = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 import type { AreaName } from '@shared/contract/contract';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 
 /**
  * Where a window is: its area, its connection, and what the area says of itself, such as its open key. As a text it

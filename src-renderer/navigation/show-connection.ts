@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { useConnection } from '../connection/current';
 import { openArea, shownArea } from './shown-area';
 

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { onScopeDispose } from 'vue';
 
 /** Types a text, without Enter, into a terminal of a connection; false when no terminal is available. */

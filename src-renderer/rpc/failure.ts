@@ -1,5 +1,5 @@
 import { ORPCError } from '@orpc/client';
-import { failureValue, type FailureValue } from '@shared/contract/failures';
+import { failureValue, type FailureValue } from '@shared/contract/base/failures';
 import * as v from 'valibot';
 
 /** Why the link to the engine is down: nothing answers, or the address this page was opened with has expired. */

@@ -1,5 +1,5 @@
-import type { ListSignal } from '@shared/contract/base';
-import type { FailureValue } from '@shared/contract/failures';
+import type { ListSignal } from '@shared/contract/base/procedures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { beforeEach } from 'vitest';
 import { computed, ref, type Ref, shallowRef, type ShallowRef, watch } from 'vue';
 import { answerAlways } from './fake-engine.fixture';

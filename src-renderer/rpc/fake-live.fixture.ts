@@ -1,5 +1,5 @@
 import type { AsyncIteratorClass } from '@orpc/client';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { beforeEach, type Mock } from 'vitest';
 import { computed, ref, type Ref, shallowRef, type ShallowRef } from 'vue';
 import { answerStream, useOpened } from './fake-stream.fixture';

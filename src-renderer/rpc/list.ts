@@ -1,5 +1,5 @@
-import { type ListSignal, MAX_ROWS } from '@shared/contract/base';
-import type { FailureValue } from '@shared/contract/failures';
+import { type ListSignal, MAX_ROWS } from '@shared/contract/base/procedures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { computed, onScopeDispose, type Ref, shallowRef, watch } from 'vue';
 import { useLiveOf } from './live';
 

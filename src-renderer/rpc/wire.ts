@@ -1,5 +1,5 @@
 import { type Base64, portableBase64 } from '@shared/base64';
-import { wireWith } from '@shared/contract/bytes';
+import { wireWith } from '@shared/contract/base/bytes';
 
 /** Since Chrome 140. */
 interface NativeBytes {

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { expect, test } from 'vitest';
 import { toasts } from '../ui/overlays/toast';
 import { reportUnexpected } from './unexpected';

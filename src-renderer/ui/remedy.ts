@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { onScopeDispose, shallowRef } from 'vue';
 
 /** What the user can do against a failure, as a button beside it. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
-import { failureValue } from './failures';
+import { live, procedure } from './base/procedures';
+import { failureValue } from './base/failures';
 
 export const appInfo = v.object({
   /** Which host serves the window. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
-import { failureValue } from './failures';
+import { live, procedure } from './base/procedures';
+import { failureValue } from './base/failures';
 
 /** The colours of connections, by name; the window defines each for both themes. */
 export const connectionColours = [

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
+import { live, procedure } from './base/procedures';
 import { drillScript, drillSize, expectation, nodeVerbs } from './drill-script';
-import { failureValue } from './failures';
+import { failureValue } from './base/failures';
 import { count, duration } from './moments';
 import { verdict } from './workload';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { list, procedure } from './base';
-import { failureValue } from './failures';
-import { connectionRef } from './connection-ref';
+import { list, procedure } from './base/procedures';
+import { failureValue } from './base/failures';
+import { connectionRef } from './base/connection-ref';
 
 /** The area of the window where an action was done. */
 export const commandAreas = ['members', 'keys', 'watch', 'leases'] as const;

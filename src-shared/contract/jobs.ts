@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
-import { connectionRef } from './connection-ref';
-import { failureValue, type FailureValue } from './failures';
+import { live, procedure } from './base/procedures';
+import { connectionRef } from './base/connection-ref';
+import { failureValue, type FailureValue } from './base/failures';
 import { keysJobs } from './keys';
 import { leasesJobs } from './leases';
 import { toolchainJobs } from './toolchain';

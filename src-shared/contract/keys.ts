@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { list, live, procedure } from './base';
-import { bytes } from './bytes';
-import { failureValue } from './failures';
-import { connectionRef } from './connection-ref';
+import { list, live, procedure } from './base/procedures';
+import { bytes } from './base/bytes';
+import { failureValue } from './base/failures';
+import { connectionRef } from './base/connection-ref';
 
 /** A 64-bit revision, version or count, decimal. */
 const decimal = v.pipe(v.string(), v.digits());

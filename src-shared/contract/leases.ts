@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { list, live, procedure } from './base';
-import { bytes } from './bytes';
-import { failureValue } from './failures';
-import { connectionRef } from './connection-ref';
+import { list, live, procedure } from './base/procedures';
+import { bytes } from './base/bytes';
+import { failureValue } from './base/failures';
+import { connectionRef } from './base/connection-ref';
 
 /** A lease's ID as etcd prints it: lower-case hex without leading zeros. */
 const leaseId = v.pipe(v.string(), v.regex(/^[1-9a-f][0-9a-f]{0,15}$/));

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
-import { failureValue } from './failures';
+import { live, procedure } from './base/procedures';
+import { failureValue } from './base/failures';
 import { lastingFault, linkFault } from './links';
 
 /** Nodes of a cluster, at most: etcd advises seven. */

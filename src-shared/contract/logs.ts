@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { list } from './base';
+import { list } from './base/procedures';
 
 /** zap's levels, lowest first. */
 export const logLevels = ['debug', 'info', 'warn', 'error', 'fatal'] as const;

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { fromText } from '../bytes';
-import { live, procedure } from './base';
-import { connectionRef } from './connection-ref';
-import { failureValue } from './failures';
+import { live, procedure } from './base/procedures';
+import { connectionRef } from './base/connection-ref';
+import { failureValue } from './base/failures';
 import { clientAction, clientRole, pattern, playground } from './playground';
 
 /** Keys and values travel as the escaped text of `toText`, which loses nothing. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
-import { failureValue } from './failures';
+import { live, procedure } from './base/procedures';
+import { failureValue } from './base/failures';
 
 const columnId = v.pipe(v.string(), v.maxLength(40));
 /** What the user changed of the columns of a list, by their IDs. */

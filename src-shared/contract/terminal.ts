@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
-import { bytes } from './bytes';
-import { connectionRef } from './connection-ref';
+import { live, procedure } from './base/procedures';
+import { bytes } from './base/bytes';
+import { connectionRef } from './base/connection-ref';
 
 /** Maximum terminals at once: each is a shell and keeps 1 MiB of its output. */
 export const MAX_TERMINALS = 16;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { list, live, procedure } from './base';
-import { bytes } from './bytes';
-import { connectionRef } from './connection-ref';
+import { list, live, procedure } from './base/procedures';
+import { bytes } from './base/bytes';
+import { connectionRef } from './base/connection-ref';
 import { logLevel } from './logs';
 import { clientSample, count, duration, micros, moment, node, period, term } from './moments';
 import { story } from './stories';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
-import { failureValue } from './failures';
+import { live, procedure } from './base/procedures';
+import { failureValue } from './base/failures';
 
 export const etcdInstall = v.object({
   /** The etcd binary's absolute path, which identifies it. */

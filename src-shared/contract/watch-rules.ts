@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { fromText } from '../bytes';
-import { connectionRef } from './connection-ref';
-import { binaryReason } from './reasons';
+import { connectionRef } from './base/connection-ref';
+import { binaryReason } from './base/reasons';
 
 /** What happened to a key: a PUT of a new key, a PUT of an existing key, or a DELETE. */
 export const keyChanges = ['created', 'modified', 'deleted'] as const;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { live, procedure } from './base';
-import { connectionRef } from './connection-ref';
-import { failureValue } from './failures';
+import { live, procedure } from './base/procedures';
+import { connectionRef } from './base/connection-ref';
+import { failureValue } from './base/failures';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const within = ({ least, most }: Limit) =>

@@ -1,7 +1,7 @@
 import { implement } from '@orpc/server';
 import type { ContractRouterClient } from '@orpc/contract';
-import { procedure } from '@shared/contract/base';
-import { bytes } from '@shared/contract/bytes';
+import { procedure } from '@shared/contract/base/procedures';
+import { bytes } from '@shared/contract/base/bytes';
 import * as v from 'valibot';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ServedRouter } from '../../src-main/areas';

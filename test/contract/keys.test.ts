@@ -1,4 +1,4 @@
-import type { ListSignal } from '@shared/contract/base';
+import type { ListSignal } from '@shared/contract/base/procedures';
 import type { JobsState } from '@shared/contract/jobs';
 import type { KeysStatus, TreeRow, TreeSummary } from '@shared/contract/keys';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

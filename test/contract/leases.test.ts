@@ -1,4 +1,4 @@
-import type { ListSignal } from '@shared/contract/base';
+import type { ListSignal } from '@shared/contract/base/procedures';
 import type { LeaseRow, LeasesQuery, LeasesStatus, LeaseState } from '@shared/contract/leases';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { toText } from '../../src-shared/bytes';

@@ -1,4 +1,4 @@
-import type { ListSignal } from '@shared/contract/base';
+import type { ListSignal } from '@shared/contract/base/procedures';
 import type { WatchesState, WatchRow } from '@shared/contract/watch';
 import { keyChanges, MAX_ALERTS, noCondition } from '@shared/contract/watch-rules';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

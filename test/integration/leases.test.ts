@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { toText } from '../../src-shared/bytes';
 import type { LeaseRow } from '../../src-shared/contract/leases';
-import type { ConnectionRef } from '../../src-shared/contract/connection-ref';
+import type { ConnectionRef } from '../../src-shared/contract/base/connection-ref';
 import type { ListSource } from '../../src-main/base/list';
 import { silentLog } from '../../src-main/base/log';
 import { CommandLog } from '../../src-main/etcdctl/command-log';

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Job } from '@shared/contract/jobs';
 import type { KeyRange } from '@shared/contract/keys';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';

@@ -9,7 +9,7 @@ import type {
   WatchRow,
 } from '@shared/contract/watch';
 import { keyChanges } from '@shared/contract/watch-rules';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import * as v from 'valibot';
 import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../src-main/base/lifecycle';

@@ -1,4 +1,4 @@
-import type { FileAction } from '@shared/contract/reasons';
+import type { FileAction } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../failure';
 
 const FULL: ReadonlySet<string> = new Set(['ENOSPC', 'EDQUOT', 'EFBIG']);

@@ -1,5 +1,5 @@
 import type { DrillNote, DrillProblem } from '@shared/contract/drills';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { Span } from '@shared/contract/timeline';
 import { notes } from '@shared/story/en-notes';
 import { wording } from './en-story';

@@ -1,4 +1,4 @@
-import type { FileAction } from '@shared/contract/reasons';
+import type { FileAction } from '@shared/contract/base/reasons';
 import { drill } from './en-drill';
 
 /** What the system may refuse, as it stands after "may not". */

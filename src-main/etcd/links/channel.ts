@@ -8,7 +8,7 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { create, toBinary } from '@bufbuild/protobuf';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { callFailure, ranOutOfTime, wantsNewToken } from '../failures';

@@ -9,7 +9,7 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
-import type { FailureData } from '@shared/contract/failures';
+import type { FailureData } from '@shared/contract/base/failures';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import type { Live } from '../../base/live';

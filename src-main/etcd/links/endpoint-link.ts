@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { Backoff } from '../../base/pace/backoff';
 import { type Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';

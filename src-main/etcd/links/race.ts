@@ -1,4 +1,4 @@
-import type { SingleFailure } from '@shared/contract/failures';
+import type { SingleFailure } from '@shared/contract/base/failures';
 import { Failure, isFailure } from '../../base/failure';
 import type { EndpointLink } from './endpoint-link';
 

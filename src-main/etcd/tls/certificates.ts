@@ -1,8 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import type { SecureContextOptions } from 'node:tls';
 import * as tls from 'node:tls';
-import type { FailureData } from '@shared/contract/failures';
-import type { PemReason } from '@shared/contract/reasons';
+import type { FailureData } from '@shared/contract/base/failures';
+import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
 

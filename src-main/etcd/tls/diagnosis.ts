@@ -1,8 +1,8 @@
 import { isIP, type Socket } from 'node:net';
 import * as net from 'node:net';
 import * as tls from 'node:tls';
-import type { FailureValue } from '@shared/contract/failures';
-import type { OtherServer } from '@shared/contract/reasons';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { OtherServer } from '@shared/contract/base/reasons';
 import { errorText } from '../../base/failure';
 import { type DialTarget, dialTarget } from '../endpoint';
 import { shown } from '../../base/large-parts';

@@ -1,6 +1,6 @@
 import type { SecureContext, SecureContextOptions } from 'node:tls';
 import { createSecureContext } from 'node:tls';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { Failure } from '../../base/failure';
 import type { Route } from '../route';
 import { type CertificateFiles, commonName, readCertificates, systemCas } from './certificates';

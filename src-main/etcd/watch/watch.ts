@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
 import { causeText, type Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
 import type { Disposable } from '../../base/lifecycle';
 import type { KeyPage } from '../../etcd/calls/key-pages';

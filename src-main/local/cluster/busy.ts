@@ -1,5 +1,5 @@
 import type { Cluster } from '@shared/contract/local';
-import type { BusyAction } from '@shared/contract/reasons';
+import type { BusyAction } from '@shared/contract/base/reasons';
 import { Failure } from '../../base/failure';
 
 type ClusterAction = NonNullable<Cluster['busy']>;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { LeaderChange } from '@shared/contract/local';
 import type { LogRow } from '@shared/contract/logs';
 import type { MemberStatus } from '@shared/contract/members';

@@ -1,4 +1,4 @@
-import type { HostAction } from '@shared/contract/reasons';
+import type { HostAction } from '@shared/contract/base/reasons';
 import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 

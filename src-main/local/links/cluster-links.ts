@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { LastingFault, LinkFault } from '@shared/contract/links';
 import { reachedBy } from '@shared/contract/links';
 import { quorumOf } from '@shared/etcd/quorum';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import type { Reason } from './trouble';
 

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { ClusterNode, NodeState } from '@shared/contract/local';
 import type { MemberRow } from '@shared/contract/members';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';

@@ -1,4 +1,4 @@
-import type { FailureData } from '@shared/contract/failures';
+import type { FailureData } from '@shared/contract/base/failures';
 import type { ClusterTuning } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
 

@@ -1,6 +1,6 @@
 import { toText } from '@shared/bytes';
 import { MAX_PATH } from '@shared/contract/keys';
-import type { BinaryReason } from '@shared/contract/reasons';
+import type { BinaryReason } from '@shared/contract/base/reasons';
 import { type AlertRule, COMMAND_SECONDS } from '@shared/contract/watch-rules';
 import { errorText } from '../../base/failure';
 import { RunError, runProgram } from '../../base/run';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CircleX } from '@lucide/vue';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { errorText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 

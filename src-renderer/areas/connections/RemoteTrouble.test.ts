@@ -1,5 +1,5 @@
 import type { RemoteConnection } from '@shared/contract/connections';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { MembersState } from '@shared/contract/members';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';

@@ -1,5 +1,5 @@
 import type { RemoteConnection } from '@shared/contract/connections';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { describe, expect, it } from 'vitest';
 import { draftOf, emptyForm, fieldOf, formOf, freeName, problemsOf, usesKept, withPasted } from './form';
 

@@ -6,7 +6,7 @@ import {
   type RemoteConnection,
   type TlsOptions,
 } from '@shared/contract/connections';
-import type { FailureCode, FailureValue } from '@shared/contract/failures';
+import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
 import * as v from 'valibot';
 import type { Words } from '../../i18n/text';
 import { formatNumber } from '../../words/format';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 

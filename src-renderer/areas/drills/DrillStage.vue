@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ArrowLeft, ArrowRight, ListChecks } from '@lucide/vue';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { summaryOf } from '@shared/contract/drills';
 import { computed, onScopeDispose, ref, watch, watchEffect } from 'vue';
 import { registerCommands } from '../../actions/commands';

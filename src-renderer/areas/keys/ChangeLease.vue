@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { leaseText } from '@shared/lease-id';
 import { computed, ref, shallowRef, useId, watch } from 'vue';

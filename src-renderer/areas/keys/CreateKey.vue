@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { fromText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { failureSentence } from '../../i18n/failure-text';

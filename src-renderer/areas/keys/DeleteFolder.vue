@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
 import { type Counted, type KeyRange, MAX_CHECKED_KEYS, prefixRemovalScope } from '@shared/contract/keys';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { partsFor, rangeText } from '../../i18n/range-text';
 import { t } from '../../i18n/text';

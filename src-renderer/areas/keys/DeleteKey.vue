@@ -2,7 +2,7 @@
 import { toText } from '@shared/bytes';
 import type { KeyValue } from '@shared/contract/keys';
 import { leaseText } from '@shared/lease-id';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
 import { t } from '../../i18n/text';
 import KeyText from '../../values/KeyText.vue';

@@ -2,7 +2,7 @@
 import { KeyRound } from '@lucide/vue';
 import { bytesEqual, toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, nextTick, useTemplateRef } from 'vue';
 import { t, type TextsIn } from '../../i18n/text';
 import { registerCommands } from '../../actions/commands';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed } from 'vue';
 import ChangeLease from './ChangeLease.vue';
 import CreateKey from './CreateKey.vue';

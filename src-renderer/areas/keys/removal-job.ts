@@ -1,5 +1,5 @@
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { JobOf } from '@shared/contract/jobs';
 import type { Counted, KeyFolder, PrefixRemovalScope } from '@shared/contract/keys';
 import { computed, ref, type Ref, watch } from 'vue';

@@ -2,7 +2,7 @@
 import { toText } from '@shared/bytes';
 import { leaseText } from '@shared/lease-id';
 import type { AttachedKey, AttachedQuery } from '@shared/contract/leases';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';

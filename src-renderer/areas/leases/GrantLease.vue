@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { leaseText } from '@shared/lease-id';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { MAX_TTL } from '@shared/contract/leases';
 import { computed, ref, toRefs, useId, watch } from 'vue';
 import { failureSentence } from '../../i18n/failure-text';

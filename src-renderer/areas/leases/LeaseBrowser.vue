@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { SearchX, Timer } from '@lucide/vue';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { LeaseRow } from '@shared/contract/leases';
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import StoppedCluster from '../../members/StoppedCluster.vue';

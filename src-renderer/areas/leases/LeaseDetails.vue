@@ -2,7 +2,7 @@
 import { leaseText } from '@shared/lease-id';
 import { Copy, HeartPulse, RotateCw, Square, Trash2, X } from '@lucide/vue';
 import type { LeaseRow } from '@shared/contract/leases';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, watch } from 'vue';
 import { t } from '../../i18n/text';
 import type { Actions } from '../../actions/use-actions';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { leaseText } from '@shared/lease-id';
 import { computed } from 'vue';
 import { isSameConnection } from '../../connection/choice';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { leaseText } from '@shared/lease-id';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
 import { t } from '../../i18n/text';
 import { useAttempt } from '../../rpc/attempt';

@@ -1,5 +1,5 @@
 import { MAX_TTL } from '@shared/contract/leases';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { defineKeptForm } from '../../ui/form/kept-form';
 import { type IdForm, type ReadId, readId } from './lease-id';
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Site, SiteState } from '@shared/contract/patterns';
 import type { ClientEvent, PlaygroundState } from '@shared/contract/playground';
 import { computed, ref, watch } from 'vue';

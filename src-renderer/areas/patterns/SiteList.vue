@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { FolderSearch, RefreshCw } from '@lucide/vue';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { patternNames } from '@shared/contract/playground';
 import { computed } from 'vue';
 import { failureSentence } from '../../i18n/failure-text';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Plus, Square } from '@lucide/vue';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Site, SiteState } from '@shared/contract/patterns';
 import { firstClients, type PlaygroundState } from '@shared/contract/playground';
 import { computed } from 'vue';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { EtcdInstall } from '@shared/contract/toolchain';
 import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia } from 'pinia';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ArrowDownToLine, Save } from '@lucide/vue';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiToggle from '../../ui/buttons/UiToggle.vue';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import LaneChart from './chart/LaneChart.vue';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { EventRow, WatchEvent, WatchInfo, WatchMarker, WatchRow } from '@shared/contract/watch';
 import { defaultOptions } from '@shared/contract/watch';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';

@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { describe, expect, it } from 'vitest';
 import { checkStart, mistakeOf, type StartInput } from './start-form';
 

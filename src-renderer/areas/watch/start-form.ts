@@ -1,5 +1,5 @@
 import { fromText } from '@shared/bytes';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { defaultOptions, type WatchFrom, type WatchOptions, type WatchRange } from '@shared/contract/watch';
 import type { TextKey } from '../../i18n/text';
 import { defineKeptForm } from '../../ui/form/kept-form';

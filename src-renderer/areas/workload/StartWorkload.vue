@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { WORKLOAD_PREFIX, workloadLimits } from '@shared/contract/workload';
 import { computed, ref, useId, watch } from 'vue';
 import { useConnection } from '../../connection/current';

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { WorkloadPlan } from '@shared/contract/workload';
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';

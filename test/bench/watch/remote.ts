@@ -1,4 +1,4 @@
-import { MAX_ROWS } from '@shared/contract/base';
+import { MAX_ROWS } from '@shared/contract/base/procedures';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import type { Client } from '../../contract/transports';
 import { TestHome } from '../../support/app/home';

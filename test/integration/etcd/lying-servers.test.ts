@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { afterEach, describe, expect, it } from 'vitest';
 import { type DescMethod, fromBinary } from '@bufbuild/protobuf';
-import type { AnswerReason } from '../../../src-shared/contract/reasons';
+import type { AnswerReason } from '../../../src-shared/contract/base/reasons';
 import { silentLog } from '../../../src-main/base/log';
 import { Cluster } from '../../../src-main/etcd/gen/cluster_pb';
 import { KV, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';

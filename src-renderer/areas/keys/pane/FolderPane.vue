@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChevronsUpDown, Copy, Eye, FolderX, Plus, RefreshCw } from '@lucide/vue';
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Folder, FolderKey, KeyRound } from '@lucide/vue';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { ref, watchEffect } from 'vue';
 import { t } from '../../../i18n/text';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Copy, Save, Undo2 } from '@lucide/vue';
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, ref, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';

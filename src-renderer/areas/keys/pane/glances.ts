@@ -1,5 +1,5 @@
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type KeyGlance, MAX_GLANCES } from '@shared/contract/keys';
 import { onScopeDispose, type ShallowRef, shallowRef, watch } from 'vue';
 import { engine } from '../../../rpc/engine';

@@ -1,6 +1,6 @@
 import { bytesEqual } from '@shared/bytes';
 import type { KeyChange, KeyValue, PutResult } from '@shared/contract/keys';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, type Ref, ref, shallowRef, type ShallowRef, watch } from 'vue';
 import { useLiveOf } from '../../../rpc/live';
 import {

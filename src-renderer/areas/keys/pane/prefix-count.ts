@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Counted, KeyFolder } from '@shared/contract/keys';
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
 import { engine } from '../../../rpc/engine';

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyAsRead } from '@shared/contract/keys';
 import { computed, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
 import { t } from '../../../i18n/text';

@@ -1,7 +1,7 @@
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
-import type { FailureCode } from '@shared/contract/failures';
+import type { FailureCode } from '@shared/contract/base/failures';
 import { readLeaseId } from '@shared/lease-id';
 import { nameOf } from '../../../connection/choice';
 import { failureOf } from '../../../rpc/failure';

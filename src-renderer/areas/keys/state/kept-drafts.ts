@@ -1,5 +1,5 @@
 import { fromText, toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, shallowReactive, watch } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';

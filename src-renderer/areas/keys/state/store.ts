@@ -1,5 +1,5 @@
 import { bytesEqual, fromText, toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { KeyRound, SearchX } from '@lucide/vue';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed, onScopeDispose, useTemplateRef } from 'vue';
 import { useLostQuorum } from '../../../members/lost-quorum';

@@ -1,5 +1,5 @@
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { RemoteConnection } from '@shared/contract/connections';
 import type { KeyValue } from '@shared/contract/keys';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';

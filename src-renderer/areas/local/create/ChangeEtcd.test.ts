@@ -1,4 +1,4 @@
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import { type Cluster, defaultTuning } from '@shared/contract/local';
 import type { EtcdInstall } from '@shared/contract/toolchain';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, useId, watch } from 'vue';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { Cluster } from '@shared/contract/local';
 import { flagsFor } from '@shared/etcd/flags';
 import { updateOf } from '@shared/etcd/versions';

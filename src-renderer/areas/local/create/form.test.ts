@@ -1,5 +1,5 @@
 import { createCluster } from '@shared/contract/local';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { emptyDraft, fieldOf, inputOf, problemsOf, type Draft, type DraftField } from './form';

@@ -1,5 +1,5 @@
 import { clusterName, type ClusterTuning, type CreateCluster } from '@shared/contract/local';
-import type { FailureCode, FailureValue } from '@shared/contract/failures';
+import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
 import * as v from 'valibot';
 import type { Words } from '../../../i18n/text';
 

@@ -1,5 +1,5 @@
 import type { NodeState, Trouble } from '@shared/contract/local';
-import type { FailureValue } from '@shared/contract/failures';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { Named, TextKey, TextsIn, Words } from '../../../i18n/text';
 import { formatClock } from '../../../words/format';
 

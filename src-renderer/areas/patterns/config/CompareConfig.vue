@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { LONGEST_PREFIX, type Site, site } from '@shared/contract/patterns';
 import { isSetting } from '@shared/patterns/config';
 import * as v from 'valibot';

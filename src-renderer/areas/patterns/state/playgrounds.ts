@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ClientAction, ClientRole, Pattern } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
 import { computed, reactive } from 'vue';

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type FoundSite, type Site, site } from '@shared/contract/patterns';
 import { type Pattern, patternNames, PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';

@@ -1,4 +1,4 @@
-import type { ConnectionRef } from '@shared/contract/connection-ref';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { MOST_IMPORTED } from '@shared/contract/timeline';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';

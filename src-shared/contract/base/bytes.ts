@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Base64 } from '../base64';
+import type { Base64 } from '../../base64';
 
 /** Keys and values stay bytes from etcd to the cell that shows them. `toText` of `bytes.ts` converts them to text. */
 export const bytes = v.custom<Uint8Array>((input) => input instanceof Uint8Array);
