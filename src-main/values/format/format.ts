@@ -1,0 +1,51 @@
+import { type Language, MAX_DECODED, type ValueFact } from '@shared/contract/values';
+
+/** The protobuf message that the user has bound to a key. Plain data, because it travels to the thread. */
+export interface BoundMessage {
+  /** The same for the same `set`, so that what is built from it can be kept. */
+  readonly id: string;
+  /** A FileDescriptorSet. */
+  readonly set: Uint8Array;
+  readonly type: string;
+}
+
+/** What a format knows beside the bytes. */
+export interface Context {
+  readonly message: BoundMessage | null;
+}
+
+/** One row of the table of formats. Its functions are pure, and throw for what they cannot take. */
+export interface Format {
+  /** The language of what it decodes to; null when that can be any bytes. */
+  readonly language: Language | null;
+  /** Whether many encodings stand for the same content, so that another one loses nothing. */
+  readonly compresses?: true;
+  /**
+   * A quick look. `certain`: it says so itself, by a magic number for example. `likely`: it is taken if all of it decodes.
+   * `possible`: it is only offered, if all of it decodes.
+   */
+  detect(value: Buffer, context: Context): 'certain' | 'likely' | 'possible' | null;
+  decode(value: Buffer, context: Context): Buffer;
+  /** `before` is what was decoded, for what the content does not say. Absent when the format is only read. */
+  encode?(content: Buffer, before: Buffer, context: Context): Buffer;
+  /** Cheaper than `decode`, and works where that does not. */
+  fact?(value: Buffer, context: Context): ValueFact | null;
+}
+
+/** An edit that cannot be encoded. `at` counts UTF-16 units of its text; `detail` names a field, or quotes a parser. */
+export class Misfit extends Error {
+  constructor(
+    readonly at: number | null = null,
+    readonly detail: string | null = null,
+  ) {
+    super(detail ?? undefined);
+  }
+}
+
+/** A value that decodes to more than `MAX_DECODED` bytes. */
+export class TooLarge extends Error {}
+
+/** Throws `TooLarge` for a size beyond the cap. */
+export function checkSize(size: number): void {
+  if (size > MAX_DECODED) throw new TooLarge();
+}

@@ -1,0 +1,106 @@
+import * as v from 'valibot';
+import { bytes } from './base/bytes';
+import { connectionRef } from './base/connection-ref';
+import { procedure } from './base/procedures';
+
+/** What a text is written in. A value in one of these needs no decoding: it is edited as it is stored. */
+export const language = v.picklist(['text', 'json', 'yaml', 'xml', 'toml', 'properties']);
+export type Language = v.InferOutput<typeof language>;
+
+/**
+ * What turns bytes into other bytes, or into a text. `protobuf` has no schema, `message` has the one that is bound to
+ * the key, and `encrypted` is what a Kubernetes API server has encrypted.
+ */
+export const formatName = v.picklist([
+  'kubernetes',
+  'encrypted',
+  'gzip',
+  'zlib',
+  'zstd',
+  'message',
+  'jwt',
+  'base64',
+  'cbor',
+  'msgpack',
+  'protobuf',
+  'time',
+  'number',
+  'uuid',
+  'strings',
+]);
+export type FormatName = v.InferOutput<typeof formatName>;
+
+export const MAX_STEPS = 6;
+/** The formats of a value, from the outside in: `['base64', 'gzip']` is base64 of gzip of something. */
+const steps = v.pipe(v.array(formatName), v.maxLength(MAX_STEPS));
+
+/** The most bytes that a step may make. */
+export const MAX_DECODED = 16 * 2 ** 20;
+
+/** What a value says about itself. A part that it lacks is empty, and each has 253 characters at most. */
+export const valueFact = v.variant('is', [
+  v.object({
+    is: v.literal('object'),
+    apiVersion: v.string(),
+    kind: v.string(),
+    namespace: v.string(),
+    name: v.string(),
+    uid: v.string(),
+  }),
+  v.object({ is: v.literal('encrypted'), provider: v.string(), keyName: v.string() }),
+  v.object({ is: v.literal('message'), type: v.string() }),
+]);
+export type ValueFact = v.InferOutput<typeof valueFact>;
+
+/** What a list shows of a value. */
+export const valuePreview = v.object({
+  steps,
+  /** The start of what it decodes to, on one line, with secrets masked; hex digits when that is no text. */
+  line: v.string(),
+  fact: v.nullable(valueFact),
+});
+export type ValuePreview = v.InferOutput<typeof valuePreview>;
+
+/** Where a text is wrong, in UTF-16 units from 0, and what its parser says; null for what is not known. */
+const mistake = v.object({ at: v.nullable(v.number()), detail: v.nullable(v.string()) });
+export type Mistake = v.InferOutput<typeof mistake>;
+
+/** A value after its steps. */
+export const decodedValue = v.object({
+  steps,
+  /** null without steps: the value is its own content. */
+  content: v.nullable(bytes),
+  /** The language of the content, when the last step has written it. */
+  language: v.nullable(language),
+  fact: v.nullable(valueFact),
+  /** For the value and after each step: the formats that can read it. */
+  choices: v.array(v.array(formatName)),
+  /** The step that should have come next, and why it did not. */
+  stopped: v.nullable(v.object({ format: formatName, why: v.picklist(['malformed', 'too-large']) })),
+});
+export type DecodedValue = v.InferOutput<typeof decodedValue>;
+
+/**
+ * Why a decoded value cannot be edited: the format cannot be written at all, or writing the untouched content does not
+ * give the stored bytes. `recompressed` is the second, for a format that loses nothing by it.
+ */
+const obstacle = v.object({ format: formatName, why: v.picklist(['one-way', 'inexact', 'recompressed']) });
+export type Obstacle = v.InferOutput<typeof obstacle>;
+
+const ofValue = { connection: connectionRef, key: bytes, value: bytes };
+
+/** What values are. No procedure asks the cluster. Each can fail with VALUE_TOO_COMPLEX. */
+export const values = {
+  /** Decodes a value by `steps`. With `further`, it goes on for as long as the format of the result is certain. */
+  decode: procedure.input(v.object({ ...ofValue, steps, further: v.boolean() })).output(decodedValue),
+  /** The rule for saving: null when encoding the untouched content gives exactly the value. Can take seconds. */
+  obstacle: procedure.input(v.object({ ...ofValue, steps })).output(v.nullable(obstacle)),
+  /** The bytes to store for an edit of what `steps` made of `value`. VALUE_READ_ONLY when the rule forbids it. */
+  encode: procedure
+    .input(v.object({ ...ofValue, steps, content: bytes }))
+    .output(v.union([v.object({ value: bytes }), v.object({ mistake })])),
+  /** Validates a text. `formatted` is null when it is invalid, or when formatting changes nothing. */
+  check: procedure
+    .input(v.object({ language, text: v.string() }))
+    .output(v.object({ mistake: v.nullable(mistake), formatted: v.nullable(v.string()) })),
+};
