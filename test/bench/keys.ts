@@ -5,11 +5,13 @@ import { startCluster, type TestCluster } from '../support/etcd/etcd';
 
 /** A single-node cluster that accepts writes as fast as possible, and a client for it. */
 export async function fastCluster(): Promise<{ cluster: TestCluster; client: EtcdClient }> {
-  const cluster = await startCluster({ size: 1, flags: [`--max-txn-ops=${BATCH}`, '--unsafe-no-fsync'] });
+  const cluster = await startCluster({ size: 1, flags: FAST_FLAGS });
   return { cluster, client: new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }) };
 }
 
 const BATCH = 5000;
+/** Large transactions, and room for ten million keys. */
+export const FAST_FLAGS = [`--max-txn-ops=${BATCH}`, `--quota-backend-bytes=${8 * 2 ** 30}`];
 
 /** Keys of 45 bytes in 1,000 folders, as design.md specifies. */
 export function benchKey(n: number): Uint8Array {
