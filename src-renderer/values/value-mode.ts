@@ -1,6 +1,6 @@
 import { toText } from '@shared/bytes';
 import { fromHex, toHex } from './hex-text';
-import { type FormattedJson, formatJson } from '@shared/values/json-text';
+import { type FormattedJson, formatJson } from './json-text';
 
 /** How a value is shown and edited. */
 export type ValueMode = 'text' | 'json' | 'hex';

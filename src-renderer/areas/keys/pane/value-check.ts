@@ -1,7 +1,7 @@
 import { onScopeDispose, type Ref, shallowRef, watch } from 'vue';
 import type { TextKey } from '../../../i18n/text';
 import { fromHex } from '../../../values/hex-text';
-import { formatJson, jsonMistake, placeOf } from '@shared/values/json-text';
+import { formatJson, jsonMistake, placeOf } from '../../../values/json-text';
 import type { ValueMode, ValueText } from '../../../values/value-mode';
 import type { Draft } from '../state/drafts';
 
