@@ -5,7 +5,7 @@
 
 /** The engine's areas: what a user would call a capability. */
 const AREAS =
-  'app|settings|toolchain|local|connections|members|logs|raft|keys|watch|leases|etcdctl|terminal|workload|timeline|patterns|drills|jobs';
+  'app|settings|toolchain|local|connections|members|logs|raft|keys|values|watch|leases|etcdctl|terminal|workload|timeline|patterns|drills|jobs';
 const HOSTS = 'desktop|serve';
 
 /** The window's ground floor: what several areas share, and what knows none of them. */

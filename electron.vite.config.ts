@@ -49,6 +49,7 @@ export default defineConfig({
           preload: resolve('src-main/desktop/preload.ts'),
           links: resolve('src-main/local/links/thread.ts'),
           workload: resolve('src-main/workload/thread.ts'),
+          values: resolve('src-main/values/thread.ts'),
           playground: resolve('src-main/patterns/client/process.ts'),
         },
         output: { format: 'cjs', entryFileNames: '[name].js' },

@@ -16,6 +16,7 @@ import { type Implementer, implementer } from './rpc/implementer';
 import { settingsArea } from './settings/area';
 import { terminalArea } from './terminal/area';
 import { toolchainArea } from './toolchain/area';
+import { valuesArea } from './values/area';
 import { watchArea } from './watch/area';
 import { workloadArea } from './workload/area';
 import { timelineArea } from './timeline/area';
@@ -30,6 +31,7 @@ const areas = {
   members: membersArea,
   logs: logsArea,
   keys: keysArea,
+  values: valuesArea,
   watch: watchArea,
   leases: leasesArea,
   etcdctl: etcdctlArea,

@@ -20,6 +20,7 @@ import type { SettingsStore } from './settings/settings';
 import { Recordings } from './timeline/recordings';
 import { Timelines } from './timeline/timelines';
 import { Toolchain } from './toolchain/toolchain';
+import { Values } from './values/values';
 import { openWorkloads, type Workloads } from './workload/workloads';
 
 export interface GroundOptions {
@@ -43,6 +44,7 @@ export interface Ground extends GroundOptions {
   readonly remotes: RemoteConnections;
   /** Connections to local and remote clusters alike. */
   readonly connections: Connections;
+  readonly values: Values;
   readonly timelines: Timelines;
   readonly recordings: Recordings;
   readonly workloads: Workloads;
@@ -95,6 +97,7 @@ export async function openGround(options: GroundOptions, parts: DisposableStore)
     clusters,
     remotes,
     connections,
+    values: parts.add(new Values({ threads: host.threads, messageOf: () => null })),
     timelines,
     workloads: parts.add(openWorkloads({ ...options, connections, timelines })),
     patterns: parts.add(

@@ -12,6 +12,7 @@ import { patterns } from './patterns';
 import { settings } from './settings';
 import { terminal } from './terminal';
 import { toolchain } from './toolchain';
+import { values } from './values';
 import { watch } from './watch';
 import { workload } from './workload';
 import { timeline } from './timeline';
@@ -26,6 +27,7 @@ export const contract = {
   members,
   logs,
   keys,
+  values,
   watch,
   leases,
   etcdctl,

@@ -75,6 +75,8 @@ export const decodedValue = v.object({
   fact: v.nullable(valueFact),
   /** For the value and after each step: the formats that can read it. */
   choices: v.array(v.array(formatName)),
+  /** What a content of 8 or 16 bytes could be. */
+  readings: v.array(v.object({ format: formatName, text: v.string() })),
   /** The step that should have come next, and why it did not. */
   stopped: v.nullable(v.object({ format: formatName, why: v.picklist(['malformed', 'too-large']) })),
 });
@@ -87,6 +89,16 @@ export type DecodedValue = v.InferOutput<typeof decodedValue>;
 const obstacle = v.object({ format: formatName, why: v.picklist(['one-way', 'inexact', 'recompressed']) });
 export type Obstacle = v.InferOutput<typeof obstacle>;
 
+const encoded = v.union([v.object({ value: bytes }), v.object({ mistake })]);
+export type Encoded = v.InferOutput<typeof encoded>;
+
+/** A window checks JSON itself, at each keystroke. */
+export const checkedLanguage = v.picklist(['yaml', 'xml', 'toml', 'properties']);
+export type CheckedLanguage = v.InferOutput<typeof checkedLanguage>;
+
+const checked = v.object({ mistake: v.nullable(mistake), formatted: v.nullable(v.string()) });
+export type Checked = v.InferOutput<typeof checked>;
+
 const ofValue = { connection: connectionRef, key: bytes, value: bytes };
 
 /** What values are. No procedure asks the cluster. Each can fail with VALUE_TOO_COMPLEX. */
@@ -96,11 +108,7 @@ export const values = {
   /** The rule for saving: null when encoding the untouched content gives exactly the value. Can take seconds. */
   obstacle: procedure.input(v.object({ ...ofValue, steps })).output(v.nullable(obstacle)),
   /** The bytes to store for an edit of what `steps` made of `value`. VALUE_READ_ONLY when the rule forbids it. */
-  encode: procedure
-    .input(v.object({ ...ofValue, steps, content: bytes }))
-    .output(v.union([v.object({ value: bytes }), v.object({ mistake })])),
+  encode: procedure.input(v.object({ ...ofValue, steps, content: bytes })).output(encoded),
   /** Validates a text. `formatted` is null when it is invalid, or when formatting changes nothing. */
-  check: procedure
-    .input(v.object({ language, text: v.string() }))
-    .output(v.object({ mistake: v.nullable(mistake), formatted: v.nullable(v.string()) })),
+  check: procedure.input(v.object({ language: checkedLanguage, text: v.string() })).output(checked),
 };

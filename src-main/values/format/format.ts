@@ -1,4 +1,5 @@
-import { type Language, MAX_DECODED, type ValueFact } from '@shared/contract/values';
+import { type Language, MAX_DECODED, type Mistake, type ValueFact } from '@shared/contract/values';
+import { errorText } from '../../base/failure';
 
 /** The protobuf message that the user has bound to a key. Plain data, because it travels to the thread. */
 export interface BoundMessage {
@@ -48,4 +49,13 @@ export class TooLarge extends Error {}
 /** Throws `TooLarge` for a size beyond the cap. */
 export function checkSize(size: number): void {
   if (size > MAX_DECODED) throw new TooLarge();
+}
+
+/** A parser may quote all of its input. Characters. */
+const LONGEST_DETAIL = 300;
+
+/** What a window is told about anything that a parser or an encoder has thrown. */
+export function mistakeOf(error: unknown): Mistake {
+  const { at, detail } = error instanceof Misfit ? error : { at: null, detail: errorText(error) };
+  return { at, detail: detail ? detail.slice(0, LONGEST_DETAIL) : null };
 }

@@ -264,6 +264,14 @@ export default {
     what: 'The value is {mib} MiB in size, too large to be shown: the limit is {limitMib} MiB.',
     next: 'Read it with etcdctl, and write it to a file.',
   },
+  VALUE_TOO_COMPLEX: {
+    what: 'A value takes too much time or memory to decode.',
+    next: 'Look at it as text or hex, or save it to a file.',
+  },
+  VALUE_READ_ONLY: {
+    what: 'This value cannot be encoded again without changing more than you edited.',
+    next: 'Copy your edit, and change the value as hex or with the program that wrote it.',
+  },
   REQUEST_TOO_LARGE: {
     what: 'The request of {bytes} bytes is larger than the server accepts.',
     next: 'etcd’s limit is 1.5 MiB unless it was started with --max-request-bytes. Write less at once.',

@@ -291,6 +291,10 @@ const single = {
   ESCAPE_INVALID: v.object({ position: v.number(), found: v.string() }),
   /** A value is larger than what a window shows. Nothing was written. */
   VALUE_TOO_LARGE: v.object({ mib: v.number(), limitMib: v.number() }),
+  /** Decoding or checking values ran out of time or memory. */
+  VALUE_TOO_COMPLEX: v.object({}),
+  /** An edit cannot be encoded without changing more than was edited. Nothing was written. */
+  VALUE_READ_ONLY: v.object({}),
   /** The request is larger than the server accepts. Bytes. */
   REQUEST_TOO_LARGE: v.object({ bytes: v.number() }),
   /** A transaction has more operations than the server accepts. */

@@ -1,0 +1,36 @@
+import type { Encoded, Obstacle } from '@shared/contract/values';
+import { type Context, Misfit, mistakeOf } from '../format/format';
+import type { Step, Unwrapped } from './steps';
+
+/** The one rule for saving: each step must give back its bytes from what it made of them. null when all do. */
+export function obstacleOf({ steps, stopped }: Unwrapped, context: Context): Obstacle | null {
+  if (stopped) return { format: stopped.format, why: 'inexact' };
+  const all = steps.flatMap((step): Obstacle[] => {
+    if (!step.format.encode) return [{ format: step.name, why: 'one-way' }];
+    if (isExact(step, context)) return [];
+    return [{ format: step.name, why: step.format.compresses ? 'recompressed' : 'inexact' }];
+  });
+  return all.find(({ why }) => why !== 'recompressed') ?? all[0] ?? null;
+}
+
+function isExact({ format, from, to }: Step, context: Context): boolean {
+  try {
+    return format.encode?.(to, from, context).equals(from) === true;
+  } catch {
+    return false;
+  }
+}
+
+/** Encodes an edit from the inside out. A layer that is unchanged is never encoded again. */
+export function wrap(edit: Buffer, { steps }: Unwrapped, context: Context): Encoded {
+  try {
+    const value = steps.reduceRight((content, { format, from, to }) => {
+      if (content.equals(to)) return from;
+      if (!format.encode) throw new Misfit();
+      return format.encode(content, from, context);
+    }, edit);
+    return { value };
+  } catch (error) {
+    return { mistake: mistakeOf(error) };
+  }
+}

@@ -1,0 +1,86 @@
+import {
+  type DecodedValue,
+  type Encoded,
+  type FormatName,
+  formatName,
+  type Obstacle,
+  type ValuePreview,
+} from '@shared/contract/values';
+import type { Context } from '../format/format';
+import { asBuffer, previewOf } from '../format/preview';
+import { check } from '../languages/languages';
+import { obstacleOf, wrap } from './saving';
+import { factOf, stepBy, unwrap } from './steps';
+import { formats } from './table';
+
+/** A value with what is known about its key. */
+export interface Subject extends Context {
+  readonly value: Uint8Array;
+}
+interface Stepped extends Subject {
+  readonly steps: readonly FormatName[];
+}
+
+/** Up to this size a format is tried before it is offered. Bytes. */
+const TRIED = 64 * 1024;
+const READINGS = ['time', 'uuid', 'number'] as const;
+
+const found = (subject: Subject) => unwrap(asBuffer(subject.value), [], true, subject);
+const asked = (subject: Stepped, further = false) =>
+  unwrap(asBuffer(subject.value), subject.steps, further, subject);
+
+function decode(subject: Stepped & { readonly further: boolean }): DecodedValue {
+  const unwrapped = asked(subject, subject.further);
+  const { steps, content, stopped } = unwrapped;
+  const language = steps.at(-1)?.format.language ?? null;
+  const choicesFor = (layer: Buffer) =>
+    formatName.options.filter((name) =>
+      layer.length > TRIED ? formats[name]?.detect(layer, subject) : 'to' in stepBy(name, layer, subject),
+    );
+  const isAsFound = subject.further && subject.steps.length === 0;
+  return {
+    steps: steps.map(({ name }) => name),
+    content: steps.length > 0 ? content : null,
+    language,
+    fact: factOf(isAsFound ? unwrapped : found(subject), subject),
+    choices: [...steps.map(({ from }) => choicesFor(from)), language ? [] : choicesFor(content)],
+    readings: READINGS.flatMap((format) => {
+      const step = stepBy(format, content, subject);
+      return 'to' in step ? { format, text: step.to.toString() } : [];
+    }),
+    stopped,
+  };
+}
+
+function encode(subject: Stepped & { readonly content: Uint8Array }): Encoded | Obstacle {
+  const unwrapped = asked(subject);
+  const obstacle = obstacleOf(unwrapped, subject);
+  if (obstacle && obstacle.why !== 'recompressed') return obstacle;
+  return wrap(asBuffer(subject.content), unwrapped, subject);
+}
+
+function preview(subject: Subject): ValuePreview {
+  const unwrapped = found(subject);
+  const steps = unwrapped.steps.map(({ name }) => name);
+  return previewOf(unwrapped.content, steps, factOf(unwrapped, subject));
+}
+
+/** What the thread of the values does. Each takes and returns plain data. */
+export const tasks = {
+  decode,
+  obstacle: (subject: Stepped) => obstacleOf(asked(subject), subject),
+  encode,
+  check,
+  previews: (subjects: readonly Subject[]) => subjects.map(preview),
+  contents: (subjects: readonly Subject[]): Uint8Array[] => subjects.map((each) => found(each).content),
+};
+
+export type TaskName = keyof typeof tasks;
+export type TaskInput<N extends TaskName> = Parameters<(typeof tasks)[N]>[0];
+export type TaskOutput<N extends TaskName> = ReturnType<(typeof tasks)[N]>;
+
+/** Runs a task by its name. */
+export function runTask<N extends TaskName>(name: N, input: TaskInput<N>): TaskOutput<N> {
+  const byName: { [Name in TaskName]: (input: TaskInput<Name>) => TaskOutput<Name> } = tasks;
+  return byName[name](input);
+}

@@ -1,0 +1,56 @@
+import { isUtf8 } from 'node:buffer';
+import type { FormatName, ValueFact, ValuePreview } from '@shared/contract/values';
+import { CONTROLS } from '@shared/values/plain';
+import { MASK, maskSecrets } from '@shared/values/secrets';
+import * as v from 'valibot';
+
+/** Characters of a preview, and the bytes of one in hex. */
+const [LINE, HEX_BYTES] = [200, 32];
+/** The longest name in Kubernetes. */
+const LONGEST_NAME = 253;
+
+/** The same bytes, not a copy. */
+export const asBuffer = (bytes: Uint8Array): Buffer =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+
+/** The text that some bytes are; null when they are not UTF-8, or have control characters. */
+export function textOf(bytes: Buffer): string | null {
+  const text = isUtf8(bytes) ? bytes.toString() : null;
+  return text === null || CONTROLS.test(text) ? null : text;
+}
+
+const name = v.pipe(v.string(), v.maxLength(LONGEST_NAME));
+const jsonObject = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    apiVersion: name,
+    kind: name,
+    metadata: v.object({ name, namespace: v.optional(name, ''), uid: v.optional(name, '') }),
+  }),
+);
+
+/** The Kubernetes object that some JSON is, as a custom resource is stored; null for anything else. */
+export function objectInJson(content: Buffer): ValueFact | null {
+  if (!content.includes('"apiVersion"')) return null;
+  const { success, output } = v.safeParse(jsonObject, content.toString());
+  return success
+    ? { is: 'object', apiVersion: output.apiVersion, kind: output.kind, ...output.metadata }
+    : null;
+}
+
+/** What a list shows of a value that was decoded to `content`. */
+export function previewOf(content: Buffer, steps: FormatName[], fact: ValueFact | null): ValuePreview {
+  const isSecret = fact?.is === 'object' && fact.kind === 'Secret';
+  return { steps, fact, line: isSecret ? MASK : lineOf(content) };
+}
+
+function lineOf(content: Buffer): string {
+  const text = textOf(content);
+  if (text === null) return content.toString('hex', 0, HEX_BYTES).replace(/..(?!$)/g, '$& ');
+  const start = maskSecrets(text)
+    .trimStart()
+    .slice(0, 8 * LINE);
+  // Copied, because a part of a string keeps all of it in memory.
+  return Buffer.from(start.replace(/\s+/g, ' ').slice(0, LINE).trimEnd()).toString();
+}

@@ -1,0 +1,79 @@
+import { checkSize, Misfit } from '../format/format';
+
+/*
+ * The data of MessagePack and CBOR as JSON. Integers keep all digits, and bytes are `{"$bytes": "<hex>"}`. What else JSON
+ * cannot say is written so that it can be read; the rule for saving then makes the value read-only.
+ */
+
+const DEEPEST = 100;
+const BYTES = '$bytes';
+/** Marks an integer on its way through `JSON.parse`, which would round it. */
+const INTEGER = '\u0000integer';
+
+/** Writes data with two spaces per level. `replace` is asked about each part first, keys included. */
+export function toJson(data: unknown, replace: (part: unknown) => unknown): Buffer {
+  const out: string[] = [];
+  let size = 0;
+  function add(text: string): void {
+    checkSize((size += text.length));
+    out.push(text);
+  }
+  function write(given: unknown, indent: string): void {
+    if (indent.length > 2 * DEEPEST) throw new Misfit();
+    const part = replace(given);
+    if (typeof part !== 'object' || part === null) {
+      add(scalarText(part));
+      return;
+    }
+    const [isList, inner] = [Array.isArray(part), `${indent}  `];
+    let comma = '';
+    add(isList ? '[' : '{');
+    for (const [key, entry] of entriesOf(part)) {
+      add(isList ? comma + inner : `${comma}${inner}${JSON.stringify(String(replace(key)))}: `);
+      write(entry, inner);
+      comma = ',';
+    }
+    add((comma && indent) + (isList ? ']' : '}'));
+  }
+  write(data, '\n');
+  return Buffer.from(out.join(''));
+}
+
+function entriesOf(part: object): Iterable<readonly [unknown, unknown]> {
+  if (part instanceof Uint8Array) return [[BYTES, Buffer.from(part).toString('hex')]];
+  return Array.isArray(part) || part instanceof Map ? part.entries() : Object.entries(part);
+}
+
+function scalarText(part: unknown): string {
+  const isBare = typeof part === 'bigint' || typeof part === 'boolean' || Number.isFinite(part);
+  const text = String(part);
+  return isBare || part === null ? text : JSON.stringify(text);
+}
+
+/** Reads what `toJson` wrote. Integers beyond 32 bits are bigints. `revive` is asked about each part last. */
+export function fromJson(content: Buffer, revive = (part: unknown) => part): unknown {
+  const text = content.toString();
+  // Its error speaks of the text that the user sees.
+  JSON.parse(text);
+  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
+    /^-?\d{10,}$/.test(token) ? JSON.stringify({ [INTEGER]: token }) : token,
+  );
+  return JSON.parse(marked, (name, part: unknown) => {
+    if (name === INTEGER || name === BYTES) return part;
+    if (!(part instanceof Object)) return revive(part);
+    if (INTEGER in part) return integerOf(String(part[INTEGER]), text);
+    return BYTES in part && Object.keys(part).length === 1 ? bytesOf(String(part[BYTES])) : revive(part);
+  });
+}
+
+function integerOf(digits: string, text: string): number | bigint {
+  const integer = BigInt(digits);
+  if (integer < -(2n ** 63n) || integer >= 2n ** 64n) throw new Misfit(text.indexOf(digits), digits);
+  return integer < -(2n ** 31n) || integer >= 2n ** 32n ? integer : Number(integer);
+}
+
+function bytesOf(hex: string): Uint8Array {
+  const bytes = Buffer.from(hex, 'hex');
+  if (2 * bytes.length !== hex.length) throw new Misfit(null, BYTES);
+  return new Uint8Array(bytes);
+}

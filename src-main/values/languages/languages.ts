@@ -1,0 +1,58 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Checked, CheckedLanguage } from '@shared/contract/values';
+import { parse as parseToml, TomlError } from 'smol-toml';
+import { parseAllDocuments } from 'yaml';
+import { Misfit, mistakeOf } from '../format/format';
+import { formatXml } from './xml';
+
+/** Each formats a text without changing what it means, keeps its comments, and throws when it is invalid. */
+const languages: Record<CheckedLanguage, (text: string) => string> = {
+  yaml: formatYaml,
+  xml: formatXml,
+  toml: formatToml,
+  properties: formatProperties,
+};
+
+/** Validates a text, and formats it with the line ends that it has. YAML takes about two seconds for a megabyte. */
+export function check({ language, text }: { language: CheckedLanguage; text: string }): Checked {
+  if (text.trim() === '') return { mistake: null, formatted: null };
+  try {
+    const formatted = languages[language](text).replace(/\r?\n/g, text.includes('\r\n') ? '\r\n' : '\n');
+    return { mistake: null, formatted: formatted.trimEnd() === text.trimEnd() ? null : formatted };
+  } catch (error) {
+    return { mistake: mistakeOf(error), formatted: null };
+  }
+}
+
+function formatYaml(text: string): string {
+  // In this schema every scalar is a string, so `010` and `1.0` are written as they were read.
+  const documents = parseAllDocuments(text, { schema: 'failsafe', prettyErrors: false });
+  const [error] = documents.flatMap(({ errors }) => errors);
+  if (error) throw new Misfit(error.pos[0], error.message);
+  const options = { lineWidth: 0, flowCollectionPadding: false };
+  return documents.map((document) => document.toString(options)).join('') || text;
+}
+
+function formatToml(text: string): string {
+  const data = tomlData(text);
+  const formatted = text.replace(/^[ \t]*([\w.-]+)[ \t]*=[ \t]*/gm, '$1 = ');
+  // A line of a long string can look like an entry.
+  return isDeepStrictEqual(tomlData(formatted), data) ? formatted : text;
+}
+
+function tomlData(text: string): unknown {
+  try {
+    return parseToml(text, { integersAsBigInt: true });
+  } catch (error) {
+    if (!(error instanceof TomlError)) throw error;
+    const before = text.split('\n', error.line - 1).reduce((sum, line) => sum + line.length + 1, 0);
+    throw new Misfit(before + error.column - 1, /: (.*)/.exec(error.message)?.[1]);
+  }
+}
+
+/** Java's properties. Only a broken `\u` makes them invalid. */
+function formatProperties(text: string): string {
+  for (const { 0: found, index } of text.matchAll(/^[ \t]*[#!].*|\\u[\da-fA-F]{4}|\\[^]/gm))
+    if (found === '\\u') throw new Misfit(index, text.slice(index, index + 6));
+  return text.replace(/(?<!\\\r?\n)^[ \t]*([\w.-]+)[ \t]*=[ \t]*/gm, '$1=');
+}

@@ -1,0 +1,127 @@
+import { isUtf8 } from 'node:buffer';
+import { join } from 'node:path';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import {
+  type Checked,
+  type DecodedValue,
+  type Encoded,
+  type FormatName,
+  MAX_DECODED,
+  type Obstacle,
+  type ValuePreview,
+} from '@shared/contract/values';
+import { isPlainText } from '@shared/values/plain';
+import { Failure } from '../base/failure';
+import type { Subject, TaskInput } from './decoding/tasks';
+import type { BoundMessage } from './format/format';
+import { asBuffer, objectInJson, previewOf } from './format/preview';
+import { TaskThread } from './task-thread';
+
+interface Pair {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+}
+interface Asked extends Pair {
+  readonly connection: ConnectionRef;
+  readonly steps: readonly FormatName[];
+}
+
+export interface ValuesOptions {
+  /** The folder of the built threads; null for tests. */
+  readonly threads: string | null;
+  readonly messageOf: (connection: ConnectionRef, key: Uint8Array) => BoundMessage | null;
+}
+
+/** A larger value is looked at in a thread even if it is plain text. Bytes. */
+const SMALL = 64 * 1024;
+/** The values of one task: each may decode to `MAX_DECODED`. */
+const BATCH = 16;
+
+/**
+ * Says what values are. No decoder runs in the main thread, because a few hundred bytes can inflate to megabytes. Lists
+ * have a thread of their own, so that a search does not hold up the open key. All calls can fail with VALUE_TOO_COMPLEX.
+ */
+export class Values {
+  readonly #editor: TaskThread;
+  readonly #lists: TaskThread;
+  readonly #messageOf: ValuesOptions['messageOf'];
+
+  constructor({ threads, messageOf }: ValuesOptions) {
+    const file = threads === null ? null : join(threads, 'values.js');
+    this.#editor = new TaskThread(file);
+    this.#lists = new TaskThread(file);
+    this.#messageOf = messageOf;
+  }
+
+  /** See `values.decode` of the contract, and so for the next three. */
+  decode(asked: Asked & { readonly further: boolean }, signal?: AbortSignal): Promise<DecodedValue> {
+    return this.#editor.run('decode', this.#subject(asked), signal);
+  }
+
+  obstacle(asked: Asked, signal?: AbortSignal): Promise<Obstacle | null> {
+    return this.#editor.run('obstacle', this.#subject(asked), signal);
+  }
+
+  async encode(asked: Asked & { readonly content: Uint8Array }, signal?: AbortSignal): Promise<Encoded> {
+    const result = await this.#editor.run('encode', this.#subject(asked), signal);
+    if ('why' in result) throw new Failure('VALUE_READ_ONLY', {});
+    return result;
+  }
+
+  check(asked: TaskInput<'check'>, signal?: AbortSignal): Promise<Checked> {
+    return this.#editor.run('check', asked, signal);
+  }
+
+  /** What each value surely decodes to, or the value itself. Secrets are not masked. At most 256 MiB in all. */
+  contents(connection: ConnectionRef, pairs: readonly Pair[], signal?: AbortSignal): Promise<Uint8Array[]> {
+    let size = 0;
+    const decoded = async (batch: readonly Subject[]) => {
+      const contents = await this.#lists.run('contents', batch, signal);
+      for (const { length } of contents) size += length;
+      if (size > BATCH * MAX_DECODED) throw new Failure('VALUE_TOO_COMPLEX', {});
+      return contents;
+    };
+    return this.#each<Uint8Array>(connection, pairs, (value) => value, decoded);
+  }
+
+  /** What a list shows of each value. */
+  previews(connection: ConnectionRef, pairs: readonly Pair[], signal?: AbortSignal): Promise<ValuePreview[]> {
+    return this.#each(
+      connection,
+      pairs,
+      (value) => previewOf(value, [], objectInJson(value)),
+      (batch) => this.#lists.run('previews', batch, signal),
+    );
+  }
+
+  async #each<T>(
+    connection: ConnectionRef,
+    pairs: readonly Pair[],
+    ofPlain: (value: Buffer) => T,
+    ofOthers: (batch: readonly Subject[]) => Promise<T[]>,
+  ): Promise<T[]> {
+    const results = new Array<T>(pairs.length);
+    const others: (Subject & { readonly at: number })[] = [];
+    for (const [at, pair] of pairs.entries()) {
+      const [value, message] = [asBuffer(pair.value), this.#messageOf(connection, pair.key)];
+      const isPlain = !message && value.length <= SMALL && isUtf8(value) && isPlainText(value.toString());
+      if (isPlain) results[at] = ofPlain(value);
+      // A view would take its whole page to the thread.
+      else others.push({ at, message, value: new Uint8Array(value) });
+    }
+    for (let from = 0; from < others.length; from += BATCH) {
+      const batch = others.slice(from, from + BATCH);
+      const answers = await ofOthers(batch);
+      for (const [index, { at }] of batch.entries()) if (answers[index]) results[at] = answers[index];
+    }
+    return results;
+  }
+
+  #subject<A extends Asked>(asked: A): A & Subject {
+    return { ...asked, message: this.#messageOf(asked.connection, asked.key) };
+  }
+
+  async dispose(): Promise<void> {
+    await Promise.all([this.#editor.dispose(), this.#lists.dispose()]);
+  }
+}

@@ -1,0 +1,11 @@
+/** Control characters that do not occur in text; tabs and line ends are fine. */
+export const CONTROLS = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f]/;
+
+/** A shorter word is not taken for base64 or a token unless the user asks. Characters. */
+export const SHORTEST_ENCODED = 16;
+
+/** Whether a text is surely just that, so that nobody needs to wait for the table of formats. */
+export function isPlainText(text: string): boolean {
+  if (CONTROLS.test(text) || text.startsWith('k8s:enc:')) return false;
+  return text.length < SHORTEST_ENCODED || /[^\w+/=.\r\n-]/.test(text);
+}
