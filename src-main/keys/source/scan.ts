@@ -1,0 +1,89 @@
+import type { KeyRange } from '@shared/contract/keys';
+import { isFailure } from '../../base/failure';
+import { range } from '../../etcd/calls/kv';
+import type { KeyValue } from '../../etcd/gen/mvcc_pb';
+import type { EtcdClient } from '../../etcd/links/client';
+import { endOf, nextKey } from '../../etcd/ranges';
+import { allKeys, END } from './source';
+
+/** Some keys of a scan, in etcd's byte order. */
+export interface ScanPage {
+  /** The revision of the whole scan. */
+  readonly revision: bigint;
+  /** May be empty. Bytes are views on the answer: copy what you keep. */
+  readonly kvs: readonly KeyValue[];
+}
+
+export interface ScanOptions {
+  readonly signal: AbortSignal;
+  /** The newest when omitted. */
+  readonly revision?: bigint;
+  /**
+   * The known keys, which tell where a page should end. etcd walks the whole range of a request, whatever its limit, so
+   * without them the time grows with the square of the keys. They may be incomplete or out of date.
+   */
+  readonly index?: { rank(key: Uint8Array): number; at(ordinal: number): Uint8Array };
+}
+
+/** etcd limits a page by its keys alone. So pages start small, and grow while they stay below `PAGE_BYTES`. */
+const FIRST_KEYS = 16;
+const MOST_KEYS = 1000;
+const GROWTH = 4;
+const PAGE_BYTES = 4 * 2 ** 20;
+const PAGE_DEADLINE_MS = 30_000;
+
+/**
+ * Reads the keys of ranges (merged, in order) with their values and leases, all at one revision. Holds one page at a
+ * time, and asks for the next when the caller does. PERMISSION_DENIED; REVISION_COMPACTED, also between two pages.
+ */
+export async function* scan(
+  client: EtcdClient,
+  ranges: readonly KeyRange[],
+  { signal, index, revision = 0n }: ScanOptions,
+): AsyncGenerator<ScanPage, void, void> {
+  let limit = FIRST_KEYS;
+  for (const whole of ranges) {
+    const end = endOf(whole);
+    let key: Uint8Array | null = whole.key.length > 0 ? whole.key : allKeys.key;
+    while (key) {
+      signal.throwIfAborted();
+      const stop: Uint8Array | null = before(end, index?.at(index.rank(key) + limit));
+      const rangeEnd = whole.rangeEnd.length === 0 ? whole.rangeEnd : (stop ?? end ?? END);
+      const page = await onePage(client, { key, rangeEnd, revision, limit: BigInt(limit) }, signal);
+      if (!page) {
+        limit = 1;
+        continue;
+      }
+      revision ||= page.header?.revision ?? 0n;
+      const last: KeyValue | undefined = page.kvs.at(-1);
+      key = page.more && last ? nextKey(last.key) : stop;
+      if (last) limit = limitAfter(page.kvs, limit);
+      yield { revision, kvs: page.kvs };
+    }
+  }
+}
+
+/** `key`, if it is a key before `end`. */
+function before(end: Uint8Array | null, key: Uint8Array | undefined): Uint8Array | null {
+  return key?.length && (end === null || Buffer.compare(key, end) < 0) ? key : null;
+}
+
+function limitAfter(kvs: readonly KeyValue[], limit: number): number {
+  const bytes = kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
+  return Math.min(Math.ceil((kvs.length * PAGE_BYTES) / bytes), limit * GROWTH, MOST_KEYS);
+}
+
+/** null when the page is too large, and a page of fewer keys may fit. */
+async function onePage(
+  client: EtcdClient,
+  request: KeyRange & { readonly revision: bigint; readonly limit: bigint },
+  signal: AbortSignal,
+) {
+  try {
+    return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS });
+  } catch (error) {
+    const code = isFailure(error) ? error.code : null;
+    if (request.limit > 1n && (code === 'ANSWER_TOO_LARGE' || code === 'DEADLINE_EXCEEDED')) return null;
+    throw error;
+  }
+}
