@@ -7,12 +7,14 @@ import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
 import { Keys } from './keys';
+import { searchRouter } from './search-router';
 import { Trees } from './trees';
 
 export function keysRouter(os: Implementer['keys'], keys: Keys) {
   const trees = new Trees();
   const views = new ListViews<TreeRow>();
   return {
+    search: searchRouter(os.search, keys),
     status: os.status.handler(({ input, signal }) => {
       const lent = keys.use(input.connection);
       return serveLive(lent.value.status, signal, lent);

@@ -84,6 +84,9 @@ export function answerAlways(procedure: unknown, answer: Answer): void {
   answers.set(procedure, answer);
 }
 
+// Every field for a key asks for completions, and works without them.
+answerAlways(fakeEngine.keys.search.complete, () => new Promise(() => undefined));
+
 beforeEach(() => {
   for (const spy of spies) spy.mockReset();
   fakeInfo.value = null;

@@ -3,6 +3,7 @@ import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
+import { search } from './search';
 
 /** A 64-bit revision, version or count, decimal. */
 const decimal = v.pipe(v.string(), v.digits());
@@ -286,6 +287,7 @@ export type KeyChange = v.InferOutput<typeof keyChange>;
  * disposed of a minute after its last use.
  */
 export const keys = {
+  search,
   status: live(v.object({ connection: connectionRef }), keysStatus),
   /** Lists all keys again, including the ranges that the user may read. */
   reload: procedure.input(v.object({ connection: connectionRef })).output(v.void()),

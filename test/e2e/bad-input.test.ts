@@ -91,7 +91,7 @@ describe('bad input', () => {
     await watch.type({ revision: '2' });
     await watch.submit();
     await watch.saying('Revision to start from', 'has been compacted').waitFor();
-    expect(await app.page.getByRole('textbox', { name: 'Prefix to watch' }).inputValue()).toBe('/a');
+    expect(await app.page.getByRole('combobox', { name: 'Prefix to watch' }).inputValue()).toBe('/a');
     expect(await app.page.getByRole('tablist', { name: 'Watches' }).count()).toBe(0);
     await watch.type({ revision: '3' });
     await watch.submit();

@@ -221,7 +221,7 @@ describe('a connection made in the window', () => {
     const dialog = await keys.openNew({ key: '/bob/two', value: 'not hers' });
     await keys.submitNew();
     await keys.newSaying('Key', 'User “alice” is not allowed to').waitFor();
-    expect(await dialog.getByRole('textbox', { name: 'Key', exact: true }).inputValue()).toBe('/bob/two');
+    expect(await dialog.getByRole('combobox', { name: 'Key', exact: true }).inputValue()).toBe('/bob/two');
     await keys.typeNew({ key: '/alice/two' });
     await keys.submitNew();
     await dialog.waitFor({ state: 'detached' });

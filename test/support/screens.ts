@@ -153,7 +153,7 @@ export const screens: readonly Screen[] = [
       await button(page, 'Discard').click();
       await page.getByRole('button', { name: 'New key…' }).first().click();
       const dialog = page.getByRole('dialog');
-      await dialog.getByRole('textbox', { name: 'Key', exact: true }).fill('/app/\\xZZ');
+      await dialog.getByRole('combobox', { name: 'Key', exact: true }).fill('/app/\\xZZ');
       await dialog.getByRole('button', { name: 'Create', exact: true }).click();
     },
   },

@@ -4,6 +4,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { failureSentence } from '../../i18n/failure-text';
+import KeyInput from '../../connection/KeyInput.vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiBanner from '../../ui/UiBanner.vue';
@@ -11,7 +12,6 @@ import UiDialog from '../../ui/overlays/UiDialog.vue';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiField from '../../ui/form/UiField.vue';
-import UiTextInput from '../../ui/form/UiTextInput.vue';
 import { announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 import {
@@ -215,7 +215,13 @@ function openExisting(key: Uint8Array): void {
         :hint="t('keys.create.keyHint')"
         :error="errors.key"
       >
-        <UiTextInput ref="keyField" v-bind="field" v-model="input.key" mono :select-from="start.nameAt" />
+        <KeyInput
+          ref="keyField"
+          v-bind="field"
+          v-model="input.key"
+          :connection="connection"
+          :select-from="start.nameAt"
+        />
       </UiField>
       <UiBanner
         v-if="isDoubted"

@@ -4,11 +4,11 @@ import { LONGEST_PREFIX, site } from '@shared/contract/patterns';
 import { patternNames } from '@shared/contract/playground';
 import * as v from 'valibot';
 import { computed, ref, watch } from 'vue';
+import KeyInput from '../../connection/KeyInput.vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiSelect from '../../ui/form/UiSelect.vue';
-import UiTextInput from '../../ui/form/UiTextInput.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../ui/overlays/UiDialogCancel.vue';
 import { useSites } from './state/sites';
@@ -47,7 +47,7 @@ function submit(): void {
         :hint="t(isQueue ? 'patterns.open.queueHint' : 'patterns.open.hint')"
         :error="isBad ? t('patterns.open.bad', { most: LONGEST_PREFIX }) : null"
       >
-        <UiTextInput v-model="prefix" v-bind="field" mono />
+        <KeyInput v-model="prefix" v-bind="field" :connection="connection" />
       </UiField>
       <UiField v-slot="{ id }" :label="t('patterns.open.pattern')">
         <UiSelect :id="id" v-model="pattern" :options="options" :label="t('patterns.open.pattern')" />

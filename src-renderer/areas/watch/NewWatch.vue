@@ -4,6 +4,7 @@ import { computed, ref, toRefs, useId, watch } from 'vue';
 import { defaultOptions, MAX_WATCHES, type WatchFrom, type WatchRange } from '@shared/contract/watch';
 import { failureSentence } from '../../i18n/failure-text';
 import { partsFor } from '../../i18n/range-text';
+import KeyInput from '../../connection/KeyInput.vue';
 import { t } from '../../i18n/text';
 import { failureOf } from '../../rpc/failure';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -114,10 +115,10 @@ async function start(ranges: readonly WatchRange[], at: WatchFrom): Promise<void
     >
       <UiSegmented v-bind="kinds" :label="t('watch.start.what')" />
       <UiField v-if="kind !== 'all'" v-slot="field" :label="t(`watch.start.keys.${kind}`)" :error="keyError">
-        <UiTextInput
+        <KeyInput
           v-bind="field"
           v-model="key"
-          mono
+          :connection="watches.connection"
           :placeholder="t(kind === 'key' ? 'watch.start.keyHint' : 'watch.start.prefixHint')"
         />
       </UiField>
@@ -129,7 +130,7 @@ async function start(ranges: readonly WatchRange[], at: WatchFrom): Promise<void
         :hint="t('watch.start.endText')"
         :error="sentence('end')"
       >
-        <UiTextInput v-bind="field" v-model="end" mono />
+        <KeyInput v-bind="field" v-model="end" :connection="watches.connection" />
       </UiField>
       <UiButton v-if="parts.length > 0" class="self-start" :icon="Eye" :busy="busy" @click="startParts">
         {{ t('watch.start.parts', { n: formatNumber(parts.length) }, parts.length) }}

@@ -12,6 +12,7 @@ import members from './members';
 import patterns from './patterns';
 import playground from './playground';
 import reasons from './reasons';
+import search from './keys/search';
 import settings from './settings';
 import shell from './shell';
 import terminal from './terminal';
@@ -40,6 +41,7 @@ export const texts = {
   logs,
   keys,
   etcdctl,
+  search,
   terminal,
   watch,
   leases,

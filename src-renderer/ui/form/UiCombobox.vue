@@ -10,7 +10,21 @@ import UiTextInput from './UiTextInput.vue';
  * option that the arrows reached. Typing reaches none, so that Enter then submits what was typed: the reason
  * why this is not the combobox of the component library.
  */
-const { options, listLabel, mono, note, placeholder, id, invalid, describedBy } = defineProps<{
+const {
+  options,
+  listLabel,
+  mono,
+  note,
+  placeholder,
+  id,
+  invalid,
+  describedBy,
+  completes,
+  below,
+  label,
+  selectFrom,
+  disabled,
+} = defineProps<{
   /** Those for the text of the last `search`. */
   options: readonly ComboboxOption[];
   /** Accessible name of the list. */
@@ -23,6 +37,16 @@ const { options, listLabel, mono, note, placeholder, id, invalid, describedBy } 
   id?: string | undefined;
   invalid?: boolean | undefined;
   describedBy?: string | undefined;
+  /**
+   * Whether the options only continue the text. The list then shows only while it has any, stays for the next part after
+   * a choice, and leaves Escape to the dialog until the arrows have reached an option.
+   */
+  completes?: boolean | undefined;
+  /** Whether the list opens below the field, where no buttons stand there. */
+  below?: boolean | undefined;
+  label?: string | undefined;
+  selectFrom?: number | undefined;
+  disabled?: boolean | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
@@ -32,9 +56,10 @@ const emit = defineEmits<{
 }>();
 const list = useId();
 const field = useTemplateRef<HTMLElement>('field');
-const input = useTemplateRef<{ readonly focus: () => void }>('input');
+const input = useTemplateRef<{ readonly focus: () => void; readonly select: () => void }>('input');
 
-const open = ref(false);
+const isAsked = ref(false);
+const open = computed(() => isAsked.value && (!completes || options.length > 0));
 const reached = ref<string | null>(null);
 /** The option that the arrows reached, unless it has gone from the list since. */
 const active = computed(() => options.find(({ value }) => value === reached.value)?.value ?? null);
@@ -42,12 +67,12 @@ const parts = computed(() => [
   options.filter(({ pinned }) => !pinned),
   options.filter(({ pinned }) => pinned),
 ]);
-const idOf = (value: string) => `${list}-${value}`;
+const idOf = (value: string) => `${list}-${encodeURIComponent(value)}`;
 
 /** Opens the list with what suits `search`, or closes it. */
 function suggest(search: string | null): void {
-  if (search === null && !open.value) return;
-  open.value = search !== null;
+  if (search === null && !isAsked.value) return;
+  isAsked.value = search !== null;
   reached.value = null;
   emit('search', search);
 }
@@ -56,7 +81,7 @@ function onTyped(typed: string): void {
   suggest(typed);
 }
 function choose(value: string): void {
-  suggest(null);
+  suggest(completes ? value : null);
   emit('choose', value);
 }
 async function onArrow(event: KeyboardEvent): Promise<void> {
@@ -71,15 +96,22 @@ async function onArrow(event: KeyboardEvent): Promise<void> {
     document.getElementById(idOf(active.value))?.scrollIntoView({ block: 'nearest' });
 }
 function onEnter(event: KeyboardEvent): void {
-  if (!open.value || active.value === null) return;
+  if (!open.value || active.value === null) {
+    stepAside();
+    return;
+  }
   event.preventDefault();
   choose(active.value);
+}
+/** Closes unused completions before the key reaches the form or the dialog. */
+function stepAside(): void {
+  if (completes && active.value === null) suggest(null);
 }
 /** A press on the field itself does not close its list. */
 function onOutside(event: Event): void {
   if (event.target instanceof Node && field.value?.contains(event.target)) event.preventDefault();
 }
-defineExpose({ focus: () => input.value?.focus() });
+defineExpose({ focus: () => input.value?.focus(), select: () => input.value?.select() });
 </script>
 
 <template>
@@ -90,33 +122,41 @@ defineExpose({ focus: () => input.value?.focus() });
           :id="id"
           ref="input"
           :model-value="text"
-          class="pr-7"
+          :class="{ 'pr-7': !completes }"
           role="combobox"
           aria-autocomplete="list"
           :aria-expanded="open"
           :aria-controls="open ? list : undefined"
           :aria-activedescendant="active === null ? undefined : idOf(active)"
           :mono="mono"
+          :label="label"
+          :select-from="selectFrom"
+          :disabled="disabled"
           :placeholder="placeholder"
           :invalid="invalid"
           :described-by="describedBy"
           @update:model-value="onTyped"
-          @click="open || suggest('')"
+          @click="open || completes || suggest('')"
           @blur="suggest(null)"
           @keydown.up.down="onArrow"
           @keydown.enter="onEnter"
+          @keydown.esc="stepAside"
         />
-        <span class="pointer-events-none absolute inset-y-0 right-2 flex items-center gap-2">
+        <span
+          v-if="!completes"
+          class="pointer-events-none absolute inset-y-0 right-2 flex items-center gap-2"
+        >
           <slot name="state" />
           <ChevronDown class="size-3.5 text-ink-faint" aria-hidden="true" />
         </span>
       </div>
     </PopoverAnchor>
-    <PopoverPortal>
+    <PopoverPortal v-if="open">
       <!-- Above the field, because buttons that submit a form stand below it. -->
       <PopoverContent
         as-child
-        side="top"
+        :side="below ? 'bottom' : 'top'"
+        :side-flip="!completes"
         :side-offset="4"
         :collision-padding="8"
         @open-auto-focus.prevent
@@ -155,10 +195,12 @@ defineExpose({ focus: () => input.value?.focus() });
                 class="size-3.5 shrink-0 text-ink-muted"
                 aria-hidden="true"
               />
+              <!-- Completions differ at their ends, so a long one is cut at its start. -->
               <span
-                class="min-w-0 flex-1 truncate"
+                class="min-w-0 flex-1 truncate text-left"
                 :class="mono && !option.icon ? 'font-mono text-sm' : ''"
-                >{{ option.label }}</span
+                :dir="completes ? 'rtl' : undefined"
+                ><bdi dir="ltr">{{ option.label }}</bdi></span
               >
               <span v-if="option.hint" class="shrink-0 text-sm text-ink-faint">{{ option.hint }}</span>
             </div>

@@ -139,7 +139,7 @@ it('an edit of a named prefix survives another area, and does not overwrite some
   await etcdctl('put', '/shop/limit', '10');
   await view.open('Shared configuration');
   await keyboard.command('Open a prefix as a pattern…');
-  await keyboard.fill(app.page.getByRole('textbox', { name: 'Prefix' }), '/shop/');
+  await keyboard.fill(app.page.getByRole('combobox', { name: 'Prefix' }), '/shop/');
   await keyboard.press('Enter');
   await view.setting('limit').fill('20');
   await openArea(app.page, 'Leases');

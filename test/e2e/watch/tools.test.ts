@@ -50,8 +50,8 @@ it('a watch on a range brings the changes of the last minutes', async () => {
   await view.open();
   await button(page, 'New watch…').click();
   for (const name of ['Range', 'Minutes ago']) await page.getByRole('radio', { name }).click();
-  await field('First key').fill('/a');
-  await field('End of the range').fill('/c');
+  await page.getByRole('combobox', { name: 'First key' }).fill('/a');
+  await page.getByRole('combobox', { name: 'End of the range' }).fill('/c');
   await view.submit();
   await view.value('when Quorate first saw this cluster').waitFor();
   await view.untilRows(7);

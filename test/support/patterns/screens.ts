@@ -46,7 +46,7 @@ export const patternScreens: readonly Screen[] = [
   }),
   screen('config-compare', async (view, { page }) => {
     await view.click('Compare…');
-    await page.getByRole('textbox', { name: 'Prefix' }).fill('/shop/config/');
+    await page.getByRole('combobox', { name: 'Prefix' }).fill('/shop/config/');
     await view.click('Compare');
     await view.reads('Welcome');
   }),

@@ -102,12 +102,12 @@ export class KeysView {
   }
 
   newField(label: 'Key' | 'Value' | 'Lease'): Locator {
-    return this.newDialog.getByRole(label === 'Lease' ? 'combobox' : 'textbox', { name: label, exact: true });
+    return this.newDialog.getByRole(label === 'Value' ? 'textbox' : 'combobox', { name: label, exact: true });
   }
 
   /** A field of that dialog, once the message next to it has that text. */
   newSaying(label: 'Key' | 'Value' | 'Lease', text: string): Locator {
-    const role = label === 'Lease' ? 'combobox' : 'textbox';
+    const role = label === 'Value' ? 'textbox' : 'combobox';
     return this.newField(label).and(this.newDialog.getByRole(role, { description: text }));
   }
 

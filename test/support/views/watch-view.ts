@@ -35,7 +35,7 @@ export class WatchView {
     if (!(await this.#form.isVisible())) await this.page.getByRole('button', { name: 'New watch…' }).click();
     if (prefix !== undefined) {
       await this.#form.getByRole('radio', { name: 'Prefix' }).click();
-      await this.#form.getByRole('textbox', { name: 'Prefix to watch' }).fill(prefix);
+      await this.#form.getByRole('combobox', { name: 'Prefix to watch' }).fill(prefix);
     }
     if (revision !== undefined) {
       await this.#form.getByRole('radio', { name: 'Revision' }).click();
@@ -49,7 +49,10 @@ export class WatchView {
 
   /** A field of the form, once the message next to it has that text. */
   saying(name: 'Prefix to watch' | 'Revision to start from', text: string): Locator {
-    return this.#form.getByRole('textbox', { name, description: text });
+    return this.#form.getByRole(name === 'Prefix to watch' ? 'combobox' : 'textbox', {
+      name,
+      description: text,
+    });
   }
 
   get #rows(): Locator {

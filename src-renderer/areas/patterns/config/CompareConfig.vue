@@ -6,13 +6,13 @@ import * as v from 'valibot';
 import { computed, ref, shallowRef } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
+import KeyInput from '../../../connection/KeyInput.vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { useLiveOf } from '../../../rpc/live';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
-import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { compareTexts } from '../../../words/format';
@@ -30,6 +30,9 @@ const cluster = ref(connection.ref ? nameOf(connection.ref) : '');
 const clusters = computed(() =>
   connection.connections.map((each) => ({ value: nameOf(each.ref), label: each.name })),
 );
+const chosen = computed(
+  () => connection.connections.find((each) => nameOf(each.ref) === cluster.value)?.ref ?? null,
+);
 const prefix = ref(editor.prefix);
 const typed = computed((): Site => ({ pattern: 'config', prefix: prefix.value }));
 const mistake = computed(() =>
@@ -38,8 +41,8 @@ const mistake = computed(() =>
 
 const other = shallowRef<{ connection: ConnectionRef; site: Site } | null>(null);
 function compare(): void {
-  const chosen = connection.connections.find((each) => nameOf(each.ref) === cluster.value);
-  other.value = chosen && mistake.value === null ? { connection: chosen.ref, site: typed.value } : null;
+  other.value =
+    chosen.value && mistake.value === null ? { connection: chosen.value, site: typed.value } : null;
 }
 const { state, error } = useLiveOf(
   () => (open.value ? other.value : null),
@@ -63,7 +66,7 @@ const rows = computed(() => {
         <UiSelect :id="id" v-model="cluster" :options="clusters" :label="t('patterns.compare.connection')" />
       </UiField>
       <UiField v-slot="field" :label="t('patterns.open.prefix')" :error="mistake"
-        ><UiTextInput v-model="prefix" v-bind="field" mono
+        ><KeyInput v-model="prefix" v-bind="field" :connection="chosen"
       /></UiField>
       <UiButton type="submit">{{ t('patterns.compare.submit') }}</UiButton>
     </form>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { valueTests } from '@shared/contract/watch-rules';
 import { computed } from 'vue';
+import { useConnection } from '../../../connection/current';
+import KeyInput from '../../../connection/KeyInput.vue';
 import { t } from '../../../i18n/text';
 import { choice } from '../../../ui/form/choice';
 import UiField from '../../../ui/form/UiField.vue';
@@ -10,6 +12,7 @@ import { compares, type ConditionForm, leaseChoices, mistakesOf } from './condit
 
 /** The fields of a condition, for the filter and for an alert. They edit the form in place. The slot stands beside the lease. */
 const form = defineModel<ConditionForm>({ required: true });
+const connection = useConnection();
 const mistakes = computed(() => mistakesOf(form.value));
 const tests = computed(() =>
   choice(form.value, 'test', valueTests, (each) => t(`watch.condition.tests.${each}`)),
@@ -26,7 +29,12 @@ const leases = computed(() =>
     :hint="t('watch.condition.keyText')"
     :error="mistakes.key"
   >
-    <UiTextInput v-bind="field" v-model="form.key" mono :placeholder="t('watch.condition.keyHint')" />
+    <KeyInput
+      v-bind="field"
+      v-model="form.key"
+      :connection="connection.ref"
+      :placeholder="t('watch.condition.keyHint')"
+    />
   </UiField>
   <div class="grid grid-cols-3 items-start gap-2">
     <UiField v-slot="field" :label="t('watch.condition.field')" :error="mistakes.field">
