@@ -5,7 +5,8 @@ import { kills } from './kills';
 import { lag } from './lag';
 import { leases } from './leases';
 import { link } from './link';
-import { list } from './list';
+import { list } from './scale/list';
+import { memory } from './scale/memory';
 import { start } from './start';
 import { timeline } from './timeline';
 import { value } from './value';
@@ -22,6 +23,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   leases,
   link,
   list,
+  memory,
   timeline,
   value,
   'watch.local': watchLocal,

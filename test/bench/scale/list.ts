@@ -1,0 +1,93 @@
+import { monitorEventLoopDelay } from 'node:perf_hooks';
+import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import { median, print, until } from '../measure';
+import { type Filled, KEYS, withFilled } from './filled';
+import { openKeys, SCREEN, WITHIN_MS } from './opened';
+import { otherListers } from './other-listers';
+import { churn, fillWide, WIDE, WIDE_KEYS } from './writes';
+
+const ROUNDS = KEYS > 1_000_000 ? 3 : 5;
+
+/**
+ * Opens a keyspace and measures the time to the first rows and to the complete tree, and the event loop's delay meanwhile.
+ * The floor is one unpaged keys-only Range that is not decoded. Then measures the peers' way, how the tree follows
+ * changes, and how soon a wide folder opens.
+ */
+export function list(): Promise<void> {
+  return withFilled(KEYS, async (filled) => {
+    await listings(filled);
+    const opened = filled.parts.add(openKeys(filled.client));
+    await opened.holds(KEYS);
+    await live(filled, opened);
+    await wide(filled, opened);
+  });
+}
+
+type Opened = ReturnType<typeof openKeys>;
+
+async function listings(filled: Filled): Promise<void> {
+  const other = otherListers(filled);
+  // etcd reads its file into memory and grows its heap at the first listing, whoever asks.
+  await other('bare');
+  const [bare, ours] = [[await other('bare')], [await listing(filled.client)]];
+  while (ours.length < ROUNDS) {
+    bare.push(await other('bare'));
+    ours.push(await listing(filled.client));
+  }
+  const middle = (of: 'ms' | 'p99' | 'max') => ({
+    value: median(ours.map((round) => round[of])),
+    floor: median(bare.map((round) => round[of])),
+    unit: 'ms',
+  });
+  print({ ...middle('ms'), name: `list.first.${KEYS}`, value: median(ours.map(({ firstMs }) => firstMs)) });
+  print({ ...middle('ms'), name: `list.complete.${KEYS}` });
+  print({ ...middle('p99'), name: `list.lag.p99.${KEYS}` });
+  print({ ...middle('max'), name: `list.lag.max.${KEYS}`, value: Math.max(...ours.map(({ max }) => max)) });
+  const peers = await other('peers');
+  print({ ...middle('ms'), name: `list.peers.${peers.keys}`, value: peers.ms });
+}
+
+async function listing(client: EtcdClient) {
+  const stop = stopwatch();
+  const start = performance.now();
+  const { tree, holds, dispose } = openKeys(client);
+  await until(() => tree.rows(0, SCREEN).length > 0 || null, WITHIN_MS, 1);
+  const firstMs = performance.now() - start;
+  await holds(KEYS);
+  const took = stop();
+  await dispose();
+  return { firstMs, ...took };
+}
+
+/** The floor is the rate at which etcd took the writes. */
+async function live({ client }: Filled, { keyspace, holds }: Opened): Promise<void> {
+  const stop = stopwatch();
+  const { changes, revision, ms: writtenMs } = await churn(client, 20_000, 10);
+  await until(() => keyspace.status.value.revision === String(revision) || null, WITHIN_MS, 1);
+  await holds(KEYS);
+  const { ms, p99, max } = stop();
+  const rate = (within: number) => (changes * 1000) / within;
+  print({ name: `list.live.${KEYS}`, value: rate(ms), unit: 'changes/s', floor: rate(writtenMs) });
+  print({ name: `list.live.behind.${KEYS}`, value: ms - writtenMs, unit: 'ms' });
+  print({ name: `list.live.lag.p99.${KEYS}`, value: p99, unit: 'ms' });
+  print({ name: `list.live.lag.max.${KEYS}`, value: max, unit: 'ms' });
+}
+
+async function wide({ client }: Filled, { tree, holds }: Opened): Promise<void> {
+  await fillWide(client);
+  await holds(KEYS + WIDE_KEYS);
+  const [before, start] = [tree.length, performance.now()];
+  tree.toggle(WIDE, true);
+  tree.rows(0, SCREEN);
+  print({ name: `list.folder.${tree.length - before}`, value: performance.now() - start, unit: 'ms' });
+}
+
+/** The result stops it, and tells the time and the event loop's delay in milliseconds. */
+function stopwatch() {
+  const [lag, start] = [monitorEventLoopDelay({ resolution: 1 }), performance.now()];
+  lag.enable();
+  return () => {
+    lag.disable();
+    return { ms: performance.now() - start, p99: lag.percentile(99) / 1e6, max: lag.max / 1e6 };
+  };
+}

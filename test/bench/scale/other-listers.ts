@@ -1,0 +1,28 @@
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import * as v from 'valibot';
+import { grpcOptions } from '../../../src-main/etcd/links/grpc-options';
+import type { Filled } from './filled';
+
+/** Time and lag in milliseconds; how many keys were kept, and in how many bytes. */
+const cost = v.object({
+  ms: v.number(),
+  p99: v.number(),
+  max: v.number(),
+  keys: v.number(),
+  bytes: v.number(),
+});
+
+/** Starts `other-listers.cjs` with the engine's options for gRPC. The result lists all keys in one of its ways. */
+export function otherListers({ cluster, parts }: Filled) {
+  const options = JSON.stringify({ ...grpcOptions, 'grpc.max_receive_message_length': -1 });
+  const { host } = new URL(cluster.node('n1').clientUrl);
+  const child = fork('test/bench/scale/other-listers.cjs', [host, options], { execArgv: ['--expose-gc'] });
+  parts.defer(() => void child.kill('SIGKILL'));
+  const ended = new AbortController();
+  child.once('exit', () => ended.abort());
+  return async (way: 'bare' | 'peers') => {
+    child.send(way);
+    return v.parse(v.tuple([cost]), await once(child, 'message', { signal: ended.signal }))[0];
+  };
+}
