@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { MAX_DELIMITERS } from '../delimiters';
 import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
@@ -92,8 +93,12 @@ export const treeQuery = v.object({
   connection: connectionRef,
   /** A unique name chosen by the window (a UUID), by which other procedures refer to the tree. */
   tree: v.pipe(v.string(), v.minLength(8), v.maxLength(64)),
-  /** What separates the segments of keys: one or several bytes; empty for a flat list. */
-  delimiter: bytes,
+  /** What separates the segments of keys, each of one or several bytes; none for a flat list. */
+  delimiters: v.pipe(v.array(bytes), v.maxLength(MAX_DELIMITERS)),
+  /** Whether a folder that holds nothing but one folder shares its row with it. The row has the path of the last. */
+  joinChains: v.optional(v.boolean(), false),
+  /** Whether 10 comes after 9, in folders where each name that begins with a digit is a number without leading zeros. */
+  byNumber: v.optional(v.boolean(), false),
   /** Shows only keys that contain these bytes, in their folders, which are then open; empty for all keys. */
   filter: bytes,
   /** Whether it finds capitals and small letters alike, of any alphabet; bytes that are no text are found as they are. */
@@ -112,7 +117,7 @@ export type TreeQuery = v.InferOutput<typeof treeQuery>;
 export const MAX_PATH = 4096;
 
 /**
- * A visible row. Rows are in etcd's byte order of `path`. A folder exists because keys begin with its path; etcd
+ * A visible row. Rows are in etcd's byte order of `path`, except for `byNumber`. A folder exists because keys begin with its path; etcd
  * stores nothing for it. Key `a` and folder `a/` are two rows. Key `a/` is the row of folder `a/` ("both").
  */
 export const treeRow = v.object({
@@ -124,9 +129,11 @@ export const treeRow = v.object({
   path: bytes,
   /** Bytes of the key when it is longer than MAX_PATH. */
   size: v.optional(count),
-  /** The last segment, without the delimiter; may be empty (`a//b`). */
+  /** The last segment, without the delimiter; may be empty (`a//b`). Of a joined chain all its segments. */
   label: bytes,
-  /** Folders above it; 0 is the top. */
+  /** The name of a key's folder, where the neighbouring folders have keys of the same name. */
+  within: v.optional(bytes),
+  /** Rows of folders above it; 0 is the top. */
   depth: count,
   /** Keys in it at any depth, including its own key for a "both" (with a filter: those that match); 1 for a key. */
   count,

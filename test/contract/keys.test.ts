@@ -65,7 +65,7 @@ describe.each(transports)('keys over %s', (_name, serve) => {
   ) => client.keys.put({ connection, key, value: text(value), lease: { kind: 'keep' }, guard });
 
   async function openTree(client: Client, tree: string, filter = '') {
-    const query = { connection, tree, delimiter: text('/'), filter: text(filter), expanded: [] };
+    const query = { connection, tree, delimiters: [text('/')], filter: text(filter), expanded: [] };
     const signals: { value: ListSignal | null } = latest(await client.keys.tree.open(query, { signal }));
     const rows = async (): Promise<TreeRow[]> => {
       const view = signals.value?.view ?? '';

@@ -109,7 +109,7 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
         const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
         await live(keyspace);
         expect(listed(keyspace)).toEqual(all.map(hex));
-        const tree = new TreeView(keyspace.keys, { delimiter: text('/'), filter: none, expanded: [] });
+        const tree = new TreeView(keyspace.keys, { delimiters: [text('/')], filter: none, expanded: [] });
         tree.expandAll(null);
         await tree.reveal(all[0] ?? none);
         const shown = tree.rows(0, tree.length).filter((row) => row.kind !== 'folder');
@@ -146,7 +146,7 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
         await deleteRange(client, { ...allKeys });
         for (const one of all) await put(client, { key: one });
         const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
-        const tree = new TreeView(keyspace.keys, { delimiter: text('/'), filter: none, expanded: [] });
+        const tree = new TreeView(keyspace.keys, { delimiters: [text('/')], filter: none, expanded: [] });
         tree.expandAll(null);
         let revision = 0n;
         for (const [kind, one] of edits) {

@@ -4,7 +4,7 @@
  */
 export const CHUNK_KEYS = 256;
 /** A chunk with more bytes takes no further key; a single longer key still gets a chunk of its own. */
-const CHUNK_BYTES = 64 * 1024;
+export const CHUNK_BYTES = 64 * 1024;
 
 /** From about this length on, Node compares keys faster than a loop does: a megabyte in 0.05 ms and not in 1.6. Bytes. */
 const LONG = 100;
@@ -14,13 +14,13 @@ const LONG = 100;
  * object for a key. Positions are `[0, count)`; the caller keeps the order.
  */
 export class Chunk {
-  /** Changes whenever its keys change, or the key before its first; see `KeyIndex`. */
+  /** Changes whenever its keys change, or the key before its first. No two chunks of an index have the same. */
   stamp = 0;
   #count = 0;
   #bytes: Uint8Array;
   #ends: Uint32Array;
 
-  constructor(bytes = new Uint8Array(8192), ends = new Uint32Array(CHUNK_KEYS)) {
+  constructor(bytes: Uint8Array, ends = new Uint32Array(CHUNK_KEYS)) {
     this.#bytes = bytes;
     this.#ends = ends;
   }
@@ -72,7 +72,8 @@ export class Chunk {
   /** Compares the key at `at` with `key`: negative when it comes before, 0 when it is the same. */
   compare(at: number, key: Uint8Array): number {
     if (key.length > LONG) return Buffer.compare(this.view(at), key);
-    const [bytes, start] = [this.#bytes, this.start(at)];
+    const bytes = this.#bytes;
+    const start = this.start(at);
     const length = this.end(at) - start;
     const shared = Math.min(length, key.length);
     for (let i = 0; i < shared; i++) {
@@ -107,7 +108,8 @@ export class Chunk {
   }
 
   insert(at: number, key: Uint8Array): void {
-    const [size, start] = [this.size, this.start(at)];
+    const { size } = this;
+    const start = this.start(at);
     this.#reserve(size + key.length);
     if (start < size) this.#bytes.copyWithin(start + key.length, start, size);
     this.#bytes.set(key, start);
@@ -132,6 +134,7 @@ export class Chunk {
     for (let i = at; i < this.#count; i++) right.#ends[i - at] = this.end(i) - cut;
     right.#count = this.#count - at;
     this.#count = at;
+    this.trim();
     return right;
   }
 
@@ -149,10 +152,10 @@ export class Chunk {
     if (this.size < this.#bytes.length) this.#bytes = this.#bytes.slice(0, this.size);
   }
 
-  /** A quarter more than needed, so that appending stays cheap. */
+  /** A tenth more than needed, so that appending stays cheap. */
   #reserve(size: number): void {
     if (size <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.ceil(size * 1.25));
+    const grown = new Uint8Array(Math.ceil(size * 1.1));
     grown.set(this.#bytes.subarray(0, this.size));
     this.#bytes = grown;
   }

@@ -1,4 +1,7 @@
-import { Chunk, CHUNK_KEYS } from './chunk';
+import { Chunk, CHUNK_BYTES, CHUNK_KEYS } from './chunk';
+
+/** A listing leaves some room in each chunk, or the first new key would split it. */
+const LISTED_KEYS = CHUNK_KEYS - 16;
 
 /**
  * A sorted set for millions of keys, packed in chunks of up to 256, with about 5 bytes a key of overhead. Keys are
@@ -98,7 +101,7 @@ export class KeyIndex {
     }
     chunk.insert(at, key);
     this.#size++;
-    this.#changed(place, chunk);
+    this.#changed(place, chunk, at === chunk.count - 1);
     return true;
   }
 
@@ -110,7 +113,7 @@ export class KeyIndex {
     if (!chunk || at >= chunk.count || chunk.compare(at, key) !== 0) return false;
     chunk.delete(at);
     this.#size--;
-    this.#changed(place, chunk);
+    this.#changed(place, chunk, at === chunk.count);
     if (chunk.count === 0) this.#remove(place);
     else if (!this.#join(place)) this.#join(place - 1);
     return true;
@@ -129,9 +132,10 @@ export class KeyIndex {
 
   #append(key: Uint8Array): void {
     let last = this.#chunks.at(-1);
-    if (!last || last.isFullFor(key.length)) {
+    if (!last || last.count >= LISTED_KEYS || last.isFullFor(key.length)) {
       last?.trim();
-      last = new Chunk();
+      // Neighbours are of similar size.
+      last = new Chunk(new Uint8Array(Math.min(last?.size ?? 0, CHUNK_BYTES)));
       this.#add(this.#chunks.length, last);
     }
     last.insert(last.count, key);
@@ -166,12 +170,11 @@ export class KeyIndex {
     this.#summed = Math.min(this.#summed, place);
   }
 
-  /** The keys of the chunk at `place` changed, so the next chunk has another key before its first. */
-  #changed(place: number, chunk: Chunk | undefined): void {
-    const stamp = ++this.#version;
-    if (chunk) chunk.stamp = stamp;
+  /** The keys of the chunk at `place` changed. If its last one did, the next chunk has another key before its first. */
+  #changed(place: number, chunk: Chunk, atEnd = true): void {
+    chunk.stamp = ++this.#version;
     const next = this.#chunks[place + 1];
-    if (next) next.stamp = stamp;
+    if (next && atEnd) next.stamp = ++this.#version;
     this.#summed = Math.min(this.#summed, place);
   }
 }

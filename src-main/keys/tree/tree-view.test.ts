@@ -43,7 +43,7 @@ function liveKeys(keys: readonly Uint8Array[]): LiveKeys {
 }
 
 async function treeOf(keys: LiveKeys, options: Partial<ConstructorParameters<typeof TreeView>[1]> = {}) {
-  const tree = new TreeView(keys, { delimiter: text('/'), filter: none, expanded: [], ...options });
+  const tree = new TreeView(keys, { delimiters: [text('/')], filter: none, expanded: [], ...options });
   await settled(tree);
   return tree;
 }
@@ -60,7 +60,7 @@ function model(
   by: Uint8Array,
   isOpen: (path: Uint8Array) => boolean,
 ): TreeRow[] {
-  const segments = new Segments(by);
+  const segments = new Segments([by]);
   const rows: TreeRow[] = [];
   const seen = new Set<string>();
   for (const one of keys) {
@@ -97,7 +97,7 @@ const readable = (rows: readonly TreeRow[]) =>
   );
 
 function foldersOf(keys: readonly Uint8Array[], by: Uint8Array): Uint8Array[] {
-  const segments = new Segments(by);
+  const segments = new Segments([by]);
   return [...new Map(keys.flatMap((one) => segments.folders(one)).map((path) => [hex(path), path])).values()];
 }
 
@@ -105,7 +105,7 @@ describe('the tree of keys', () => {
   it('shows every key exactly once and in order when all folders are open', async () => {
     await fc.assert(
       fc.asyncProperty(keySet, delimiter, async (keys, by) => {
-        const tree = await treeOf(liveKeys(keys), { delimiter: by });
+        const tree = await treeOf(liveKeys(keys), { delimiters: [by] });
         tree.expandAll(null);
         const rows = tree.rows(0, tree.length);
         expect(readable(rows)).toEqual(readable(model(keys, by, () => true)));
@@ -120,7 +120,7 @@ describe('the tree of keys', () => {
   it('shows what is in open folders, whichever are open', async () => {
     await fc.assert(
       fc.asyncProperty(keySet, delimiter, fc.infiniteStream(fc.boolean()), async (keys, by, chance) => {
-        const tree = await treeOf(liveKeys(keys), { delimiter: by });
+        const tree = await treeOf(liveKeys(keys), { delimiters: [by] });
         const open = new Set<string>();
         for (const path of foldersOf(keys, by)) if (chance.next().value) open.add(hex(path));
         for (const path of open) tree.toggle(Buffer.from(path, 'hex'), true);
@@ -191,7 +191,7 @@ describe('the tree of keys', () => {
         key.map((k) => k.slice(0, 2)),
         async (keys, later, needle) => {
           const live = liveKeys(keys);
-          const tree = new TreeView(live, { delimiter: text('/'), filter: needle, expanded: [] });
+          const tree = new TreeView(live, { delimiters: [text('/')], filter: needle, expanded: [] });
           for (const one of later) {
             if (live.index.has(one)) live.delete(one);
             else live.insert(one);
@@ -262,7 +262,7 @@ describe('the tree of keys', () => {
   it('reveals any key and any folder at the row that shows it', async () => {
     await fc.assert(
       fc.asyncProperty(keySet, delimiter, fc.boolean(), async (keys, by, allOpen) => {
-        const tree = await treeOf(liveKeys(keys), { delimiter: by });
+        const tree = await treeOf(liveKeys(keys), { delimiters: [by] });
         for (const path of [...keys, ...foldersOf(keys, by)]) {
           if (allOpen) tree.expandAll(null);
           if (allOpen) for (const folder of foldersOf(keys, by)) tree.toggle(folder, false);

@@ -1,28 +1,33 @@
 import { bytesEqual } from '@shared/bytes';
-import { MAX_PATH, type TreeRow, type TreeSummary } from '@shared/contract/keys';
+import type { TreeRow, TreeSummary } from '@shared/contract/keys';
 import type { Disposable } from '../../base/lifecycle';
 import { DisposableStore } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import type { ListSource } from '../../base/list';
 import type { Live } from '../../base/live';
-import { childrenIn, closedShape } from './closed-shape';
 import { KeyIndex } from '../index/key-index';
 import type { LiveKeys } from '../index/live-keys';
 import { prefixOrdinals } from '../index/live-keys';
 import { Matches } from './matches';
 import { caselessNeedle, exactNeedle } from './needle';
-import { openShape } from './open-shape';
-import { Outline } from './outline';
+import { Branch } from './outline/branch';
+import { Layout } from './outline/layout';
+import { Outline } from './outline/outline';
+import { rowAt } from './row';
 import { Segments } from '../index/segments';
-import type { Place, Shape } from './shape';
+import { type Place, Shape } from './shape';
 import { Slices } from '../../base/pace/slices';
 
 /** Maximum folders that "expand all" opens below one folder. */
 const EXPAND_LIMIT = 1000;
 
 export interface TreeOptions {
-  /** One or several bytes; empty for a flat list. */
-  readonly delimiter: Uint8Array;
+  /** Each of one or several bytes; none for a flat list. */
+  readonly delimiters: readonly Uint8Array[];
+  /** Whether a folder that holds nothing but one folder shares its row with it. */
+  readonly joinChains?: boolean;
+  /** Whether list indices are in number order. */
+  readonly byNumber?: boolean;
   /** Shows only keys that contain these bytes; all when empty. */
   readonly filter: Uint8Array;
   /** Whether the filter finds capitals and small letters alike; see `caselessNeedle`. */
@@ -41,7 +46,7 @@ interface Expanded {
 }
 
 /**
- * The visible rows of a key tree, updated live. Folders are computed in slices (0.15 s for a million keys), during
+ * The visible rows of a key tree, updated live. Folders are computed in slices, during
  * which the tree grows; after that a change costs only what it touches. Only folders that were opened or closed
  * have objects. Does not own the keys.
  */
@@ -53,6 +58,7 @@ export class TreeView implements ListSource<TreeRow> {
   readonly #matches: Matches | null;
   readonly #segments: Segments;
   readonly #outline: Outline;
+  readonly #byNumber: boolean;
   readonly #slices: Slices;
   readonly #store = new DisposableStore();
   readonly #listeners = new Listeners();
@@ -68,7 +74,15 @@ export class TreeView implements ListSource<TreeRow> {
 
   constructor(
     source: LiveKeys,
-    { delimiter, filter, ignoreCase, expanded, allExpandedBut = null }: TreeOptions,
+    {
+      delimiters,
+      joinChains,
+      byNumber = false,
+      filter,
+      ignoreCase,
+      expanded,
+      allExpandedBut = null,
+    }: TreeOptions,
   ) {
     this.#source = source;
     const needle = ignoreCase ? caselessNeedle(filter) : exactNeedle(filter);
@@ -76,8 +90,9 @@ export class TreeView implements ListSource<TreeRow> {
       filter.length === 0 ? null : this.#store.add(new Matches(source, needle, () => this.#tell()));
     this.#keys = this.#matches?.hits ?? source;
     this.#openByDefault = this.#matches !== null || allExpandedBut !== null;
-    this.#segments = new Segments(delimiter);
-    this.#outline = new Outline(this.#keys.index, delimiter);
+    this.#segments = new Segments(delimiters);
+    this.#outline = new Outline(this.#keys.index, this.#segments, joinChains);
+    this.#byNumber = byNumber;
     if (!this.#matches) for (const path of allExpandedBut ?? expanded) this.#folders.insert(path);
     this.#slices = this.#store.add(new Slices((deadline) => this.#advance(deadline)));
     this.#store.add(
@@ -122,7 +137,7 @@ export class TreeView implements ListSource<TreeRow> {
   folder(path: Uint8Array): ListSource<TreeRow> {
     const children = () => {
       this.#outline.advance(0);
-      return childrenIn({ outline: this.#outline, segments: this.#segments }, path);
+      return new Layout(new Branch(this.#outline, path), { isOpen: false, byNumber: this.#byNumber });
     };
     const version = () => this.#version;
     return {
@@ -134,9 +149,12 @@ export class TreeView implements ListSource<TreeRow> {
         return version();
       },
       rows: (from, to) => {
-        const { length, placeOf } = children();
-        const count = Math.max(0, Math.min(to, length) - from);
-        return Array.from({ length: count }, (_, at) => this.#rowOf(placeOf(from + at)));
+        const layout = children();
+        const { branch: parent, length } = layout;
+        return Array.from({ length: Math.max(0, Math.min(to, length) - from) }, (_, at) => {
+          const { ordinal } = layout.childAt(from + at);
+          return this.#rowOf({ parent, ordinal, folder: parent.below(ordinal), depth: parent.level });
+        });
       },
       onChange: (listener) => this.onChange(listener),
       dispose: () => undefined,
@@ -146,6 +164,7 @@ export class TreeView implements ListSource<TreeRow> {
   /** Opens or closes a folder. Remembers the state even when the folder does not exist. */
   toggle(path: Uint8Array, expanded: boolean): void {
     this.#setOpen(path, expanded);
+    if (expanded) this.#openChain(path);
     this.#reshape();
   }
 
@@ -175,12 +194,11 @@ export class TreeView implements ListSource<TreeRow> {
     if (from >= to || path.length === 0) return null;
     const isFolder = this.#segments.isFolder(path);
     if (!isFolder && !index.has(path)) return null;
-    const depth = this.#segments.depth(path);
     for (const folder of this.#segments.folders(path)) {
       if (!bytesEqual(folder, path)) this.#setOpen(folder, true);
     }
     this.#reshape();
-    return this.#current().rowOf({ ordinal: from, level: isFolder ? depth : depth + 1 });
+    return this.#current().rowOf(path);
   }
 
   onChange(listener: () => void): Disposable {
@@ -219,33 +237,25 @@ export class TreeView implements ListSource<TreeRow> {
     outline.advance(0);
     const at = `${index.version} ${outline.keys}`;
     if (this.#shape && at === this.#shapedAt) return this.#shape;
-    const parts = { outline, segments: this.#segments, folders: this.#folders };
-    this.#shape = this.#openByDefault ? openShape(parts) : closedShape(parts);
+    this.#shape = new Shape(outline, this.#folders, {
+      isOpen: this.#openByDefault,
+      byNumber: this.#byNumber,
+    });
     this.#shapedAt = at;
     return this.#shape;
   }
 
-  #rowOf({ ordinal, level }: Place): TreeRow {
-    const { index } = this.#keys;
-    const key = index.at(ordinal);
-    const parentEnd = this.#segments.folderEnd(key, level - 1);
-    const end = this.#segments.folderEnd(key, level);
-    const depth = level - 1;
-    if (end === 0) {
-      const isLong = key.length > MAX_PATH;
-      const shown = isLong ? key.slice(0, MAX_PATH + 1) : key;
-      const row = { path: shown, label: shown.slice(parentEnd), depth, count: 1, expanded: false };
-      return { kind: 'key', ...row, ...(isLong && { size: key.length }) };
+  #rowOf(place: Place): TreeRow {
+    return rowAt(place, (path) => this.#folders.has(path) !== this.#openByDefault);
+  }
+
+  /** Opens the other folders of a row, so that its keys stay in sight when a new key splits the chain. */
+  #openChain(path: Uint8Array): void {
+    this.#outline.advance(0);
+    for (const above of this.#segments.folders(path).reverse().slice(1)) {
+      if (!new Branch(this.#outline, above).isJoined) return;
+      this.#setOpen(above, true);
     }
-    const path = key.slice(0, end);
-    return {
-      kind: end === key.length ? 'both' : 'folder',
-      path,
-      label: key.slice(parentEnd, end - this.#segments.delimiter.length),
-      depth,
-      count: prefixOrdinals(index, path).to - ordinal,
-      expanded: this.#folders.has(path) !== this.#openByDefault,
-    };
   }
 
   #setOpen(path: Uint8Array, open: boolean): void {

@@ -42,7 +42,7 @@ beforeEach(() => setActivePinia(createPinia()));
 const places = {
   'a row of the tree': (path: Uint8Array) => {
     const row: TreeRow = { kind: 'key', path, label: path, depth: 0, count: 1, expanded: false };
-    const props = { row, open: false, unsaved: false, search: '', ignoreCase: false, delimiter: '/' };
+    const props = { row, open: false, unsaved: false, search: '', ignoreCase: false, delimiters: [] };
     mount(KeyTreeRow, { props, attachTo: document.body });
   },
   'the header of a key': (path: Uint8Array) => {

@@ -20,7 +20,15 @@ export function openKeys(client: EtcdClient) {
   const parts = new DisposableStore();
   const keyspace = parts.add(new Keyspace(etcdSource(client, silentLog), silentLog));
   const expanded = ['/', '/registry/', '/registry/services/'].map(text);
-  const tree = parts.add(new TreeView(keyspace.keys, { delimiter: text('/'), filter: text(''), expanded }));
+  const tree = parts.add(
+    new TreeView(keyspace.keys, {
+      delimiters: [text('/')],
+      filter: text(''),
+      expanded,
+      byNumber: true,
+      joinChains: true,
+    }),
+  );
   const window = new AbortController();
   parts.defer(() => window.abort());
   void look(tree, window.signal);

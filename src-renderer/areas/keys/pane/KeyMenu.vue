@@ -13,8 +13,7 @@ const keys = useKeys();
 const actions = useKeyActions({ reload: () => emit('reload') });
 
 const items = computed(() => {
-  const delimiter = keys.view?.delimiterBytes.value ?? new Uint8Array(0);
-  const kind = isFolderPath(path, delimiter) ? 'both' : 'key';
+  const kind = isFolderPath(path, keys.view?.delimiters.value ?? []) ? 'both' : 'key';
   return actions.menu({ kind, path, exists }, [
     'new',
     'duplicate',

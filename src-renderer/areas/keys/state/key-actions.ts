@@ -43,7 +43,7 @@ export interface KeyAbilities {
 /** The actions on a key or a folder, wherever it is shown. */
 export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject> {
   const keys = useKeys();
-  const delimiter = () => keys.view?.delimiterBytes.value ?? new Uint8Array(0);
+  const delimiters = () => keys.view?.delimiters.value ?? [];
   const isKey = ({ kind }: KeySubject) => kind !== 'folder';
   const isFolder = ({ kind }: KeySubject) => kind !== 'key';
 
@@ -98,7 +98,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
       icon: Plus,
       writes: true,
       run: ({ path }) =>
-        (keys.asking = { about: 'create', prefix: prefixOf(path, delimiter()), copied: null }),
+        (keys.asking = { about: 'create', prefix: prefixOf(path, delimiters()), copied: null }),
     },
     {
       id: 'duplicate',
@@ -110,7 +110,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
       applies: isKey,
       hindrance: ({ exists }) => (exists ? null : t('keys.key.isGone')),
       run: ({ path }) =>
-        void ask(path, (copied) => ({ about: 'create', prefix: prefixOf(path, delimiter()), copied })),
+        void ask(path, (copied) => ({ about: 'create', prefix: prefixOf(path, delimiters()), copied })),
     },
     {
       id: 'watch',

@@ -1,5 +1,6 @@
-import { bytesEqual, toText } from '@shared/bytes';
+import { toText } from '@shared/bytes';
 import { MAX_PATH, type TreeRow } from '@shared/contract/keys';
+import { endingOf } from '@shared/delimiters';
 import { t } from '../../../i18n/text';
 import { formatBytes } from '../../../words/format';
 
@@ -20,19 +21,18 @@ export function labelOf({ label, size }: TreeRow): string {
   return size === undefined ? start : `${start} (${formatBytes(size)})`;
 }
 
-/** Whether a path ends with the delimiter, which makes it a folder's path. */
-export function isFolderPath(path: Uint8Array, delimiter: Uint8Array): boolean {
-  return delimiter.length > 0 && bytesEqual(path.slice(-delimiter.length), delimiter);
+/** Whether a path ends with a delimiter, which makes it a folder's path. */
+export function isFolderPath(path: Uint8Array, delimiters: readonly Uint8Array[]): boolean {
+  return endingOf(path, delimiters) !== undefined;
 }
 
 /**
  * The prefix that a key shares with its siblings: everything up to and including its last delimiter; empty at
  * the top.
  */
-export function prefixOf(path: Uint8Array, delimiter: Uint8Array): Uint8Array {
-  if (delimiter.length === 0) return path.slice(0, 0);
-  for (let end = path.length; end >= delimiter.length; end--) {
-    if (isFolderPath(path.slice(0, end), delimiter)) return path.slice(0, end);
+export function prefixOf(path: Uint8Array, delimiters: readonly Uint8Array[]): Uint8Array {
+  for (let end = path.length; end > 0; end--) {
+    if (isFolderPath(path.subarray(0, end), delimiters)) return path.slice(0, end);
   }
   return path.slice(0, 0);
 }

@@ -4,6 +4,7 @@ import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type Shal
 import { useSearchText } from '../../../ui/form/search-text';
 import { showToast } from '../../../ui/overlays/toast';
 import { Folders } from './folders';
+import { delimitersOf, delimitersProblem, storedSwitch, type Switch } from './grouping';
 import { tooLong } from './paths';
 
 /** What is shown beside the tree. */
@@ -14,9 +15,12 @@ export interface Selection {
 
 /** The view of a window on one connection; survives hiding the area. */
 export interface KeysView {
-  /** The delimiter between segments, as text with escapes; '' gives a flat list. Saved in this window's storage. */
+  /** The delimiters, as text with escapes and blanks between them; '' gives a flat list. Saved in this window's storage. */
   readonly delimiter: Readonly<Ref<string>>;
-  readonly delimiterBytes: ComputedRef<Uint8Array>;
+  readonly delimiters: ComputedRef<Uint8Array[]>;
+  /** Off at first: where keys come and go, joined rows split and join with them. */
+  readonly joinChains: Switch;
+  readonly byNumber: Switch;
   /** The text in the search field. */
   readonly typed: Readonly<Ref<string>>;
   /** That text as bytes, or where it is invalid. */
@@ -58,12 +62,11 @@ export function createView(id: string): KeysView {
   const filter = shallowRef<Uint8Array>(NOTHING);
   const matchCase = ref(false);
   const ignoresCase = computed(() => !matchCase.value && !hasCapital(filter.value));
-  const delimiterBytes = computed(() => bytesOf(delimiter.value));
+  const delimiters = computed(() => delimitersOf(delimiter.value));
   const folders = new Folders();
   /** Where keys start with the delimiter, as most do, the first folder means nothing, so it starts expanded. */
   function openFirst(): void {
-    const first = delimiterBytes.value;
-    folders.reset(first.length > 0 ? [first] : []);
+    folders.reset(delimiters.value);
   }
   openFirst();
 
@@ -84,7 +87,9 @@ export function createView(id: string): KeysView {
 
   return {
     delimiter,
-    delimiterBytes,
+    delimiters,
+    joinChains: storedSwitch(`quorate.keys.joinChains ${id}`, false),
+    byNumber: storedSwitch(`quorate.keys.byNumber ${id}`, true),
     typed,
     parsed,
     filter,
@@ -116,11 +121,6 @@ function hasCapital(sought: Uint8Array): boolean {
   return /[\p{Lu}\p{Lt}]/u.test(new TextDecoder().decode(sought));
 }
 
-function bytesOf(text: string): Uint8Array {
-  const read = fromText(text);
-  return read.ok ? read.bytes : NOTHING;
-}
-
 function readDelimiter(text: string | null): string {
-  return text === null || !fromText(text).ok ? '/' : text;
+  return text === null || delimitersProblem(text) !== null ? '/' : text;
 }

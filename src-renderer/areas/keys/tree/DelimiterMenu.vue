@@ -1,7 +1,6 @@
 <script setup lang="ts">
-import { fromText } from '@shared/bytes';
 import { computed, ref, useId, watch } from 'vue';
-import { t, type TextKey } from '../../../i18n/text';
+import { t } from '../../../i18n/text';
 import type { MenuItem } from '../../../ui/overlays/menu';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -9,58 +8,70 @@ import UiField from '../../../ui/form/UiField.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import { useFirstField } from '../../../ui/form/first-field';
+import { delimitersProblem, signsOf } from '../state/grouping';
 import type { KeysView } from '../state/view';
 
-/** Chooses the delimiter of folders: a usual one, none, or a custom one. */
+/** Chooses how keys are grouped: the delimiters of folders, joined chains, and number order. */
 const { view } = defineProps<{ view: KeysView }>();
 const form = useId();
 useFirstField();
 
-const usual: readonly (readonly [sign: string, label: TextKey])[] = [
-  ['/', 'keys.delimiter.slash'],
-  ['.', 'keys.delimiter.dot'],
-  [':', 'keys.delimiter.colon'],
-  ['', 'keys.delimiter.flat'],
-];
+const usual = ['/', '.', ':', '||', ''];
 const chosen = computed(() => view.delimiter.value);
-const isUsual = computed(() => usual.some(([sign]) => sign === chosen.value));
+const isUsual = computed(() => usual.includes(chosen.value));
 const shown = computed(() => chosen.value || t('keys.delimiter.none'));
 
 const asking = ref(false);
 const typed = ref('');
 const tried = ref(false);
 watch(asking, () => {
-  typed.value = isUsual.value ? '' : chosen.value;
+  typed.value = chosen.value;
   tried.value = false;
 });
 const error = computed(() => {
-  const read = fromText(typed.value);
-  if (!read.ok) return t('keys.create.escape', { found: read.found, position: read.at + 1 });
-  return tried.value && typed.value === '' ? t('keys.delimiter.empty') : null;
+  const isEmpty = tried.value && signsOf(typed.value).length === 0;
+  return isEmpty ? t('keys.delimiter.empty') : delimitersProblem(typed.value);
 });
 
 function confirm(): void {
   tried.value = true;
   if (error.value !== null) return;
-  view.chooseDelimiter(typed.value);
+  view.chooseDelimiter(signsOf(typed.value).join(' '));
   asking.value = false;
 }
 
 const items = computed<readonly MenuItem[]>(() => [
-  ...usual.map(([sign, label]): MenuItem => ({
+  ...usual.map((sign): MenuItem => ({
     kind: 'check',
     id: `sign ${sign}`,
-    label: t(label),
+    label: sign === '' ? t('keys.delimiter.flat') : t('keys.delimiter.endAt', { sign }),
     checked: chosen.value === sign,
     run: () => view.chooseDelimiter(sign),
   })),
-  { kind: 'separator' },
   {
     kind: 'check',
     id: 'custom',
     label: isUsual.value ? t('keys.delimiter.custom') : t('keys.delimiter.customIs', { sign: chosen.value }),
     checked: !isUsual.value,
     run: () => (asking.value = true),
+  },
+  { kind: 'separator' },
+  {
+    kind: 'check',
+    id: 'chains',
+    label: t('keys.delimiter.joinChains'),
+    hint: t('keys.delimiter.joinChainsHint'),
+    checked: view.joinChains.isOn.value,
+    disabled: chosen.value === '',
+    run: () => view.joinChains.toggle(),
+  },
+  {
+    kind: 'check',
+    id: 'numbers',
+    label: t('keys.delimiter.byNumber'),
+    hint: t('keys.delimiter.byNumberHint'),
+    checked: view.byNumber.isOn.value,
+    run: () => view.byNumber.toggle(),
   },
 ]);
 </script>

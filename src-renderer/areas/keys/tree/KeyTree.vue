@@ -175,7 +175,7 @@ function actionOf(key: string, index: number, row: TreeRow): (() => void) | null
 }
 
 async function toFolder(row: TreeRow): Promise<void> {
-  const folder = folderOf(row, view.delimiterBytes.value);
+  const folder = folderOf(row, view.delimiters.value);
   const index = folder && (await tree.reveal(folder));
   if (index !== null) list.value?.reveal(index);
 }
@@ -232,7 +232,7 @@ defineExpose({ focus, reveal });
           :unsaved="isUnsaved(tree.peek(index))"
           :search="view.typed.value"
           :ignore-case="view.ignoresCase.value"
-          :delimiter="view.delimiter.value"
+          :delimiters="view.delimiters.value"
         />
       </template>
     </UiVirtualList>

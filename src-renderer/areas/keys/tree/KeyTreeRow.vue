@@ -1,15 +1,16 @@
 <script setup lang="ts">
 import { ChevronRight, Folder, FolderKey, FolderOpen, KeyRound } from '@lucide/vue';
+import { toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
 import { formatNumber } from '../../../words/format';
 import { labelOf } from '../state/paths';
-import { labelParts } from './tree-row';
+import { labelParts, shownEnding } from './tree-row';
 
 /** A row of the tree; undefined while it loads. The tree item around it describes it to assistive technology. */
-const { row, open, unsaved, search, ignoreCase, delimiter } = defineProps<{
+const { row, open, unsaved, search, ignoreCase, delimiters } = defineProps<{
   row: TreeRow | undefined;
   /** Whether it is shown beside the tree. */
   open: boolean;
@@ -18,8 +19,8 @@ const { row, open, unsaved, search, ignoreCase, delimiter } = defineProps<{
   /** As text. */
   search: string;
   ignoreCase: boolean;
-  /** As text; '' means none, so there are no folders. */
-  delimiter: string;
+  /** None in a flat list. */
+  delimiters: readonly Uint8Array[];
 }>();
 
 const INDENT_PX = 14;
@@ -27,6 +28,7 @@ const INDENT_PX = 14;
 const DEEPEST = 40;
 
 const label = computed(() => (row ? labelOf(row) : ''));
+const ending = computed(() => (row ? shownEnding(row, delimiters) : ''));
 const indent = computed(() => (row ? Math.min(row.depth, DEEPEST) * INDENT_PX : 0));
 const icon = computed(() => {
   if (row?.kind === 'both') return FolderKey;
@@ -52,7 +54,7 @@ const icon = computed(() => {
       >
         <ChevronRight class="size-3" :class="row.expanded ? 'rotate-90' : ''" />
       </span>
-      <span v-else-if="delimiter !== ''" class="w-4 shrink-0"></span>
+      <span v-else-if="delimiters.length > 0" class="w-4 shrink-0"></span>
       <component
         :is="icon"
         class="mr-1.5 size-3.5 shrink-0"
@@ -67,7 +69,7 @@ const icon = computed(() => {
           row.kind === 'folder' && !open ? 'text-ink-muted' : '',
         ]"
       >
-        <span v-if="label === ''" :title="t('keys.tree.emptyHint')">{{ delimiter }}</span>
+        <span v-if="label === ''" :title="t('keys.tree.emptyHint')">{{ ending }}</span>
         <KeyText v-else v-slot="{ text }" :text="label"
           ><component
             :is="part.hit ? 'mark' : 'span'"
@@ -78,6 +80,10 @@ const icon = computed(() => {
           ></KeyText
         >
       </span>
+      <span v-if="label && ending" class="font-mono text-xs text-ink-faint">{{ ending }}</span>
+      <span v-if="row.within" class="ml-2 max-w-40 truncate text-2xs text-ink-faint">{{
+        t('keys.tree.within', { folder: toText(row.within) })
+      }}</span>
       <span v-if="row.kind !== 'key'" class="ml-2 text-2xs text-ink-faint">{{
         formatNumber(row.count)
       }}</span>

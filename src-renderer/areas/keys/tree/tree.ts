@@ -33,7 +33,9 @@ export function useTree(): KeyTreeWindow {
     keys.connection && keys.view
       ? {
           connection: keys.connection,
-          delimiter: keys.view.delimiterBytes.value,
+          delimiters: keys.view.delimiters.value,
+          joinChains: keys.view.joinChains.isOn.value,
+          byNumber: keys.view.byNumber.isOn.value,
           filter: keys.view.filter.value,
           ignoreCase: keys.view.ignoresCase.value,
         }

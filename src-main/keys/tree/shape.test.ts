@@ -1,0 +1,171 @@
+import type { TreeRow } from '@shared/contract/keys';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { LiveKeys } from '../index/live-keys';
+import { TreeView } from './tree-view';
+
+const bytes = (text: string) => new TextEncoder().encode(text);
+const text = (some: Uint8Array) => Buffer.from(some).toString();
+
+interface Options {
+  readonly delimiters: readonly string[];
+  readonly joinChains: boolean;
+  readonly byNumber: boolean;
+}
+interface Node {
+  readonly path: string;
+  readonly name: string;
+  readonly isFolder: boolean;
+  readonly keys: string[];
+}
+
+/** The children of a folder, found with strings and sorted the plain way. */
+function childrenOf({ path: above, keys }: Node, { delimiters, byNumber }: Options): Node[] {
+  const pattern = new RegExp(
+    `^(.*?)(${[...delimiters.map((one) => one.replace(/\W/g, '\\$&')), '$'].join('|')})`,
+  );
+  const nodes = new Map<string, Node>();
+  for (const key of keys.filter((one) => one !== above)) {
+    const [segment = '', name = ''] = pattern.exec(key.slice(above.length)) ?? [];
+    const node = nodes.get(segment) ?? { path: above + segment, name, isFolder: name !== segment, keys: [] };
+    node.keys.push(key);
+    nodes.set(segment, node);
+  }
+  const hasDigit = ({ name }: Node) => /^\d/.test(name);
+  const all = [...nodes.values()];
+  if (!byNumber || !all.filter(hasDigit).every(({ name }) => /^(0|[1-9]\d{0,19})$/.test(name))) return all;
+  const sorted = all.filter(hasDigit).sort((a, b) => Number(BigInt(a.name) - BigInt(b.name)));
+  return all.map((node) => (hasDigit(node) ? (sorted.shift() ?? node) : node));
+}
+
+function model(parent: Node, options: Options, isOpen: (path: string) => boolean, depth = 0): string[] {
+  const row = (node: Node, above: string): string[] => {
+    const label = above.slice(parent.path.length) + node.name;
+    if (!node.isFolder) return [`${depth} key ${node.path} [${label}] 1`];
+    const kind = node.keys[0] === node.path ? 'both' : 'folder';
+    const [only, second] = childrenOf(node, options);
+    if (options.joinChains && kind === 'folder' && only?.isFolder && !second) return row(only, node.path);
+    const below = isOpen(node.path) ? model(node, options, isOpen, depth + 1) : [];
+    return [`${depth} ${kind} ${node.path} [${label}] ${node.keys.length}`, ...below];
+  };
+  return childrenOf(parent, options).flatMap((node) => row(node, parent.path));
+}
+
+const rootOf = (keys: Iterable<string>): Node => ({
+  path: '',
+  name: '',
+  isFolder: true,
+  keys: [...keys].sort(),
+});
+const foldersOf = (parent: Node, options: Options): string[] =>
+  childrenOf(parent, options).flatMap((node) =>
+    node.isFolder ? [node.path, ...foldersOf(node, options)] : [],
+  );
+const line = (row: TreeRow) => `${row.depth} ${row.kind} ${text(row.path)} [${text(row.label)}] ${row.count}`;
+
+async function treeOf(
+  keys: Iterable<string>,
+  options: Options,
+  allOpen = true,
+  others: readonly string[] = [],
+) {
+  const live = new LiveKeys();
+  for (const key of keys) live.insert(bytes(key));
+  const [delimiters, expanded] = [options.delimiters.map(bytes), others.map(bytes)];
+  const allExpandedBut = allOpen ? expanded : null;
+  const tree = new TreeView(live, { ...options, delimiters, filter: bytes(''), expanded, allExpandedBut });
+  await tree.reveal(bytes(''));
+  return { live, tree, rows: () => tree.rows(0, tree.length) };
+}
+
+const anyOptions = fc.record({
+  delimiters: fc.constantFrom(['/'], ['/', ':'], ['||'], ['/', '||', ':'], []),
+  joinChains: fc.boolean(),
+  byNumber: fc.boolean(),
+});
+const anyName = fc.constantFrom('a', 'a', 'a', '', '-', '|', '0', '2', '9', '10', '11', '100', '01', '1a');
+const anySegment = fc
+  .tuple(anyName, fc.constantFrom('/', '/', '/', ':', '||'))
+  .map((parts) => parts.join(''));
+const anyFolder = fc.array(anySegment, { maxLength: 4 }).map((parts) => parts.join(''));
+const fewKeys = fc.array(
+  fc.tuple(anyFolder, anyName).map((parts) => parts.join('') || 'a'),
+  { maxLength: 25, size: 'max' },
+);
+/** Lists of lists, which span several chunks. */
+const manyKeys = fc
+  .tuple(anyFolder, fc.constantFrom(1, 3, 12, 900), anyFolder, fc.nat(900), fewKeys)
+  .map(([top, width, middle, length, few]) => [
+    ...Array.from({ length }, (_, n) => `${top}${8 + (n % width)}/${middle}${n}`),
+    ...few.slice(0, 4).map((key) => top + key),
+  ]);
+
+describe('the rows of a tree', () => {
+  it.each([
+    ['a few keys', fewKeys, 300],
+    ['many keys', manyKeys, 20],
+  ] as const)(
+    'are those of a plain model, for %s that come and go',
+    async (_, anyKeys, numRuns) => {
+      const anyChance = fc.infiniteStream(fc.noBias(fc.nat(999)));
+      await fc.assert(
+        fc.asyncProperty(
+          anyKeys,
+          anyOptions,
+          fc.boolean(),
+          anyChance,
+          async (all, options, allOpen, chance) => {
+            const sometimes = (share: number) => Number(chance.next().value) < 1000 * share;
+            const keys = new Set(all);
+            const folders = foldersOf(rootOf(keys), options);
+            const open = new Set(folders.filter(() => sometimes(0.85)));
+            const others = folders.filter((path) => open.has(path) !== allOpen);
+            const { live, tree, rows } = await treeOf(keys, options, allOpen, others);
+            for (const flipped of [[], all.slice(-4), all.filter(() => sometimes(0.5)), all.slice(-2)]) {
+              for (const key of flipped) {
+                if (!keys.delete(key)) keys.add(key);
+                live[keys.has(key) ? 'insert' : 'delete'](bytes(key));
+              }
+              expect(rows().map(line)).toEqual(model(rootOf(keys), options, (path) => open.has(path)));
+            }
+            for (const path of [...keys].filter(() => sometimes(3 / keys.size))) {
+              const row = (await tree.reveal(bytes(path))) ?? -1;
+              expect(tree.rows(row, row + 1).map((one) => text(one.path))).toEqual([path]);
+            }
+            await tree.dispose();
+          },
+        ),
+        { numRuns },
+      );
+    },
+    60_000,
+  );
+
+  const usual: Options = { delimiters: ['/'], joinChains: true, byNumber: true };
+  const labels = (rows: readonly TreeRow[]) => rows.map(({ label }) => text(label));
+
+  it('keep the keys of an open chain in sight when a new key splits it', async () => {
+    const { live, tree, rows } = await treeOf(['a/b/c/key'], usual, false);
+    tree.toggle(bytes('a/b/c/'), true);
+    expect(labels(rows())).toEqual(['a/b/c', 'key']);
+    expect(await tree.reveal(bytes('a/b/'))).toBe(0);
+    live.insert(bytes('a/new'));
+    expect(labels(rows())).toEqual(['a', 'b/c', 'key', 'new']);
+  });
+
+  it('join 30 folders at most', async () => {
+    const { rows } = await treeOf([`${'a/'.repeat(32)}key`], usual);
+    expect(labels(rows())).toEqual([`${'a/'.repeat(29)}a`, 'a', 'a', 'key']);
+  });
+
+  it('ignore a delimiter that contains another', async () => {
+    const { rows } = await treeOf(['a|', 'a||b'], { ...usual, delimiters: ['||', '|'] });
+    expect(labels(rows())).toEqual(['a', '', 'b']);
+  });
+
+  it('name the folder of a key that has a namesake in the next one', async () => {
+    const { rows } = await treeOf(['s/-80/Shard', 's/80-/Shard', 's/80-/lock'], usual);
+    const keys = rows().filter(({ kind }) => kind === 'key');
+    expect(keys.map(({ within }) => within && text(within))).toEqual(['-80', '80-', undefined]);
+  });
+});
