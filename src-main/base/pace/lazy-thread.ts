@@ -1,0 +1,84 @@
+import { Worker } from 'node:worker_threads';
+import { Failure, systemErrorCode } from '../failure';
+
+/** How long a task may take, how long it may go on once nobody waits for it, and how long a thread idles. Milliseconds. */
+const LIMITS = { task: 30_000, abandoned: 500, idle: 120_000 };
+const resourceLimits = { maxOldGenerationSizeMb: 1024 };
+
+/** Runs tasks in turn in a thread, which starts with the first one and ends when it has nothing to do. */
+export class LazyThread {
+  readonly #file: string | null;
+  readonly #limits: typeof LIMITS;
+  readonly #disposed = new AbortController();
+  #worker: Worker | null = null;
+  #last: Promise<unknown> = Promise.resolve();
+  #idle: NodeJS.Timeout | undefined;
+
+  /** `file` is the built thread; null to run in this one, without limits, for tests. */
+  constructor(file: string | null, limits = LIMITS) {
+    this.#file = file;
+    this.#limits = limits;
+  }
+
+  /**
+   * `work` is what the thread does with a task; it is called only without a thread. VALUE_TOO_COMPLEX when the task runs
+   * out of time or memory. The next one then gets a new thread.
+   */
+  run<Task, T>(task: Task, work: (task: Task) => T | Promise<T>, signal?: AbortSignal): Promise<T> {
+    const result = this.#last.then(async (): Promise<T> => {
+      signal?.throwIfAborted();
+      this.#disposed.signal.throwIfAborted();
+      if (this.#file === null) return work(task);
+      this.#worker ??= new Worker(this.#file, { resourceLimits });
+      return this.#ask<T>(this.#worker, task, signal);
+    });
+    // Keeps no result.
+    this.#last = Promise.allSettled([result]).then(() => undefined);
+    return result;
+  }
+
+  async #ask<T>(worker: Worker, task: unknown, signal?: AbortSignal): Promise<T> {
+    clearTimeout(this.#idle);
+    const endIn = (ms: number) => setTimeout(() => void this.#end(), ms).unref();
+    const timers = [endIn(this.#limits.task)];
+    const abandon = () => timers.push(endIn(this.#limits.abandoned));
+    signal?.addEventListener('abort', abandon);
+    try {
+      return await answerOf<T>(worker, task);
+    } catch (error) {
+      await this.#end();
+      signal?.throwIfAborted();
+      throw error;
+    } finally {
+      signal?.removeEventListener('abort', abandon);
+      timers.forEach(clearTimeout);
+      if (this.#worker) this.#idle = endIn(this.#limits.idle);
+    }
+  }
+
+  async #end(): Promise<void> {
+    const worker = this.#worker;
+    this.#worker = null;
+    clearTimeout(this.#idle);
+    await worker?.terminate();
+  }
+
+  dispose(): Promise<void> {
+    this.#disposed.abort();
+    return this.#end();
+  }
+}
+
+function answerOf<T>(worker: Worker, task: unknown): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const ended = () => reject(new Failure('VALUE_TOO_COMPLEX', {}));
+    const failed = (error: Error) =>
+      systemErrorCode(error) === 'ERR_WORKER_OUT_OF_MEMORY' ? ended() : reject(error);
+    worker.once('exit', ended).once('error', failed);
+    worker.once('message', (answer: T) => {
+      worker.off('exit', ended).off('error', failed);
+      resolve(answer);
+    });
+    worker.postMessage(task);
+  });
+}
