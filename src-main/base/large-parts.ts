@@ -1,3 +1,4 @@
+import { MAX_VALUE } from '@shared/contract/values';
 import { Failure } from './failure';
 import type { EtcdctlCommand } from './recorder';
 
@@ -38,15 +39,9 @@ function startOf(bytes: Uint8Array): Uint8Array {
   return bytes.slice(0, end);
 }
 
-/**
- * The largest value that is sent to a window, which freezes for half a second to show it. etcd itself takes 1.5 MiB in a
- * request unless it is told otherwise.
- */
-const MOST_VALUE_MIB = 8;
-
 /** A copy of a value for a window. VALUE_TOO_LARGE. */
 export function shownValue(value: Uint8Array): Uint8Array {
-  const [mib, limitMib] = [Math.ceil(value.length / 2 ** 20), MOST_VALUE_MIB];
+  const [mib, limitMib] = [Math.ceil(value.length / 2 ** 20), MAX_VALUE / 2 ** 20];
   if (mib > limitMib) throw new Failure('VALUE_TOO_LARGE', { mib, limitMib });
   // A Buffer's own `slice` would not copy.
   return new Uint8Array(value);

@@ -2,9 +2,10 @@
 import { defineAsyncComponent, onMounted, useTemplateRef, watch } from 'vue';
 import { t } from '../i18n/text';
 import type { Assistant } from './editor/assistant';
+import type { EditorLanguage } from './editor/setup';
 
 /**
- * An editor for text, JSON or hex digits that fills its container, with search (Ctrl+F inside it), undo and
+ * An editor for text in several languages, or for hex digits, that fills its container, with search (Ctrl+F inside it), undo and
  * line numbers. Keeps text exactly, whatever its line ends. Its code loads when the first editor is shown.
  */
 const {
@@ -17,7 +18,7 @@ const {
   autofocus,
   assistant,
 } = defineProps<{
-  language?: 'text' | 'json' | 'hex' | undefined;
+  language?: EditorLanguage | undefined;
   readonly?: boolean | undefined;
   /** Accessible name. */
   label: string;

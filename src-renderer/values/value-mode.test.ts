@@ -1,7 +1,8 @@
+import { language } from '@shared/contract/values';
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { fromHex, toHex } from './hex-text';
-import { autoMode, isText, readTyped, showValue, valueModes } from './value-mode';
+import { autoMode, isText, readTyped, showValue } from './value-mode';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const anyValue = fc.oneof(fc.uint8Array({ maxLength: 100 }), fc.string({ unit: 'binary' }).map(utf8));
@@ -63,7 +64,7 @@ test('so are many lines of them, where what is drawn at once has thousands', () 
 describe('a value that is shown', () => {
   it('is the same value when its exact text is read again, in every mode', () => {
     fc.assert(
-      fc.property(anyValue, fc.constantFrom(...valueModes), (value, mode) => {
+      fc.property(anyValue, fc.constantFrom(...language.options, 'hex' as const), (value, mode) => {
         const shown = showValue(value, mode);
         if (shown.as !== 'exact') return;
         expect(readTyped(shown.text, mode)).toEqual({ ok: true, bytes: Uint8Array.from(value) });

@@ -1,10 +1,11 @@
 import { toText } from '@shared/bytes';
+import type { Language } from '@shared/contract/values';
+import { CONTROLS } from '@shared/values/plain';
 import { fromHex, toHex } from './hex-text';
 import { type FormattedJson, formatJson } from './json-text';
 
 /** How a value is shown and edited. */
-export type ValueMode = 'text' | 'json' | 'hex';
-export const valueModes: readonly ValueMode[] = ['text', 'json', 'hex'];
+export type ValueMode = Language | 'hex';
 
 /** A value as it is shown. */
 export interface ValueText {
@@ -44,7 +45,8 @@ const MOST_SIGNS = 2000;
 /** What is drawn at once, about, and what a new line takes of it at least. Characters. */
 const [DRAWN, LINE] = [16_384, 100];
 
-const decoded = once((value): string | null => {
+/** The text that a value is; null when it is none (see `isText`). */
+export const textIn = once((value): string | null => {
   try {
     const text = strict.decode(value);
     return hasManySigns(text) ? null : text;
@@ -71,31 +73,43 @@ const laidOut = once((value): FormattedJson => (isText(value) ? formatJson(value
 
 /** Whether a value is UTF-8, and not full of characters that nobody sees; any other is shown escaped. */
 export function isText(value: Uint8Array): boolean {
-  return decoded(value) !== null;
+  return textIn(value) !== null;
 }
 
-/** Control characters that do not occur in text; tabs and line ends are fine. */
-const controls = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f]/;
+const extensions = new Map<string | undefined, Language>([
+  ['json', 'json'],
+  ['yaml', 'yaml'],
+  ['yml', 'yaml'],
+  ['xml', 'xml'],
+  ['toml', 'toml'],
+  ['properties', 'properties'],
+]);
 
-/** The best way to show a value: objects and arrays as JSON, other text as text, the rest as hex. */
-export function autoMode(value: Uint8Array): ValueMode {
-  const text = decoded(value);
-  if (text === null || controls.test(text)) return 'hex';
+/**
+ * The best way to show a value: a text in the language of its key's extension, objects and arrays as JSON, XML that says
+ * so as XML, other text as text, the rest as hex.
+ */
+export function autoMode(value: Uint8Array, key?: Uint8Array): ValueMode {
+  const text = textIn(value);
+  if (text === null || CONTROLS.test(text)) return 'hex';
+  const named = key && extensions.get(/\.(\w+)(\.gz|\.zst)?$/.exec(toText(key).toLowerCase())?.[1]);
+  if (named) return named;
+  if (text.startsWith('<?xml ')) return 'xml';
   return /^\s*[[{]/.test(text) && laidOut(value).ok ? 'json' : 'text';
 }
 
 export function showValue(value: Uint8Array, mode: ValueMode): ValueText {
   if (mode === 'hex') return { text: toHex(value), as: 'exact' };
-  const text = decoded(value);
+  const text = textIn(value);
   if (text === null) return { text: toText(value), as: 'escaped' };
-  if (mode === 'text') return { text, as: 'exact' };
+  if (mode !== 'json') return { text, as: 'exact' };
   const formatted = laidOut(value);
   return !formatted.ok || formatted.text === text
     ? { text, as: 'exact' }
     : { text: formatted.text, as: 'formatted' };
 }
 
-/** Converts typed text to bytes. Text and JSON are kept to the character. */
+/** Converts typed text to bytes. All but hex is kept to the character. */
 export function readTyped(text: string, mode: ValueMode): TypedValue {
   if (mode === 'hex') return fromHex(text);
   return { ok: true, bytes: encoder.encode(text) };

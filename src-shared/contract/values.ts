@@ -34,6 +34,12 @@ export const MAX_STEPS = 6;
 /** The formats of a value, from the outside in: `['base64', 'gzip']` is base64 of gzip of something. */
 const steps = v.pipe(v.array(formatName), v.maxLength(MAX_STEPS));
 
+/**
+ * The largest value that is sent to a window, which freezes for half a second to show it. etcd itself takes 1.5 MiB in a
+ * request unless it is told otherwise. Bytes.
+ */
+export const MAX_VALUE = 8 * 2 ** 20;
+
 /** The most bytes that a step may make. */
 export const MAX_DECODED = 16 * 2 ** 20;
 

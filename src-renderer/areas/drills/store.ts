@@ -6,6 +6,7 @@ import { useConnection } from '../../connection/current';
 import { startPresenting } from '../../navigation/presenting';
 import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
+import { download } from '../../ui/files';
 import { askBeforeLeaving } from '../../ui/form/unsaved';
 
 /** An edit that is not saved, and the text that it began with. */
@@ -59,10 +60,3 @@ export const useDrills = defineStore('drills', () => {
       ),
   };
 });
-
-/** A browser saves it among its downloads, and Electron asks where. */
-function download(name: string, text: string): void {
-  const href = URL.createObjectURL(new Blob([text]));
-  Object.assign(document.createElement('a'), { href, download: name }).click();
-  URL.revokeObjectURL(href);
-}

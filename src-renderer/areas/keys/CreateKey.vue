@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { FileUp } from '@lucide/vue';
 import { fromText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
@@ -25,13 +26,15 @@ import {
   useCreateForms,
   valueTyped,
 } from './state/create-form';
-import { inMode, shownOf } from './state/drafts';
+import { draftWith, inMode, shownOf } from './state/drafts';
 import { useLeaseField } from './lease-field';
 import { engine } from '../../rpc/engine';
 import { failureOf } from '../../rpc/failure';
 import { useLiveOf } from '../../rpc/live';
-import { invalidJsonIn } from './pane/value-check';
+import { problemIn } from './pane/value-check';
 import ValueEditor from './pane/ValueEditor.vue';
+import { loadValue } from './value/value-files';
+import { autoMode } from '../../values/value-mode';
 
 /**
  * Creates a key, and only if it does not exist yet. Cancel discards the input. Input of a dialog that closes otherwise
@@ -76,7 +79,7 @@ const start = shallowRef(startOf(prefix, copied, withLease));
 const input = shallowRef(forms.of(formName.value));
 const isBack = ref(false);
 const tried = ref(false);
-/** What was refused once because it is typed as JSON and is none; sent again, it is taken. */
+/** What was refused once because it is not valid in its language; sent again, it is taken. */
 const doubted = ref<string | null>(null);
 const busy = ref(false);
 const failed = shallowRef<{ readonly error: unknown; readonly sent: string } | null>(null);
@@ -162,14 +165,13 @@ async function submit(): Promise<void> {
   const [key, chosen, bytes] = [parsed.value, lease.value, value.value?.bytes];
   if (!key.ok || key.bytes.length === 0 || !chosen.ok || !bytes || busy.value) return;
   const [sent, sentForm] = [typedNow.value, formName.value];
-  const isInvalid = value.value !== null && invalidJsonIn(value.value) !== null;
-  if (isInvalid && doubted.value !== sent) {
-    doubted.value = sent;
-    return;
-  }
   busy.value = true;
   exists.value = null;
   try {
+    if (value.value && doubted.value !== sent && (await problemIn(value.value))) {
+      doubted.value = sent;
+      return;
+    }
     const result = await engine.keys.put({
       connection,
       key: key.bytes,
@@ -195,6 +197,14 @@ async function submit(): Promise<void> {
   } finally {
     busy.value = false;
   }
+}
+const language = computed(() => {
+  const mode = value.value?.mode ?? 'text';
+  return t(`keys.value.modes.${mode}`);
+});
+async function load(): Promise<void> {
+  const [bytes, key] = [await loadValue(), parsed.value.ok ? parsed.value.bytes : prefix];
+  if (bytes) value.value = draftWith(key, bytes, autoMode(bytes, key));
 }
 function openExisting(key: Uint8Array): void {
   open.value = false;
@@ -226,8 +236,8 @@ function openExisting(key: Uint8Array): void {
       <UiBanner
         v-if="isDoubted"
         tone="warn"
-        :title="t('keys.invalidJson.title')"
-        :text="t('keys.invalidJson.text')"
+        :title="t('keys.invalid.title', { language })"
+        :text="t('keys.invalid.text', { language })"
       />
       <UiBanner
         v-if="exists && exists.text === input.key"
@@ -253,7 +263,11 @@ function openExisting(key: Uint8Array): void {
             :error="errors.value"
             @mode="(mode) => value && (value = inMode(value, mode))"
             @text="(text) => value && (value = valueTyped(value.mode, text))"
-          />
+          >
+            <UiButton size="sm" variant="ghost" :icon="FileUp" :disabled="shown.text !== ''" @click="load">{{
+              t('values.file.load')
+            }}</UiButton>
+          </ValueEditor>
         </div>
       </div>
       <UiField
@@ -276,7 +290,7 @@ function openExisting(key: Uint8Array): void {
     <template #footer>
       <WriteCancel :sent="busy" @leave="leave" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{
-        t(isDoubted ? 'keys.invalidJson.create' : 'keys.create.submit')
+        t(isDoubted ? 'keys.invalid.create' : 'keys.create.submit')
       }}</UiButton>
     </template>
   </UiDialog>

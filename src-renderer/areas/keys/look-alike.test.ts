@@ -5,11 +5,13 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import { answerAlways, fakeEngine } from '../../rpc/fake-engine.fixture';
+import { withoutFormats } from '../../values/decoded.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import DeleteKey from './DeleteKey.vue';
 import KeyPane from './pane/KeyPane.vue';
 import KeyTreeRow from './tree/KeyTreeRow.vue';
 
+withoutFormats();
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 const connection = { kind: 'local', cluster: 'c1' } as const;

@@ -10,12 +10,14 @@ import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import { formatBytes, formatClockMs, formatNumber } from '../../words/format';
 import KeyText from '../../values/KeyText.vue';
 import { withMarks } from '../../values/key-text';
+import { useConnection } from '../../connection/current';
 import { useEvent } from './event';
 import EventValue from './EventValue.vue';
 
 /** Everything etcd reported about one change, to read and to copy. */
 const { watch, seq, withPrevious } = defineProps<{ watch: string; seq: number; withPrevious: boolean }>();
 const emit = defineEmits<{ close: [] }>();
+const current = useConnection();
 const state = useEvent(() => ({ watch, seq }));
 
 const event = computed(() => (state.value.kind === 'here' ? state.value.event : null));
@@ -81,7 +83,13 @@ const facts = computed(() => {
           }}</template>
         </dd>
       </dl>
-      <EventValue class="min-h-0 flex-1" :event="event" :with-previous="withPrevious" />
+      <EventValue
+        v-if="current.ref"
+        class="min-h-0 flex-1"
+        :connection="current.ref"
+        :event="event"
+        :with-previous="withPrevious"
+      />
     </template>
     <p v-else-if="state.kind === 'gone'" class="p-3 text-ink-muted">{{ t('watch.details.gone') }}</p>
     <UiFailure v-else-if="state.kind === 'failed'" class="m-3" :error="state.error" />

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { Copy, KeyRound } from '@lucide/vue';
+import { Copy, Eye, KeyRound } from '@lucide/vue';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { WatchEvent } from '@shared/contract/watch';
-import { computed, ref } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import { t } from '../../i18n/text';
 import { copyText } from '../../ui/clipboard';
 import { showToast } from '../../ui/overlays/toast';
@@ -10,19 +11,40 @@ import UiDiff from '../../ui/UiDiff.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiSegmented from '../../ui/form/UiSegmented.vue';
 import { autoMode, showValue, type ValueMode } from '../../values/value-mode';
+import { useDecoded } from '../../values/decoded';
+import { maskedText } from '../../values/masked';
 import { copiedKey } from '../../values/key-text';
 
-/** The value of a change: the new value, as a diff or in full; for a deletion, the deleted value. */
-const { event, withPrevious } = defineProps<{ event: WatchEvent; withPrevious: boolean }>();
+/** The value of a change: the new value, as a diff or in full; for a deletion, the deleted value. Hex shows the stored bytes, and the other views what they decode to. */
+const { connection, event, withPrevious } = defineProps<{
+  connection: ConnectionRef;
+  event: WatchEvent;
+  withPrevious: boolean;
+}>();
 
 type View = ValueMode | 'diff';
 /** The user's last choice; the best available view when that one is not possible. */
 const wanted = ref<View | null>(null);
 
 const value = computed(() => event.value ?? event.previous?.value ?? null);
-const best = computed(() => autoMode(value.value ?? new Uint8Array(0)));
+function decoded(bytes: () => Uint8Array | null | undefined) {
+  const pair = computed(() => {
+    const stored = bytes();
+    return stored ? { key: event.key, value: stored } : null;
+  });
+  const { now } = useDecoded(connection, () => pair.value);
+  // The value before may be that of another key.
+  return computed(() => (now.value?.of === pair.value ? now.value : null));
+}
+const latest = decoded(() => value.value);
+const previous = decoded(() => event.previous?.value);
+const best = computed(
+  () => latest.value?.language ?? autoMode(latest.value?.content ?? new Uint8Array(0), event.key),
+);
 const views = computed<readonly View[]>(() => {
-  const modes: readonly View[] = best.value === 'json' ? ['json', 'text', 'hex'] : ['text', 'hex'];
+  const modes: readonly View[] = ['text', 'hex'].includes(best.value)
+    ? ['text', 'hex']
+    : [best.value, 'text', 'hex'];
   return event.value && event.previous ? ['diff', ...modes] : modes;
 });
 const view = computed<View>(() => {
@@ -30,7 +52,10 @@ const view = computed<View>(() => {
   return views.value.find((each) => each === wanted.value) ?? fallback;
 });
 const options = computed(() =>
-  views.value.map((each) => ({ value: each, label: t(`watch.details.views.${each}`) })),
+  views.value.map((each) => ({
+    value: each,
+    label: each === 'diff' ? t('watch.details.diff') : t(`keys.value.modes.${each}`),
+  })),
 );
 const chosen = computed({
   get: () => view.value,
@@ -38,8 +63,20 @@ const chosen = computed({
 });
 
 const mode = computed<ValueMode>(() => (view.value === 'diff' ? best.value : view.value));
-const text = computed(() => (value.value ? showValue(value.value, mode.value).text : ''));
-const before = computed(() => (event.previous ? showValue(event.previous.value, mode.value).text : ''));
+/** The change whose secrets the user has asked for. */
+const revealed = shallowRef<WatchEvent | null>(null);
+const maskOf = (side: typeof latest.value) =>
+  side && revealed.value !== event ? maskedText(side, mode.value) : null;
+const isMasked = computed(() => (maskOf(latest.value) ?? maskOf(previous.value)) !== null);
+function textOf(side: typeof latest.value): string {
+  if (!side) return '';
+  return maskOf(side) ?? showValue(mode.value === 'hex' ? side.of.value : side.content, mode.value).text;
+}
+const text = computed(() => textOf(latest.value));
+const before = computed(() => textOf(previous.value));
+const steps = computed(() =>
+  (mode.value === 'hex' ? [] : (latest.value?.steps ?? [])).map((name) => t(`values.formats.${name}`)),
+);
 const title = computed(() => t(`watch.details.valueOf.${event.change}`));
 
 function copyKey(): Promise<void> {
@@ -59,12 +96,19 @@ async function copyAs(copied: string, title: string): Promise<void> {
 <template>
   <div class="flex min-h-0 flex-col border-t border-line">
     <div class="flex shrink-0 items-center gap-1 py-1 pr-1.5 pl-3">
-      <h3 class="min-w-0 flex-1 truncate text-sm text-ink-muted">{{ title }}</h3>
+      <h3 class="min-w-0 flex-1 truncate text-sm text-ink-muted">{{ [title, ...steps].join(' · ') }}</h3>
       <UiSegmented
         v-if="options.length > 1"
         v-model="chosen"
         :options="options"
         :label="t('watch.details.view')"
+      />
+      <UiIconButton
+        v-if="isMasked"
+        :icon="Eye"
+        size="sm"
+        :label="t('values.reveal')"
+        @click="revealed = event"
       />
       <UiIconButton :icon="KeyRound" size="sm" :label="t('watch.details.copyKey')" @click="copyKey" />
       <UiIconButton
@@ -78,7 +122,7 @@ async function copyAs(copied: string, title: string): Promise<void> {
     <p v-if="event.change !== 'created' && event.previous === null" class="px-3 py-1 text-sm text-ink-muted">
       {{ t(withPrevious ? 'watch.details.noPrevious' : 'watch.details.notAsked') }}
     </p>
-    <div v-if="value !== null" class="min-h-0 flex-1 px-1.5 pb-1.5">
+    <div v-if="value && latest && (previous || !event.previous)" class="min-h-0 flex-1 px-1.5 pb-1.5">
       <UiDiff
         v-if="view === 'diff'"
         :before="before"

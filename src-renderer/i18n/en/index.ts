@@ -18,6 +18,7 @@ import shell from './shell';
 import terminal from './terminal';
 import toolchain from './toolchain';
 import ui from './ui';
+import values from './keys/values';
 import watch from './watch';
 import workload from './workload';
 import replay from './replay';
@@ -42,6 +43,7 @@ export const texts = {
   keys,
   etcdctl,
   search,
+  values,
   terminal,
   watch,
   leases,

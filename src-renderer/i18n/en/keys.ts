@@ -171,14 +171,22 @@ export default {
   value: {
     label: 'Value of {key}',
     mode: 'Show the value as',
-    modes: { text: 'Text', json: 'JSON', hex: 'Hex' },
+    modes: {
+      text: 'Text',
+      json: 'JSON',
+      yaml: 'YAML',
+      xml: 'XML',
+      toml: 'TOML',
+      properties: 'Properties',
+      hex: 'Hex',
+    },
     formatted: 'Formatted view; stored whitespace differs.',
     reformatted: 'Saving stores the formatted text.',
     format: 'Format',
-    formatHint: 'Formats the JSON; changes only whitespace',
+    formatHint: 'Formats the text without changing what it means',
     escaped: 'Not UTF-8, or full of invisible characters: shown with escapes, edited as hex.',
     editHex: 'Edit as hex',
-    invalidJson: 'Not valid JSON: line {line}, column {column}.',
+    invalid: 'Not valid {language}: line {line}, column {column}. {detail}',
     invalidHex: '“{found}” in line {line}, column {column} is not a pair of hex digits.',
     invalidHexEnd: 'One digit is missing in line {line}, column {column}: a byte has two.',
   },
@@ -221,9 +229,9 @@ export default {
     orphanedText:
       'The edit of one of its keys is below the tree of keys. | The edits of {n} of its keys are below the tree of keys.',
   },
-  invalidJson: {
-    title: 'This is not valid JSON',
-    text: 'Whoever reads this key as JSON may fail.',
+  invalid: {
+    title: 'This is not valid {language}',
+    text: 'Whoever reads this key as {language} may fail.',
     save: 'Save anyway',
     create: 'Create anyway',
   },

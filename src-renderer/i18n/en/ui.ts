@@ -48,6 +48,7 @@ export default {
   },
   /** The editor's own words; $ is a number. */
   editor: {
+    unixTime: 'As a Unix time: {time} UTC',
     loading: 'Loading the editor…',
     find: 'Find',
     replaceWith: 'Replace with',

@@ -266,7 +266,7 @@ export default {
     previousRevision: 'Previous change',
     atRevision: 'revision {revision}',
     view: 'How the value is shown',
-    views: { diff: 'Diff', text: 'Text', json: 'JSON', hex: 'Hex' },
+    diff: 'Diff',
     valueOf: { created: 'Value', modified: 'Value', deleted: 'Deleted value' },
     noPrevious: 'The previous value is not known: it was compacted.',
     notAsked: 'This watch does not ask for previous values.',

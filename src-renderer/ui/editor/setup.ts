@@ -1,6 +1,10 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { json } from '@codemirror/lang-json';
-import { bracketMatching, foldGutter, foldKeymap } from '@codemirror/language';
+import { xmlLanguage } from '@codemirror/lang-xml';
+import { yaml } from '@codemirror/lang-yaml';
+import { bracketMatching, foldGutter, foldKeymap, StreamLanguage } from '@codemirror/language';
+import { properties } from '@codemirror/legacy-modes/mode/properties';
+import { toml } from '@codemirror/legacy-modes/mode/toml';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
 import {
@@ -11,12 +15,14 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
+import type { Language } from '@shared/contract/values';
 import { hexFrame } from './hex';
 import { insertCrlf } from './line-ends';
 import { editorTheme } from './theme';
+import { unixTimes } from './unix-times';
 
-/** The kind of content: plain text, JSON, or lines of hex digits. */
-export type EditorLanguage = 'text' | 'json' | 'hex';
+/** The kind of content: text in a language, or lines of hex digits. */
+export type EditorLanguage = Language | 'hex';
 
 /**
  * What every editor and both sides of a diff share. "\n" is the only line end; otherwise a value that
@@ -50,13 +56,16 @@ export const editing: Extension = [
 /** For read-only text: searchable, and navigable by keyboard. */
 export const reading: Extension = keymap.of([...defaultKeymap, ...searchKeymap, ...foldKeymap]);
 
+const grammars: Record<Language, () => Extension> = {
+  text: () => [],
+  json: () => [foldGutter(), bracketMatching(), json()],
+  yaml: () => [foldGutter(), yaml()],
+  xml: () => [foldGutter(), xmlLanguage],
+  toml: () => StreamLanguage.define(toml),
+  properties: () => StreamLanguage.define(properties),
+};
+
 export function languageOf(language: EditorLanguage): Extension {
-  switch (language) {
-    case 'text':
-      return [lineNumbers(), EditorView.lineWrapping];
-    case 'json':
-      return [lineNumbers(), foldGutter(), bracketMatching(), json(), EditorView.lineWrapping];
-    case 'hex':
-      return hexFrame;
-  }
+  if (language === 'hex') return hexFrame;
+  return [lineNumbers(), grammars[language](), unixTimes, EditorView.lineWrapping];
 }

@@ -9,6 +9,8 @@ const tint = (token: string, percent: number) =>
 
 /* Our tokens follow the theme by themselves, so one editor theme serves both. */
 const look = EditorView.theme({
+  '.cm-time': { textDecoration: 'underline dotted var(--ink-faint)', textUnderlineOffset: '3px' },
+  '.cm-time-line': { padding: '2px 8px', color: 'var(--ink-muted)' },
   '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'transparent', fontSize: '12px' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '18px' },
@@ -71,11 +73,12 @@ const panels = EditorView.theme({
 });
 
 const tokens = HighlightStyle.define([
-  { tag: tags.propertyName, color: 'var(--syntax-name)' },
+  { tag: [tags.propertyName, tags.tagName, tags.definition(tags.variableName)], color: 'var(--syntax-name)' },
   { tag: tags.string, color: 'var(--syntax-string)' },
   { tag: tags.number, color: 'var(--syntax-number)' },
-  { tag: [tags.bool, tags.null], color: 'var(--syntax-word)' },
-  { tag: [tags.separator, tags.squareBracket, tags.brace], color: 'var(--ink-muted)' },
+  { tag: [tags.bool, tags.null, tags.atom, tags.attributeName], color: 'var(--syntax-word)' },
+  { tag: tags.comment, color: 'var(--ink-muted)', fontStyle: 'italic' },
+  { tag: [tags.separator, tags.squareBracket, tags.brace, tags.angleBracket], color: 'var(--ink-muted)' },
   { tag: tags.invalid, color: 'var(--danger)', textDecoration: 'underline wavy' },
 ]);
 

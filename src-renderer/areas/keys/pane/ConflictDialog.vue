@@ -12,14 +12,15 @@ import { type Draft, isOfOtherHistory } from '../state/drafts';
 import { isText, showValue } from '../../../values/value-mode';
 
 /** Both versions of a key that two people edited, and the choice between them. Writes nothing before that. */
-const { draft, theirs, busy, error } = defineProps<{
+const { draft, theirs, busy, error, canMerge } = defineProps<{
   draft: Draft;
   /** The key as the cluster has it; null when it was deleted. */
   theirs: KeyValue | null;
   busy: boolean;
   error: unknown;
+  canMerge?: boolean | undefined;
 }>();
-const emit = defineEmits<{ keepMine: []; takeTheirs: [] }>();
+const emit = defineEmits<{ keepMine: []; takeTheirs: []; merge: [] }>();
 const open = defineModel<boolean>('open', { required: true });
 
 const NOTHING = new Uint8Array(0);
@@ -90,6 +91,9 @@ watch([open, () => theirs?.modRevision], ([now], [before]) => {
       <UiButton v-else class="mr-auto" @click="open = false">{{ t('keys.conflict.edit') }}</UiButton>
       <UiButton @click="emit('takeTheirs')">{{ t('keys.conflict.takeTheirs') }}</UiButton>
       <UiButton :busy="busy" @click="emit('keepMine')">{{ t('keys.conflict.keepMine') }}</UiButton>
+      <UiButton v-if="canMerge" variant="primary" :disabled="busy" @click="emit('merge')">{{
+        t('values.merge.open')
+      }}</UiButton>
     </template>
   </UiDialog>
 </template>

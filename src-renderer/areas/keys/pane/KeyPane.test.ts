@@ -6,6 +6,7 @@ import { reactive, shallowRef } from 'vue';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { withoutFormats } from '../../../values/decoded.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import { sampleCluster, up } from '../../../members/sample';
 import { useKeys } from '../state/store';
@@ -23,6 +24,7 @@ const shown = reactive<
   cluster: null,
   isRemoved: () => false,
 });
+withoutFormats();
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
 
@@ -77,6 +79,7 @@ it('invalid JSON is saved in JSON mode only after a question', async () => {
   };
   await wrapper.get('textarea').setValue('{"a":\n 1,}');
   await press('Save');
+  await flushPromises();
   const dialog = wrapper.get('[role="dialog"]');
   expect(dialog.attributes('aria-label')).toBe('This is not valid JSON');
   expect(dialog.text()).toContain('line 2, column 4');
@@ -84,11 +87,13 @@ it('invalid JSON is saved in JSON mode only after a question', async () => {
   expect(calls.put).not.toHaveBeenCalled();
   expect(wrapper.get('textarea').element.value).toBe('{"a":\n 1,}');
   await press('Save');
+  await flushPromises();
   await press('Save anyway');
   expect(calls.put).toHaveBeenCalledOnce();
   expect(calls.put.mock.lastCall?.[0].value).toEqual(bytes('{"a":\n 1,}'));
   await wrapper.get('textarea').setValue('{"a": 1}');
   await press('Save');
+  await flushPromises();
   expect(wrapper.find('[role="dialog"]').exists()).toBe(false);
   expect(calls.put).toHaveBeenCalledTimes(2);
 });

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { Copy, Save, Undo2 } from '@lucide/vue';
+import { Copy, FileDiff, Save, Undo2 } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import type { KeyValue } from '@shared/contract/keys';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
 import { registerCommands } from '../../../actions/commands';
@@ -16,15 +17,22 @@ import UiBadge from '../../../ui/UiBadge.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
-import ConflictDialog from './ConflictDialog.vue';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import { copyKey, copyValue } from '../state/copy';
+import type { Draft } from '../state/drafts';
+import ConfirmObject from '../value/ConfirmObject.vue';
+import DraftDiff from '../value/DraftDiff.vue';
+import FormatNotes from '../value/FormatNotes.vue';
+import FormatSteps from '../value/FormatSteps.vue';
+import ValueFiles from '../value/ValueFiles.vue';
+import { useBeforeSave } from './before-save';
 import KeyChanged from './KeyChanged.vue';
+import KeyConflict from './KeyConflict.vue';
 import KeyMenu from './KeyMenu.vue';
 import KeyMetadata from './KeyMetadata.vue';
-import InvalidJson from './InvalidJson.vue';
+import InvalidText from './InvalidText.vue';
 import MemberCopy from './MemberCopy.vue';
 import { useOpenKey } from './open-key';
-import { invalidJsonIn } from './value-check';
 import ValueEditor from './ValueEditor.vue';
 
 /** One key: its metadata, and its value to read and edit. Remounted for each key. */
@@ -32,13 +40,18 @@ const { connection, path } = defineProps<{ connection: ConnectionRef; path: Uint
 const emit = defineEmits<{ removed: [] }>();
 const current = useConnection();
 const open = useOpenKey(connection, path);
-const { state, draft, mode, shown, bytes, saving } = open;
+const { state, draft, view, bytes, saving } = open;
+const { mode, shown, steps } = view;
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 
 const name = toText(path);
 const now = computed(() => (state.value.kind === 'there' ? state.value.now : null));
 const known = computed(() => now.value ?? (state.value.kind === 'absent' ? state.value.last : null));
-const readonly = computed(() => current.readOnly || (state.value.kind === 'absent' && draft.value === null));
+const readonly = computed(
+  () => current.readOnly || view.isLocked.value || (state.value.kind === 'absent' && draft.value === null),
+);
+/** The size of an edit of a decoded value is not known before it is encoded. */
+const size = computed(() => (steps.value.length > 0 ? known.value?.value : bytes.value)?.length ?? null);
 const canSave = computed(() => draft.value !== null && draft.value.bytes !== null && !current.readOnly);
 
 const stopped = useStoppedCluster();
@@ -58,20 +71,23 @@ const isWaiting = computed(
 );
 
 const comparing = ref(false);
-/** Where the JSON to be saved is invalid, while the user is asked. */
-const invalidAt = shallowRef<ReturnType<typeof invalidJsonIn>>(null);
+const reviewing = ref(false);
+watch(draft, (edit) => {
+  if (edit) return;
+  comparing.value = reviewing.value = false;
+  question.value?.answer(false);
+});
+const { question, isChecking, cleared } = useBeforeSave(open);
 async function save(): Promise<void> {
-  if (!canSave.value || !draft.value) return;
-  invalidAt.value = invalidJsonIn(draft.value);
-  if (invalidAt.value === null) await saveAsIs();
+  const edit = canSave.value ? await cleared() : null;
+  if (edit && (await open.save(edit)) === 'conflict') comparing.value = true;
 }
-async function saveAsIs(): Promise<void> {
-  invalidAt.value = null;
-  if (canSave.value && (await open.save()) === 'conflict') comparing.value = true;
+async function saveOver(seen: KeyValue | null): Promise<void> {
+  if (!(await cleared()) || (await open.saveOver(seen)) !== 'conflict') comparing.value = false;
 }
-async function saveOver(): Promise<void> {
-  const outcome = await open.saveOver();
-  if (outcome !== 'conflict') comparing.value = false;
+function takeMerged(edit: Draft | null): void {
+  open.keep(edit);
+  comparing.value = false;
 }
 function takeTheirs(): void {
   open.discard();
@@ -130,7 +146,7 @@ defineExpose({ focus });
         <UiButton
           :variant="canSave ? 'primary' : 'ghost'"
           :icon="Save"
-          :busy="saving"
+          :busy="saving || (isChecking && !question)"
           :disabled="!canSave"
           :title="shortcutText('Mod+S')"
           @click="save"
@@ -152,12 +168,7 @@ defineExpose({ focus });
     </p>
     <!-- An unsaved edit is there to read even while its key cannot be read. -->
     <template v-if="state.kind !== 'unread' || draft">
-      <KeyMetadata
-        :of="known"
-        :size="known || draft ? (bytes?.length ?? null) : null"
-        :renewed="open.renewed.value"
-        :gone="state.kind === 'absent'"
-      />
+      <KeyMetadata :of="known" :size="size" :renewed="open.renewed.value" :gone="state.kind === 'absent'" />
       <KeyChanged
         :state="state"
         :draft="draft"
@@ -170,30 +181,49 @@ defineExpose({ focus });
         @close="emit('removed')"
       />
       <ValueEditor
-        v-if="known || draft"
+        v-if="view.now.value || draft"
         ref="editor"
         :shown="shown"
         :mode="mode"
         :label="t('keys.value.label', { key: name })"
         :readonly="readonly"
-        :editor-key="name"
+        :editor-key="`${name} ${steps.join()} ${view.isMasked.value}`"
+        :generated="steps.length > 0 && Boolean(view.now.value?.language)"
+        :error="open.misfit.value"
         @mode="open.setMode"
         @text="open.type"
       >
+        <template #formats
+          ><FormatSteps :view="view" :is-edited="draft !== null" @mode="open.setMode"
+        /></template>
+        <template #notes><FormatNotes :view="view" :is-edited="draft !== null" /></template>
+        <UiButton v-if="draft" size="sm" variant="ghost" :icon="FileDiff" @click="reviewing = true">
+          {{ t('values.changes.open') }}
+        </UiButton>
+        <ValueFiles v-else :view="view" @load="open.load" />
         <UiButton v-if="bytes" size="sm" variant="ghost" :icon="Copy" @click="copyValue(bytes)">
           {{ t('keys.key.copyValue') }}
         </UiButton>
       </ValueEditor>
+      <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>
       <UiFailure v-if="open.saveError.value" class="shrink-0" :error="open.saveError.value" />
     </template>
-    <InvalidJson v-if="invalidAt" open :place="invalidAt" @update:open="invalidAt = null" @save="saveAsIs" />
-    <ConflictDialog
-      v-if="draft"
-      v-model:open="comparing"
+    <template v-if="question && draft">
+      <InvalidText v-if="'problem' in question" :problem="question.problem" @answer="question.answer" />
+      <ConfirmObject v-else :draft="draft" :word="question.word" @answer="question.answer" />
+    </template>
+    <UiDialog v-if="draft" v-model:open="reviewing" size="lg" :title="t('values.changes.title')">
+      <DraftDiff :draft="draft" />
+    </UiDialog>
+    <KeyConflict
+      v-if="draft && comparing"
+      :connection="connection"
       :draft="draft"
       :theirs="now"
       :busy="saving"
       :error="open.saveError.value"
+      @close="comparing = false"
+      @merged="takeMerged"
       @keep-mine="saveOver"
       @take-theirs="takeTheirs"
     />

@@ -1,13 +1,15 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { computed, onScopeDispose, ref, shallowRef } from 'vue';
+import { onScopeDispose, ref, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { autoMode, showValue, type ValueMode } from '../../../values/value-mode';
 import { formatNumber } from '../../../words/format';
+import FormatNotes from '../value/FormatNotes.vue';
+import FormatSteps from '../value/FormatSteps.vue';
+import { useValueView } from '../value/value-view';
 import ValueEditor from './ValueEditor.vue';
 
 /** A key while the cluster has no quorum: what a single member has of it, if the user wants to see that. */
@@ -18,18 +20,14 @@ onScopeDispose(() => abort.abort());
 const copy = shallowRef<Awaited<ReturnType<typeof engine.keys.getAtMember>> | null>(null);
 const failed = shallowRef<unknown>(null);
 const busy = ref(false);
-const mode = ref<ValueMode>('text');
-const shown = computed(() => {
-  const value = copy.value?.current?.value;
-  return value ? showValue(value, mode.value) : null;
-});
+const view = useValueView(connection, () => copy.value?.current ?? null);
+const { now, shown, mode, chosenMode } = view;
 
 async function read(): Promise<void> {
   busy.value = true;
   failed.value = null;
   try {
     copy.value = await engine.keys.getAtMember({ connection, key: path }, { signal: abort.signal });
-    if (copy.value.current) mode.value = autoMode(copy.value.current.value);
   } catch (error) {
     if (!abort.signal.aborted) failed.value = error;
   } finally {
@@ -56,12 +54,16 @@ async function read(): Promise<void> {
   </div>
   <UiFailure v-if="failed" class="shrink-0" :error="failed" />
   <ValueEditor
-    v-if="shown"
+    v-if="now"
     readonly
     :shown="shown"
     :mode="mode"
     :label="t('keys.value.label', { key: toText(path) })"
     :editor-key="toText(path)"
-    @mode="(wanted) => (mode = wanted)"
-  />
+    :generated="now.language !== null"
+    @mode="chosenMode = $event"
+  >
+    <template #formats><FormatSteps :view="view" :is-edited="false" @mode="chosenMode = $event" /></template>
+    <template #notes><FormatNotes :view="view" :is-edited="false" /></template>
+  </ValueEditor>
 </template>

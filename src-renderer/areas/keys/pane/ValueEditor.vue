@@ -5,14 +5,14 @@ import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiCodeEditor from '../../../ui/UiCodeEditor.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
-import { useValueCheck } from './value-check';
-import { valueModes, type ValueMode, type ValueText } from '../../../values/value-mode';
+import { formatted, useValueCheck } from './value-check';
+import type { ValueMode, ValueText } from '../../../values/value-mode';
 
 /**
- * Shows and edits a value as text, JSON or hex. Escapes cannot be edited, and offer hex instead. Errors are shown
- * below. The slot adds content to the bar.
+ * Shows and edits a value as text, in a language or as hex. Escapes cannot be edited, and offer hex instead. Errors are shown
+ * below. The slots add content to the start and the end of the bar, and below the editor.
  */
-const { shown, mode, label, readonly, editorKey, id, error } = defineProps<{
+const { shown, mode, label, readonly, editorKey, id, error, generated } = defineProps<{
   shown: ValueText;
   mode: ValueMode;
   /** Accessible name. */
@@ -22,6 +22,8 @@ const { shown, mode, label, readonly, editorKey, id, error } = defineProps<{
   /** Identifies the value: another one starts with an empty undo history. */
   editorKey: string;
   id?: string | undefined;
+  /** Whether a format has written the text, which then has no other mode. */
+  generated?: boolean | undefined;
   /** Why it was refused. */
   error?: string | null | undefined;
 }>();
@@ -29,8 +31,15 @@ const emit = defineEmits<{ mode: [mode: ValueMode]; text: [text: string] }>();
 const described = useId();
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 
-const modes = valueModes.map((value) => ({ value, label: t(`keys.value.modes.${value}`) }));
-const check = useValueCheck(() => [shown, mode] as const);
+/** The language that was shown last keeps its place between text and hex. */
+const language = computed<ValueMode>((last) => (mode === 'text' || mode === 'hex' ? (last ?? 'json') : mode));
+const modes = computed(() =>
+  (['text', language.value, 'hex'] as const).map((value) => ({
+    value,
+    label: t(`keys.value.modes.${value}`),
+  })),
+);
+const check = useValueCheck(() => [shown, generated && mode !== 'json' ? 'text' : mode] as const);
 const problem = computed(() => check.value.problem);
 const describedBy = computed(
   () =>
@@ -40,15 +49,17 @@ const describedBy = computed(
 const chosen = computed({
   get: () => mode,
   set: (name: string) => {
-    const next = valueModes.find((each) => each === name);
+    const next = modes.value.find(({ value }) => value === name)?.value;
     if (next) emit('mode', next);
   },
 });
 const text = computed({ get: () => shown.text, set: (now) => emit('text', now) });
 
-function format(): void {
-  if (check.value.laidOut !== null) emit('text', check.value.laidOut);
+async function format(): Promise<void> {
+  const from = shown;
   editor.value?.focus();
+  const next = await formatted(from, mode);
+  if (next !== null && shown.text === from.text) emit('text', next);
 }
 defineExpose({ focus: () => editor.value?.focus() });
 </script>
@@ -57,13 +68,15 @@ defineExpose({ focus: () => editor.value?.focus() });
   <div class="flex min-h-44 flex-1 flex-col gap-1.5">
     <div class="flex min-h-7 shrink-0 flex-wrap items-center gap-2">
       <UiSegmented
+        v-if="!generated"
         v-model="chosen"
         :options="modes"
         :label="t('keys.value.mode')"
         :disabled="problem?.blocks ?? false"
       />
+      <slot name="formats" />
       <UiButton
-        v-if="check.laidOut !== null && !readonly"
+        v-if="check.laidOut !== null && !generated && !readonly"
         size="sm"
         variant="ghost"
         :icon="AlignLeft"
@@ -72,8 +85,10 @@ defineExpose({ focus: () => editor.value?.focus() });
       >
         {{ t('keys.value.format') }}
       </UiButton>
-      <p v-if="shown.as === 'formatted'" class="text-xs text-ink-muted">{{ t('keys.value.formatted') }}</p>
-      <p v-else-if="shown.as === 'reformatted'" class="text-xs text-ink-muted" role="status">
+      <p v-if="shown.as === 'formatted' && !generated" class="text-xs text-ink-muted">
+        {{ t('keys.value.formatted') }}
+      </p>
+      <p v-else-if="shown.as === 'reformatted' && !generated" class="text-xs text-ink-muted" role="status">
         {{ t('keys.value.reformatted') }}
       </p>
       <template v-else-if="shown.as === 'escaped'">
@@ -97,6 +112,7 @@ defineExpose({ focus: () => editor.value?.focus() });
         :described-by="describedBy"
       />
     </div>
+    <slot name="notes" />
     <p
       v-if="problem"
       :id="described"

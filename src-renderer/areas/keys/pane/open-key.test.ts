@@ -6,6 +6,7 @@ import { type EffectScope, effectScope } from 'vue';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { withoutFormats } from '../../../values/decoded.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import { typed } from '../state/drafts';
 import { useKeys } from '../state/store';
@@ -20,6 +21,7 @@ const shown: StorePart<typeof useConnection, 'ref' | 'connections' | 'isRemoved'
 const bytes = (text: string) => new TextEncoder().encode(text);
 const calls = fakeEngine.keys;
 const changes = fakeLive(calls.changes);
+withoutFormats();
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
 
@@ -97,7 +99,7 @@ it('discarding an edit takes back its save while that waits for a leader', async
   expect(open.saving.value).toBe(true);
   open.discard();
   expect(await outcome).toBe('nothing');
-  expect([open.saving.value, open.saveError.value, open.shown.value.text]).toEqual([false, null, 'old']);
+  expect([open.saving.value, open.saveError.value, open.view.shown.value.text]).toEqual([false, null, 'old']);
 });
 
 it('a key that opens is read once, and again only if it changed before its changes were followed', async () => {

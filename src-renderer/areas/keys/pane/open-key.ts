@@ -5,6 +5,7 @@ import { computed, onScopeDispose, type Ref, ref, shallowRef, type ShallowRef, w
 import { useLiveOf } from '../../../rpc/live';
 import {
   asReadOf,
+  decodedOf,
   type Draft,
   draftWith,
   edited,
@@ -12,14 +13,15 @@ import {
   inMode,
   isOutdated,
   isUnchanged,
-  shownOf,
   typed,
 } from '../state/drafts';
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
 import { readAgainWhenServed, useStoppedCluster } from '../../../members/stopped';
 import { useKeys } from '../state/store';
-import { autoMode, showValue, type ValueMode, type ValueText } from '../../../values/value-mode';
+import { autoMode, type ValueMode } from '../../../values/value-mode';
+import { useValueView, type ValueView } from '../value/value-view';
+import { misfitText } from './value-check';
 
 /** What is known about a key: `absent` keeps its last state, if this window has seen it. */
 export type KeyState =
@@ -40,14 +42,21 @@ export interface OpenKey {
   readonly draft: Readonly<Ref<Draft | null>>;
   /** Whether the key in the cluster differs from the one the edit started from. */
   readonly outdated: Readonly<Ref<boolean>>;
-  readonly mode: Readonly<Ref<ValueMode>>;
   /** What the editor shows. */
-  readonly shown: Readonly<Ref<ValueText>>;
-  /** The bytes a save would write, or the key's bytes; null while the typed text is invalid. */
+  readonly view: ValueView;
+  /** The bytes of the edit, or of the key after its steps; null while the typed text is invalid. */
   readonly bytes: Readonly<Ref<Uint8Array | null>>;
   readonly saving: Readonly<Ref<boolean>>;
   /** Why the latest save failed, until the user types. */
   readonly saveError: Readonly<ShallowRef<unknown>>;
+  /** Why the edit does not fit its format, until the user types. */
+  readonly misfit: Readonly<Ref<string | null>>;
+  /** The bytes to store for an edit; null when there are none, and `misfit` or `saveError` says why. */
+  readonly encode: (edit: Draft) => Promise<Uint8Array | null>;
+  /** Replaces the unsaved edit. */
+  readonly keep: (edit: Draft | null) => void;
+  /** Makes these stored bytes the unsaved edit. */
+  readonly load: (value: Uint8Array) => void;
   readonly setMode: (mode: ValueMode) => void;
   readonly type: (text: string) => void;
   /** Drops the unsaved edit, and takes back its save while that waits for a leader. */
@@ -59,9 +68,9 @@ export interface OpenKey {
    * Writes the edit if the key is unchanged since the edit started; for a deleted key, if it still does not
    * exist.
    */
-  readonly save: () => Promise<SaveOutcome>;
-  /** Overwrites what the cluster has now, if that is still current. */
-  readonly saveOver: () => Promise<SaveOutcome>;
+  readonly save: (edit?: Draft) => Promise<SaveOutcome>;
+  /** Overwrites the key as the user has seen it, if that is still current. */
+  readonly saveOver: (seen: KeyValue | null) => Promise<SaveOutcome>;
 }
 
 /** Why a key is read: something may have been missed, it changed, or the user wants it. The later say more. */
@@ -71,6 +80,10 @@ type Why = (typeof WHYS)[number];
 type Saved = Extract<PutResult, { kind: 'saved' }>;
 
 const NOTHING = new Uint8Array(0);
+
+const encodings = new WeakMap<Draft, Uint8Array>();
+/** The bytes to store for an edit, as far as they are known. */
+const storedOf = (edit: Draft) => (edit.decoded ? (encodings.get(edit) ?? null) : edit.bytes);
 
 /** One key that a window has open: the cluster's version, live, and the user's edit. Until the effect scope ends. */
 export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey {
@@ -92,8 +105,8 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       state.value = { kind: 'there', now };
       endedLease.value = null;
       // Someone else has written the same bytes, so nothing is left to save.
-      if (draft.value?.bytes && bytesEqual(draft.value.bytes, now.value))
-        keys.keepDraft(connection, key, null);
+      const mine = draft.value && storedOf(draft.value);
+      if (mine && bytesEqual(mine, now.value)) keys.keepDraft(connection, key, null);
     } else if (before.kind !== 'absent') {
       const last = before.kind === 'there' ? before.now : (draft.value?.base ?? null);
       state.value = { kind: 'absent', last, revision };
@@ -195,34 +208,52 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     () => refresh('changed'),
   );
 
-  /** The mode the user chose for this key; null means the one that suits the value. */
-  const chosenMode = ref<ValueMode | null>(null);
-  const known = computed(() => {
-    if (state.value.kind === 'there') return state.value.now.value;
-    return state.value.kind === 'absent' ? (state.value.last?.value ?? NOTHING) : NOTHING;
-  });
-  const mode = computed(() => draft.value?.mode ?? chosenMode.value ?? autoMode(known.value));
-  const shown = computed<ValueText>(() => {
-    return draft.value ? shownOf(draft.value) : showValue(known.value, mode.value);
-  });
+  const known = computed(() => (state.value.kind === 'absent' ? state.value.last : current.value));
+  const view = useValueView(
+    connection,
+    () => known.value,
+    () => draft.value,
+  );
+  const { mode, chosenMode, shown } = view;
 
   const saveError = shallowRef<unknown>(null);
+  const misfit = ref<string | null>(null);
 
   function keep(next: Draft | null): void {
-    saveError.value = null;
+    saveError.value = misfit.value = null;
     keys.keepDraft(connection, key, next);
   }
 
-  async function write(over: KeyValue | null): Promise<SaveOutcome> {
-    const sent = draft.value;
+  function load(value: Uint8Array): void {
+    const base = current.value;
+    keep(
+      base && bytesEqual(base.value, value) ? null : { ...draftWith(key, value, autoMode(value, key)), base },
+    );
+  }
+
+  async function encode(edit: Draft): Promise<Uint8Array | null> {
+    if (!edit.decoded || !edit.bytes) return edit.bytes;
+    try {
+      const answer = await engine.values.encode({ connection, key, ...edit.decoded, content: edit.bytes });
+      if ('value' in answer) encodings.set(edit, answer.value);
+      else misfit.value = misfitText(edit, answer.mistake);
+    } catch (error) {
+      saveError.value = error;
+    }
+    return storedOf(edit);
+  }
+
+  async function write(over: KeyValue | null, sent = draft.value): Promise<SaveOutcome> {
     if (!sent?.bytes || saving.value) return 'nothing';
     saving.value = true;
     saveError.value = null;
     let outcome: SaveOutcome = 'failed';
     try {
+      const value = storedOf(sent) ?? (await encode(sent));
+      if (!value) return outcome;
       const lease = over ? ({ kind: 'keep' } as const) : ({ kind: 'none' } as const);
       const guard = guardOf(over, state.value.kind === 'absent' ? state.value.last?.clusterId : undefined);
-      const wanted = { connection, key, value: sent.bytes, lease, guard };
+      const wanted = { connection, key, value, lease, guard };
       const result = await keys.saveDraft(connection, key, (signal) => engine.keys.put(wanted, { signal }));
       if (!result) {
         outcome = 'nothing';
@@ -251,7 +282,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     const { revision, clusterId } = saved;
     const now: KeyValue = {
       key,
-      value: sent.bytes ?? NOTHING,
+      value: storedOf(sent) ?? NOTHING,
       createRevision: over?.createRevision ?? revision,
       modRevision: revision,
       version: String(BigInt(over?.version ?? 0) + 1n),
@@ -260,10 +291,15 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     };
     state.value = { kind: 'there', now };
     renewed.value = null;
+    view.assume(now, sent.decoded?.steps ?? [], sent.bytes ?? NOTHING);
     chosenMode.value = sent.mode;
     const after = draft.value;
     if (after)
-      keys.keepDraft(connection, key, after === sent ? null : typed(key, now, after.mode, after.text));
+      keys.keepDraft(
+        connection,
+        key,
+        after === sent ? null : typed(key, now, after.mode, after.text, decodedOf(view.now.value)),
+      );
   }
 
   return {
@@ -275,11 +311,14 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     outdated: computed(
       () => draft.value !== null && state.value.kind !== 'unread' && isOutdated(draft.value, current.value),
     ),
-    mode,
-    shown,
-    bytes: computed(() => (draft.value ? draft.value.bytes : known.value)),
+    view,
+    bytes: computed(() => (draft.value ? draft.value.bytes : (view.now.value?.content ?? null))),
     saving,
     saveError,
+    misfit,
+    encode,
+    keep,
+    load,
     setMode(next) {
       const now = draft.value;
       const changed = now && inMode(now, next);
@@ -287,23 +326,22 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       else if (!now) chosenMode.value = next;
     },
     type(text) {
-      const base = draft.value ? draft.value.base : current.value;
+      const from = current.value && view.now.value;
+      const { base, decoded } = draft.value ?? { base: from?.of ?? null, decoded: decodedOf(from) };
       renewed.value = null;
-      const next = edited(shown.value, key, base, mode.value, text);
+      const next = edited(shown.value, key, base, mode.value, text, decoded);
       if (!next) chosenMode.value = mode.value;
       keep(next);
     },
     discard() {
       chosenMode.value = draft.value?.mode ?? null;
-      saveError.value = null;
+      saveError.value = misfit.value = null;
       keys.discardDraft(connection, key);
     },
-    restore() {
-      keep(draftWith(key, known.value, mode.value));
-    },
+    restore: () => load(known.value?.value ?? NOTHING),
     reload: () => refresh('asked'),
     // A key known to be deleted is created, which overwrites nobody's value.
-    save: () => write(state.value.kind === 'absent' ? null : (draft.value?.base ?? null)),
-    saveOver: () => write(current.value),
+    save: (edit) => write(state.value.kind === 'absent' ? null : ((edit ?? draft.value)?.base ?? null), edit),
+    saveOver: (over) => write(over),
   };
 }

@@ -3,10 +3,12 @@ import { effectScope, nextTick, shallowRef } from 'vue';
 import { checkValue, useValueCheck } from './value-check';
 import type { ValueText } from '../../../values/value-mode';
 
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+
 const exact = (text: string): ValueText => ({ text, as: 'exact' });
 
 test.each([
-  ['{"a":\n 1,}', 'keys.value.invalidJson', { line: 2, column: 4 }],
+  ['{"a":\n 1,}', 'keys.value.invalid', { line: 2, column: 4 }],
   ['', null, null],
   ['{}', null, null],
 ] as const)('JSON %j is said to have the problem %s', (text, key, place) => {

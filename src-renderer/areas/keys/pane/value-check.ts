@@ -1,19 +1,26 @@
-import { onScopeDispose, type Ref, shallowRef, watch } from 'vue';
-import type { TextKey } from '../../../i18n/text';
+import { checkedLanguage, type Mistake } from '@shared/contract/values';
+import * as v from 'valibot';
+import { type Ref, shallowRef, watch } from 'vue';
+import { inTurn } from '../../../i18n/list';
+import { t, type TextKey } from '../../../i18n/text';
+import { engine } from '../../../rpc/engine';
 import { fromHex } from '../../../values/hex-text';
 import { formatJson, jsonMistake, placeOf } from '../../../values/json-text';
 import type { ValueMode, ValueText } from '../../../values/value-mode';
 import type { Draft } from '../state/drafts';
 
+/** What is wrong with a text. */
+export interface Problem {
+  readonly key: TextKey;
+  readonly named: Readonly<Record<string, string | number>>;
+  /** Whether the text is invalid and cannot become bytes. */
+  readonly blocks: boolean;
+}
+
 /** The result of checking a value while the user types. */
 export interface ValueCheck {
-  readonly problem: {
-    readonly key: TextKey;
-    readonly named: Readonly<Record<string, string | number>>;
-    /** Whether the text is invalid and cannot become bytes. */
-    readonly blocks: boolean;
-  } | null;
-  /** The formatted JSON, if it differs from the value. */
+  readonly problem: Problem | null;
+  /** The formatted text, if it differs from the value. */
   readonly laidOut: string | null;
 }
 
@@ -22,7 +29,7 @@ const FINE: ValueCheck = { problem: null, laidOut: null };
 /** Malformed hex cannot be saved. Malformed JSON can, and is only flagged. */
 export function checkValue({ text, as }: ValueText, mode: ValueMode): ValueCheck {
   if (as === 'formatted') return { problem: null, laidOut: text };
-  if (as === 'escaped' || mode === 'text') return FINE;
+  if (as === 'escaped') return FINE;
   if (mode === 'hex') {
     const read = fromHex(text);
     if (read.ok) return FINE;
@@ -30,23 +37,41 @@ export function checkValue({ text, as }: ValueText, mode: ValueMode): ValueCheck
     const named = { ...placeOf(text, read.at), found: read.found };
     return { problem: { key, named, blocks: true }, laidOut: null };
   }
-  if (text.trim() === '') return FINE;
+  if (mode !== 'json' || text.trim() === '') return FINE;
   const read = formatJson(text);
   if (read.ok) return { problem: null, laidOut: read.text === text ? null : read.text };
-  return {
-    problem: { key: 'keys.value.invalidJson', named: placeOf(text, read.at), blocks: false },
-    laidOut: null,
-  };
+  return { problem: invalid(text, mode, { at: read.at, detail: null }), laidOut: null };
 }
 
-/** Where a draft in JSON mode is no JSON; null when it is, when it is empty, or in another mode. */
-export function invalidJsonIn({
-  mode,
-  text,
-}: Draft): { readonly line: number; readonly column: number } | null {
-  if (mode !== 'json' || text.trim() === '') return null;
-  const at = jsonMistake(text);
-  return at === null ? null : placeOf(text, at);
+function invalid(text: string, mode: ValueMode, { at, detail }: Mistake): Problem {
+  const named = { ...placeOf(text, at ?? 0), language: t(`keys.value.modes.${mode}`), detail: detail ?? '' };
+  return { key: 'keys.value.invalid', named, blocks: false };
+}
+
+/** The other languages are checked by the engine. A text that it cannot check is not flagged. */
+async function checkInEngine(text: string, language: ValueMode, signal?: AbortSignal): Promise<ValueCheck> {
+  if (!v.is(checkedLanguage, language)) return FINE;
+  return engine.values.check({ language, text }, signal && { signal }).then(
+    ({ mistake, formatted }) => ({
+      problem: mistake && invalid(text, language, mistake),
+      laidOut: formatted,
+    }),
+    () => FINE,
+  );
+}
+
+/** Why a draft is not valid in its language; null when it is, or when it is empty. */
+export async function problemIn({ mode, text }: Draft): Promise<Problem | null> {
+  if (mode !== 'json') return (await checkInEngine(text, mode)).problem;
+  const at = text.trim() === '' ? null : jsonMistake(text);
+  return at === null ? null : invalid(text, mode, { at, detail: null });
+}
+
+/** Says why an edit of a decoded value cannot be encoded. */
+export function misfitText({ text, decoded }: Draft, { at, detail }: Mistake): string {
+  const name = decoded?.steps.at(-1) ?? 'stored';
+  const named = { ...placeOf(text, at ?? 0), format: t(`values.formats.${name}`) };
+  return inTurn([t(at === null ? 'values.misfit' : 'values.misfitAt', named), ...(detail ? [detail] : [])]);
 }
 
 /** Up to this length, a check takes under 10 ms and runs at each keystroke (measured: 100 ms per MB). */
@@ -56,22 +81,36 @@ const PAUSE_MS = 300;
 /** Checks the text at once when it is short; when it is long, after it is shown and when the user pauses typing. */
 export function useValueCheck(of: () => readonly [ValueText, ValueMode]): Readonly<Ref<ValueCheck>> {
   const check = shallowRef<ValueCheck>(FINE);
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  onScopeDispose(() => clearTimeout(timer));
   watch(
     of,
-    ([shown, mode], before) => {
-      clearTimeout(timer);
-      const now = () => (check.value = checkValue(shown, mode));
-      if (shown.text.length <= AT_ONCE) {
-        now();
+    ([shown, mode], before, onCleanup) => {
+      const isRemote = v.is(checkedLanguage, mode);
+      if (shown.text.length <= AT_ONCE && !isRemote) {
+        check.value = checkValue(shown, mode);
         return;
       }
       // What was said of the text in another mode does not hold in this one.
       if (before === undefined || before[1] !== mode) check.value = FINE;
-      timer = setTimeout(now, PAUSE_MS);
+      const abort = new AbortController();
+      const remotely = async () => {
+        const found = await checkInEngine(shown.text, mode, abort.signal);
+        if (!abort.signal.aborted) check.value = found;
+      };
+      const timer = setTimeout(
+        () => (isRemote ? void remotely() : (check.value = checkValue(shown, mode))),
+        PAUSE_MS,
+      );
+      onCleanup(() => {
+        clearTimeout(timer);
+        abort.abort();
+      });
     },
     { immediate: true },
   );
   return check;
+}
+
+/** The text of this moment, formatted: the last check may be of an earlier one. null when there is nothing to format. */
+export async function formatted(shown: ValueText, mode: ValueMode): Promise<string | null> {
+  return checkValue(shown, mode).laidOut ?? (await checkInEngine(shown.text, mode)).laidOut;
 }

@@ -1,5 +1,7 @@
 import { bytesEqual } from '@shared/bytes';
 import type { Guard, KeyAsRead, KeyValue } from '@shared/contract/keys';
+import type { FormatName } from '@shared/contract/values';
+import type { Decoding } from '../../../values/decoded';
 import { isText, readTyped, showValue, type ValueMode, type ValueText } from '../../../values/value-mode';
 
 /** A user's unsaved edit of a key. */
@@ -13,25 +15,60 @@ export interface Draft {
   readonly bytes: Uint8Array | null;
   /** Whether it began in the formatted view of its value, so that a save changes the value's whitespace, too. */
   readonly reformats: boolean;
+  /** For an edit of a decoded value, whose `bytes` must be encoded before a save. */
+  readonly decoded?: Decoded | undefined;
+}
+
+/** A stored value, and the content that `steps` made of it. */
+interface Decoded {
+  readonly steps: FormatName[];
+  readonly value: Uint8Array;
+  readonly content: Uint8Array;
+}
+
+/** What an edit keeps of the decoding that it starts from; nothing when there are no steps. */
+export function decodedOf(from: Decoding<KeyValue> | null): Decoded | undefined {
+  return from?.steps.length ? { steps: from.steps, value: from.of.value, content: from.content } : undefined;
+}
+
+/** The bytes that were in the editor before the edit; none for a new key. */
+export function originOf({ base, decoded }: Pick<Draft, 'base' | 'decoded'>): Uint8Array | undefined {
+  return decoded?.content ?? base?.value;
+}
+
+/** Other bytes in the form of a draft's text, to be compared with it. */
+export function textLike({ mode, reformats }: Draft, bytes: Uint8Array): string {
+  return showValue(bytes, mode === 'json' && !reformats ? 'text' : mode).text;
 }
 
 /** The draft of a typed text; null when the text equals the key's value. */
-export function typed(key: Uint8Array, base: KeyValue | null, mode: ValueMode, text: string): Draft | null {
+export function typed(
+  key: Uint8Array,
+  base: KeyValue | null,
+  mode: ValueMode,
+  text: string,
+  decoded?: Decoded,
+): Draft | null {
   const value = readTyped(text, mode);
   const bytes = value.ok ? value.bytes : null;
-  if (base && bytes && bytesEqual(bytes, base.value)) return null;
-  return { key, base, mode, text, bytes, reformats: false };
+  const origin = originOf({ base, decoded });
+  if (origin && bytes && bytesEqual(bytes, origin)) return null;
+  return { key, base, mode, text, bytes, reformats: false, decoded };
 }
 
 /**
  * The draft after the user changed what is shown; null when nothing is changed any more. An edit that began in
  * the formatted view is undone when its text is that view again: nobody asked for the whitespace alone.
  */
-export function edited(shown: ValueText, ...[key, base, mode, text]: Parameters<typeof typed>): Draft | null {
+export function edited(
+  shown: ValueText,
+  ...[key, base, mode, text, decoded]: Parameters<typeof typed>
+): Draft | null {
   const reformats = shown.as === 'reformatted' || (shown.as === 'formatted' && text !== shown.text);
-  const before = reformats && base ? showValue(base.value, mode) : null;
+  const origin = originOf({ base, decoded });
+  const before = reformats && origin ? showValue(origin, mode) : null;
   if (before?.as === 'formatted' && before.text === text) return null;
-  const draft = typed(key, base, mode, text);
+  const draft = typed(key, base, mode, text, decoded);
   return draft && { ...draft, reformats };
 }
 

@@ -1,0 +1,138 @@
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { encode as toMsgpack } from '@msgpack/msgpack';
+import { type FormatName, MAX_DECODED } from '@shared/contract/values';
+import { encode as toCbor } from 'cbor2';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { hex, samples } from './samples.fixture';
+import { tasks } from './tasks';
+
+const of = (value: Uint8Array | string, steps: readonly FormatName[] = []) => ({
+  value: Buffer.from(value),
+  steps,
+  message: null,
+});
+const decode = (...asked: Parameters<typeof of>) => tasks.decode({ ...of(...asked), further: !asked[1] });
+const textOf = (...asked: Parameters<typeof of>) => Buffer.from(decode(...asked).content ?? []).toString();
+const encode = (text: string | Uint8Array, ...asked: Parameters<typeof of>) =>
+  tasks.encode({ ...of(...asked), content: Buffer.from(text) });
+
+describe('a value', () => {
+  const data = `{"id":${0x64a56f8e3f3d2bd3n},"b":{"$bytes":"ff00"},"l":[null,1.5]}`;
+  it.each([
+    ['gzip', ['gzip'], '7252327498286490579'],
+    ['zlib', ['zlib'], '7252327498286490579'],
+    ['zstd', ['zstd'], 'abccc'],
+    ['jwt', ['jwt'], '"payload":{"id":7252327498286490579'],
+    ['base64', ['base64', 'gzip'], '"on":true'],
+    ['msgpack', ['msgpack'], data],
+    ['cbor', ['cbor'], data],
+    ['customResource', ['cbor'], '{"kind":"A"}'],
+  ] as const)('in %s is recognised', (name, steps, text) => {
+    expect(decode(samples[name]).steps).toEqual(steps);
+    expect(textOf(samples[name]).replace(/\s/g, '')).toContain(text);
+  });
+
+  it.each([
+    '',
+    '⛼',
+    '7252327498286490579',
+    'abcdefghijklmnopqrstuvwx',
+    'x^ is text',
+    samples.time,
+    samples.uuid,
+  ])('is not guessed at: %s', (value) => {
+    expect(decode(value)).toMatchObject({ steps: [], stopped: null });
+  });
+
+  it('of 8 or 16 bytes comes with what it could be', () => {
+    expect(decode(samples.time).readings).toEqual([
+      { format: 'time', text: '2023-11-14T22:13:20.123456789Z' },
+      { format: 'number', text: '1700000000123456789' },
+    ]);
+    expect(decode(samples.uuid).readings[0]?.text).toBe('123e4567-e89b-12d3-a456-426614174000');
+  });
+
+  it.each([
+    ['gzip', 'too-large', gzipSync(Buffer.alloc(MAX_DECODED + 1))],
+    ['zstd', 'too-large', hex('28b52ffd 00 a0 010000')],
+    ['zstd', 'too-large', hex(`28b52ffd 00 38 ${'020010 61'.repeat(200)} 010000`)],
+    ['gzip', 'malformed', samples.gzip.subarray(0, -1)],
+    ['gzip', 'malformed', Buffer.concat([samples.gzip, hex('00 01')])],
+    ['cbor', 'malformed', hex(`d9d9f7 ${'81'.repeat(100_000)} 00`)],
+  ])('in %s that is %s says so', (format, why, value) => {
+    expect(decode(value)).toMatchObject({ steps: [], stopped: { format, why } });
+  });
+});
+
+describe('the rule for saving', () => {
+  it.each([
+    ['a float32', 'msgpack', 'inexact', hex('81 a161 ca3fc00000')],
+    ['a key that is there twice', 'msgpack', 'inexact', hex('82 a161 01 a161 02')],
+    ['a tag', 'cbor', 'inexact', hex('a1 6161 c101')],
+    ['a signed token', 'jwt', 'one-way', samples.jwt],
+  ] as const)('refuses %s', (_, format, why, value) => {
+    expect(tasks.obstacle(of(value, [format]))).toEqual({ format, why });
+    expect(encode('{}', gzipSync(value, { level: 1 }), ['gzip', format])).toEqual({ format, why });
+  });
+
+  it('compresses again only what was edited', () => {
+    const value = gzipSync('old', { level: 1 });
+    expect(tasks.obstacle(of(value, ['gzip']))?.why).toBe('recompressed');
+    expect(encode('old', value, ['gzip'])).toEqual({ value });
+    const edited = encode('new', value, ['gzip']);
+    expect('value' in edited && gunzipSync(edited.value).toString()).toBe('new');
+  });
+
+  it.each([
+    ['{"kind": "B"}', samples.customResource, 'cbor', hex('d9d9f7 a1 446b696e64 4142')],
+    [
+      '[4294967295, 18446744073709551615]',
+      samples.msgpack,
+      'msgpack',
+      hex('92 ceffffffff cfffffffffffffffff'),
+    ],
+    ['hello!!', 'YWJj\r\nZA==\r\n', 'base64', Buffer.from('aGVs\r\nbG8h\r\nIQ==\r\n')],
+    ['2023-11-14T22:13:20.12345679Z', samples.time, 'time', hex('17979cfe3d85cd16')],
+  ] as const)('writes %s as the value was written', (text, before, format, value) => {
+    expect(encode(text, before, [format])).toEqual({ value });
+  });
+
+  it.each([
+    ['{"a": 18446744073709551616}', samples.msgpack, 'msgpack'],
+    ['{"$bytes": "xy"}', samples.cbor, 'cbor'],
+    ['{', samples.cbor, 'cbor'],
+    ['18446744073709551616', samples.time, 'number'],
+    ['2023-02-30T00:00:00Z', samples.time, 'time'],
+    ['123e4567', samples.uuid, 'uuid'],
+  ] as const)('does not write %s', (text, before, format) => {
+    expect(encode(text, before, [format])).toHaveProperty('mistake');
+  });
+
+  const scalar = fc.oneof(
+    fc.integer(),
+    fc.string({ unit: 'binary' }),
+    fc.uint8Array(),
+    fc.bigInt(2n ** 32n, 2n ** 64n - 1n),
+  );
+  const name = fc.stringMatching(/^[a-z]{1,5}$/);
+  const data = fc.dictionary(name, fc.oneof(scalar, fc.array(scalar)), { noNullPrototype: true });
+  const binary = (length: number) =>
+    fc.uint8Array({ minLength: length, maxLength: length }).map((bytes) => bytes.fill(0xff, 1, 2));
+  const packed = data.map((each) => toMsgpack(each, { useBigInt64: true }));
+  it.each<[FormatName[], fc.Arbitrary<Uint8Array>]>([
+    [['msgpack'], packed],
+    [['cbor'], data.map((each) => toCbor(each))],
+    [['base64', 'gzip', 'msgpack'], packed.map((each) => Buffer.from(gzipSync(each).toString('base64')))],
+    [['number'], binary(8)],
+    [['uuid'], binary(16)],
+    [['time'], binary(8).map((bytes) => bytes.fill(0x17, 0, 1))],
+  ])('makes any value in %j of any other, to the byte', (steps, value) => {
+    fc.assert(
+      fc.property(value, value, (before, after) => {
+        expect(encode(textOf(after, steps), before, steps)).toEqual({ value: Buffer.from(after) });
+      }),
+      { numRuns: 300, seed: 1 },
+    );
+  });
+});

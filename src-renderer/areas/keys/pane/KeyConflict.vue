@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { KeyValue } from '@shared/contract/keys';
+import { computed, defineAsyncComponent, shallowRef } from 'vue';
+import { useDecoded } from '../../../values/decoded';
+import { isText } from '../../../values/value-mode';
+import { decodedOf, type Draft, originOf, textLike, typed } from '../state/drafts';
+import ConflictDialog from './ConflictDialog.vue';
+
+/** A conflict from the comparison to the merge. Their value is decoded by the steps of the edit. */
+const { connection, draft, theirs, busy, error } = defineProps<{
+  connection: ConnectionRef;
+  draft: Draft;
+  theirs: KeyValue | null;
+  busy: boolean;
+  error: unknown;
+}>();
+const emit = defineEmits<{
+  keepMine: [over: KeyValue | null];
+  takeTheirs: [];
+  merged: [draft: Draft | null];
+  close: [];
+}>();
+const MergeDialog = defineAsyncComponent(() => import('../value/MergeDialog.vue'));
+
+const route = { steps: draft.decoded?.steps ?? [], further: false };
+const { now } = useDecoded(
+  connection,
+  () => theirs,
+  () => route,
+);
+
+/** The three texts of a merge, and the key that it would be an edit of; null when they cannot be merged. */
+const mergeable = computed(() => {
+  const [base, other] = [originOf(draft), now.value];
+  if (!base || !draft.bytes || draft.mode === 'hex' || other?.steps.length !== route.steps.length)
+    return null;
+  if (![base, draft.bytes, other.content].every(isText)) return null;
+  const texts = { base: textLike(draft, base), mine: draft.text, theirs: textLike(draft, other.content) };
+  return { texts, other };
+});
+/** Stays as it was when the merge began. A later change is a new conflict. */
+const merging = shallowRef<typeof mergeable.value>(null);
+
+function merged(text: string): void {
+  if (!merging.value) return;
+  const { other } = merging.value;
+  const next = typed(draft.key, other.of, draft.mode, text, decodedOf(other));
+  emit('merged', next && { ...next, reformats: draft.reformats });
+}
+</script>
+
+<template>
+  <MergeDialog v-if="merging" v-bind="merging.texts" @merged="merged" @close="merging = null" />
+  <ConflictDialog
+    v-else-if="now || !theirs"
+    open
+    :draft="draft"
+    :theirs="now && { ...now.of, value: now.content }"
+    :busy="busy"
+    :error="error"
+    :can-merge="mergeable !== null"
+    @update:open="emit('close')"
+    @keep-mine="emit('keepMine', now?.of ?? null)"
+    @take-theirs="emit('takeTheirs')"
+    @merge="merging = mergeable"
+  />
+</template>

@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { computed, ref, useId } from 'vue';
+import { t } from '../../../i18n/text';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiField from '../../../ui/form/UiField.vue';
+import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import type { Draft } from '../state/drafts';
+import DraftDiff from './DraftDiff.vue';
+
+/** Asks for a word before an edit of what Kubernetes has stored is saved. */
+const { draft, word } = defineProps<{ draft: Draft; word: string }>();
+const emit = defineEmits<{ answer: [isConfirmed: boolean] }>();
+const form = useId();
+const typed = ref('');
+const isConfirmed = computed(() => typed.value.trim() === word);
+</script>
+
+<template>
+  <UiDialog
+    open
+    size="lg"
+    :title="t('values.confirm.title')"
+    :description="t('values.confirm.text')"
+    @update:open="emit('answer', false)"
+  >
+    <form :id="form" class="flex flex-col gap-3" @submit.prevent="isConfirmed && emit('answer', true)">
+      <UiField v-slot="field" :label="t('values.confirm.type', { word })">
+        <UiTextInput v-bind="field" v-model="typed" mono />
+      </UiField>
+      <DraftDiff :draft="draft" />
+    </form>
+    <template #footer>
+      <UiButton @click="emit('answer', false)">{{ t('keys.conflict.edit') }}</UiButton>
+      <UiButton variant="danger" type="submit" :form="form" :disabled="!isConfirmed">
+        {{ t('values.confirm.submit') }}
+      </UiButton>
+    </template>
+  </UiDialog>
+</template>

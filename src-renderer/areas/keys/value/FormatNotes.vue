@@ -1,0 +1,54 @@
+<script setup lang="ts">
+import { Eye, EyeOff } from '@lucide/vue';
+import { MAX_DECODED, type ValueFact } from '@shared/contract/values';
+import { computed } from 'vue';
+import { failureSentence } from '../../../i18n/failure-text';
+import { inTurn } from '../../../i18n/list';
+import { t } from '../../../i18n/text';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import { formatBytes } from '../../../words/format';
+import type { ValueView } from './value-view';
+
+/** What there is to know about a value beside its text: what it is or could be, what is hidden, and why it is read-only. */
+const { view, isEdited } = defineProps<{ view: ValueView; isEdited: boolean }>();
+const { now, steps, obstacle, error, isMasked, hasSecrets } = view;
+
+function factText(fact: ValueFact): string {
+  if (fact.is === 'object') return t(fact.namespace ? 'values.fact.namespaced' : 'values.fact.object', fact);
+  return t(`values.fact.${fact.is}`, fact);
+}
+
+const notes = computed(() => {
+  const [stopped, fact, found] = [now.value?.stopped, now.value?.fact, obstacle.value];
+  const all: string[] = [];
+  if (error.value) all.push(failureSentence(error.value));
+  if (fact && (fact.is !== 'message' || steps.value.includes('message'))) all.push(factText(fact));
+  if (stopped) {
+    const named = { format: t(`values.formats.${stopped.format}`), cap: formatBytes(MAX_DECODED) };
+    all.push(t(`values.stopped.${stopped.why}`, named));
+  }
+  if (steps.value.includes('jwt')) all.push(t('values.unsigned'));
+  if (found === 'unknown') all.push(t('values.obstacle.unknown'));
+  else if (found && found.format !== 'encrypted')
+    all.push(t(`values.obstacle.${found.why}`, { format: t(`values.formats.${found.format}`) }));
+  if (isMasked.value) all.push(t('values.masked'));
+  return inTurn(all);
+});
+const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
+</script>
+
+<template>
+  <div
+    v-if="notes || hasSecrets || readings.length > 0"
+    class="flex shrink-0 flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-muted"
+  >
+    <p v-if="notes" class="min-w-0 wrap-anywhere" role="status">{{ notes }}</p>
+    <UiButton v-if="hasSecrets" size="sm" :icon="isMasked ? Eye : EyeOff" @click="view.toggleSecrets">
+      {{ t(isMasked ? 'values.reveal' : 'values.hide') }}
+    </UiButton>
+    <p v-for="{ format, text } in readings" :key="format" class="mr-2">
+      {{ t('values.reading', { format: t(`values.formats.${format}`) }) }}
+      <span class="font-mono text-ink select-text">{{ text }}</span>
+    </p>
+  </div>
+</template>

@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { computed, reactive } from 'vue';
+import { t } from '../../../i18n/text';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import { withBrokenWords } from '../../../ui/editor/broken-lines';
+import { merge, type MergePart } from '../../../ui/editor/merge';
+import UiSegmented from '../../../ui/form/UiSegmented.vue';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDiff from '../../../ui/UiDiff.vue';
+import { formatNumber } from '../../../words/format';
+
+/** Merges two edits of one text. Asks about each place that both have changed, and writes nothing. */
+const { base, mine, theirs } = defineProps<{ base: string; mine: string; theirs: string }>();
+const emit = defineEmits<{ merged: [text: string]; close: [] }>();
+
+/** Conflicts that are shown beyond those that are decided, and the characters shown of each side. */
+const [AHEAD, SHOWN] = [20, 4000];
+const SIDES = ['theirs', 'mine'] as const;
+const options = [...SIDES, 'both' as const].map((value) => ({
+  value,
+  label: t(`values.merge.sides.${value}`),
+}));
+
+const parts = merge(base, mine, theirs);
+const conflicts = parts.filter((part) => 'mine' in part);
+const choices = reactive(new Map<MergePart, string>());
+
+function linesOf(part: MergePart): readonly string[] {
+  if ('lines' in part) return part.lines;
+  const choice = choices.get(part);
+  return SIDES.flatMap((side) => (choice === side || choice === 'both' ? part[side] : []));
+}
+const result = computed(() => parts.flatMap(linesOf).join('\n'));
+
+function excerpt(lines: readonly string[]): string {
+  const text = lines.length > 0 ? lines.join('\n') : t('values.merge.deleted');
+  return withBrokenWords(text.length > SHOWN ? `${text.slice(0, SHOWN)}…` : text);
+}
+</script>
+
+<template>
+  <UiDialog
+    open
+    size="lg"
+    :title="t('values.merge.title')"
+    :description="t('values.merge.text', { n: formatNumber(conflicts.length) }, conflicts.length)"
+    @update:open="emit('close')"
+  >
+    <div
+      v-if="conflicts.length === 0"
+      class="flex max-h-[calc(var(--window-height)-270px)] min-h-16 flex-col"
+    >
+      <UiDiff :before="base" :after="result" />
+    </div>
+    <ol v-else class="flex flex-col gap-4">
+      <li
+        v-for="(part, at) in conflicts.slice(0, choices.size + AHEAD)"
+        :key="at"
+        class="grid grid-cols-2 gap-2"
+      >
+        <div v-for="side in SIDES" :key="side" class="rounded-md border border-line bg-sunken p-2">
+          <p class="text-xs text-ink-muted">{{ t(`values.merge.sides.${side}`) }}</p>
+          <pre class="font-mono text-xs break-all whitespace-pre-wrap select-text">{{
+            excerpt(part[side])
+          }}</pre>
+        </div>
+        <UiSegmented
+          :model-value="choices.get(part) ?? ''"
+          :options="options"
+          :label="t('values.merge.conflict', { n: formatNumber(at + 1) })"
+          @update:model-value="choices.set(part, $event)"
+        />
+      </li>
+    </ol>
+    <template #footer>
+      <p class="mr-auto text-xs text-ink-muted">{{ t('values.merge.next') }}</p>
+      <UiButton @click="emit('close')">{{ t('ui.cancel') }}</UiButton>
+      <UiButton variant="primary" :disabled="choices.size < conflicts.length" @click="emit('merged', result)">
+        {{ t('values.merge.submit') }}
+      </UiButton>
+    </template>
+  </UiDialog>
+</template>

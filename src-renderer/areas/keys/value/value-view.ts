@@ -1,0 +1,87 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { KeyValue } from '@shared/contract/keys';
+import type { Obstacle } from '@shared/contract/values';
+import { computed, ref, shallowRef, watch } from 'vue';
+import { engine } from '../../../rpc/engine';
+import { AUTOMATIC, type Route, useDecoded } from '../../../values/decoded';
+import { maskedText } from '../../../values/masked';
+import { autoMode, showValue, type ValueMode, type ValueText } from '../../../values/value-mode';
+import { type Draft, shownOf } from '../state/drafts';
+
+const NOTHING = new Uint8Array(0);
+
+export type ValueView = ReturnType<typeof useValueView>;
+
+/** How the value of an open key is shown: by which steps, in which mode, masked or not. An unsaved edit keeps its own. */
+export function useValueView(
+  connection: ConnectionRef,
+  stored: () => KeyValue | null,
+  draft: () => Draft | null = () => null,
+) {
+  const started = draft()?.decoded;
+  const route = shallowRef<Route>(started ? { steps: started.steps, further: false } : AUTOMATIC);
+  const decoded = useDecoded(connection, stored, () => route.value);
+  const { now } = decoded;
+  const content = computed(() => now.value?.content ?? NOTHING);
+  const steps = computed(() => (draft() ? draft()?.decoded?.steps : now.value?.steps) ?? []);
+
+  /** The mode the user chose for this key; null means the one that suits the value. */
+  const chosenMode = ref<ValueMode | null>(null);
+  const mode = computed(
+    () => draft()?.mode ?? now.value?.language ?? chosenMode.value ?? autoMode(content.value, stored()?.key),
+  );
+
+  /** Whoever edits a value has seen it. */
+  const isRevealed = ref(draft() !== null);
+  watch(draft, () => (isRevealed.value = true), { flush: 'sync' });
+  const masked = computed(() => (now.value && !draft() ? maskedText(now.value, mode.value) : null));
+  const isMasked = computed(() => masked.value !== null && !isRevealed.value);
+  const shown = computed<ValueText>(() => {
+    const edit = draft();
+    if (edit) return shownOf(edit);
+    return isMasked.value ? { text: masked.value ?? '', as: 'exact' } : showValue(content.value, mode.value);
+  });
+
+  /** The last verdict holds for the next value of the same steps until its own arrives: a save checks again. */
+  const verdict = shallowRef<{ readonly steps: string; readonly obstacle: Obstacle | null } | null>(null);
+  watch(now, async (decoding, _, onCleanup) => {
+    if (!decoding?.steps.length) return;
+    const abort = new AbortController();
+    onCleanup(() => abort.abort());
+    const asked = { connection, key: decoding.of.key, value: decoding.of.value, steps: decoding.steps };
+    try {
+      const found = await engine.values.obstacle(asked, { signal: abort.signal });
+      verdict.value = { steps: asked.steps.join(), obstacle: found };
+    } catch (error) {
+      if (!abort.signal.aborted) decoded.error.value = error;
+    }
+  });
+  const obstacle = computed<Obstacle | 'unknown' | null>(() => {
+    if (steps.value.length === 0) return null;
+    return verdict.value?.steps === steps.value.join() ? verdict.value.obstacle : 'unknown';
+  });
+  const isLocked = computed(() => {
+    if (draft()) return false;
+    if (isMasked.value || obstacle.value === 'unknown') return true;
+    return obstacle.value !== null && obstacle.value.why !== 'recompressed';
+  });
+
+  return {
+    ...decoded,
+    steps,
+    mode,
+    chosenMode,
+    shown,
+    obstacle,
+    /** Whether no edit can start from what is shown. */
+    isLocked,
+    isMasked,
+    hasSecrets: computed(() => masked.value !== null),
+    isAutomatic: computed(() => route.value === AUTOMATIC),
+    toggleSecrets: () => (isRevealed.value = !isRevealed.value),
+    showBy(next: Route, inMode: ValueMode | null = null): void {
+      route.value = next;
+      chosenMode.value = inMode;
+    },
+  };
+}

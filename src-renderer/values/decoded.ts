@@ -1,0 +1,110 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { DecodedValue, FormatName } from '@shared/contract/values';
+import { isPlainText } from '@shared/values/plain';
+import { computed, onScopeDispose, shallowRef, watch } from 'vue';
+import { engine, link } from '../rpc/engine';
+import { textIn } from './value-mode';
+
+interface Pair {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+}
+
+/** The steps to decode by, and whether those that are certain follow them. */
+export interface Route {
+  readonly steps: FormatName[];
+  readonly further: boolean;
+}
+export const AUTOMATIC: Route = { steps: [], further: true };
+
+/** A value after its steps, with the key that it was read from. */
+export interface Decoding<P extends Pair> extends DecodedValue {
+  readonly of: P;
+  readonly content: Uint8Array;
+}
+
+/** Plain text up to this size goes to the engine all the same, for the formats that it may offer. Bytes. */
+const SMALL = 64 * 1024;
+
+/** Whether a value can be shown, and saved over, without waiting for what the engine says about it. */
+export function isPlain(value: Uint8Array): boolean {
+  const text = textIn(value);
+  return text !== null && isPlainText(text) && !text.includes('"apiVersion"');
+}
+
+function asStored<P extends Pair>(of: P): Decoding<P> {
+  return {
+    of,
+    content: of.value,
+    steps: [],
+    language: null,
+    fact: null,
+    choices: [],
+    readings: [],
+    stopped: null,
+  };
+}
+
+/**
+ * Decodes a value that may change, one call at a time, until the effect scope ends. `now` stays with the value before
+ * until the next is decoded, so an edit must start from `now.of`. A value that fails is shown as it is stored.
+ */
+export function useDecoded<P extends Pair>(
+  connection: ConnectionRef,
+  source: () => P | null,
+  route: () => Route = () => AUTOMATIC,
+) {
+  const abort = new AbortController();
+  onScopeDispose(() => abort.abort());
+  const answer = shallowRef<Decoding<P> | null>(null);
+  const error = shallowRef<unknown>(null);
+
+  async function decode(of: P, by: Route): Promise<Decoding<P>> {
+    const { key, value } = of;
+    error.value = null;
+    if (value.length > SMALL && by.steps.length === 0 && isPlain(value)) return asStored(of);
+    try {
+      const found = await engine.values.decode({ connection, key, value, ...by }, { signal: abort.signal });
+      return { ...found, of, content: found.content ?? value };
+    } catch (failure) {
+      if (!isPlain(value)) error.value = failure;
+      return asStored(of);
+    }
+  }
+
+  let isDue = false;
+  let last = Promise.resolve();
+  function again(): void {
+    if (isDue) return;
+    isDue = true;
+    last = last.then(async () => {
+      isDue = false;
+      const of = abort.signal.aborted ? null : source();
+      answer.value = of && (await decode(of, route()));
+    });
+  }
+  watch([source, route], again, { immediate: true, flush: 'sync' });
+  watch(link, (state) => {
+    if (state === 'open' && error.value) again();
+  });
+
+  const now = computed(() => {
+    const of = source();
+    if (!of) return null;
+    const isAtHand = answer.value?.of !== of && !answer.value?.steps.length && isPlain(of.value);
+    return isAtHand ? asStored(of) : answer.value;
+  });
+  return {
+    now,
+    error,
+    /** Decodes the same value again, as after a change of the schemas. */
+    again,
+    /** Resolves when the value of this moment is decoded. */
+    settled: () => last,
+    /** Shows what was just saved, without waiting for the engine to decode it. */
+    assume(of: P, steps: FormatName[], content: Uint8Array): void {
+      const like = answer.value?.steps.join() === steps.join() ? answer.value : asStored(of);
+      answer.value = { ...like, of, steps, content };
+    },
+  };
+}

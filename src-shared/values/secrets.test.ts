@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { MASK, maskSecrets } from './secrets';
+
+it.each([
+  ['a URL', '{"conn_url":"postgres://app:hunter2@db:5432/x"}', 'postgres://app:'],
+  ['a URL whose password has an @', 'redis://:a@hunter2@cache', '@cache'],
+  ['PEM', '-----BEGIN RSA PRIVATE KEY-----\nhunter2\n-----END RSA PRIVATE KEY-----\nrest', 'rest'],
+  ['PEM that was cut', '{"key":"-----BEGIN PRIVATE KEY-----\\nhunter2', '"key"'],
+  [
+    'a Secret in YAML',
+    'data:\n  pw: hunter2\n  b: |\n    x: hunter2\n\n    hunter2\nkind: Secret\ntype: Opaque',
+    'pw: ',
+  ],
+  ['a Secret on one line', 'kind: Secret\nstringData: {pw: hunter2}\ntype: Opaque', 'type: Opaque'],
+  ['kubectl’s copy', 'kind: Secret\nmetadata:\n  annotations:\n    last: hunter2\n  name: db', 'name: db'],
+  ['a Secret in JSON', '{"kind":"Secret","data":{"pw":"hunter2"}}', '"pw"'],
+])('hides the secret in %s, and keeps the rest', (_, text, kept) => {
+  const masked = maskSecrets(text);
+  expect(masked).not.toContain('hunter2');
+  expect(masked).toContain(MASK);
+  expect(masked).toContain(kept);
+});
+
+it.each([
+  '{"url":"http://a:2379","mail":"a@b"}',
+  '-----BEGIN CERTIFICATE-----\nabc\n-----END CERTIFICATE-----',
+  'kind: ConfigMap\ndata:\n  kind: Secret',
+  '{"ref":{"kind":"Secret"},"data":{"a":1}}',
+])('leaves %j as it is', (text) => {
+  expect(maskSecrets(text)).toBe(text);
+});
