@@ -20,6 +20,7 @@ import type { SettingsStore } from './settings/settings';
 import { Recordings } from './timeline/recordings';
 import { Timelines } from './timeline/timelines';
 import { Toolchain } from './toolchain/toolchain';
+import { Bindings } from './values/schemas/bindings';
 import { Values } from './values/values';
 import { openWorkloads, type Workloads } from './workload/workloads';
 
@@ -45,6 +46,7 @@ export interface Ground extends GroundOptions {
   /** Connections to local and remote clusters alike. */
   readonly connections: Connections;
   readonly values: Values;
+  readonly bindings: Bindings;
   readonly timelines: Timelines;
   readonly recordings: Recordings;
   readonly workloads: Workloads;
@@ -88,6 +90,7 @@ export async function openGround(options: GroundOptions, parts: DisposableStore)
     }),
   );
   const connections = new Connections(localConnections(clusters, clients, toolchain), remotes);
+  const bindings = new Bindings(dataFolder, (to) => connections.has(to), log);
   const timelines = parts.add(new Timelines(clusters, connections));
   return {
     ...options,
@@ -97,7 +100,10 @@ export async function openGround(options: GroundOptions, parts: DisposableStore)
     clusters,
     remotes,
     connections,
-    values: parts.add(new Values({ threads: host.threads, messageOf: () => null })),
+    values: parts.add(
+      new Values({ threads: host.threads, messageOf: (to, key) => bindings.messageOf(to, key) }),
+    ),
+    bindings,
     timelines,
     workloads: parts.add(openWorkloads({ ...options, connections, timelines })),
     patterns: parts.add(

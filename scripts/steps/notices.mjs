@@ -18,7 +18,7 @@ const NOT_SHIPPED = /\.(test|fixture)\.ts$|\.d\.ts$/;
 const IMPORT = /(?:from|import)\s*\(?\s*'([^'.][^']*)'/g;
 
 /**
- * The packages that the sources import, and all that these depend on, by name.
+ * The packages that the sources import, and all that these depend on, by name. Kubernetes' types are among them.
  * @param {string} root @returns {Shipped[]}
  */
 export function shippedPackages(root) {
@@ -39,6 +39,13 @@ export function shippedPackages(root) {
     if (!ALONE.has(name)) for (const next of Object.keys(dependencies)) add(next, folder);
   };
   for (const name of [...importedBy(root), ...WITHOUT_IMPORT]) add(name, root);
+  const text = readFileSync(join(root, 'src-main/values/kubernetes/gen/NOTICE'), 'utf8').trim();
+  shipped.set('k8s.io', {
+    name: 'k8s.io/api',
+    version: /v[\d.]+/.exec(text)?.[0] ?? '',
+    licence: 'Apache-2.0',
+    text,
+  });
   return [...shipped.values()].sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
 }
 

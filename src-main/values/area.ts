@@ -1,14 +1,29 @@
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
+import { serveLive } from '../rpc/streams';
+import type { Bindings } from './schemas/bindings';
 import type { Values } from './values';
 
+interface Needs {
+  readonly values: Values;
+  readonly bindings: Bindings;
+}
+
 /** Registers the area that decodes, checks and encodes values. */
-export function valuesArea({ values }: { readonly values: Values }, os: Implementer['values']) {
+export function valuesArea({ values, bindings }: Needs, os: Implementer['values']) {
   const router = {
     decode: os.decode.handler(({ input, signal }) => values.decode(input, signal)),
     obstacle: os.obstacle.handler(({ input, signal }) => values.obstacle(input, signal)),
     encode: os.encode.handler(({ input, signal }) => values.encode(input, signal)),
     check: os.check.handler(({ input, signal }) => values.check(input, signal)),
+    schemas: {
+      bindings: os.schemas.bindings.handler(({ input, signal }) =>
+        serveLive(bindings.of(input.connection), signal),
+      ),
+      compile: os.schemas.compile.handler(({ input, signal }) => values.compile(input.files, signal)),
+      bind: os.schemas.bind.handler(({ input }) => bindings.bind(input)),
+      unbind: os.schemas.unbind.handler(({ input }) => bindings.unbind(input.connection, input)),
+    },
   };
-  return { router } satisfies Area<unknown>;
+  return { router, retain: () => bindings.retain() } satisfies Area<unknown>;
 }

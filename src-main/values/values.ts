@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { CompiledSchema, SchemaFile } from '@shared/contract/schemas';
 import {
   type Checked,
   type DecodedValue,
@@ -70,6 +71,13 @@ export class Values {
 
   check(asked: TaskInput<'check'>, signal?: AbortSignal): Promise<Checked> {
     return this.#editor.run('check', asked, signal);
+  }
+
+  /** See `schemas.compile` of the contract. */
+  async compile(files: readonly SchemaFile[], signal?: AbortSignal): Promise<CompiledSchema> {
+    const result = await this.#editor.run('compile', files, signal);
+    if ('why' in result) throw new Failure('SCHEMA_REFUSED', result);
+    return result;
   }
 
   /** What each value surely decodes to, or the value itself. Secrets are not masked. At most 256 MiB in all. */

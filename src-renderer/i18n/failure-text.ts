@@ -55,6 +55,7 @@ function bytesAsText(_name: string, value: unknown): unknown {
 function whatKey(failure: FailureValue): TextKey {
   if (failure.code === 'NOT_FOUND') return `failures.NOT_FOUND.${failure.data.what}`;
   if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.${failure.data.why}`;
+  if (failure.code === 'SCHEMA_REFUSED') return `failures.SCHEMA_REFUSED.${failure.data.why}`;
   if (failure.code === 'NOT_PERMITTED') return `failures.NOT_PERMITTED.${failure.data.action}`;
   if (failure.code === 'TOO_MANY_GRANTS') return `failures.TOO_MANY_GRANTS.${failure.data.of}`;
   if (failure.code === 'NO_ENDPOINT' && failure.data.endpoints.length === 0)
@@ -100,6 +101,7 @@ function nextKey(failure: FailureValue): TextKey {
     return 'failures.REVISION_COMPACTED.nextFrom';
   if (failure.code === 'ENDPOINT_UNREACHABLE') return nextOf(failure.data.reason);
   if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.next-${failure.data.why}`;
+  if (failure.code === 'SCHEMA_REFUSED') return `failures.SCHEMA_REFUSED.next-${failure.data.why}`;
   if (failure.code === 'UNSUPPORTED_HERE') return instead[failure.data.action];
   if (failure.code === 'NODE_PORT_TAKEN' && failure.data.by !== null)
     return 'failures.NODE_PORT_TAKEN.nextCluster';

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { procedure } from './base/procedures';
+import { schemas } from './schemas';
 
 /** What a text is written in. A value in one of these needs no decoding: it is edited as it is stored. */
 export const language = v.picklist(['text', 'json', 'yaml', 'xml', 'toml', 'properties']);
@@ -109,6 +110,7 @@ const ofValue = { connection: connectionRef, key: bytes, value: bytes };
 
 /** What values are. No procedure asks the cluster. Each can fail with VALUE_TOO_COMPLEX. */
 export const values = {
+  schemas,
   /** Decodes a value by `steps`. With `further`, it goes on for as long as the format of the result is certain. */
   decode: procedure.input(v.object({ ...ofValue, steps, further: v.boolean() })).output(decodedValue),
   /** The rule for saving: null when encoding the untouched content gives exactly the value. Can take seconds. */

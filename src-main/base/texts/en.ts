@@ -11,6 +11,7 @@ const actions: Readonly<Record<FileAction, string>> = {
   'open-data-folder': 'open the data folder',
   'write-connections': 'write the connections in',
   'write-jobs': 'write the jobs in',
+  'write-schemas': 'write the schemas in',
   'write-settings': 'write the settings in',
   'install-package': 'install a package by',
 };

@@ -50,7 +50,7 @@ export function unwrap(
 export function stepBy(name: FormatName, from: Buffer, context: Context): Step | Stop {
   const format = formats[name];
   try {
-    if (!format?.detect(from, context)) return { format: name, why: 'malformed' };
+    if (!format.detect(from, context)) return { format: name, why: 'malformed' };
     const to = format.decode(from, context);
     checkSize(to.length);
     return { name, format, from, to };
@@ -63,7 +63,7 @@ export function stepBy(name: FormatName, from: Buffer, context: Context): Step |
 function sureStep(value: Buffer, context: Context): Step | Stop | null {
   let stop: Stop | null = null;
   for (const name of formatName.options) {
-    const chance = formats[name]?.detect(value, context);
+    const chance = formats[name].detect(value, context);
     const isOpenQuestion = name === 'base64' && value.length >= SHORTEST_ENCODED;
     if (!chance || (chance === 'possible' && !isOpenQuestion)) continue;
     const step = stepBy(name, value, context);

@@ -5,16 +5,24 @@ import { cbor } from '../formats/cbor';
 import { gzip, zlib, zstd } from '../formats/compressed';
 import { msgpack } from '../formats/msgpack';
 import { number, strings, time, uuid } from '../formats/scalars';
+import { encrypted } from '../kubernetes/encrypted';
+import { kubernetes } from '../kubernetes/kubernetes';
+import { message } from '../protobuf/message';
+import { protobuf } from '../protobuf/raw';
 
 /** Every format. They are tried in the order of `formatName`. */
-export const formats: Partial<Record<FormatName, Format>> = {
+export const formats: Readonly<Record<FormatName, Format>> = {
+  kubernetes,
+  encrypted,
   gzip,
   zlib,
   zstd,
+  message,
   jwt,
   base64,
   cbor,
   msgpack,
+  protobuf,
   time,
   number,
   uuid,

@@ -9,6 +9,7 @@ import {
 import type { Context } from '../format/format';
 import { asBuffer, previewOf } from '../format/preview';
 import { check } from '../languages/languages';
+import { compile } from '../schemas/compile';
 import { obstacleOf, wrap } from './saving';
 import { factOf, stepBy, unwrap } from './steps';
 import { formats } from './table';
@@ -35,7 +36,7 @@ function decode(subject: Stepped & { readonly further: boolean }): DecodedValue 
   const language = steps.at(-1)?.format.language ?? null;
   const choicesFor = (layer: Buffer) =>
     formatName.options.filter((name) =>
-      layer.length > TRIED ? formats[name]?.detect(layer, subject) : 'to' in stepBy(name, layer, subject),
+      layer.length > TRIED ? formats[name].detect(layer, subject) : 'to' in stepBy(name, layer, subject),
     );
   const isAsFound = subject.further && subject.steps.length === 0;
   return {
@@ -71,6 +72,7 @@ export const tasks = {
   obstacle: (subject: Stepped) => obstacleOf(asked(subject), subject),
   encode,
   check,
+  compile,
   previews: (subjects: readonly Subject[]) => subjects.map(preview),
   contents: (subjects: readonly Subject[]): Uint8Array[] => subjects.map((each) => found(each).content),
 };

@@ -195,6 +195,12 @@ const single = {
   VIEW_ONLY: v.object({}),
   /** A line of a recording is wrong, or the file ends there too early. Lines count from 1. */
   RECORDING_DAMAGED: v.object({ path: v.string(), line: v.number() }),
+  /** The files make no protobuf schema, or it cannot be kept. `detail` is the parser's message; it and `file` may be empty. */
+  SCHEMA_REFUSED: v.object({
+    why: v.picklist(['syntax', 'import', 'invalid', 'no-set', 'empty', 'unreadable', 'too-large', 'full']),
+    file: v.string(),
+    detail: v.string(),
+  }),
   /** The files make no recording. Nothing of them was kept. */
   IMPORT_REFUSED: v.object({
     why: v.picklist([

@@ -199,6 +199,7 @@ export const fileActions = v.picklist([
   'open-data-folder',
   'write-connections',
   'write-jobs',
+  'write-schemas',
   'write-settings',
   'install-package',
 ]);

@@ -1,0 +1,52 @@
+import { create, createFileRegistry, fromBinary, toBinary } from '@bufbuild/protobuf';
+import { type FileDescriptorProto, FileDescriptorSetSchema } from '@bufbuild/protobuf/wkt';
+import { type CompiledSchema, MAX_SCHEMA, type SchemaFile } from '@shared/contract/schemas';
+import { errorText, isFailure } from '../../base/failure';
+import { type Refusal, refused } from './refusal';
+import { fromSources } from './sources';
+
+function filesOfSet({ name, content }: SchemaFile): FileDescriptorProto[] {
+  try {
+    return fromBinary(FileDescriptorSetSchema, content, { readUnknownFields: false }).file;
+  } catch {
+    throw refused('no-set', name);
+  }
+}
+
+/** The files of descriptor sets, each once and after its imports, without their comments. */
+function fromSets(sets: readonly SchemaFile[]): FileDescriptorProto[] {
+  const files = new Map(sets.flatMap(filesOfSet).map((file) => [file.name, file]));
+  const seen = new Set<string>();
+  function withImports(name: string): FileDescriptorProto[] {
+    if (seen.has(name)) return [];
+    seen.add(name);
+    const file = files.get(name);
+    if (!file) throw refused('import', name);
+    delete file.sourceCodeInfo;
+    return [...file.dependency.flatMap(withImports), file];
+  }
+  return [...files.keys()].flatMap(withImports);
+}
+
+function compiled(files: readonly SchemaFile[]): CompiledSchema {
+  const size = files.reduce((sum, { content }) => sum + content.length, 0);
+  if (size > MAX_SCHEMA.bytes || files.length > MAX_SCHEMA.files) throw refused('too-large');
+  const sources = files.filter(({ name }) => name.endsWith('.proto'));
+  const sets = files.filter((file) => !sources.includes(file));
+  const set = create(FileDescriptorSetSchema, { file: [fromSources(sources), ...fromSets(sets)] });
+  const types = [...createFileRegistry(set)].flatMap((each) =>
+    each.kind === 'message' && each.fields.length > 0 ? each.typeName : [],
+  );
+  if (types.length === 0) throw refused('empty');
+  return { set: toBinary(FileDescriptorSetSchema, set), types: types.sort() };
+}
+
+/** Makes one descriptor set of the user's files. A refusal is returned, because a thread can only throw bugs. */
+export function compile(files: readonly SchemaFile[]): CompiledSchema | Refusal {
+  try {
+    return compiled(files);
+  } catch (error) {
+    const failure = isFailure(error) ? error.value : null;
+    return failure?.code === 'SCHEMA_REFUSED' ? failure.data : refused('invalid', '', errorText(error)).data;
+  }
+}
