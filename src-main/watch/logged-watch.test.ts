@@ -40,6 +40,7 @@ function playedFeed() {
 function watchOf(
   feed: ReturnType<typeof playedFeed>,
   clock: { ms: number; setBackMs?: number } = { ms: 1000 },
+  changed: () => void = () => undefined,
 ) {
   return new LoggedWatch({
     id: 'w',
@@ -49,7 +50,7 @@ function watchOf(
     bounds: { events: 10, bytes: 1e9 },
     now: () => clock.ms - (clock.setBackMs ?? 0),
     steady: () => clock.ms,
-    changed: () => undefined,
+    changed,
   });
 }
 
@@ -69,6 +70,17 @@ afterEach(() => vi.useRealTimers());
 const endpoint = 'http://127.0.0.1:2379';
 
 describe('a logged watch', () => {
+  it('reports its first event at once, also right after another change of its log', () => {
+    const [feed, changed] = [playedFeed(), vi.fn()];
+    const watch = watchOf(feed, undefined, changed);
+    feed.listener.following(endpoint, 5n);
+    watch.clear();
+    changed.mockClear();
+    feed.listener.events(puts(5, 5));
+    feed.listener.events(puts(6, 6));
+    expect(changed).toHaveBeenCalledOnce();
+  });
+
   it('says that it was taken up again, where, and how long that took', () => {
     const feed = playedFeed();
     const clock = { ms: 1000 };

@@ -97,6 +97,12 @@ export class LoggedWatch implements Disposable {
     this.files = this.#store.add(new LogFiles(this, withReaders(figures)));
     this.alerts = this.#store.add(new Alerts(this, withReaders(alerted)));
     this.#store.add(this.log.onChange(figures.changed));
+    // The first event does not wait for the next tick: a window closes a watch without events unasked.
+    const first = this.log.onChange(() => {
+      if (this.log.received === 0) return;
+      void first.dispose();
+      options.changed();
+    });
     this.#store.defer(() => this.#close());
     this.#store.defer(() => clearTimeout(this.#confirming));
     this.#follow();

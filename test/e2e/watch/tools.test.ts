@@ -71,6 +71,8 @@ it('an empty log still follows after a first change of several screens', async (
   await put('burst/last', 0);
   await view.untilRows(102);
   await view.expectFollowing();
+  // The list of watches is another stream than the log, and only a watch with changes is asked about.
+  await page.locator('[data-hint$="101 in all."]').waitFor();
   await button(page, 'Close the watch on burst/…').click();
   await button(page, 'Close watch').click();
 });
