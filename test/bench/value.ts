@@ -1,4 +1,6 @@
 import { randomBytes } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import { encode } from '@msgpack/msgpack';
 import type { Page } from 'playwright-core';
 import { e2eHost, launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
@@ -6,11 +8,13 @@ import { putAll } from '../support/etcd/put-all';
 import { KeysView } from '../support/views/keys-view';
 import { ClusterView } from '../support/views/cluster-view';
 import { createByOneClick } from './cluster';
+import { framesWhile } from './frames';
 import { median, print } from './measure';
 import { statusBarSays } from './window';
 import { BareWriter } from './writer';
 
-const SIZE = 1.4 * 1024 * 1024;
+/** etcd's limit for a request, less some room for the key. */
+const SIZE = 1.5 * 1024 * 1024 - 1024;
 const ROUNDS = 5;
 /** What a click left to draw, or to check, must not be counted for the next. Milliseconds. */
 const REST_MS = 1000;
@@ -28,6 +32,30 @@ function oneLine(bytes: number): string {
   for (let length = 2; length < bytes; length += JSON.stringify(items.at(-1)).length + 1)
     items.push(item(items.length));
   return JSON.stringify(items);
+}
+
+const YAML_ITEM = '- name: item\n  tags: [a, b]\n';
+
+/** By their keys. Of gzip and MessagePack, it is the JSON that has that size. */
+function largeValues(): [string, string | Buffer][] {
+  return [
+    ['json', oneLine(SIZE)],
+    ['hex', randomBytes(SIZE)],
+    ['file.yaml', YAML_ITEM.repeat(SIZE / YAML_ITEM.length)],
+    ['gzip', gzipSync(oneLine(SIZE))],
+    ['msgpack', Buffer.from(encode(JSON.parse(oneLine(SIZE))))],
+  ];
+}
+
+/** Opens a key and types ten characters a second; returns the frames meanwhile. */
+async function typing(keys: KeysView, key: string) {
+  const { page } = keys;
+  await openMs(page, key);
+  await keys.value.focus();
+  await page.waitForTimeout(REST_MS);
+  const frames = await framesWhile(page, () => page.keyboard.type('0'.repeat(30), { delay: 100 }));
+  await page.getByRole('button', { name: 'Discard' }).click();
+  return frames;
 }
 
 /** Clicks a row of the tree in the page; returns the milliseconds until its value is painted. */
@@ -77,7 +105,7 @@ async function barePutMs(endpoint: string, value: string): Promise<number> {
   }
 }
 
-/** Measures how long a key of 1.4 MiB takes to be opened as one line of JSON and as hex, and to be saved as JSON. */
+/** Measures how long a value of 1.5 MiB takes to open in several formats, its frames while it is typed in, and a save. */
 export async function value(): Promise<void> {
   const home = await TestHome.make();
   const app = await launch(home);
@@ -86,27 +114,31 @@ export async function value(): Promise<void> {
     await createByOneClick(page);
     await statusBarSays(page, ['3/3 up', 'leader n']);
     const [endpoint = ''] = await new ClusterView(page).endpoints();
-    await putAll(endpoint, [
-      ['json', oneLine(SIZE)],
-      ['hex', randomBytes(SIZE)],
-      ['small', 'v'],
-    ]);
+    const large = largeValues();
+    await putAll(endpoint, [...large, ['small', 'v']]);
     const keys = new KeysView(page);
     await keys.open();
     await keys.row('small').waitFor();
-    const opened: Record<'json' | 'hex' | 'small', number[]> = { json: [], hex: [], small: [] };
-    for (let round = 0; round < ROUNDS; round++)
-      for (const key of ['json', 'small', 'hex'] as const) {
-        opened[key].push(await openMs(page, key));
+    for (const [key] of large) {
+      const [opened, small]: [number[], number[]] = [[], []];
+      for (let round = 0; round < ROUNDS; round++) {
+        small.push(await openMs(page, 'small'));
+        await page.waitForTimeout(REST_MS);
+        opened.push(await openMs(page, key));
         await page.waitForTimeout(REST_MS);
       }
-    for (const key of ['json', 'hex'] as const)
       print({
         name: `value.open.${key}.${e2eHost}`,
-        value: median(opened[key]),
+        value: median(opened),
         unit: 'ms',
-        floor: median(opened.small),
+        floor: median(small),
       });
+    }
+    const floor = await typing(keys, 'small');
+    for (const key of ['json', 'file.yaml', 'hex']) {
+      const { p95 } = await typing(keys, key);
+      print({ name: `value.type.${key}.p95.${e2eHost}`, value: p95, unit: 'ms', floor: floor.p95 });
+    }
     await openMs(page, 'json');
     await page.getByRole('radio', { name: 'Text' }).click();
     const saved: number[] = [];

@@ -12,6 +12,7 @@ import { onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
 import type { Assistant } from './assistant';
 import { useEditorPhrases } from './phrases';
 import { basics, editing, type EditorLanguage, languageOf, reading } from './setup';
+import { Typing } from './typing';
 
 /** The editor behind `UiCodeEditor`: a separate chunk, so that a window without an editor need not load it. */
 const { language, readonly, label, invalid, describedBy, id, assistant } = defineProps<{
@@ -46,6 +47,17 @@ function attributes(): Extension {
 let view: EditorView | null = null;
 /** The last text emitted or received: comparing with it is free, while converting the document to text is not. */
 let known = '';
+const typing = new Typing(() => {
+  if (view) text.value = known = view.state.doc.sliceString(0);
+});
+/** Whatever can use the text, a shortcut or a button, gets all that was typed. */
+const leaving = {
+  focusout: typing.flush,
+  pointerleave: typing.flush,
+  keydown: ({ ctrlKey, metaKey, altKey, key }: KeyboardEvent) => {
+    if (ctrlKey || metaKey || altKey || key === 'Escape') typing.flush();
+  },
+};
 
 onMounted(() => {
   if (!host.value) return;
@@ -60,8 +72,7 @@ onMounted(() => {
         EditorView.updateListener.of((update) => {
           if (!update.docChanged || update.transactions.every((each) => each.annotation(Transaction.remote)))
             return;
-          known = update.state.doc.sliceString(0);
-          text.value = known;
+          typing.changed(update.state.doc.length);
         }),
       ],
     }),
@@ -74,7 +85,10 @@ onMounted(async () => {
   const { assistedYaml } = await import('./assisted-yaml');
   view?.dispatch({ effects: StateEffect.appendConfig.of(assistedYaml(assistant)) });
 });
-onBeforeUnmount(() => view?.destroy());
+onBeforeUnmount(() => {
+  typing.flush();
+  view?.destroy();
+});
 
 /** Marks the change as remote, so that it is not read back: to join the lines of a large value takes long. */
 function show(next: string, ...annotations: readonly Annotation<unknown>[]): void {
@@ -104,5 +118,5 @@ defineExpose({ focus: () => view?.focus() });
 
 <template>
   <!-- Contained, so that a change beside it does not lay out a long line again. -->
-  <div ref="host" class="h-full min-h-0 overflow-hidden [contain:strict]"></div>
+  <div ref="host" class="h-full min-h-0 overflow-hidden [contain:strict]" v-on="leaving"></div>
 </template>
