@@ -67,7 +67,8 @@ const repeatable: ReadonlySet<string> = new Set([Lease.method.leaseKeepAlive].ma
 /** RPCs whose answers hold keys, values, leases, users or roles, of which there can be many. */
 const large: ReadonlySet<string> = new Set(
   [
-    ...Object.values(KV.method),
+    // Several parts of a stream are read ahead, and etcd keeps each of them small.
+    ...Object.values(KV.method).filter((method) => method !== KV.method.rangeStream),
     Watch.method.watch,
     Lease.method.leaseTimeToLive,
     Lease.method.leaseLeases,

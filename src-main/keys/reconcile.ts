@@ -23,7 +23,7 @@ export class Reconcile {
 
   /** Removes keys before `key` that the listing lacks; false when more of them are left. */
   clearBefore(key: Uint8Array): boolean {
-    return this.#clear((own) => Buffer.compare(own, key) < 0);
+    return this.#isAtEnd || this.#clear((own) => Buffer.compare(own, key) < 0);
   }
 
   /** The same for keys after the last one listed. */
@@ -34,14 +34,18 @@ export class Reconcile {
 
   /** Adds the listing's next key, copied. Call `clearBefore` until it is done first. */
   take(key: Uint8Array): void {
-    this.#keys.insert(key);
+    this.#keys.insert(key, this.#isAtEnd);
     this.#at++;
+  }
+
+  get #isAtEnd(): boolean {
+    return this.#at >= this.#keys.index.size;
   }
 
   #clear(isSurplus: (own: Uint8Array) => boolean): boolean {
     const { index } = this.#keys;
     for (let drops = 0; drops < DROPS; drops++) {
-      if (this.#at >= index.size) return true;
+      if (this.#isAtEnd) return true;
       const own = index.at(this.#at);
       if (!isSurplus(own)) return true;
       this.#keys.delete(own);

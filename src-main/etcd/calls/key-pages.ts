@@ -1,10 +1,11 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { KeyRange } from '@shared/contract/keys';
 import type { EtcdClient } from '../links/client';
 import { type RawPage, rawPage, rawRange } from './raw-range';
 import { Failure, isFailure } from '../../base/failure';
 import { Damaged } from '../fields';
-import { nextKey } from '../ranges';
+import { endOf, nextKey } from '../ranges';
+import { type PageEnds, pageEnds } from './page-ends';
+import { rangeStream } from './range-stream';
 
 /** Some keys of a listing, in etcd's byte order. */
 export interface KeyPage {
@@ -17,13 +18,13 @@ export interface KeyPage {
 }
 
 /**
- * Keys in the first page, which should be shown soon, and in all others. For each page the server walks the whole
- * rest of the range: a million keys cost etcd 3.6.14 3.0 s of processor time in one answer, 4.4 s in pages of
- * 200,000, 6.5 s in pages of 100,000. From click to end, pages of 200,000 take 1.7 times as long as one answer,
- * and pages of 500,000, which are 23 MB each, 1.6 times.
+ * Keys in the first page, which should be shown soon, and in all others. Smaller pages cost the server more (see `pageEnds`);
+ * larger ones block the event loop while they are put together, and the last one is indexed while the server is idle.
  */
 const FIRST_PAGE = 1000;
-const PAGE = 500_000;
+const PAGE = 250_000;
+/** A page whose end was guessed is worth its call with this share of the keys that were asked for. */
+const ENOUGH = 1 / 16;
 /** A page that is too large for what is accepted, or for the time limit, is asked for with so many times fewer keys. */
 const FEWER = 8;
 /** The time limit for one page, in milliseconds. */
@@ -32,34 +33,89 @@ const PAGE_DEADLINE_MS = 60_000;
 const SLOW_MS = 3000;
 const PACE_MS = 20_000;
 
-/** The keys of a range, without their values, in pages at one revision: the present one when that is null. */
+/**
+ * The keys of a range, without their values, at one revision: the present one when that is null. The first page tells the
+ * revision and the count. The rest comes by RangeStream where the server has it, and in pages of up to `pageKeys` elsewhere.
+ */
 export async function* keyPages(
   client: EtcdClient,
-  { key, rangeEnd }: KeyRange,
+  range: KeyRange,
   revision: bigint | null,
   signal: AbortSignal,
+  pageKeys = PAGE,
 ): AsyncGenerator<KeyPage, void, void> {
-  let [from, at, limit, most] = [key, revision ?? 0n, FIRST_PAGE, PAGE];
-  /** Keys that the pages before leave: at one revision their number is fixed. */
-  let left = Infinity;
-  for (;;) {
-    const request = { key: from, rangeEnd, revision: at, limit: BigInt(limit), keysOnly: true };
+  const startedAt = performance.now();
+  const rest: Rest = { ...range, revision: revision ?? 0n, count: Infinity };
+  const first = await onePage(client, rest, FIRST_PAGE, signal);
+  const limit = nextLimit(FIRST_PAGE, performance.now() - startedAt);
+  // A page read at a given revision reports the store's current one, which may be later.
+  rest.revision ||= first.revision;
+  rest.count = first.count;
+  const take = (page: RawPage): KeyPage => {
+    const { count } = rest;
+    rest.count -= page.length;
+    if (page.lastKey) rest.key = nextKey(page.lastKey);
+    return { revision: rest.revision, count, keys: () => page.keys((error) => unreadable(error, client)) };
+  };
+  yield take(first);
+  if (rest.count > 0) for await (const page of streamed(client, rest, signal)) yield take(page);
+  for await (const page of paged(client, rest, { limit, most: pageKeys }, signal)) yield take(page);
+}
+
+/** What a listing still has to read; it shrinks with each page. At one revision the count is fixed. */
+interface Rest extends KeyRange {
+  revision: bigint;
+  count: number;
+}
+
+/** As much as a stream brings. When it fails, pages go on from there: they try other members, and report a failure that lasts. */
+async function* streamed(
+  client: EtcdClient,
+  rest: Readonly<Rest>,
+  signal: AbortSignal,
+): AsyncGenerator<RawPage> {
+  try {
+    for await (const page of rangeStream(client, rest, { signal, deadlineMs: PAGE_DEADLINE_MS })) {
+      if (page.length > rest.count) return;
+      yield page;
+    }
+  } catch (error) {
+    if (!isFailure(error) && !(error instanceof Damaged)) throw error;
+  }
+}
+
+async function* paged(
+  client: EtcdClient,
+  rest: Readonly<Rest>,
+  { limit, most }: { limit: number; most: number },
+  signal: AbortSignal,
+): AsyncGenerator<RawPage> {
+  let ends: PageEnds | null = null;
+  let guess: Uint8Array | undefined;
+  while (rest.count > 0) {
+    limit = Math.min(limit, most);
+    const rangeEnd = guess && rest.count > limit && endsBefore(guess, rest) ? guess : rest.rangeEnd;
     const startedAt = performance.now();
-    const page: RawPage | null = await onePage(client, request, left, signal);
-    if (!page) {
+    let page: RawPage;
+    try {
+      page = await onePage(client, { ...rest, rangeEnd }, limit, signal);
+    } catch (error) {
+      if (limit <= FIRST_PAGE || !isFailure(error) || !tooLarge.has(error.code)) throw error;
       most = Math.max(FIRST_PAGE, Math.floor(limit / FEWER));
-      limit = most;
       continue;
     }
-    // A page read at a given revision reports the store's current one, which may be later.
-    if (at === 0n) at = page.revision;
-    const tookMs = performance.now() - startedAt;
-    yield { revision: at, count: page.count, keys: () => readable(page, client) };
-    if (!page.more || !page.lastKey) return;
-    left = page.count - page.length;
-    from = nextKey(page.lastKey);
-    limit = Math.min(nextLimit(limit, tookMs), most);
+    if (page.length >= FIRST_PAGE) limit = nextLimit(page.length, performance.now() - startedAt);
+    if (page.length > 0) yield page;
+    const [first = rest.key] = page.keys((error) => unreadable(error, client));
+    if (page.more) ends = pageEnds(first, rest.key, page.length * ENOUGH);
+    else if (rangeEnd === rest.rangeEnd) return;
+    guess = ends?.next(page.length).value;
   }
+}
+
+function endsBefore(end: Uint8Array, range: KeyRange): boolean {
+  const last = endOf(range);
+  return last === null || Buffer.compare(end, last) < 0;
 }
 
 /** How many keys to ask for after a page of `limit` keys that took so long. */
@@ -68,33 +124,21 @@ export function nextLimit(limit: number, tookMs: number): number {
   return Math.min(Math.max(Math.round((limit * PACE_MS) / tookMs), FIRST_PAGE), PAGE);
 }
 
-/** One page, of at most `left` keys in all; null when it is too large and one of fewer keys may not be. */
 async function onePage(
   client: EtcdClient,
-  request: MessageInitShape<typeof rawRange.input>,
-  left: number,
+  { count: left, ...range }: Rest,
+  limit: number,
   signal: AbortSignal,
-): Promise<RawPage | null> {
+): Promise<RawPage> {
+  const request = { ...range, limit: BigInt(limit), keysOnly: true };
   try {
     const answer = await client.call(rawRange, request, { signal, deadlineMs: PAGE_DEADLINE_MS });
-    const page = rawPage(answer, request.key ?? new Uint8Array());
+    const page = rawPage(answer, range.key);
     // Without a revision no listing continues, and no watch follows it.
     if (page.revision === 0n) throw new Damaged('no-header');
     if (page.count > left || page.count < page.length) throw new Damaged('count');
     if (page.more !== page.count > page.length) throw new Damaged('more');
     return page;
-  } catch (error) {
-    if (error instanceof Damaged) throw unreadable(error, client);
-    const fewerMayFit = (request.limit ?? 0n) > FIRST_PAGE;
-    if (fewerMayFit && isFailure(error) && tooLarge.has(error.code)) return null;
-    throw error;
-  }
-}
-
-/** The keys of a page; ANSWER_UNREADABLE at one that is damaged or out of order. */
-function* readable(page: RawPage, client: EtcdClient): Generator<Uint8Array, void, void> {
-  try {
-    yield* page.keys();
   } catch (error) {
     throw error instanceof Damaged ? unreadable(error, client) : error;
   }

@@ -1,45 +1,45 @@
-import type { MessageInitShape } from '@bufbuild/protobuf';
-import type { RangeRequestSchema } from '../gen/kv_pb';
+import type { KeyRange } from '@shared/contract/keys';
+import { isFailure } from '../../base/failure';
+import { Damaged, Fields } from '../fields';
 import { KV } from '../gen/kv_pb';
-import type { KeyValue } from '../gen/mvcc_pb';
-import type { StreamOptions } from '../links/channel';
+import { damageOf, undecoded } from '../links/answer';
 import type { EtcdClient } from '../links/client';
+import { nextKey } from '../ranges';
+import { linkedAbort } from '../signals';
+import { checkPage, type RawPage, rawPage } from './raw-range';
 
-/** The options of RangeStream, which always sorts by key and cannot filter. */
-export type StreamedRange = Pick<
-  MessageInitShape<typeof RangeRequestSchema>,
-  'key' | 'rangeEnd' | 'limit' | 'revision' | 'serializable' | 'keysOnly'
->;
-
-export interface RangePart {
-  /** Sorted by key. Bytes are views on the message: copy what you keep. */
-  readonly kvs: readonly KeyValue[];
-  /** Set on the last part only; null before. */
-  readonly end: {
-    /** The store's revision when the member began. All parts show this one revision. */
-    readonly revision: bigint;
-    /** All keys of the range, including those beyond the limit. */
-    readonly count: bigint;
-    /** Whether the limit cut the answer short. */
-    readonly more: boolean;
-  } | null;
-}
+const rawStream = { ...KV.method.rangeStream, output: undecoded() };
 
 /**
- * Streams the keys of [key, rangeEnd) in parts, at the caller's pace; since etcd 3.7, TOO_OLD_FOR before. One
- * member answers and holds at most one part in memory, about 1.5 MiB by default. Linearizable by default. A broken
- * stream is not resumed: to continue, ask for the keys after the last one, at the same revision. PERMISSION_DENIED
- * unless the user's role covers the whole range; REVISION_COMPACTED, also in the middle of a long stream;
- * REVISION_FUTURE.
+ * Streams the keys of a range at a revision, without values, at the caller's pace; since etcd 3.7, TOO_OLD_FOR before. One
+ * member answers, in parts of about 1.5 MiB. A broken stream is not resumed. CANCELLED when a part takes longer than
+ * `deadlineMs`; REVISION_COMPACTED, also in the middle; throws Damaged.
  */
 export async function* rangeStream(
   client: EtcdClient,
-  request: StreamedRange,
-  options?: StreamOptions,
-): AsyncGenerator<RangePart, void, undefined> {
-  for await (const { rangeResponse } of client.receive(KV.method.rangeStream, request, options)) {
-    if (!rangeResponse) continue;
-    const { header, kvs, count, more } = rangeResponse;
-    yield { kvs, end: header ? { revision: header.revision, count, more } : null };
+  range: KeyRange & { readonly revision: bigint },
+  { signal, deadlineMs }: { readonly signal: AbortSignal; readonly deadlineMs: number },
+): AsyncGenerator<RawPage, void, undefined> {
+  const silence = linkedAbort(signal);
+  const timer = setTimeout(() => silence.abort(), deadlineMs);
+  const options = { signal: silence.signal };
+  let from = range.key;
+  try {
+    for await (const answer of client.receive(rawStream, { ...range, keysOnly: true }, options)) {
+      // Its only field is a RangeResponse.
+      const fields = new Fields(answer.value, 0, answer.value.length);
+      if (!fields.next()) throw new Damaged('no-message');
+      checkPage(fields.view(), { limit: 0n });
+      const page = rawPage({ ...answer, value: fields.view() }, from);
+      if (!page.lastKey) return;
+      from = nextKey(page.lastKey);
+      yield page;
+      timer.refresh();
+    }
+  } catch (error) {
+    throw isFailure(error) ? error : damageOf(error);
+  } finally {
+    clearTimeout(timer);
+    await silence.dispose();
   }
 }

@@ -24,6 +24,8 @@ const MORE = 3;
 const COUNT = 4;
 const KEY = 1;
 
+type Explain = (error: Damaged) => Error;
+
 /** The answer of a `rawRange`. */
 export interface RawPage {
   /** The store's revision at the time of the answer. */
@@ -35,8 +37,8 @@ export interface RawPage {
   readonly length: number;
   /** null when the page is empty. */
   readonly lastKey: Uint8Array | null;
-  /** Decoded one by one; each key is a view on the answer. Throws Damaged, also when a key is out of order. */
-  keys(): Generator<Uint8Array, void, void>;
+  /** Decoded one by one; each key is a view on the answer. Throws Damaged, or what `explain` makes of it, also when a key is out of order. */
+  keys(explain?: Explain): Generator<Uint8Array, void, void>;
 }
 
 /** Scans the answer to a request for the keys from `first` on once: 2 ms for 100,000 keys. Throws Damaged. */
@@ -44,31 +46,53 @@ export function rawPage({ value: bytes }: BytesValue, first: Uint8Array): RawPag
   let [revision, count, more, length, last, end] = [0n, 0, false, 0, 0, 0];
   const fields = new Fields(bytes, 0, bytes.length);
   while (fields.next()) {
-    if (fields.no === KVS) [length, last, end] = [length + 1, fields.start, fields.end];
-    else if (fields.no === HEADER)
+    if (fields.no === KVS) {
+      length++;
+      last = fields.start;
+      end = fields.end;
+    } else if (fields.no === HEADER)
       revision = decoded(ResponseHeaderSchema, bytes.subarray(fields.start, fields.end)).revision;
     else if (fields.no === MORE) more = fields.value !== 0;
     else if (fields.no === COUNT) count = fields.value;
   }
-  const lastKey = length === 0 ? null : keyIn(bytes, last, end);
-  return { revision, count, more, length, lastKey, keys: () => keysOf(bytes, first) };
+  const lastKey = length === 0 ? null : keyField(new Fields(bytes, last, end)).view();
+  return { revision, count, more, length, lastKey, keys: (explain) => keysOf(bytes, first, explain) };
 }
 
-function* keysOf(bytes: Uint8Array, first: Uint8Array): Generator<Uint8Array, void, void> {
+function* keysOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Generator<Uint8Array, void, void> {
   const fields = new Fields(bytes, 0, bytes.length);
-  let last: Uint8Array | null = null;
-  while (fields.next()) {
-    if (fields.no !== KVS) continue;
-    const key = keyIn(bytes, fields.start, fields.end);
-    if (Buffer.compare(key, last ?? first) < (last ? 1 : 0)) throw new Damaged('order');
-    yield (last = key);
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const { buffer, byteOffset } = bytes;
+  let last: Fields | null = null;
+  try {
+    while (fields.next()) {
+      if (fields.no !== KVS) continue;
+      const field = keyField(fields.inside());
+      const key = new Uint8Array(buffer, byteOffset + field.start, field.end - field.start);
+      if (last ? !isBefore(view, last, field) : Buffer.compare(key, first) < 0) throw new Damaged('order');
+      last = field;
+      yield key;
+    }
+  } catch (error) {
+    throw explain && error instanceof Damaged ? explain(error) : error;
   }
 }
 
-/** The key of the KeyValue from `start` to `end`: its first field, as every etcd writes it. */
-function keyIn(bytes: Uint8Array, start: number, end: number): Uint8Array {
-  const fields = new Fields(bytes, start, end);
-  if (fields.next() && fields.no === KEY && fields.hasLength) return bytes.subarray(fields.start, fields.end);
+/** Compares two keys of an answer in place, four bytes at a time: `Buffer.compare` takes 0.2 s for a million. */
+function isBefore(view: DataView, one: Fields, other: Fields): boolean {
+  const most = Math.min(one.end - one.start, other.end - other.start);
+  let at = 0;
+  while (at + 4 <= most && view.getInt32(one.start + at, true) === view.getInt32(other.start + at, true))
+    at += 4;
+  while (at < most && view.getUint8(one.start + at) === view.getUint8(other.start + at)) at++;
+  return at < most
+    ? view.getUint8(one.start + at) < view.getUint8(other.start + at)
+    : other.start + at < other.end;
+}
+
+/** Moves to the key of a KeyValue: its first field, as every etcd writes it. */
+function keyField(fields: Fields): Fields {
+  if (fields.next() && fields.no === KEY && fields.hasLength) return fields;
   throw new Damaged('no-key');
 }
 
@@ -77,7 +101,7 @@ function keyIn(bytes: Uint8Array, start: number, end: number): Uint8Array {
  * as were asked for. The keys themselves are checked as they are read, since checking 500,000 of them would block the
  * event loop for a tenth of a second.
  */
-function checkPage(bytes: Uint8Array, { limit }: RangeRequest): void {
+export function checkPage(bytes: Uint8Array, { limit }: Pick<RangeRequest, 'limit'>): void {
   const fields = new Fields(bytes, 0, bytes.length);
   let [length, others, more] = [0, 0, false];
   let header: ResponseHeader | undefined;

@@ -1,13 +1,22 @@
-/**
- * Maximum keys of a chunk. One insert moves at most this many, and after a change the outlines process that many
- * again.
- */
+/** Maximum keys of a chunk. One insert moves at most this many. */
 export const CHUNK_KEYS = 256;
 /** A chunk with more bytes takes no further key; a single longer key still gets a chunk of its own. */
 export const CHUNK_BYTES = 64 * 1024;
 
 /** From about this length on, Node compares keys faster than a loop does: a megabyte in 0.05 ms and not in 1.6. Bytes. */
 const LONG = 100;
+
+const SMALL = 1024;
+
+/** How many edits a chunk remembers. Whoever missed more reads all its keys again. */
+const KEPT_EDITS = 4;
+
+/** One key that was inserted or deleted at a position, while the chunk had the stamp `since`. */
+export interface ChunkEdit {
+  readonly since: number;
+  readonly at: number;
+  readonly isInsert: boolean;
+}
 
 /**
  * A run of neighbouring keys in etcd's byte order, packed: their bytes end to end, and where each ends. Creates no
@@ -16,6 +25,7 @@ const LONG = 100;
 export class Chunk {
   /** Changes whenever its keys change, or the key before its first. No two chunks of an index have the same. */
   stamp = 0;
+  #edits: ChunkEdit[] | null = null;
   #count = 0;
   #bytes: Uint8Array;
   #ends: Uint32Array;
@@ -42,6 +52,18 @@ export class Chunk {
   /** The bytes of all its keys, end to end; valid until the next change. */
   get bytes(): Uint8Array {
     return this.#bytes;
+  }
+
+  /** Marks a change: a single edit, or any other. */
+  restamp(stamp: number, edit?: ChunkEdit): void {
+    this.stamp = stamp;
+    this.#edits = edit ? [...(this.#edits ?? []), edit].slice(-KEPT_EDITS) : null;
+  }
+
+  /** All that changed since it had an earlier stamp; null when that is not known. */
+  editsSince(stamp: number): readonly ChunkEdit[] | null {
+    const edits = this.#edits?.filter(({ since }) => since >= stamp);
+    return edits?.[0]?.since === stamp ? edits : null;
   }
 
   /** Where the key at `at` begins in `bytes`. */
@@ -152,10 +174,10 @@ export class Chunk {
     if (this.size < this.#bytes.length) this.#bytes = this.#bytes.slice(0, this.size);
   }
 
-  /** A tenth more than needed, so that appending stays cheap. */
+  /** Doubles while it is small. Later it adds little, because after scattered changes every chunk holds that much. */
   #reserve(size: number): void {
     if (size <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.ceil(size * 1.1));
+    const grown = new Uint8Array(Math.ceil(size * (size < SMALL ? 2 : 1.03)));
     grown.set(this.#bytes.subarray(0, this.size));
     this.#bytes = grown;
   }

@@ -1,4 +1,4 @@
-import { Chunk, CHUNK_BYTES, CHUNK_KEYS } from './chunk';
+import { Chunk, CHUNK_BYTES, CHUNK_KEYS, type ChunkEdit } from './chunk';
 
 /** A listing leaves some room in each chunk, or the first new key would split it. */
 const LISTED_KEYS = CHUNK_KEYS - 16;
@@ -79,10 +79,10 @@ export class KeyIndex {
     return low;
   }
 
-  /** Adds a copy of a key. False when it is already there. Cheapest after the last key. */
-  insert(key: Uint8Array): boolean {
-    const last = this.#chunks.at(-1);
-    if (!last || (last.count > 0 && last.compare(last.count - 1, key) < 0)) {
+  /** Adds a copy of a key. False when it is already there. `isLast`: the caller knows that it comes after all others. */
+  insert(key: Uint8Array, isLast = false): boolean {
+    const last = this.#chunks[this.#chunks.length - 1];
+    if (isLast || !last || (last.count > 0 && last.compare(last.count - 1, key) < 0)) {
       this.#append(key);
       return true;
     }
@@ -94,14 +94,12 @@ export class KeyIndex {
       const cut = chunk.count < 2 ? at : chunk.count >>> 1;
       const right = chunk.split(cut);
       this.#add(place + 1, right);
-      if (at > cut || (at === cut && cut > 0)) {
-        this.#changed(place, chunk);
-        [place, chunk, at] = [place + 1, right, at - cut];
-      }
+      this.#changed(place, chunk);
+      if (at > cut || (at === cut && cut > 0)) [place, chunk, at] = [place + 1, right, at - cut];
     }
     chunk.insert(at, key);
     this.#size++;
-    this.#changed(place, chunk, at === chunk.count - 1);
+    this.#changed(place, chunk, { at, isInsert: true, since: chunk.stamp });
     return true;
   }
 
@@ -113,7 +111,7 @@ export class KeyIndex {
     if (!chunk || at >= chunk.count || chunk.compare(at, key) !== 0) return false;
     chunk.delete(at);
     this.#size--;
-    this.#changed(place, chunk, at === chunk.count);
+    this.#changed(place, chunk, { at, isInsert: false, since: chunk.stamp });
     if (chunk.count === 0) this.#remove(place);
     else if (!this.#join(place)) this.#join(place - 1);
     return true;
@@ -131,7 +129,7 @@ export class KeyIndex {
   }
 
   #append(key: Uint8Array): void {
-    let last = this.#chunks.at(-1);
+    let last = this.#chunks[this.#chunks.length - 1];
     if (!last || last.count >= LISTED_KEYS || last.isFullFor(key.length)) {
       last?.trim();
       // Neighbours are of similar size.
@@ -171,10 +169,10 @@ export class KeyIndex {
   }
 
   /** The keys of the chunk at `place` changed. If its last one did, the next chunk has another key before its first. */
-  #changed(place: number, chunk: Chunk, atEnd = true): void {
-    chunk.stamp = ++this.#version;
+  #changed(place: number, chunk: Chunk, edit?: ChunkEdit): void {
+    chunk.restamp(++this.#version, edit);
     const next = this.#chunks[place + 1];
-    if (next && atEnd) next.stamp = ++this.#version;
+    if (next && (!edit || edit.at >= chunk.count - 1)) next.restamp(++this.#version);
     this.#summed = Math.min(this.#summed, place);
   }
 }

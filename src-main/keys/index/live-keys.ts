@@ -23,14 +23,14 @@ export class LiveKeys {
     this.#mostMib = mostMib;
   }
 
-  /** KEYS_TOO_LARGE when there is no room for another key. */
-  insert(key: Uint8Array): void {
+  /** KEYS_TOO_LARGE when there is no room for another key. `isLast`: see `KeyIndex.insert`. */
+  insert(key: Uint8Array, isLast = false): void {
     const bytes = this.#bytes + key.length + OVERHEAD;
     if (bytes > this.#mostMib * 2 ** 20 && !this.index.has(key))
       throw new Failure('KEYS_TOO_LARGE', { limitMib: this.#mostMib });
-    if (!this.index.insert(key)) return;
+    if (!this.index.insert(key, isLast)) return;
     this.#bytes = bytes;
-    this.#edits.tell('insert', key);
+    if (this.#edits.size > 0) this.#edits.tell('insert', key);
   }
 
   delete(key: Uint8Array): void {

@@ -121,7 +121,13 @@ describe('the rows of a tree', () => {
             const open = new Set(folders.filter(() => sometimes(0.85)));
             const others = folders.filter((path) => open.has(path) !== allOpen);
             const { live, tree, rows } = await treeOf(keys, options, allOpen, others);
-            for (const flipped of [[], all.slice(-4), all.filter(() => sometimes(0.5)), all.slice(-2)]) {
+            for (const flipped of [
+              [],
+              all.slice(-4),
+              all.filter(() => sometimes(0.5)),
+              all.slice(-2),
+              all.filter(() => sometimes(0.01)),
+            ]) {
               for (const key of flipped) {
                 if (!keys.delete(key)) keys.add(key);
                 live[keys.has(key) ? 'insert' : 'delete'](bytes(key));

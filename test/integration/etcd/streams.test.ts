@@ -1,13 +1,12 @@
 import { createHash } from 'node:crypto';
-import { create, toBinary, toJsonString } from '@bufbuild/protobuf';
+import { create, toBinary } from '@bufbuild/protobuf';
 import { Server, ServerCredentials, type ServerWritableStream } from '@grpc/grpc-js';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { put, putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
-import { type RangePart, rangeStream } from '../../../src-main/etcd/calls/range-stream';
+import { putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
+import { rangeStream } from '../../../src-main/etcd/calls/range-stream';
 import { snapshot } from '../../../src-main/etcd/calls/snapshot';
 import { SnapshotResponseSchema } from '../../../src-main/etcd/gen/maintenance_pb';
-import { type KeyValue, KeyValueSchema } from '../../../src-main/etcd/gen/mvcc_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
@@ -35,11 +34,6 @@ async function allOf<T>(pieces: AsyncIterable<T>): Promise<T[]> {
 
 function key(index: number): Uint8Array {
   return new Uint8Array(Buffer.from(`/stream/${String(index).padStart(5, '0')}`));
-}
-
-/** All of them as one text, since comparing many bytes one by one is slow. */
-function textOf(kvs: readonly KeyValue[]): string {
-  return kvs.map((kv) => toJsonString(KeyValueSchema, kv)).join();
 }
 
 const KEYS = 2000;
@@ -80,9 +74,17 @@ describe.each(etcdFolders())('etcd $version', ({ folder, version }) => {
     expect(first?.storageVersion).toBe(minor < 6 ? null : `3.${minor}.0`);
   });
 
+  const streamed = () =>
+    allOf(
+      rangeStream(
+        client,
+        { ...everything, revision: 0n },
+        { signal: new AbortController().signal, deadlineMs: 20_000 },
+      ),
+    );
   if (minor < 7) {
     it('does not know RangeStream, and is said to be too old', async () => {
-      await expect(allOf(rangeStream(client, everything))).rejects.toMatchObject({
+      await expect(streamed()).rejects.toMatchObject({
         code: 'TOO_OLD_FOR',
         data: { endpoint, action: 'RangeStream' },
       });
@@ -90,25 +92,11 @@ describe.each(etcdFolders())('etcd $version', ({ folder, version }) => {
   } else {
     it('streams a range', async () => {
       const whole = await range(client, everything);
-      const parts = await allOf(rangeStream(client, everything));
+      const parts = await streamed();
       expect(parts.length).toBeGreaterThan(1);
-      expect(textOf(parts.flatMap(({ kvs }) => kvs))).toBe(textOf(whole.kvs));
-      expect(parts.slice(0, -1).every(({ end }) => end === null)).toBe(true);
-      const end = { count: BigInt(KEYS), more: false, revision: whole.header?.revision };
-      expect(parts.at(-1)?.end).toEqual(end);
-    });
-
-    it('streams the keys of one revision, as many as wanted', async () => {
-      const seen: RangePart[] = [];
-      for await (const part of rangeStream(client, { ...everything, limit: 1500n, keysOnly: true })) {
-        if (seen.length === 0) await put(client, { key: key(1400), value: new Uint8Array() });
-        seen.push(part);
-      }
-      const kvs = seen.flatMap((part) => part.kvs);
-      expect(kvs.length).toBe(1500);
-      const { revision = 0n, ...end } = seen.at(-1)?.end ?? {};
-      expect(end).toEqual({ count: BigInt(KEYS), more: true });
-      expect(kvs.every(({ modRevision }) => modRevision <= revision)).toBe(true);
+      expect(Buffer.concat(parts.flatMap((part) => [...part.keys()])).toString()).toBe(
+        Buffer.concat(whole.kvs.map((kv) => kv.key)).toString(),
+      );
     });
   }
 });

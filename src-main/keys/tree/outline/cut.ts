@@ -20,10 +20,10 @@ export class Cut {
 
   constructor(private readonly segments: Segments) {}
 
-  /** Begins a walk at the last key of a chunk, or before all keys. */
-  startAfter(chunk: Chunk | undefined): void {
+  /** Begins a walk at a key of a chunk, or before all keys. */
+  startAfter(chunk: Chunk | undefined, at: number): void {
     this.depth = 0;
-    if (chunk) this.next(chunk, chunk.count - 1);
+    if (chunk) this.next(chunk, at);
   }
 
   next(chunk: Chunk, at: number): void {

@@ -15,6 +15,7 @@ interface Tally {
   readonly left: number;
   readonly isOpen: boolean;
   readonly forks: Forks;
+  readonly stamp: number;
 }
 
 /** Tallies of whole chunks by level, so that a change costs only the chunks that it touches. */
@@ -66,7 +67,8 @@ function keptTally(span: Span, level: number, entered: number, isOpen: boolean):
   if (end - first < part.count) return tallyOf(span, level, entered, isOpen);
   const byLevel = kept.get(part) ?? [];
   const known = byLevel[level];
-  if (known?.entered === entered && known.isOpen === isOpen && known.forks === part.forksAfter) return known;
+  const isCurrent = known?.stamp === part.stamp && known.forks === part.forksAfter;
+  if (isCurrent && known.entered === entered && known.isOpen === isOpen) return known;
   kept.set(part, byLevel);
   return (byLevel[level] = tallyOf(span, level, entered, isOpen));
 }
@@ -79,5 +81,5 @@ function tallyOf({ part, first, end }: Span, level: number, entered: number, isO
     if (shared === level) name = part.name(at);
     if (isOpen || shared <= level) rows[name] = (rows[name] ?? 0) + (isOpen ? part.rows(at) : 1);
   }
-  return { rows, entered, left: name, isOpen, forks: part.forksAfter };
+  return { rows, entered, left: name, isOpen, forks: part.forksAfter, stamp: part.stamp };
 }

@@ -152,10 +152,9 @@ export class Outline {
   }
 
   #partOf(chunk: Chunk, before: Chunk | undefined): Part {
-    const known = this.#known.get(chunk);
-    if (known?.stamp === chunk.stamp) return known;
-    this.#cut.startAfter(before);
-    const part = new Part(chunk, this.#cut);
+    const part = this.#known.get(chunk) ?? new Part();
+    if (part.stamp === chunk.stamp) return part;
+    part.update(chunk, before, this.#cut);
     // Mostly right. Otherwise "expand all" would count the rows of all keys in one go.
     part.countRows(this.joinsChains ? 0 : null);
     this.#known.set(chunk, part);

@@ -1,4 +1,4 @@
-import type { Chunk } from '../../index/chunk';
+import { type Chunk, CHUNK_KEYS } from '../../index/chunk';
 import type { Cut } from './cut';
 
 /** The bytes of a key's record: see the methods of the same names. NAME also has the bit LEAF. */
@@ -8,6 +8,8 @@ const NAME = 2;
 const ROWS = 3;
 const RECORD = 4;
 const LEAF = 0x80;
+/** In place of SHARED while a key has to be read again; more than any depth. */
+const UNREAD = 0xff;
 
 /** Folders from this level on are never joined, so that a bit for each level fits into a small integer. */
 export const JOINED_LEVELS = 30;
@@ -18,35 +20,49 @@ export const JOINED_LEVELS = 30;
  */
 export type Forks = number | null;
 
-/** The folders of one chunk's keys, in four bytes a key. Valid as long as the chunk's stamp. */
+/** The folders of one chunk's keys, in four bytes a key. Valid while it has the chunk's stamp. */
 export class Part {
-  readonly stamp: number;
-  readonly count: number;
+  stamp = -1;
+  count = 0;
   /** How many folders begin with its keys. */
-  readonly folderCount: number = 0;
+  folderCount = 0;
   /** Rows of the fully open tree, and the forks of the key before its first. Both are known after `countRows`. */
   rowCount = 0;
   forksBefore: Forks = null;
   #forksAfter: Forks | undefined;
   #ownForks: Forks = null;
-  readonly #records: Uint8Array;
-  readonly #leastShared: number = 0xff;
+  readonly #records = new Uint8Array(RECORD * CHUNK_KEYS);
+  #leastShared = 0;
   /** By level; filled on demand. */
-  readonly #children: number[] = [];
+  #children: number[] = [];
 
-  /** `cut` stands at the key before the chunk. */
-  constructor(chunk: Chunk, cut: Cut) {
-    this.stamp = chunk.stamp;
-    this.count = chunk.count;
-    const records = (this.#records = new Uint8Array(RECORD * chunk.count));
-    for (let at = 0; at < this.count; at++) {
-      cut.next(chunk, at);
-      records[RECORD * at + SHARED] = cut.shared;
-      records[RECORD * at + DEPTH] = cut.depth;
-      records[RECORD * at + NAME] = cut.nameClass | (cut.isLeaf ? LEAF : 0);
-      this.folderCount += cut.depth - cut.shared;
-      if (cut.shared < this.#leastShared) this.#leastShared = cut.shared;
+  /** Catches up with its chunk. After a few edits it reads only the keys beside them. */
+  update(chunk: Chunk, before: Chunk | undefined, cut: Cut): void {
+    const records = this.#records;
+    const { count } = chunk;
+    this.#markChanges(chunk);
+    let [folders, least, next] = [0, UNREAD, -1];
+    for (let at = 0; at < count; at++) {
+      const record = RECORD * at;
+      if (records[record + SHARED] === UNREAD) {
+        if (at === 0) cut.startAfter(before, (before?.count ?? 0) - 1);
+        else if (at !== next) cut.startAfter(chunk, at - 1);
+        cut.next(chunk, at);
+        next = at + 1;
+        records[record + SHARED] = cut.shared;
+        records[record + DEPTH] = cut.depth;
+        records[record + NAME] = cut.nameClass | (cut.isLeaf ? LEAF : 0);
+      }
+      const shared = records[record + SHARED] ?? 0;
+      folders += (records[record + DEPTH] ?? 0) - shared;
+      if (shared < least) least = shared;
     }
+    this.stamp = chunk.stamp;
+    this.count = count;
+    this.folderCount = folders;
+    this.#leastShared = least;
+    this.#children = [];
+    this.#forksAfter = undefined;
   }
 
   /** How many folders a key shares with the key before it. */
@@ -109,6 +125,17 @@ export class Part {
     for (let later = this.count - 1; forks !== null && later > at; later--)
       forks = stepBack(forks, this.shared(later));
     return this.#folderRows(at, level, forks);
+  }
+
+  /** Moves the records as the keys moved, and marks those that are new or have another key before them. */
+  #markChanges(chunk: Chunk): void {
+    const edits = chunk.editsSince(this.stamp);
+    if (!edits) this.#records.fill(UNREAD);
+    for (const { at, isInsert } of edits ?? []) {
+      const [own, next] = [RECORD * at, RECORD * (at + 1)];
+      if (isInsert) this.#records.copyWithin(next, own).fill(UNREAD, own, next + RECORD);
+      else this.#records.copyWithin(own, next).fill(UNREAD, own, next);
+    }
   }
 
   #folderRows(at: number, deepest: number, forks: Forks): number {

@@ -1,0 +1,99 @@
+import { prefixEnd } from '@shared/bytes';
+import type { KeyRange } from '@shared/contract/keys';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { keyPages } from '../../../src-main/etcd/calls/key-pages';
+import { compact, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { Failure } from '../../../src-main/base/failure';
+import { Keyspace } from '../../../src-main/keys/keyspace';
+import { etcdSource } from '../../../src-main/keys/source/etcd-source';
+import type { KeySource } from '../../../src-main/keys/source/source';
+import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { until } from '../../support/until';
+
+const bytes = (text: string) => Buffer.from(text, 'latin1');
+/** Even folders, uneven ones, and bytes that no prefix comes after. */
+const names = Array.from({ length: 1200 }, (_, n) => [`/a/${n % 40}/${n}`, `/b/${n ** 3}`, `/\xff\xff${n}`])
+  .flat()
+  .sort();
+const slash = { key: bytes('/'), rangeEnd: prefixEnd(bytes('/')) };
+const never = new AbortController().signal;
+
+describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version }) => {
+  const hasStream = Number(version.split('.')[1]) >= 7;
+  let cluster: TestCluster;
+  let client: EtcdClient;
+  beforeAll(async () => {
+    cluster = await startCluster({ folder, size: 1, flags: ['--max-txn-ops=5000'] });
+    client = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
+    await txn(client, { success: names.map((name) => putOperation({ key: bytes(name) })) });
+  });
+  afterEach(() => void vi.restoreAllMocks());
+  afterAll(async () => {
+    client.dispose();
+    await cluster.dispose();
+  });
+
+  async function listed(range: KeyRange, pageKeys?: number): Promise<string[]> {
+    const found: string[] = [];
+    const totals = new Set<number>();
+    for await (const page of keyPages(client, range, null, never, pageKeys)) {
+      totals.add(found.length + page.count);
+      for (const key of page.keys()) found.push(Buffer.from(key).toString('latin1'));
+    }
+    expect([...totals]).toEqual([found.length]);
+    return found;
+  }
+
+  it('takes a stream after the first page where the server has one', async () => {
+    const calls = vi.spyOn(client, 'call');
+    expect(await listed(slash)).toEqual(names);
+    expect(calls).toHaveBeenCalledTimes(hasStream ? 1 : 2);
+  });
+
+  it.each([70, 400])(
+    'goes on in pages of %i keys when the stream breaks, and stays within its range',
+    async (pageKeys) => {
+      const receive = client.receive.bind(client);
+      vi.spyOn(client, 'receive').mockImplementation(async function* (...asked) {
+        for await (const part of receive(...asked)) {
+          yield part;
+          throw new Failure('CANCELLED', { action: 'RangeStream' });
+        }
+      });
+      expect(await listed(slash, pageKeys)).toEqual(names);
+      expect(await listed({ ...slash, rangeEnd: bytes('/b/555') }, pageKeys)).toEqual(
+        names.filter((name) => name < '/b/555'),
+      );
+    },
+  );
+
+  it('starts again by itself when its revision is compacted, and shows no failure', async () => {
+    const source = etcdSource(client, silentLog);
+    const revisions = new Set<bigint>();
+    const pages: KeySource['pages'] = async function* (...asked) {
+      for await (const page of source.pages(...asked)) {
+        if (revisions.size === 0) {
+          await put(client, { key: bytes('new') });
+          await compact(client, { revision: page.revision + 1n });
+        }
+        revisions.add(page.revision);
+        yield page;
+      }
+    };
+    const keyspace = new Keyspace({ ...source, pages }, silentLog);
+    onTestFinished(() => keyspace.dispose());
+    const phases = new Set<string>();
+    keyspace.status.onChange(() => phases.add(keyspace.status.value.phase.kind));
+    await until(
+      () => 'the keys are live',
+      () => phases.has('live'),
+    );
+    expect([revisions.size, keyspace.keys.index.size, phases.has('failed')]).toEqual([
+      2,
+      names.length + 1,
+      false,
+    ]);
+  });
+});
