@@ -7,6 +7,7 @@ import { leases } from './leases';
 import { link } from './link';
 import { list } from './scale/list';
 import { memory } from './scale/memory';
+import { scroll } from './scale/scroll';
 import { start } from './start';
 import { timeline } from './timeline';
 import { value } from './value';
@@ -24,6 +25,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   link,
   list,
   memory,
+  scroll,
   timeline,
   value,
   'watch.local': watchLocal,
@@ -36,6 +38,7 @@ const SERVED_ONLY: ReadonlySet<string> = new Set([
   'kills',
   'lag',
   'leases',
+  'scroll',
   'watch.local',
   'watch.remote',
   'soak',

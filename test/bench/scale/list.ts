@@ -1,11 +1,11 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { EtcdClient } from '../../../src-main/etcd/links/client';
-import { median, print, until } from '../measure';
+import { median, print, until, wallClock } from '../measure';
 import { type Filled, KEYS, withFilled } from './filled';
-import { openKeys, SCREEN, WITHIN_MS } from './opened';
-import { otherListers } from './other-listers';
-import { churn, fillWide, WIDE, WIDE_KEYS } from './writes';
+import { openKeys, SCREEN, text, WITHIN_MS } from './opened';
+import { CHURN, otherClient } from './other-client';
 
+const WIDE = { folder: '/jobs/', count: 500_000 };
 const ROUNDS = KEYS > 1_000_000 ? 3 : 5;
 
 /**
@@ -26,7 +26,7 @@ export function list(): Promise<void> {
 type Opened = ReturnType<typeof openKeys>;
 
 async function listings(filled: Filled): Promise<void> {
-  const other = otherListers(filled);
+  const other = otherClient(filled);
   // etcd reads its file into memory and grows its heap at the first listing, whoever asks.
   await other('bare');
   const [bare, ours] = [[await other('bare')], [await listing(filled.client)]];
@@ -60,24 +60,26 @@ async function listing(client: EtcdClient) {
 }
 
 /** The floor is the rate at which etcd took the writes. */
-async function live({ client }: Filled, { keyspace, holds }: Opened): Promise<void> {
+async function live(filled: Filled, { tree, holds }: Opened): Promise<void> {
   const stop = stopwatch();
-  const { changes, revision, ms: writtenMs } = await churn(client, 20_000, 10);
-  await until(() => keyspace.status.value.revision === String(revision) || null, WITHIN_MS, 1);
+  let changedAt = 0;
+  filled.parts.add(tree.onChange(() => (changedAt = wallClock())));
+  const { ms: writtenMs, endedAt } = await otherClient(filled)('churn', CHURN);
   await holds(KEYS);
-  const { ms, p99, max } = stop();
-  const rate = (within: number) => (changes * 1000) / within;
+  const { p99, max } = stop();
+  const ms = writtenMs + Math.max(0, changedAt - endedAt);
+  const rate = (within: number) => (CHURN.count * 1000) / within;
   print({ name: `list.live.${KEYS}`, value: rate(ms), unit: 'changes/s', floor: rate(writtenMs) });
   print({ name: `list.live.behind.${KEYS}`, value: ms - writtenMs, unit: 'ms' });
   print({ name: `list.live.lag.p99.${KEYS}`, value: p99, unit: 'ms' });
   print({ name: `list.live.lag.max.${KEYS}`, value: max, unit: 'ms' });
 }
 
-async function wide({ client }: Filled, { tree, holds }: Opened): Promise<void> {
-  await fillWide(client);
-  await holds(KEYS + WIDE_KEYS);
+async function wide(filled: Filled, { tree, holds }: Opened): Promise<void> {
+  await otherClient(filled)('wide', WIDE);
+  await holds(KEYS + WIDE.count);
   const [before, start] = [tree.length, performance.now()];
-  tree.toggle(WIDE, true);
+  tree.toggle(text(WIDE.folder), true);
   tree.rows(0, SCREEN);
   print({ name: `list.folder.${tree.length - before}`, value: performance.now() - start, unit: 'ms' });
 }

@@ -5,8 +5,7 @@ import { pause } from '../load';
 import { print } from '../measure';
 import { KEYS, withFilled } from './filled';
 import { openKeys } from './opened';
-import { otherListers } from './other-listers';
-import { churn } from './writes';
+import { CHURN, otherClient } from './other-client';
 
 /**
  * Measures what the index and one tree hold: after the listing, and after 200,000 changes. The floor is the bytes of the
@@ -15,14 +14,15 @@ import { churn } from './writes';
 export function memory(): Promise<void> {
   return withFilled(KEYS, async (filled) => {
     const of = (keys: number) => ({ unit: 'bytes', floor: keys * benchKey(0).length });
+    const other = otherClient(filled);
     const before = await held();
     const opened = filled.parts.add(openKeys(filled.client));
     await opened.holds(KEYS);
     print({ name: `memory.${KEYS}`, value: (await held()) - before, ...of(KEYS) });
-    await churn(filled.client, 20_000, 10);
+    await other('churn', CHURN);
     await opened.holds(KEYS);
     print({ name: `memory.changed.${KEYS}`, value: (await held()) - before, ...of(KEYS) });
-    const peers = await otherListers(filled)('peers');
+    const peers = await other('peers');
     print({ name: `memory.peers.${peers.keys}`, value: peers.bytes, ...of(peers.keys) });
   });
 }

@@ -2,10 +2,14 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import * as v from 'valibot';
 import { grpcOptions } from '../../../src-main/etcd/links/grpc-options';
-import type { Filled } from './filled';
+import { type Filled, KEYS } from './filled';
+
+/** Ten seconds of changes. */
+export const CHURN = { count: 200_000, rate: 20_000, among: KEYS };
 
 /** Time and lag in milliseconds; how many keys were kept, and in how many bytes. */
 const cost = v.object({
+  endedAt: v.number(),
   ms: v.number(),
   p99: v.number(),
   max: v.number(),
@@ -13,16 +17,16 @@ const cost = v.object({
   bytes: v.number(),
 });
 
-/** Starts `other-listers.cjs` with the engine's options for gRPC. The result lists all keys in one of its ways. */
-export function otherListers({ cluster, parts }: Filled) {
+/** Starts `other-client.cjs` with the engine's options for gRPC. The result runs one of its ways. */
+export function otherClient({ cluster, parts }: Filled) {
   const options = JSON.stringify({ ...grpcOptions, 'grpc.max_receive_message_length': -1 });
   const { host } = new URL(cluster.node('n1').clientUrl);
-  const child = fork('test/bench/scale/other-listers.cjs', [host, options], { execArgv: ['--expose-gc'] });
+  const child = fork('test/bench/scale/other-client.cjs', [host, options], { execArgv: ['--expose-gc'] });
   parts.defer(() => void child.kill('SIGKILL'));
   const ended = new AbortController();
   child.once('exit', () => ended.abort());
-  return async (way: 'bare' | 'peers') => {
-    child.send(way);
+  return async (way: 'bare' | 'peers' | 'churn' | 'wide', of: object = {}) => {
+    child.send({ way, options: of });
     return v.parse(v.tuple([cost]), await once(child, 'message', { signal: ended.signal }))[0];
   };
 }
