@@ -7,7 +7,7 @@ import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
 import { Keys } from './keys';
-import { searchRouter } from './search-router';
+import { searchRouter } from './search/router';
 import { Trees } from './trees';
 
 export function keysRouter(os: Implementer['keys'], keys: Keys) {

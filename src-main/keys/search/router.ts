@@ -1,7 +1,7 @@
-import type { Implementer } from '../rpc/implementer';
-import { serveLive } from '../rpc/streams';
-import type { Keys } from './keys';
-import { completionsOf } from './search/complete';
+import type { Implementer } from '../../rpc/implementer';
+import { serveLive } from '../../rpc/streams';
+import type { Keys } from '../keys';
+import { completionsOf } from './complete';
 
 /** The procedures that find keys. */
 export function searchRouter(os: Implementer['keys']['search'], keys: Keys) {
