@@ -6,7 +6,7 @@ import { installCommand, installPackages, mayInstallPackages } from '../steps/sy
 
 /**
  * What some tests need of the system: whether it is there, Debian's packages for it, and how else to get it.
- * @type {Record<'etcd' | 'browser' | 'display', { there: () => boolean | Promise<boolean>, packages: string[], elsewhere: string }>}
+ * @type {Record<'etcd' | 'curl' | 'browser' | 'display', { there: () => boolean | Promise<boolean>, packages: string[], elsewhere: string }>}
  */
 const needs = {
   etcd: {
@@ -14,6 +14,7 @@ const needs = {
     packages: ['etcd-server', 'etcd-client'],
     elsewhere: 'put etcd and etcdctl on PATH (macOS: brew install etcd)',
   },
+  curl: { there: () => has('curl'), packages: ['curl'], elsewhere: 'install curl' },
   browser: {
     there: () => chromium() !== null,
     packages: ['chromium'],

@@ -49,3 +49,9 @@ const MOST_CAUSES = 5;
 export function errorText(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+/** Converts a thrown failure to data, for a state that outlives the call. A bug's error becomes an ETCD_ERROR. */
+export function failureOf(error: unknown): FailureValue {
+  if (error instanceof Failure) return error.value;
+  return { code: 'ETCD_ERROR', data: { endpoint: '', code: 'UNKNOWN', message: errorText(error) } };
+}

@@ -1,7 +1,7 @@
 import type { CommandArea, CommandHindrance } from '@shared/contract/etcdctl';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { errorText, Failure } from './failure';
+import { failureOf } from './failure';
 
 /** An `etcdctl` command without its connection flags. Bytes that are not text are passed as bytes. */
 export interface EtcdctlCommand {
@@ -49,9 +49,4 @@ export async function recorded<T>(
     if (failure.code !== 'CANCELLED' && failure.code !== 'NOT_SENT') recorder.record(action, failure);
     throw error;
   }
-}
-
-function failureOf(error: unknown): FailureValue {
-  if (error instanceof Failure) return error.value;
-  return { code: 'ETCD_ERROR', data: { endpoint: '', code: 'UNKNOWN', message: errorText(error) } };
 }

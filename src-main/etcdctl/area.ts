@@ -1,19 +1,29 @@
 import type { CommandRow } from '@shared/contract/etcdctl';
+import type { Connections } from '../connections/connections';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews } from '../rpc/streams';
 import type { CommandLog } from './command-log';
 import { CommandView } from './command-view';
+import { asCurl, asEtcdctl, asJson } from './key-forms';
+
+interface Needs {
+  readonly commands: CommandLog;
+  readonly connections: Pick<Connections, 'access'>;
+}
 
 /** Registers the area of the etcdctl log. */
-export function etcdctlArea(
-  { commands: log }: { readonly commands: CommandLog },
-  os: Implementer['etcdctl'],
-) {
+export function etcdctlArea({ commands: log, connections }: Needs, os: Implementer['etcdctl']) {
   const views = new ListViews<CommandRow>();
   const router = {
     open: os.open.handler(({ input, signal }) => views.open(new CommandView(log, input), signal)),
     rows: os.rows.handler(({ input }) => views.rows(input)),
     line: os.line.handler(({ input }) => ({ line: log.entry(input.seq)?.line ?? null })),
+    keyAs: os.keyAs.handler(async ({ input: { form, connection, of } }) => {
+      if (form !== 'curl') return { text: form === 'json' ? asJson(of) : asEtcdctl(of), needs: null };
+      const access = await connections.access(connection);
+      const needs = connection.kind === 'local' ? 'gateway' : access.user && 'token';
+      return { text: asCurl(of, access), needs };
+    }),
   };
   return { router };
 }

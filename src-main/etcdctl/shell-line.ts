@@ -16,7 +16,7 @@ export interface ShellLine {
  * Longer arguments go through standard input: Linux allows 128 KiB in one argument (execve(2)), Windows 32 KiB in
  * all.
  */
-const MAX_ARGUMENT = 16 * 1024;
+export const MAX_ARGUMENT = 16 * 1024;
 
 /**
  * `command` for bash, zsh and other POSIX shells, on one line, with `env` before it as assignments. Values that no

@@ -1,16 +1,15 @@
 import type { TreeRow } from '@shared/contract/keys';
 import type { Log } from '../base/log';
 import type { Recorder } from '../base/recorder';
-import type { Connections } from '../connections/connections';
-import type { Jobs } from '../jobs/jobs';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
+import { type ContentsNeeds, contentsRouter, sortedRouter } from './contents-router';
 import { Keys } from './keys';
 import { searchRouter } from './search/router';
 import { Trees } from './trees';
 
-export function keysRouter(os: Implementer['keys'], keys: Keys) {
+export function keysRouter(os: Implementer['keys'], keys: Keys, needs: ContentsNeeds) {
   const trees = new Trees();
   const views = new ListViews<TreeRow>();
   return {
@@ -19,6 +18,8 @@ export function keysRouter(os: Implementer['keys'], keys: Keys) {
       const lent = keys.use(input.connection);
       return serveLive(lent.value.status, signal, lent);
     }),
+    contents: contentsRouter(os.contents, keys, needs),
+    sorted: sortedRouter(os.sorted, keys, trees, needs),
     reload: os.reload.handler(({ input }) => keys.reload(input.connection)),
     tree: {
       open: os.tree.open.handler(({ input, signal }) =>
@@ -46,7 +47,6 @@ export function keysRouter(os: Implementer['keys'], keys: Keys) {
     getAtMember: os.getAtMember.handler(({ input: { connection, key }, signal }) =>
       keys.getAtMember(connection, key, signal),
     ),
-    glance: os.glance.handler(({ input, signal }) => keys.glance(input.connection, input.keys, signal)),
     isAt: os.isAt.handler(({ input: { connection, key, ...asRead }, signal }) =>
       keys.isAt(connection, key, asRead, signal),
     ),
@@ -79,18 +79,16 @@ export function keysRouter(os: Implementer['keys'], keys: Keys) {
   };
 }
 
-interface Needs {
-  readonly connections: Pick<Connections, 'client'>;
+interface Needs extends ContentsNeeds {
   readonly commands: Recorder;
-  readonly jobs: Pick<Jobs, 'run'>;
   readonly log: Log;
 }
 
 /** Registers the area of each connection's keys. */
-export function keysArea({ connections, commands, jobs, log }: Needs, os: Implementer['keys']) {
+export function keysArea({ connections, commands, jobs, values, log }: Needs, os: Implementer['keys']) {
   const keys = new Keys({ client: (ref) => connections.client(ref), recorder: commands, jobs, log });
   return {
-    router: keysRouter(os, keys),
+    router: keysRouter(os, keys, { connections, jobs, values }),
     retain: (isThere) => keys.retain(isThere),
     dispose: () => keys.dispose(),
   } satisfies Area<unknown>;

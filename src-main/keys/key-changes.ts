@@ -1,11 +1,14 @@
 import type { KeyChange } from '@shared/contract/keys';
 import type { Disposable } from '../base/lifecycle';
+import { Listeners } from '../base/listeners';
 import type { Live } from '../base/live';
 import { LiveValue } from '../base/live';
 import type { KeyEvent } from './source/source';
 
 /** The keys that are open in a window, and their latest change. */
 export class KeyChanges {
+  /** Hears of every key that changes; null when any may have. */
+  readonly all = new Listeners<[key: Uint8Array | null]>();
   readonly #followed = new Map<string, Set<LiveValue<KeyChange>>>();
 
   /** The latest change of `key` from now on; null until it changes. */
@@ -22,6 +25,7 @@ export class KeyChanges {
   }
 
   tell({ kind, key, revision }: KeyEvent): void {
+    this.all.tell(key);
     if (this.#followed.size === 0) return;
     const change = { kind: kind === 'put' ? kind : 'deleted', revision: String(revision) } as const;
     for (const one of this.#followed.get(nameOf(key)) ?? []) one.value = change;

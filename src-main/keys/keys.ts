@@ -1,6 +1,5 @@
 import { prefixEnd, toText } from '@shared/bytes';
 import type {
-  GlancedKey,
   Counted,
   Guard,
   KeyFolder,
@@ -31,7 +30,6 @@ import {
   removePrefixCommand,
 } from './etcdctl';
 import { some } from './folder';
-import { glance } from './glance';
 import { etcdSource } from './source/etcd-source';
 import { Keyspace } from './keyspace';
 import { type PrefixRemoval, removeInBatches } from './prefix-removal';
@@ -113,11 +111,6 @@ export class Keys implements Disposable {
     return this.#do(connection, { command: getAtMemberCommand(key), on: one(key) }, (client) =>
       edits.getAtMember(client, key, { ...(signal && { signal }) }),
     );
-  }
-
-  /** What a list shows of some keys; not recorded. */
-  glance(connection: ConnectionRef, keys: readonly GlancedKey[], signal?: AbortSignal) {
-    return glance(this.#options.client(connection), keys, { ...(signal && { signal }) });
   }
 
   /** Whether a key is still as it was read; not recorded. */

@@ -84,6 +84,11 @@ export class Keyspace implements Disposable {
     return this.#changes.follow(key);
   }
 
+  /** Calls `listener` with each key that is put or deleted, and with null after a listing, when any may have changed. */
+  onKeyChange(listener: (key: Uint8Array | null) => void): Disposable {
+    return this.#changes.all.add(listener);
+  }
+
   /** Lists all keys again, including the ranges that the user may read. */
   reload(): void {
     if (this.#disposed) return;
@@ -152,6 +157,7 @@ export class Keyspace implements Disposable {
     followed: () => void,
   ): Promise<void> {
     this.#tell({ phase: { kind: 'live' }, revision: String(listed) });
+    this.#changes.all.tell(null);
     let latest = listed;
     const following = new Following(this.#source, ranges, listed + 1n, {
       event: (event) => {

@@ -5,7 +5,7 @@ import type { ListSource } from '../base/list';
 import { pause } from '../base/live';
 import { sortedInSlices } from '../base/pace/slices';
 import type { ConnectionLeases } from './connection-leases';
-import { failureOf } from './failure-of';
+import { failureOf } from '../base/failure';
 import { nextCount } from './schedule';
 import { shownKey } from './tracked-lease';
 

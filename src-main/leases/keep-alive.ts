@@ -1,12 +1,11 @@
 import type { KeepAliveState } from '@shared/contract/leases';
-import { causeText } from '../base/failure';
+import { causeText, failureOf } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { pause } from '../base/live';
 import { refusedWait } from '../base/pace/backoff';
 import type { Log } from '../base/log';
 import { hexId } from '../etcd/ids';
 import type { Asked } from './expiry';
-import { failureOf } from './failure-of';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
 

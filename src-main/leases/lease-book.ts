@@ -8,7 +8,7 @@ import { eachInSlices } from '../base/pace/slices';
 import { hexId } from '../etcd/ids';
 import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
-import { failureOf } from './failure-of';
+import { failureOf } from '../base/failure';
 import { listWait, nextAsk, nextAskAmong } from './schedule';
 import { AskQueue } from './ask-queue';
 import type { LeaseListing } from './listing';

@@ -33,6 +33,8 @@ export interface Area {
    * ID, or '' for no lease.
    */
   readonly leaseField?: Component;
+  /** Counts a lease down in other areas. Its prop `lease` is the ID in hex. */
+  readonly leaseTime?: Component;
   /** What the area adds to the view of every cluster. */
   readonly ofCluster?: {
     /** Renders nothing when there is nothing to show. */

@@ -86,6 +86,7 @@ export function answerAlways(procedure: unknown, answer: Answer): void {
 
 // Every field for a key asks for completions, and works without them.
 answerAlways(fakeEngine.keys.search.complete, () => new Promise(() => undefined));
+answerAlways(fakeEngine.keys.contents.store, () => Promise.resolve('other'));
 
 beforeEach(() => {
   for (const spy of spies) spy.mockReset();

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { list, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
+import { keyValue } from './keys';
 
 /** The area of the window where an action was done. */
 export const commandAreas = ['members', 'keys', 'watch', 'leases'] as const;
@@ -46,6 +47,10 @@ export const commandQuery = v.object({
 });
 export type CommandQuery = v.InferOutput<typeof commandQuery>;
 
+/** What a key with its value can be copied as. */
+export const keyForm = v.picklist(['etcdctl', 'json', 'curl']);
+export type KeyForm = v.InferOutput<typeof keyForm>;
+
 /**
  * The actions done in the windows, each as the `etcdctl` command that does the same. The last 2,000 or 8 MiB are
  * kept until the engine ends.
@@ -54,4 +59,8 @@ export const etcdctl = {
   ...list(commandQuery, commandRow),
   /** The whole line, for bash, zsh and other POSIX shells. null when the log has dropped it. */
   line: procedure.input(v.object({ seq })).output(v.object({ line: v.nullable(v.string()) })),
+  /** A key as text to copy, and what the user has to provide before it runs. Does not ask the cluster. */
+  keyAs: procedure
+    .input(v.object({ form: keyForm, connection: connectionRef, of: keyValue }))
+    .output(v.object({ text: v.string(), needs: v.nullable(v.picklist(['gateway', 'token'])) })),
 };

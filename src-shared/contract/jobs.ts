@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { failureValue, type FailureValue } from './base/failures';
+import { contentsJobs } from './contents';
 import { keysJobs } from './keys';
 import { leasesJobs } from './leases';
 import { toolchainJobs } from './toolchain';
@@ -17,9 +18,12 @@ interface KindOfJob {
 }
 
 /** All kinds of jobs. Each area declares its own in its file; the window has a text for each state and step. */
-export const jobKinds = { ...toolchainJobs, ...keysJobs, ...leasesJobs } as const satisfies Readonly<
-  Record<string, KindOfJob>
->;
+export const jobKinds = {
+  ...toolchainJobs,
+  ...keysJobs,
+  ...contentsJobs,
+  ...leasesJobs,
+} as const satisfies Readonly<Record<string, KindOfJob>>;
 
 type Kinds = typeof jobKinds;
 export type JobKind = keyof Kinds;

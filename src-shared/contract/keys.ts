@@ -5,6 +5,7 @@ import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
 import { search } from './search';
+import { contents, sortColumn, sorting } from './contents';
 
 /** A 64-bit revision, version or count, decimal. */
 const decimal = v.pipe(v.string(), v.digits());
@@ -158,22 +159,6 @@ const ofTree = { tree: v.string() };
 export const folderQuery = v.object({ ...ofTree, path: bytes });
 export type FolderQuery = v.InferOutput<typeof folderQuery>;
 
-/** Keys that can be glanced at in one call: two screens of a list. */
-export const MAX_GLANCES = 64;
-/** What a list shows of a key beside its name. */
-export const keyGlance = v.object({
-  /** The start of its value, at most `GLANCE_BYTES`. */
-  start: bytes,
-  /** Bytes of the whole value. */
-  size: count,
-  modRevision: decimal,
-  lease: v.nullable(leaseId),
-});
-export type KeyGlance = v.InferOutput<typeof keyGlance>;
-/** A key, and the mod revision at which it is known already. */
-const glancedKey = v.object({ key: bytes, known: v.nullable(decimal) });
-export type GlancedKey = v.InferOutput<typeof glancedKey>;
-export const GLANCE_BYTES = 200;
 const row = v.object({ row: count });
 
 /**
@@ -296,6 +281,7 @@ export type KeyChange = v.InferOutput<typeof keyChange>;
 export const keys = {
   search,
   status: live(v.object({ connection: connectionRef }), keysStatus),
+  contents,
   /** Lists all keys again, including the ranges that the user may read. */
   reload: procedure.input(v.object({ connection: connectionRef })).output(v.void()),
 
@@ -326,6 +312,12 @@ export const keys = {
     reveal: procedure.input(v.object({ ...ofTree, path: bytes })).output(v.nullable(row)),
   },
 
+  /** The rows of `tree.folder` in the ascending order of a column. Reads the value of each, and again when it changes. */
+  sorted: {
+    ...list(v.object({ ...folderQuery.entries, connection: connectionRef, by: sortColumn }), treeRow),
+    sorting: live(v.object({ view: v.string() }), sorting),
+  },
+
   /**
    * One key as it is now, or as it was at `revision` (REVISION_COMPACTED, REVISION_FUTURE). VALUE_TOO_LARGE. `unasked`: the window
    * refreshes the key by itself, so it is not recorded in the etcdctl log.
@@ -340,15 +332,6 @@ export const keys = {
   getAtMember: procedure
     .input(v.object(ofKey))
     .output(v.object({ current: v.nullable(keyValue), revision: decimal, endpoint: v.string() })),
-  /**
-   * What a list shows of some keys; null for one that does not exist, `unchanged` for one that is as it is known. Costs a
-   * read of each with its whole value, unless it is unchanged. Not recorded in the etcdctl log.
-   */
-  glance: procedure
-    .input(
-      v.object({ connection: connectionRef, keys: v.pipe(v.array(glancedKey), v.maxLength(MAX_GLANCES)) }),
-    )
-    .output(v.array(v.nullable(v.union([keyGlance, v.literal('unchanged')])))),
   /**
    * Whether a key is still as a window knows it. Its value, which may be large, is not sent. Not recorded
    * in the etcdctl log.

@@ -1,8 +1,10 @@
 import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
+import { MAX_FIELD } from './contents';
 
-const columnId = v.pipe(v.string(), v.maxLength(40));
+/** The longest IDs are those of columns for JSON fields. */
+const columnId = v.pipe(v.string(), v.maxLength(MAX_FIELD));
 /** What the user changed of the columns of a list, by their IDs. */
 export const columnsLook = v.object({
   shown: v.record(columnId, v.boolean()),

@@ -13,6 +13,7 @@ import { keysRouter } from '../../src-main/keys/area';
 import { startCluster, type TestCluster } from '../support/etcd/etcd';
 import { until } from '../support/until';
 import { type Client, type Served, transports } from './transports';
+import { contentsNeeds } from '../support/keys/needs';
 
 const connection = { kind: 'local', cluster: 'demo' } as const;
 const text = (string: string) => new TextEncoder().encode(string);
@@ -45,7 +46,14 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     const os = implementer(silentLog);
     const jobs = new Jobs({ log: silentLog });
     keys = new Keys({ client: () => etcd, recorder: commands, jobs, log: silentLog, lingerMs: 0 });
-    served = await serve({ keys: keysRouter(os.keys, keys), jobs: jobsArea({ jobs }, os.jobs).router });
+    served = await serve({
+      keys: keysRouter(
+        os.keys,
+        keys,
+        contentsNeeds(() => etcd, jobs),
+      ),
+      jobs: jobsArea({ jobs }, os.jobs).router,
+    });
     one = (await served.connect()).client;
     two = (await served.connect()).client;
   }, 30_000);

@@ -5,7 +5,6 @@ import { silentLog } from '../../src-main/base/log';
 import { EtcdClient } from '../../src-main/etcd/links/client';
 import { compact, deleteRange, put, putOperation, txn } from '../../src-main/etcd/calls/kv';
 import { get, put as putGuarded, remove, removePrefix, countPrefix } from '../../src-main/keys/edits';
-import { glance } from '../../src-main/keys/glance';
 import { etcdSource } from '../../src-main/keys/source/etcd-source';
 import { keyPages } from '../../src-main/etcd/calls/key-pages';
 import { Keyspace } from '../../src-main/keys/keyspace';
@@ -68,22 +67,6 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
       for (const one of page.keys()) found.push(hex(one));
     return found;
   }
-
-  it('are glanced at: the start of each value, and nothing of one that was not changed since', async () => {
-    const long = text('x'.repeat(1000));
-    await put(client, { key: text('/long'), value: long });
-    const first = await glance(client, [
-      { key: text('/long'), known: null },
-      { key: text('/none'), known: null },
-    ]);
-    expect(first).toMatchObject([{ size: 1000, start: long.subarray(0, 200), lease: null }, null]);
-    const known = typeof first[0] === 'object' ? (first[0]?.modRevision ?? null) : null;
-    expect(await glance(client, [{ key: text('/long'), known }])).toEqual(['unchanged']);
-    await put(client, { key: text('/long'), value: text('y') });
-    expect(await glance(client, [{ key: text('/long'), known }])).toMatchObject([{ size: 1 }]);
-    await deleteRange(client, { key: text('/long') });
-    expect(await glance(client, [{ key: text('/long'), known }])).toEqual([null]);
-  });
 
   it('come in pages as they were when the first was read', async () => {
     await deleteRange(client, { ...allKeys });

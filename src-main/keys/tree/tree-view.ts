@@ -8,6 +8,7 @@ import type { Live } from '../../base/live';
 import { KeyIndex } from '../index/key-index';
 import type { LiveKeys } from '../index/live-keys';
 import { prefixOrdinals } from '../index/live-keys';
+import { FolderChildren } from './folder-children';
 import { Matches } from './matches';
 import { caselessNeedle, exactNeedle } from './needle';
 import { Branch } from './outline/branch';
@@ -159,6 +160,16 @@ export class TreeView implements ListSource<TreeRow> {
       onChange: (listener) => this.onChange(listener),
       dispose: () => undefined,
     };
+  }
+
+  /** The same children as `folder`, by their paths. */
+  children(path: Uint8Array): FolderChildren {
+    const rowOf = (ordinal: number) => {
+      this.#outline.advance(0);
+      const parent = new Branch(this.#outline, path);
+      return this.#rowOf({ parent, ordinal, folder: parent.below(ordinal), depth: parent.level });
+    };
+    return new FolderChildren(path, this.folder(path), { keys: this.#keys, segments: this.#segments, rowOf });
   }
 
   /** Opens or closes a folder. Remembers the state even when the folder does not exist. */

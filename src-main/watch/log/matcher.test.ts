@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { EventSchema } from '../../etcd/gen/mvcc_pb';
 import { EventLog } from './event-log';
 import { EventView } from './event-view';
-import { fieldOf } from './json-field';
+import { fieldOf } from '../../base/json-field';
 import { matcherOf } from './matcher';
 import { patternOf } from './pattern';
 

@@ -3,7 +3,7 @@ import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-
 import { signedLeaseId } from '@shared/lease-id';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
-import { fieldOf } from './json-field';
+import { fieldOf } from '../../base/json-field';
 import { bytesOf, patternOf } from './pattern';
 
 export type Matcher = (entry: Entry) => boolean;

@@ -2,8 +2,10 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
+import { MAX_TTL } from '@shared/contract/leases';
 import { leaseText } from '@shared/lease-id';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
+import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import WriteCancel from '../../members/WriteCancel.vue';
@@ -11,6 +13,7 @@ import { useAttempt } from '../../rpc/attempt';
 import { engine } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiField from '../../ui/form/UiField.vue';
+import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
@@ -23,7 +26,7 @@ import { fieldOfFailure, readLease } from './state/create-form';
 import { guardOf } from './state/drafts';
 
 /**
- * Attaches a key to another lease, or to none. etcd has no call for that: the key's value is written again, and only if it
+ * Attaches a key to another lease, a new one, or none. etcd has no call for that: the key's value is written again, and only if it
  * is unchanged. Remounted for each question.
  */
 const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue }>();
@@ -35,7 +38,17 @@ const { busy, error, attempt } = useAttempt(announceFailure);
 const current = shallowRef(of);
 const isChanged = ref(false);
 const text = ref(of.lease === null ? '' : leaseText(of.lease));
-watch(text, () => (error.value = null));
+/** Seconds. It wins over the ID, until the user changes that. */
+const ttl = ref<number | null>(null);
+watch(text, () => {
+  error.value = null;
+  ttl.value = null;
+});
+const ttlError = computed(() => {
+  if (ttl.value === null) return null;
+  if (ttl.value > MAX_TTL) return t('leases.grant.wrong.too-large', { max: formatNumber(MAX_TTL) });
+  return Number.isInteger(ttl.value) && ttl.value > 0 ? null : t('leases.grant.wrong.whole');
+});
 const lease = computed(() => readLease(text.value));
 const isFieldWrong = computed(() => fieldOfFailure(error.value) === 'lease');
 const fieldError = computed(() => {
@@ -44,10 +57,14 @@ const fieldError = computed(() => {
 });
 
 async function submit(): Promise<void> {
-  const chosen = lease.value;
-  if (!chosen.ok) return;
+  if (ttlError.value !== null) return;
   const { key, value } = current.value;
   await attempt(async () => {
+    // The new lease goes into the field, so that a second try uses it again.
+    if (ttl.value !== null)
+      text.value = leaseText((await engine.leases.grant({ connection, ttl: ttl.value, id: null })).id);
+    const chosen = lease.value;
+    if (!chosen.ok) return;
     const guard = guardOf(current.value);
     const result = await engine.keys.put({ connection, key, value, lease: chosen.lease, guard });
     if (result.kind === 'conflict' && result.current) {
@@ -64,6 +81,7 @@ async function submit(): Promise<void> {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="t('keys.changeLease.title')">
     <form :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
+      <KubernetesWarning :connection="connection" />
       <p class="max-h-32 overflow-y-auto font-mono text-xs break-all select-text">
         <KeyText :text="toText(of.key)" />
       </p>
@@ -80,6 +98,14 @@ async function submit(): Promise<void> {
           mono
           :placeholder="t('keys.create.noLease')"
         />
+      </UiField>
+      <UiField
+        v-slot="field"
+        :label="t('contents.ttl.label')"
+        :hint="t('contents.ttl.hint')"
+        :error="ttlError"
+      >
+        <UiNumberInput v-bind="field" v-model="ttl" :min="1" :suffix="t('contents.ttl.unit')" />
       </UiField>
       <UiBanner
         v-if="isChanged"

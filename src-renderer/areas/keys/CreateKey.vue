@@ -4,6 +4,7 @@ import { fromText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
+import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { failureSentence } from '../../i18n/failure-text';
 import KeyInput from '../../connection/KeyInput.vue';
 import { t } from '../../i18n/text';
@@ -215,6 +216,7 @@ function openExisting(key: Uint8Array): void {
 <template>
   <UiDialog v-model:open="open" size="lg" :title="t('keys.create.title')">
     <form :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
+      <KubernetesWarning :connection="connection" />
       <div v-if="isBack" class="flex items-center gap-2 text-sm text-ink-muted" role="status">
         {{ t('keys.create.isBack') }}
         <UiButton size="sm" variant="ghost" @click="clear">{{ t('keys.create.clear') }}</UiButton>

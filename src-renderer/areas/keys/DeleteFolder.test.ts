@@ -4,7 +4,7 @@ import { createPinia } from 'pinia';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { toasts } from '../../ui/overlays/toast';
 import type { Job, JobOf } from '@shared/contract/jobs';
-import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { answerAlways, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import DeleteFolder from './DeleteFolder.vue';
 
@@ -24,6 +24,7 @@ const plainDialog = {
 };
 
 enableAutoUnmount(afterEach);
+answerAlways(fakeEngine.keys.isAt, () => Promise.resolve(true));
 
 async function show(count: number, filtered = false) {
   calls.countPrefix.mockResolvedValue({ count, revision: '1204' });

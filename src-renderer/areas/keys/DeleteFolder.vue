@@ -3,6 +3,7 @@ import { toText } from '@shared/bytes';
 import { type Counted, type KeyRange, MAX_CHECKED_KEYS, prefixRemovalScope } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
+import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { partsFor, rangeText } from '../../i18n/range-text';
 import { t } from '../../i18n/text';
 import JobProgress from '../../jobs/JobProgress.vue';
@@ -23,7 +24,7 @@ import { formatNumber } from '../../words/format';
 import { useAttempt } from '../../rpc/attempt';
 import { failureOf } from '../../rpc/failure';
 import { engine } from '../../rpc/engine';
-import { usePrefixCount } from './pane/prefix-count';
+import { usePrefixCount } from './folder/prefix-count';
 import { useRemovalJob } from './removal-job';
 
 /**
@@ -55,6 +56,12 @@ const {
   count,
 } = usePrefixCount(() => ({ connection, ...folder() }));
 void count();
+/** Whether the prefix is a key itself. The count reports why the cluster does not answer. */
+const isKey = ref(false);
+engine.keys.isAt({ connection, key: prefix, modRevision: '0' }).then(
+  (isAbsent) => (isKey.value = !isAbsent),
+  () => undefined,
+);
 
 const typed = ref('');
 const changed = ref(false);
@@ -172,6 +179,7 @@ watch(
       <p v-if="!ended" class="text-xs text-ink-faint">{{ t('keys.removeFolder.background') }}</p>
     </div>
     <form v-else :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <KubernetesWarning :connection="connection" />
       <p
         class="max-h-32 overflow-y-auto rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text"
       >
@@ -216,6 +224,7 @@ watch(
           {{ t('keys.removeFolder.inBatches', { n: formatNumber(MAX_CHECKED_KEYS) }) }}
         </p>
       </template>
+      <p v-if="isKey && !gone && !within" class="text-warn">{{ t('keys.removeFolder.ownKey') }}</p>
       <p v-if="filtered && !gone" class="text-warn">{{ t('keys.removeFolder.filtered') }}</p>
       <UiField
         v-if="mustType && counted"

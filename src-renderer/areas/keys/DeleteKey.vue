@@ -4,6 +4,7 @@ import type { KeyValue } from '@shared/contract/keys';
 import { leaseText } from '@shared/lease-id';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
+import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
 import KeyText from '../../values/KeyText.vue';
 import { withMarks } from '../../values/key-text';
@@ -88,6 +89,7 @@ async function confirm(): Promise<void> {
     :description="t('keys.remove.text')"
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <KubernetesWarning :connection="connection" />
       <div class="rounded-md border border-line bg-sunken px-2 py-1.5">
         <p class="max-h-32 overflow-y-auto font-mono text-xs break-all select-text">
           <KeyText :text="name" />

@@ -8,9 +8,12 @@ import { t, type TextsIn } from '../../i18n/text';
 import { registerCommands } from '../../actions/commands';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiResizeHandle from '../../ui/UiResizeHandle.vue';
-import FolderPane from './pane/FolderPane.vue';
+import FolderPane from './folder/FolderPane.vue';
 import KeyDialogs from './KeyDialogs.vue';
 import KeyPane from './pane/KeyPane.vue';
+import { providePreviews } from './preview/previews';
+import { keyspacesRefusal } from './sample/sample-keys';
+import StoreNotice from './StoreNotice.vue';
 import KeyTreePanel from './tree/KeyTreePanel.vue';
 import { type KeySubject, useKeyActions } from './state/key-actions';
 import { DEFAULT_WIDTH, useTreeWidth } from './tree/tree-width';
@@ -19,6 +22,7 @@ import type { KeysView, Selection } from './state/view';
 /** The tree of keys, and beside it the open key or folder. Remounted for each connection. */
 const { connection, view } = defineProps<{ connection: ConnectionRef; view: KeysView }>();
 const actions = useKeyActions();
+providePreviews(connection);
 const { width, min, max } = useTreeWidth();
 const panel = useTemplateRef<{
   readonly focus: () => void;
@@ -28,6 +32,7 @@ const panel = useTemplateRef<{
   readonly expandAll: (path: Uint8Array | null) => Promise<void>;
   readonly reload: () => Promise<void>;
   readonly putSample: () => Promise<void>;
+  readonly putKeyspaces: () => Promise<void>;
   readonly tree: string | null;
 }>('panel');
 const pane = useTemplateRef<{ readonly focus: () => void }>('pane');
@@ -94,6 +99,13 @@ registerCommands(() => {
       hindrance: newRefusal,
       run: () => void panel.value?.putSample(),
     },
+    {
+      id: 'keys.keyspaces',
+      group,
+      title: t('contents.samples.put'),
+      hindrance: () => newRefusal() ?? keyspacesRefusal(connection),
+      run: () => void panel.value?.putKeyspaces(),
+    },
     { id: 'keys.reload', group, title: title('reload'), run: () => void panel.value?.reload() },
     {
       id: 'keys.reveal',
@@ -130,7 +142,7 @@ registerCommands(() => {
       :max="max"
       @reset="width = DEFAULT_WIDTH"
     />
-    <div class="min-w-0 flex-1">
+    <div class="grid min-w-0 flex-1 grid-cols-1 grid-rows-[minmax(0,1fr)_auto]">
       <KeyPane
         v-if="selection?.kind === 'key'"
         ref="pane"
@@ -149,6 +161,7 @@ registerCommands(() => {
         @expand="panel?.expandAll(selection.path)"
       />
       <UiEmpty v-else :icon="KeyRound" :title="t('keys.panes.none')" :text="t('keys.empty.pane')" />
+      <StoreNotice :connection="connection" @dismissed="panel?.focus()" />
     </div>
     <KeyDialogs :connection="connection" :view="view" @created="onCreated" @removed="onRemoved" />
   </div>

@@ -3,6 +3,8 @@ import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed } from 'vue';
 import ChangeLease from './ChangeLease.vue';
+import CopyValue from './copy/CopyValue.vue';
+import DuplicateFolder from './copy/DuplicateFolder.vue';
 import CreateKey from './CreateKey.vue';
 import DeleteFolder from './DeleteFolder.vue';
 import DeleteKey from './DeleteKey.vue';
@@ -39,6 +41,22 @@ function opened(now: boolean): void {
     open
     :connection="connection"
     :of="asking.key"
+    @update:open="opened"
+  />
+  <CopyValue
+    v-if="asking?.about === 'copyValue'"
+    :key="toText(asking.key.key)"
+    open
+    :connection="connection"
+    :of="asking.key"
+    @update:open="opened"
+  />
+  <DuplicateFolder
+    v-if="asking?.about === 'duplicateFolder'"
+    :key="toText(asking.prefix)"
+    open
+    :connection="connection"
+    :prefix="asking.prefix"
     @update:open="opened"
   />
   <DeleteKey

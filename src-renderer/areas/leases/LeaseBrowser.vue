@@ -6,6 +6,7 @@ import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import StoppedCluster from '../../members/StoppedCluster.vue';
 import { useLostQuorum } from '../../members/lost-quorum';
 import { useStoppedCluster } from '../../members/stopped';
+import { recogniseStore } from '../../connection/store-kind';
 import { t } from '../../i18n/text';
 import { registerCommands } from '../../actions/commands';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -28,6 +29,8 @@ import { useLeases } from './store';
 
 /** The leases of one connection with their countdowns, and the details of the chosen one. */
 const { connection } = defineProps<{ connection: ConnectionRef }>();
+// The dialogs that revoke warn of a Kubernetes store.
+void recogniseStore(connection);
 const stopped = useStoppedCluster();
 const leases = useLeases();
 const clock = useLeaseClock();
@@ -189,6 +192,7 @@ function closeDetails(): void {
     <RevokeShown
       v-if="isRevokingShown"
       v-model:open="isRevokingShown"
+      :connection="connection"
       :list="name"
       :search="leases.search.trim()"
     />

@@ -2,17 +2,16 @@
 import { Ban, Plus } from '@lucide/vue';
 import type { LeaseRow } from '@shared/contract/leases';
 import { leaseText, readLeaseId } from '@shared/lease-id';
-import { computed, ref, watch } from 'vue';
+import { computed, ref } from 'vue';
 import { t } from '../../i18n/text';
-import { engine } from '../../rpc/engine';
-import { useLiveOf } from '../../rpc/live';
 import type { ComboboxOption } from '../../ui/form/combobox';
 import UiCombobox from '../../ui/form/UiCombobox.vue';
 import { formatNumber } from '../../words/format';
 import { useLeaseClock } from './time/clock';
 import GrantLease from './GrantLease.vue';
+import LeaseTime from './LeaseTime.vue';
 import { useLeaseRows } from './lease-rows';
-import { timeLeft } from './time/lease-time';
+import { leftText } from './time/lease-time';
 import { useLeases } from './store';
 
 /** Asks for a lease, as `leaseField` of `Area`: an ID can be typed, or chosen from the leases of the connection. */
@@ -48,15 +47,11 @@ const options = computed<readonly ComboboxOption[]>(() => [
   ...found.value.map((lease) => ({ value: lease.id, label: leaseText(lease.id), hint: hintOf(lease) })),
   { value: 'grant', label: t('leases.field.grant'), icon: Plus, pinned: true },
 ]);
-function leftOf(lease: LeaseRow): string {
-  const remaining = clock.remaining(lease);
-  const time = timeLeft(remaining);
-  return remaining !== null && remaining > 0 ? t('leases.field.left', { time }) : time;
-}
 function hintOf(lease: LeaseRow): string {
-  if (typeof lease.keys !== 'number') return leftOf(lease);
+  const left = leftText(clock.remaining(lease));
+  if (typeof lease.keys !== 'number') return left;
   const keys = t('leases.spoken.keys', { n: formatNumber(lease.keys) }, lease.keys);
-  return t('leases.field.hint', { left: leftOf(lease), keys });
+  return t('leases.field.hint', { left, keys });
 }
 const note = computed(() => {
   const more = list.length.value - MOST;
@@ -69,17 +64,6 @@ function choose(value: string): void {
   if (value === 'grant') granting.value = true;
   else text.value = value === 'none' ? '' : leaseText(value);
 }
-
-/** The lease that the text names, if it is there. */
-const named = useLiveOf(
-  () => {
-    const [{ connection }, read] = [leases, readLeaseId(text.value)];
-    return connection && read !== null ? { connection, id: read } : null;
-  },
-  (to, signal) => engine.leases.lease(to, { signal }),
-);
-const chosen = computed(() => (named.state.value?.kind === 'here' ? named.state.value.row : null));
-watch(chosen, (now) => now && clock.heard([now]), { flush: 'sync' });
 </script>
 
 <template>
@@ -97,7 +81,7 @@ watch(chosen, (now) => now && clock.heard([now]), { flush: 'sync' });
     @choose="choose"
   >
     <template #state>
-      <span v-if="chosen" class="text-sm text-ink-muted">{{ leftOf(chosen) }}</span>
+      <LeaseTime class="text-sm" :lease="readLeaseId(text)" />
     </template>
   </UiCombobox>
   <GrantLease

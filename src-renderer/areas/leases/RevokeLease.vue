@@ -2,6 +2,7 @@
 import { leaseText } from '@shared/lease-id';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
+import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
 import { useAttempt } from '../../rpc/attempt';
 import { engine } from '../../rpc/engine';
@@ -95,6 +96,7 @@ async function confirm(): Promise<void> {
     :description="t('leases.revoke.text')"
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <KubernetesWarning :connection="connection" revokes />
       <p class="rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs select-text">
         {{ name }}
       </p>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isIdSearch } from '@shared/lease-id';
 import { computed, ref, useId } from 'vue';
+import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
 import { useAttempt } from '../../rpc/attempt';
 import { engine } from '../../rpc/engine';
@@ -14,7 +16,11 @@ import { announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 
 /** Revokes the leases that a list shows when this opens, once the user has typed their number. */
-const { list, search } = defineProps<{ list: string; search: string }>();
+const { connection, list, search } = defineProps<{
+  connection: ConnectionRef;
+  list: string;
+  search: string;
+}>();
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 useFirstField();
@@ -51,6 +57,7 @@ async function confirm(): Promise<void> {
     :description="t('leases.revokeShown.text')"
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <KubernetesWarning :connection="connection" revokes />
       <template v-if="count !== null">
         <p role="status" class="font-medium break-words">
           {{ t(search === '' ? 'leases.revokeShown.all' : 'leases.revokeShown.found', named, count) }}

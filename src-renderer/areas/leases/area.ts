@@ -2,9 +2,11 @@ import { Timer } from '@lucide/vue';
 import type { Area } from '../../navigation/area';
 import LeaseField from './LeaseField.vue';
 import LeasesArea from './LeasesArea.vue';
+import LeaseTime from './LeaseTime.vue';
 
 export const leasesArea: Area = {
   id: 'leases',
   view: { place: 'rail', title: 'leases.title', icon: Timer, component: LeasesArea },
   leaseField: LeaseField,
+  leaseTime: LeaseTime,
 };

@@ -1,5 +1,6 @@
 import actions from './actions';
 import connections from './connections';
+import contents from './keys/contents';
 import drills from './drills';
 import etcdctl from './etcdctl';
 import failures from './failures';
@@ -48,6 +49,7 @@ export const texts = {
   watch,
   leases,
   connections,
+  contents,
   jobs,
   workload,
   patterns,

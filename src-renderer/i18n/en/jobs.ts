@@ -46,6 +46,14 @@ export default {
       cutShort: 'The installation of the system’s etcd package was cut short',
       step: { installing: 'Installing' },
     },
+    duplicateFolder: {
+      running: 'Copying {prefix} to {target}',
+      done: 'Keys copied to {target}: {copied}. | Keys copied to {target}: {copied}. One more existed there, and was not overwritten. | Keys copied to {target}: {copied}. {count} more existed there, and were not overwritten.',
+      failed: 'Copying to {target} stopped after {progress}. Duplicate the folder again to add the rest.',
+      cancelled: 'Copying to {target} was cancelled after {progress}. The copies so far stay.',
+      cutShort: 'Copying to {target} was cut short. Duplicate the folder again to add the rest.',
+      step: { copying: 'Copying the keys as they were at the start' },
+    },
     revokeLeases: {
       running: 'Revoking leases',
       done: '1 lease is gone, with its keys | {count} leases are gone, with their keys',

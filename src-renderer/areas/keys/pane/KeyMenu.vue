@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { keyForm } from '@shared/contract/etcdctl';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
@@ -17,7 +18,10 @@ const items = computed(() => {
   return actions.menu({ kind, path, exists }, [
     'new',
     'duplicate',
+    'duplicateFolder',
+    'copyTo',
     'lease',
+    ...keyForm.options,
     'reload',
     'remove',
     'removeFolder',

@@ -5,6 +5,7 @@ import type { KeyValue } from '@shared/contract/keys';
 import { computed } from 'vue';
 import { t, type TextKey } from '../../../i18n/text';
 import UiBadge from '../../../ui/UiBadge.vue';
+import { useAreas } from '../../../navigation/area';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import { formatBytes, formatNumber } from '../../../words/format';
 
@@ -16,6 +17,7 @@ const { of, size, renewed, gone } = defineProps<{
   /** Whether the key was deleted: nothing is attached to its lease any more. */
   gone: boolean;
 }>();
+const leaseTime = useAreas().find((area) => area.leaseTime)?.leaseTime;
 
 /** etcd's default limit per request (--max-request-bytes). */
 const LIMIT_BYTES = 1.5 * 2 ** 20;
@@ -75,6 +77,7 @@ const hints = computed(() =>
           >{{ leaseText(of.lease) }}</PlaceLink
         >
         <span v-else class="text-ink-faint">{{ t('keys.key.noLease') }}</span>
+        <component :is="leaseTime" v-if="leaseTime && !gone" class="ml-1.5" :lease="of.lease" />
       </dd>
     </div>
     <div v-if="size !== null" class="flex items-center gap-1.5">

@@ -1,18 +1,28 @@
+import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { KeyAsRead } from '@shared/contract/keys';
+import type { KeyAsRead, KeyValue, LeaseChoice } from '@shared/contract/keys';
 import { computed, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
+import { failureOf } from '../../../rpc/failure';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
 
-export const SAMPLE_PREFIX = '/sample/';
+const SAMPLE_PREFIX = '/sample/';
 const keys = [
   ['greeting', 'Hello from etcd'],
   ['settings/limits', '{ "requests": 100, "burst": 5 }'],
   ['users/ada', '{ "name": "Ada", "admin": true }'],
 ] as const;
+
+/** The leases of the sample keyspaces last so long. Seconds. */
+const TTL = 3600;
+
+/** Why the sample keyspaces cannot be put into a connection; null when they can. */
+export function keyspacesRefusal({ kind }: ConnectionRef): string | null {
+  return kind === 'local' ? null : t('contents.samples.localOnly');
+}
 
 /** A sample key that was put, and by what it is recognised as unchanged. */
 interface PutKey {
@@ -23,9 +33,13 @@ interface PutKey {
 export interface SampleKeys {
   /** Whether some that were put from this window have not been removed from it. */
   readonly isThere: Readonly<Ref<boolean>>;
+  /** Says what was put. */
+  readonly text: Readonly<Ref<string>>;
   readonly busy: Readonly<Ref<boolean>>;
   /** Puts three keys of different kinds. A key that exists stays as it is. Returns one that it put; null for none. */
   readonly put: () => Promise<Uint8Array | null>;
+  /** Puts keys as well-known programs write them, and grants their leases. A key that exists stays as it is. */
+  readonly putKeyspaces: () => Promise<void>;
   /** Removes those that were put, and nothing else: a key that was changed since is kept. */
   readonly remove: () => Promise<void>;
 }
@@ -41,6 +55,7 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   const bytes = (text: string) => new TextEncoder().encode(text);
 
   async function attempt(work: () => Promise<void>): Promise<void> {
+    if (busy.value) return;
     busy.value = true;
     try {
       await work();
@@ -50,17 +65,25 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
       busy.value = false;
     }
   }
-  async function put(): Promise<void> {
-    there.value = [];
-    for (const [name, text] of keys) {
-      const [key, value] = [bytes(SAMPLE_PREFIX + name), bytes(text)];
-      const guard = { kind: 'absent' } as const;
-      const result = await engine.keys.put({ connection, key, value, lease: { kind: 'none' }, guard });
+  async function put(samples: readonly Pick<KeyValue, 'key' | 'value' | 'lease'>[]): Promise<void> {
+    const before = there.value;
+    for (const { key, value, lease: id } of samples) {
+      const lease: LeaseChoice = id === null ? { kind: 'none' } : { kind: 'lease', id };
+      const result = await engine.keys.put({ connection, key, value, lease, guard: { kind: 'absent' } });
       if (result.kind === 'conflict') continue;
       const { revision, clusterId } = result;
       const asPut = { createRevision: revision, modRevision: revision, version: '1', clusterId };
       there.value = [...there.value, { key, asPut }];
     }
+    if (there.value === before) showToast({ tone: 'info', title: t('contents.samples.allThere') });
+  }
+  async function putKeyspaces(): Promise<void> {
+    const samples = await engine.keys.contents.samples();
+    for (const id of new Set(samples.flatMap(({ lease }) => lease ?? [])))
+      await engine.leases.grant({ connection, id, ttl: TTL }).catch((error: unknown) => {
+        if (failureOf(error)?.code !== 'LEASE_EXISTS') throw error;
+      });
+    await put(samples);
   }
   async function remove(): Promise<void> {
     let kept = 0;
@@ -74,11 +97,23 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   }
   return {
     isThere: computed(() => there.value.length > 0),
+    text: computed(() => {
+      const { length } = there.value;
+      return there.value.every(({ key }) => toText(key).startsWith(SAMPLE_PREFIX))
+        ? t('keys.sample.text', { prefix: SAMPLE_PREFIX })
+        : t('contents.samples.there', { n: formatNumber(length) }, length);
+    }),
     busy,
     async put() {
-      await attempt(put);
+      const three = keys.map(([name, text]) => ({
+        key: bytes(SAMPLE_PREFIX + name),
+        value: bytes(text),
+        lease: null,
+      }));
+      await attempt(() => put(three));
       return there.value[0]?.key ?? null;
     },
+    putKeyspaces: () => attempt(putKeyspaces),
     remove: () => attempt(remove),
   };
 }

@@ -4,6 +4,7 @@ import {
   Copy,
   CopyPlus,
   Eye,
+  FileOutput,
   FolderX,
   Pencil,
   Plus,
@@ -11,6 +12,7 @@ import {
   Timer,
   Trash2,
 } from '@lucide/vue';
+import { keyForm } from '@shared/contract/etcdctl';
 import type { KeyValue, TreeRow } from '@shared/contract/keys';
 import { t } from '../../../i18n/text';
 import type { Action } from '../../../actions/action';
@@ -21,6 +23,7 @@ import { engine } from '../../../rpc/engine';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
 import { copyKey, copyPrefix } from './copy';
+import { copyKeyAs } from './copy-as';
 import { prefixOf, tooLong } from './paths';
 import { type Question, useKeys } from './store';
 
@@ -112,6 +115,26 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
       run: ({ path }) =>
         void ask(path, (copied) => ({ about: 'create', prefix: prefixOf(path, delimiters()), copied })),
     },
+    // These two may write to another connection, so a read-only one offers them. The engine refuses a read-only target.
+    {
+      id: 'duplicateFolder',
+      section: 'new',
+      title: () => t('contents.duplicate.action'),
+      command: t('contents.duplicate.command'),
+      icon: CopyPlus,
+      applies: isFolder,
+      run: ({ path }) => (keys.asking = { about: 'duplicateFolder', prefix: path }),
+    },
+    {
+      id: 'copyTo',
+      section: 'new',
+      title: () => t('contents.copyTo.action'),
+      command: t('contents.copyTo.command'),
+      icon: FileOutput,
+      applies: isKey,
+      hindrance: ({ exists }) => (exists ? null : t('keys.key.isGone')),
+      run: ({ path }) => void ask(path, (key) => ({ about: 'copyValue', key })),
+    },
     {
       id: 'watch',
       section: 'open',
@@ -142,6 +165,17 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
       applies: isKey,
       run: ({ path }) => void copyKey(path),
     },
+    ...keyForm.options.map((form): Action<KeySubject> => ({
+      id: form,
+      section: 'copy',
+      title: () => t('contents.copyAs.action', { form: t(`contents.copyAs.form.${form}`) }),
+      command: t('contents.copyAs.command', { form: t(`contents.copyAs.form.${form}`) }),
+      icon: Copy,
+      applies: isKey,
+      hindrance: ({ exists }) => (exists ? null : t('keys.key.isGone')),
+      run: ({ path }) =>
+        void (keys.connection && copyKeyAs(form, keys.connection, path).catch(announceFailure)),
+    })),
     {
       id: 'copyPrefix',
       section: 'copy',

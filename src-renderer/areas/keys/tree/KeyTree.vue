@@ -11,6 +11,7 @@ import { showToast } from '../../../ui/overlays/toast';
 import UiContextMenu from '../../../ui/overlays/UiContextMenu.vue';
 import { useCursor } from './cursor';
 import KeyTreeRow from './KeyTreeRow.vue';
+import { usePreviews } from '../preview/previews';
 import { useKeyActions } from '../state/key-actions';
 import { useKeys } from '../state/store';
 import type { KeyTreeWindow } from './tree';
@@ -33,6 +34,7 @@ const emit = defineEmits<{
   expandAll: [path: Uint8Array];
 }>();
 const keys = useKeys();
+const previewOf = usePreviews();
 const list = useTemplateRef<{ readonly reveal: (index: number) => void; readonly $el: unknown }>('list');
 const cursor = useCursor(tree, view.cursor);
 
@@ -228,6 +230,7 @@ defineExpose({ focus, reveal });
       <template #row="{ index }">
         <KeyTreeRow
           :row="tree.row(index)"
+          :preview="previewOf(tree.peek(index))"
           :open="isOpen(tree.peek(index))"
           :unsaved="isUnsaved(tree.peek(index))"
           :search="view.typed.value"

@@ -18,7 +18,7 @@ import { engine } from '../../../rpc/engine';
 import KeyTree from './KeyTree.vue';
 import { useTree } from './tree';
 import SampleKeys from '../sample/SampleKeys.vue';
-import { useSampleKeys } from '../sample/sample-keys';
+import { keyspacesRefusal, useSampleKeys } from '../sample/sample-keys';
 import UnsavedEdits from '../unsaved/UnsavedEdits.vue';
 import TreeFooter from './TreeFooter.vue';
 import TreeToolbar from './TreeToolbar.vue';
@@ -123,6 +123,7 @@ defineExpose({
   expandAll,
   reload,
   putSample,
+  putKeyspaces: sample.putKeyspaces,
   tree: tree.name,
 });
 </script>
@@ -137,7 +138,9 @@ defineExpose({
       :can-reveal="view.selection.value !== null"
       :create-refusal="createRefusal"
       :can-sample="canSample"
+      :keyspaces-refusal="createRefusal ?? keyspacesRefusal(connection)"
       @sample="putSample"
+      @keyspaces="sample.putKeyspaces"
       @create="emit('create')"
       @reveal="revealOpen"
       @reload="reload"

@@ -10,8 +10,18 @@ import { labelOf } from '../state/paths';
 import { labelParts, shownEnding } from './tree-row';
 
 /** A row of the tree; undefined while it loads. The tree item around it describes it to assistive technology. */
-const { row, open, unsaved, search, ignoreCase, delimiters } = defineProps<{
+const {
+  row,
+  preview = '',
+  open,
+  unsaved,
+  search,
+  ignoreCase,
+  delimiters,
+} = defineProps<{
   row: TreeRow | undefined;
+  /** What it shows of the value. */
+  preview?: string;
   /** Whether it is shown beside the tree. */
   open: boolean;
   /** Whether it has an unsaved edit. */
@@ -91,6 +101,13 @@ const icon = computed(() => {
         v-if="unsaved"
         class="ml-2 size-1.5 shrink-0 rounded-full bg-warn"
         :title="t('keys.tree.unsaved')"
+      ></span>
+      <!-- Takes only the room that is left, and is no part of the row's text. -->
+      <span
+        v-if="preview"
+        class="ml-2.5 w-0 flex-1 truncate text-xs text-ink-muted after:content-[attr(data-preview)]"
+        :data-preview="preview"
+        aria-hidden="true"
       ></span>
     </template>
   </div>

@@ -18,10 +18,19 @@ import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiSearchInput from '../../../ui/form/UiSearchInput.vue';
 import DelimiterMenu from './DelimiterMenu.vue';
+import { previewMenu } from '../preview/previews';
 import type { KeysView } from '../state/view';
 
 /** Search over all keys, the grouping into folders, and actions on the whole tree. */
-const { view, summary, filtered, canReveal, createRefusal, canSample } = defineProps<{
+const {
+  view,
+  summary,
+  filtered,
+  canReveal,
+  createRefusal,
+  canSample,
+  keyspacesRefusal = null,
+} = defineProps<{
   view: KeysView;
   summary: TreeSummary | null;
   filtered: boolean;
@@ -31,10 +40,13 @@ const { view, summary, filtered, canReveal, createRefusal, canSample } = defineP
   createRefusal: string | null;
   /** Whether sample keys can be put now. */
   canSample: boolean;
+  /** Why the sample keyspaces cannot be put now. */
+  keyspacesRefusal?: string | null;
 }>();
 const emit = defineEmits<{
   create: [];
   sample: [];
+  keyspaces: [];
   reveal: [];
   reload: [];
   expandAll: [];
@@ -99,7 +111,18 @@ const items = computed<readonly MenuItem[]>(() => [
     disabled: !canSample,
     run: () => emit('sample'),
   },
+  {
+    kind: 'item',
+    id: 'keyspaces',
+    label: t('contents.samples.put'),
+    hint: keyspacesRefusal ?? t('contents.samples.hint'),
+    icon: KeyRound,
+    disabled: keyspacesRefusal !== null,
+    run: () => emit('keyspaces'),
+  },
   { kind: 'item', id: 'reload', label: t('keys.toolbar.reload'), icon: RefreshCw, run: () => emit('reload') },
+  { kind: 'separator' },
+  ...previewMenu(),
 ]);
 
 defineExpose({

@@ -30,3 +30,9 @@ export function timeLeft(remainingMs: number | null): string {
   if (remainingMs === null) return '…';
   return remainingMs <= 0 ? t('leases.ending') : formatSeconds(secondsLeft(remainingMs));
 }
+
+/** The same where no title says what it is: `42 s left`. */
+export function leftText(remainingMs: number | null): string {
+  const time = timeLeft(remainingMs);
+  return remainingMs !== null && remainingMs > 0 ? t('leases.field.left', { time }) : time;
+}

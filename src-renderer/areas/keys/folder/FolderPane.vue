@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronsUpDown, Copy, Eye, FolderX, Plus, RefreshCw } from '@lucide/vue';
+import { ChevronsUpDown, Copy, CopyPlus, Eye, FolderX, Plus, RefreshCw } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
@@ -13,6 +13,7 @@ import { formatNumber } from '../../../words/format';
 import { copyPrefix } from '../state/copy';
 import { readAgainWhenServed, useStoppedCluster } from '../../../members/stopped';
 import FolderTable from './FolderTable.vue';
+import LeasedCount from './LeasedCount.vue';
 import { usePrefixCount } from './prefix-count';
 import { type KeySubject, useKeyActions } from '../state/key-actions';
 
@@ -66,6 +67,13 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
             :label="t('keys.folder.again')"
             @click="count"
           />
+          <LeasedCount
+            v-if="counted?.count"
+            :key="counted.revision"
+            :connection="connection"
+            :path="path"
+            :keys="counted.count"
+          />
         </div>
       </div>
       <UiFailure v-if="error && !stopped" :error="error" />
@@ -80,6 +88,9 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
         </UiButton>
         <UiButton :icon="ChevronsUpDown" @click="emit('expand')">{{ t('keys.folder.expand') }}</UiButton>
         <UiButton :icon="Eye" @click="actions.run('watch', folder)">{{ t('keys.folder.watch') }}</UiButton>
+        <UiButton :icon="CopyPlus" @click="actions.run('duplicateFolder', folder)">{{
+          t('contents.duplicate.action')
+        }}</UiButton>
         <UiButton
           class="destroys"
           :icon="FolderX"

@@ -2,18 +2,22 @@
 import { Folder, FolderKey, KeyRound } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
-import { ref, watchEffect } from 'vue';
+import { computed } from 'vue';
 import { t } from '../../../i18n/text';
-import { useColumns } from '../../../lists/columns';
 import ListView from '../../../lists/ListView.vue';
+import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
+import UiProgress from '../../../ui/UiProgress.vue';
 import KeyText from '../../../values/KeyText.vue';
+import { formatNumber } from '../../../words/format';
 import { copyKey, copyPrefix } from '../state/copy';
 import { type KeySubject, useKeyActions } from '../state/key-actions';
-import { columnsFor, folderCell, type FolderEntry, useFolderRows } from './folder-rows';
-import { useGlances } from './glances';
+import { useGlances } from '../preview/glances';
+import { useFolderColumns, useFolderLook } from './folder-columns';
+import { folderCell, type FolderEntry, useFolderRows } from './folder-rows';
+import FolderFields from './FolderFields.vue';
 
-/** What is directly in a folder: its folders and its keys with the start of their values. */
+/** What is directly in a folder: its folders and its keys with previews and chosen fields. Remounted for each tree. */
 const { connection, tree, path } = defineProps<{
   connection: ConnectionRef;
   /** The name of the open tree. */
@@ -22,11 +26,26 @@ const { connection, tree, path } = defineProps<{
 }>();
 const emit = defineEmits<{ open: [row: TreeRow] }>();
 
-const length = ref(0);
-const columns = useColumns('folder', () => columnsFor(length.value));
-const glances = useGlances(connection);
-const list = useFolderRows(() => ({ tree, path }), columns.sort, glances.of);
-watchEffect(() => (length.value = list.length.value));
+const look = useFolderLook(connection, path);
+const { fields, sort } = look;
+const glances = useGlances(connection, () => fields.value);
+/** Stays true once it is, so that the columns do not change back and forth while the user scrolls. */
+const hasObjects = computed<boolean>((had) => {
+  const seen = [...glances.known.value.values()];
+  return had === true || seen.filter((each) => each?.preview.fact?.is === 'object').length > seen.length / 2;
+});
+const columns = useFolderColumns(look, () => hasObjects.value);
+const list = useFolderRows(connection, { tree, path }, () => sort.value, glances);
+const error = computed(() => list.sorting.value?.failure ?? glances.error.value);
+const progress = computed(() => {
+  const [now, of] = [list.sorting.value, list.length.value];
+  if (!now || now.isSorted) return null;
+  return {
+    value: now.read,
+    max: of,
+    label: t('contents.table.sorting', { read: formatNumber(now.read), of: formatNumber(of) }),
+  };
+});
 const actions = useKeyActions();
 
 const icons = { key: KeyRound, folder: Folder, both: FolderKey } as const;
@@ -43,9 +62,11 @@ function open(index: number): void {
 </script>
 
 <template>
-  <div v-if="list.length.value > 0" class="flex min-h-0 flex-1 flex-col border-t border-line">
-    <UiFailure v-if="glances.error.value !== null" class="m-3" :error="glances.error.value" />
+  <div v-if="list.length.value > 0" class="flex min-h-0 flex-1 flex-col">
+    <FolderFields v-model="fields" />
+    <UiFailure v-if="error" class="mx-3 mb-2" :error="error" />
     <ListView
+      class="border-t border-line"
       :list="list"
       :label="t('keys.folder.list')"
       :columns="columns"
@@ -63,7 +84,7 @@ function open(index: number): void {
             class="cell"
             :class="{
               'font-mono text-xs': column !== 'size' && column !== 'revision',
-              'text-right': column === 'size' || column === 'revision' || column === 'lease',
+              'text-right': column === 'size' || column === 'revision',
               'text-ink-muted': column !== 'name',
             }"
           >
@@ -77,5 +98,13 @@ function open(index: number): void {
         </div>
       </template>
     </ListView>
+    <div
+      v-if="progress"
+      class="flex items-center gap-3 border-t border-line px-3 py-1 text-xs text-ink-muted"
+    >
+      <span class="shrink-0">{{ progress.label }}</span>
+      <UiProgress v-bind="progress" />
+      <UiButton size="sm" @click="sort = null">{{ t('contents.table.stop') }}</UiButton>
+    </div>
   </div>
 </template>

@@ -1,5 +1,5 @@
 /** Larger values are not parsed, because that cannot be done in slices. Bytes. */
-const MOST_PARSED = 2 ** 20;
+export const MOST_PARSED = 2 ** 20;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 /**
@@ -16,6 +16,8 @@ export function fieldOf(path: string): (value: Buffer) => Buffer | null {
       const text = value.toString();
       const parsed = find(text);
       // JSON.parse rounds IDs of 64 bits.
+      if (parsed instanceof Object)
+        return Buffer.from(unmarked(JSON.stringify(find(text.replace(STRING_OR_NUMBER, marked)))));
       const found = typeof parsed === 'number' ? find(text.replace(STRING_OR_NUMBER, asString)) : parsed;
       if (found === undefined) return null;
       return Buffer.from(typeof found === 'string' ? found : JSON.stringify(found));
@@ -27,6 +29,15 @@ export function fieldOf(path: string): (value: Buffer) => Buffer | null {
 
 function asString(token: string): string {
   return token.startsWith('"') ? token : `"${token}"`;
+}
+
+/** A long number as a string that starts with NUL, for its way through JSON.parse. */
+function marked(token: string): string {
+  return /^-?\d{16,}$/.test(token) ? `"\\u0000${token}"` : token;
+}
+
+function unmarked(json: string): string {
+  return json.replace(/"\\u0000(-?\d{16,})"/g, '$1');
 }
 
 function partOf(whole: unknown, name: string): unknown {

@@ -1,0 +1,59 @@
+import { isUtf8 } from 'node:buffer';
+import type { KeyValue } from '@shared/contract/keys';
+import { leaseText, signedLeaseId } from '@shared/lease-id';
+import { dialTarget } from '../etcd/endpoint';
+import type { Access } from '../etcd/links/credentials';
+import { quoteWord } from './quote';
+import { MAX_ARGUMENT, shellLine } from './shell-line';
+
+const base64 = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64');
+
+/** The `etcdctl put` that writes exactly this key and value, with its lease. */
+export function asEtcdctl({ key, value, lease }: KeyValue): string {
+  const put = {
+    words: ['put'],
+    flags: lease === null ? [] : [`--lease=${signedLeaseId(lease).toString(16)}`],
+  };
+  if (value.length <= MAX_ARGUMENT || key.includes(0)) return shellLine({ ...put, args: [key, value] }).line;
+  // Escapes would take a second for a large value, and make it up to four times as long.
+  return `printf %s ${base64(value)} | base64 -d | ${shellLine({ ...put, args: [key] }).line}`;
+}
+
+/** A key with its metadata. Bytes that are no UTF-8 are `keyBase64` and `valueBase64`; 64-bit numbers are strings. */
+export function asJson({ key, value, lease, createRevision, modRevision, version }: KeyValue): string {
+  const part = (name: string, bytes: Uint8Array) =>
+    isUtf8(bytes) ? { [name]: Buffer.from(bytes).toString() } : { [`${name}Base64`]: base64(bytes) };
+  const metadata = { createRevision, modRevision, version, lease: lease && leaseText(lease) };
+  return JSON.stringify({ ...part('key', key), ...part('value', value), ...metadata }, null, 2);
+}
+
+/**
+ * The same put through the HTTP gateway of the first endpoint (since etcd 3.4). The line has no password: for a connection
+ * with a user, it takes a token from `$ETCD_TOKEN`.
+ */
+export function asCurl(
+  { key, value, lease }: KeyValue,
+  { endpoints: [endpoint = ''], tls, user }: Access,
+): string {
+  const leased = lease !== null && { lease: String(signedLeaseId(lease)) };
+  const body = `'${JSON.stringify({ key: base64(key), value: base64(value), ...leased })}'`;
+  const token = user ? ['-H', '"Authorization: $ETCD_TOKEN"'] : [];
+  const call = ['curl', '-sS', ...targetOf(endpoint, tls).map(quoteWord), ...token].join(' ');
+  return body.length <= MAX_ARGUMENT ? `${call} -d ${body}` : `printf %s ${body} | ${call} -d @-`;
+}
+
+/** The URL, and the options that curl needs to reach it. */
+function targetOf(endpoint: string, tls: Access['tls']): readonly string[] {
+  const { host, port, tls: isSecure } = dialTarget(endpoint);
+  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  if (!isSecure) return [`http://${address}/v3/kv/put`];
+  const option = (name: string, value: string | null | undefined) => (value ? [name, value] : []);
+  return [
+    `https://${tls?.serverName ? `${tls.serverName}:${port}` : address}/v3/kv/put`,
+    ...option('--connect-to', tls?.serverName && `::${address}`),
+    ...option('--cacert', tls?.ca),
+    ...option('--cert', tls?.certificate),
+    ...option('--key', tls?.key),
+    ...(tls?.skipVerify ? ['--insecure'] : []),
+  ];
+}

@@ -1,0 +1,85 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { KeyGlance, SortColumn } from '@shared/contract/contents';
+import { maskSecrets } from '@shared/values/secrets';
+import { fieldOf, MOST_PARSED } from '../../base/json-field';
+import { shown } from '../../base/large-parts';
+import { Breather } from '../../base/pace/slices';
+import type { KeyValue } from '../../etcd/gen/mvcc_pb';
+import { hexId } from '../../etcd/ids';
+import type { Values } from '../../values/values';
+
+/** What decodes the values of a connection. */
+export interface Decoding {
+  readonly values: Pick<Values, 'contents' | 'previews'>;
+  readonly connection: ConnectionRef;
+  readonly signal: AbortSignal;
+}
+
+/** What a list shows of a key, with the given JSON fields. Secrets are masked. */
+export async function glanceOf(
+  kv: KeyValue,
+  paths: readonly string[],
+  decoding: Decoding,
+): Promise<KeyGlance> {
+  const { values, connection, signal } = decoding;
+  const [preview = { steps: [], line: '', fact: null }] = await values.previews(connection, [kv], signal);
+  const [content] = paths.length > 0 ? await maskedContents([kv], decoding) : [];
+  const fields = paths.flatMap((path) => {
+    const field = content && fieldOf(path)(content);
+    return field ? [[path, shown(field.toString())] as const] : [];
+  });
+  return {
+    preview,
+    fields: Object.fromEntries(fields),
+    size: kv.value.length,
+    modRevision: String(kv.modRevision),
+    lease: kv.lease === 0n ? null : hexId(kv.lease),
+  };
+}
+
+/** Values that are decoded at once. */
+const AT_ONCE = 16;
+
+/** Calls `take` with the cell of each key in a column, in slices. Numbers are decimal; an empty cell is null. */
+export async function eachCell(
+  kvs: readonly KeyValue[],
+  column: SortColumn,
+  decoding: Decoding,
+  take: (key: Uint8Array, cell: string | null) => void,
+): Promise<void> {
+  const breather = new Breather();
+  for (let from = 0; from < kvs.length; from += AT_ONCE) {
+    const some = kvs.slice(from, from + AT_ONCE);
+    const cells = await cellsOf(some, column, decoding);
+    for (const [at, { key }] of some.entries()) take(key, cells[at] ?? null);
+    if (breather.isDue) await breather.breathe();
+  }
+}
+
+async function cellsOf(
+  kvs: readonly KeyValue[],
+  column: SortColumn,
+  decoding: Decoding,
+): Promise<(string | null)[]> {
+  if (column === 'size') return kvs.map(({ value }) => String(value.length));
+  if (column === 'revision') return kvs.map(({ modRevision }) => String(modRevision));
+  if (column === 'lease')
+    return kvs.map(({ lease }) => (lease === 0n ? null : String(BigInt.asUintN(64, lease))));
+  if (typeof column === 'object') {
+    const read = fieldOf(column.field);
+    return (await maskedContents(kvs, decoding)).map((content) => read(content)?.toString() ?? null);
+  }
+  const previews = await decoding.values.previews(decoding.connection, kvs, decoding.signal);
+  return previews.map(({ line, fact }) => {
+    if (fact?.is !== 'object') return column === 'value' ? line : null;
+    if (column === 'value') return `${fact.kind}, ${fact.namespace}`;
+    return column === 'object' ? fact.name : fact[column];
+  });
+}
+
+async function maskedContents(kvs: readonly KeyValue[], { values, connection, signal }: Decoding) {
+  const contents = await values.contents(connection, kvs, signal);
+  return contents.map((each) =>
+    Buffer.from(each.length > MOST_PARSED ? '' : maskSecrets(Buffer.from(each).toString())),
+  );
+}

@@ -1,0 +1,41 @@
+import * as http from 'node:http';
+import * as https from 'node:https';
+import { dialTarget } from '../../etcd/endpoint';
+import type { Access } from '../../etcd/links/credentials';
+import { openSecurity } from '../../etcd/tls/security';
+
+const DEADLINE_MS = 3000;
+/** How etcd starts the listing of a v2 root that has children. No more than this is read. */
+const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';
+
+/** Whether an endpoint serves the v2 API and has keys in it. Sends no password; an endpoint that fails counts as "no". */
+export async function hasV2Keys({ endpoints, tls }: Access, signal: AbortSignal): Promise<boolean> {
+  const starts = await Promise.all(endpoints.map((endpoint) => startOfRoot(endpoint, tls, signal)));
+  return starts.some((start) => start.startsWith(WITH_CHILDREN));
+}
+
+function startOfRoot(endpoint: string, tls: Access['tls'], signal: AbortSignal): Promise<string> {
+  const { host, port, tls: isSecure } = dialTarget(endpoint);
+  const options = { host, port, path: '/v2/keys', agent: false, signal };
+  const request = isSecure ? https.get({ ...options, ...tlsOptions(tls) }) : http.get(options);
+  const deadline = setTimeout(() => request.destroy(), DEADLINE_MS);
+  let start = '';
+  request.on('response', (answer) =>
+    answer.on('data', (part: Buffer) => {
+      start += part.toString('latin1');
+      if (start.length >= WITH_CHILDREN.length) request.destroy();
+    }),
+  );
+  return new Promise<string>((resolve) => {
+    request.on('error', () => resolve(start)).on('close', () => resolve(start));
+  }).finally(() => clearTimeout(deadline));
+}
+
+function tlsOptions(tls: Access['tls']) {
+  const { context, serverName, skipVerify } = openSecurity(tls ?? undefined).attempt();
+  return {
+    secureContext: context,
+    rejectUnauthorized: !skipVerify,
+    ...(serverName && { servername: serverName }),
+  };
+}

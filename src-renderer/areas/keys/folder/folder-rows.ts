@@ -1,0 +1,96 @@
+import { toText } from '@shared/bytes';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type KeyGlance, type SortColumn, valueColumns } from '@shared/contract/contents';
+import type { FolderQuery, TreeRow } from '@shared/contract/keys';
+import type { ValuePreview } from '@shared/contract/values';
+import { leaseText } from '@shared/lease-id';
+import { computed } from 'vue';
+import { t } from '../../../i18n/text';
+import type { CopiedCell } from '../../../lists/copies';
+import { engine } from '../../../rpc/engine';
+import { useList } from '../../../rpc/list';
+import { useLiveOf } from '../../../rpc/live';
+import type { Sort } from '../../../ui/list/columns';
+import { formatBytes, formatNumber } from '../../../words/format';
+import type { Glances } from '../preview/glances';
+import { previewText } from '../preview/previews';
+import { labelOf } from '../state/paths';
+
+/** A folder's row, and what is known of its key: undefined while it is read, null when there is none. */
+export interface FolderEntry {
+  readonly row: TreeRow;
+  readonly glance: KeyGlance | null | undefined;
+}
+
+/** What is directly in a folder of an open tree, in the wanted order. Reversing the order reads nothing again. */
+export function useFolderRows(
+  connection: ConnectionRef,
+  query: FolderQuery,
+  sort: () => Sort<string> | null,
+  glances: Glances,
+) {
+  const byName = useList(engine.keys.tree.folder, () => query);
+  const sorted = useList(engine.keys.sorted, () => {
+    const by = sortColumnOf(sort()?.by ?? 'name');
+    return by && { ...query, connection, by };
+  });
+  const sorting = useLiveOf(
+    () => sorted.view.value,
+    (view, signal) => engine.keys.sorted.sorting({ view }, { signal }),
+  );
+  const list = () => (sorted.view.value === null ? byName : sorted);
+  const length = computed(() => list().length.value);
+  const place = (index: number) => (sort()?.descending ? length.value - 1 - index : index);
+
+  return {
+    length,
+    dropped: byName.dropped,
+    /** null while the rows are in the order of their names. */
+    sorting: sorting.state,
+    row(index: number): FolderEntry | undefined {
+      const row = list().row(place(index));
+      return row && { row, glance: glances.of(row) };
+    },
+    peek(index: number): FolderEntry | undefined {
+      const row = list().peek(place(index));
+      return row && { row, glance: glances.known.value.get(toText(row.path)) };
+    },
+    async read(from: number, to: number): Promise<readonly FolderEntry[]> {
+      const [one, other] = [place(from), place(to - 1)];
+      const rows = await list().read(Math.min(one, other), Math.max(one, other) + 1);
+      const found = await glances.read(rows);
+      const entries = rows.map((row, at) => ({ row, glance: found[at] }));
+      return one > other ? entries.reverse() : entries;
+    },
+  };
+}
+
+function sortColumnOf(id: string): SortColumn | null {
+  return id.startsWith('.') ? { field: id } : (valueColumns.find((column) => column === id) ?? null);
+}
+
+const EMPTY: CopiedCell = { text: '', value: null };
+
+/** A cell, as text and as it is copied. */
+export function folderCell({ row, glance }: FolderEntry, column: string): CopiedCell {
+  if (column === 'name') {
+    const path = toText(row.path);
+    return { text: labelOf(row), value: row.size === undefined ? path : `${path}…` };
+  }
+  if (row.kind === 'folder' && (column === 'value' || column === 'kind'))
+    return { text: t('keys.folder.holds', { n: formatNumber(row.count) }, row.count), value: null };
+  if (!glance) return glance === null ? EMPTY : { text: '…', value: null };
+  if (column === 'size') return { text: formatBytes(glance.size), value: glance.size };
+  if (column === 'revision') return { text: formatNumber(glance.modRevision), value: glance.modRevision };
+  if (column === 'lease') return glance.lease === null ? EMPTY : { text: leaseText(glance.lease) };
+  const text = glance.fields[column] ?? textsOf(glance.preview)[column];
+  return text === undefined ? EMPTY : { text };
+}
+
+/** The cells that a preview fills, by their columns. */
+function textsOf(preview: ValuePreview): Readonly<Record<string, string>> {
+  const [value, { fact }] = [previewText(preview), preview];
+  if (fact?.is !== 'object') return { value, kind: value };
+  const { namespace, name, uid } = fact;
+  return { value, kind: t('contents.table.kind', { ...fact }), namespace, object: name, uid };
+}

@@ -1,0 +1,137 @@
+import { toText } from '@shared/bytes';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type KeyGlance, MAX_GLANCES } from '@shared/contract/contents';
+import type { TreeRow } from '@shared/contract/keys';
+import { onScopeDispose, type ShallowRef, shallowRef, watch } from 'vue';
+import { engine } from '../../../rpc/engine';
+import { useLiveOf } from '../../../rpc/live';
+
+export interface Glances {
+  /**
+   * What a list shows of a row beside its name: undefined while it is read, null when it has no value. Reactive. Each
+   * drawing of the list must ask for all of its rows: only those are kept up to date.
+   */
+  readonly of: (row: TreeRow) => KeyGlance | null | undefined;
+  /** Reads any rows now, drawn or not. */
+  readonly read: (rows: readonly TreeRow[]) => Promise<(KeyGlance | null)[]>;
+  /** What was read lately, by the key as text. */
+  readonly known: Readonly<ShallowRef<ReadonlyMap<string, KeyGlance | null>>>;
+  /** Why the latest read failed; null when it did not. */
+  readonly error: Readonly<ShallowRef<unknown>>;
+}
+
+/** A key is read when it has been in sight for so long, so fast scrolling reads nothing. Milliseconds. */
+const IN_SIGHT_MS = 80;
+/** While a cluster keeps changing, keys are read again after so long. Milliseconds. */
+const AGAIN_MS = 1000;
+/** With more keys than this, those that are out of sight are forgotten. */
+const MOST_KNOWN = 1000;
+
+/** A key that is too long to be opened has only its start in the row. */
+const hasValue = (row: TreeRow) => row.kind !== 'folder' && row.size === undefined;
+
+/** Previews, metadata and JSON fields of the keys that a list shows, kept up to date until the effect scope ends. */
+export function useGlances(connection: ConnectionRef, fields: () => readonly string[] = () => []): Glances {
+  const known = shallowRef<ReadonlyMap<string, KeyGlance | null>>(new Map());
+  const error = shallowRef<unknown>(null);
+  const abort = new AbortController();
+  /** The keys of the latest drawing. */
+  let drawn = new Map<string, Uint8Array>();
+  let isDrawing = false;
+  /** The keys that were read since the cluster changed. */
+  const fresh = new Set<string>();
+  /** The mod revisions at which keys need no new read. */
+  let revisions = new Map<string, string | undefined>();
+  let reading: ReturnType<typeof setTimeout> | undefined;
+  let again: ReturnType<typeof setTimeout> | undefined;
+
+  const ask = (keys: { key: Uint8Array; known: string | null }[]) =>
+    engine.keys.contents.glance({ connection, keys, fields: [...fields()] }, { signal: abort.signal });
+
+  function schedule(): void {
+    const wanted = reading === undefined ? [...drawn].filter(([id]) => !fresh.has(id)) : [];
+    if (wanted.length === 0 || abort.signal.aborted) return;
+    reading = setTimeout(() => {
+      void refresh(wanted.filter(([id]) => drawn.has(id)).slice(0, MAX_GLANCES))
+        .catch((failure: unknown) => (error.value = failure))
+        .finally(() => {
+          reading = undefined;
+          schedule();
+        });
+    }, IN_SIGHT_MS);
+  }
+
+  async function refresh(batch: readonly [string, Uint8Array][]): Promise<void> {
+    if (batch.length === 0) return;
+    const readAt = revisions;
+    for (const [id] of batch) fresh.add(id);
+    const found = await ask(batch.map(([id, key]) => ({ key, known: readAt.get(id) ?? null })));
+    error.value = null;
+    if (found.every((each) => each === 'unchanged')) return;
+    const next = new Map(known.value);
+    for (const [at, [id]] of batch.entries()) {
+      const now = found[at] ?? null;
+      if (now === 'unchanged') continue;
+      next.set(id, now);
+      readAt.set(id, now?.modRevision);
+    }
+    const forgotten = next.size > MOST_KNOWN ? [...next.keys()].filter((id) => !drawn.has(id)) : [];
+    for (const id of forgotten) for (const each of [next, fresh, revisions]) each.delete(id);
+    known.value = next;
+  }
+
+  /** What is shown stays until its successor has arrived. Drawing the list again tells what is still in sight. */
+  function readAgain(): void {
+    clearTimeout(again);
+    again = undefined;
+    fresh.clear();
+    drawn = new Map();
+    known.value = new Map(known.value);
+  }
+  const { state } = useLiveOf(
+    () => connection,
+    (to, signal) => engine.keys.status({ connection: to }, { signal }),
+  );
+  watch(
+    [() => state.value?.revision, () => state.value?.phase.kind],
+    () => (again ??= setTimeout(readAgain, AGAIN_MS)),
+  );
+  // A known revision says nothing about another history, or about other fields.
+  watch([() => state.value?.relisted?.at, fields], () => {
+    revisions = new Map();
+    readAgain();
+  });
+  onScopeDispose(() => {
+    clearTimeout(again);
+    clearTimeout(reading);
+    abort.abort();
+  });
+
+  return {
+    of(row) {
+      if (!hasValue(row)) return null;
+      if (!isDrawing) {
+        [isDrawing, drawn] = [true, new Map<string, Uint8Array>()];
+        queueMicrotask(() => {
+          isDrawing = false;
+          schedule();
+        });
+      }
+      const id = toText(row.path);
+      drawn.set(id, row.path);
+      return known.value.get(id);
+    },
+    async read(rows) {
+      const found = new Map<TreeRow | undefined, KeyGlance | null>();
+      for (const left = rows.filter(hasValue); left.length > 0;) {
+        const batch = left.splice(0, MAX_GLANCES);
+        const answers = await ask(batch.map(({ path }) => ({ key: path, known: null })));
+        for (const [at, answer] of answers.entries())
+          if (answer !== 'unchanged') found.set(batch[at], answer);
+      }
+      return rows.map((row) => found.get(row) ?? null);
+    },
+    known,
+    error,
+  };
+}

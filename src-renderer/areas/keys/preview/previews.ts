@@ -1,0 +1,55 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { TreeRow } from '@shared/contract/keys';
+import type { ValuePreview } from '@shared/contract/values';
+import { inject, type InjectionKey, provide, ref } from 'vue';
+import { t } from '../../../i18n/text';
+import type { MenuItem } from '../../../ui/overlays/menu';
+import { formatBytes } from '../../../words/format';
+import { useGlances } from './glances';
+
+/** A value in a few words: what it says that it is, else its start. */
+export function previewText({ fact, line }: ValuePreview): string {
+  if (fact?.is === 'encrypted') return t('contents.preview.encrypted', { ...fact });
+  if (fact?.is !== 'object') return line;
+  return fact.namespace === '' ? fact.kind : t('contents.preview.object', { ...fact });
+}
+
+const STORED = 'quorate.keys.preview';
+const choices = ['value', 'size', 'none'] as const;
+const chosen = ref(choices.find((choice) => choice === localStorage.getItem(STORED)) ?? 'value');
+
+/** The entries of a menu that chooses what the tree shows beside its keys. Reactive. */
+export function previewMenu(): readonly MenuItem[] {
+  return choices.map((choice) => ({
+    kind: 'check',
+    id: `preview ${choice}`,
+    label: t(`contents.preview.choice.${choice}`),
+    checked: chosen.value === choice,
+    run() {
+      chosen.value = choice;
+      localStorage.setItem(STORED, choice);
+    },
+  }));
+}
+
+type PreviewOf = (row: TreeRow | undefined) => string;
+const previewKey: InjectionKey<PreviewOf> = Symbol('preview');
+/** More characters than this have no room beside a key, and only cost layout. */
+const LONGEST = 80;
+
+/** Gives the tree below this component its previews. No value is read while the user wants none. */
+export function providePreviews(connection: ConnectionRef): void {
+  const glances = useGlances(connection);
+  provide(previewKey, (row) => {
+    const glance = row && chosen.value !== 'none' && glances.of(row);
+    if (!glance) return '';
+    if (chosen.value === 'size') return formatBytes(glance.size);
+    const text = previewText(glance.preview);
+    return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
+  });
+}
+
+/** The text beside a row of the tree; empty for none. Ask for all rows of a drawing, as for `Glances.of`. */
+export function usePreviews(): PreviewOf {
+  return inject(previewKey, () => '');
+}

@@ -1,0 +1,83 @@
+/** What a store and its folders contain, and copies of it. */
+export default {
+  store: {
+    kubernetes: 'This is a Kubernetes store',
+    kubernetesText:
+      'Reading is safe. A write from here bypasses the API server’s checks and can break the cluster: prefer kubectl.',
+    beforeWrite: 'This change bypasses the API server’s checks and can break the cluster.',
+    beforeRevoke: 'Its leases hold events and the addresses of API servers. Revoking deletes them.',
+    v2: 'This cluster has data in the old v2 store',
+    v2Text:
+      'Quorate shows only v3 keys, and there are none. Read the v2 store with “ETCDCTL_API=2 etcdctl ls -r”.',
+    dismiss: 'Got it',
+  },
+  preview: {
+    object: '{kind}, {namespace}',
+    encrypted: 'Encrypted: {provider}, {keyName}',
+    choice: { value: 'Values beside keys', size: 'Sizes beside keys', none: 'Nothing beside keys' },
+  },
+  table: { kind: '{kind} ({apiVersion})', sorting: 'Sorting: {read} of {of} read…', stop: 'Stop sorting' },
+  fields: {
+    label: 'JSON field',
+    placeholder: 'Column for a JSON field, such as .state',
+    hint: 'A path such as .host, .ports[0].name or .labels["app.example/tier"]',
+    add: 'Add the column',
+    remove: 'Remove the column {field}',
+    tooLong: 'A path has {n} characters at most.',
+    tooMany: 'A table shows {n} fields at most. Remove one first.',
+  },
+  leased: {
+    count: 'None has a lease | One has a lease | {n} have a lease',
+    ask: 'Count leased keys',
+    hint: 'Reads every value in this folder',
+    stop: 'Counting… Stop',
+  },
+  samples: {
+    put: 'Put sample keyspaces',
+    hint: 'As Kubernetes, Patroni, Traefik and others write them',
+    localOnly: 'Only in local clusters: real programs would act on them.',
+    there: 'You put one sample key | You put {n} sample keys',
+    allThere: 'These keys exist already. Nothing was overwritten.',
+  },
+  target: {
+    connection: 'To connection',
+    same: 'This is the original. Type another name, or choose another connection.',
+  },
+  duplicate: {
+    action: 'Duplicate folder…',
+    command: 'Duplicate the open folder…',
+    title: 'Duplicate folder',
+    text: 'Copies every key that starts with this prefix. Keys that exist are never overwritten, and the copies have no lease.',
+    prefix: 'New prefix',
+    example: '{from}a becomes {to}a',
+    submit: 'Duplicate',
+    again: 'Back',
+    background: 'Closing does not stop the copying: the status bar shows it.',
+  },
+  copyTo: {
+    action: 'Copy value to key…',
+    command: 'Copy the value of the open key to another key…',
+    title: 'Copy value to key',
+    text: 'Writes exactly the stored bytes: {size}, as of revision {revision}.',
+    key: 'To key',
+    exists: 'This key already exists. Nothing was written.',
+    existsText: 'It has {size}, modified at revision {revision}. Overwriting keeps its lease, if it has one.',
+    gone: 'The key was deleted in the meantime. Nothing was written.',
+    submit: 'Copy',
+    overwrite: 'Overwrite it',
+    done: 'Value copied to {key}',
+  },
+  copyAs: {
+    action: 'Copy as {form}',
+    command: 'Copy the open key as {form}',
+    done: 'Copied as {form}',
+    form: { etcdctl: 'etcdctl put', json: 'JSON', curl: 'curl' },
+    gateway: 'A local cluster answers it only with the flag --enable-grpc-gateway=true.',
+    token: 'Set ETCD_TOKEN to a token from /v3/auth/authenticate first.',
+  },
+  ttl: {
+    label: 'Or a new TTL',
+    hint: 'Grants a lease of this length, and attaches the key to it.',
+    unit: 'seconds',
+  },
+};

@@ -1,0 +1,101 @@
+import * as v from 'valibot';
+import { bytes } from './base/bytes';
+import { connectionRef } from './base/connection-ref';
+import { failureValue } from './base/failures';
+import { procedure } from './base/procedures';
+import { valuePreview } from './values';
+
+const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+const decimal = v.pipe(v.string(), v.digits());
+const ofConnection = { connection: connectionRef };
+
+/** `kubernetes`: an API server keeps its objects here. `v2`: there is data, but only in the old store of the v2 API. */
+const storeKind = v.picklist(['kubernetes', 'v2', 'other']);
+export type StoreKind = v.InferOutput<typeof storeKind>;
+
+/** A key or a prefix of a connection. */
+const keyPlace = v.object({ ...ofConnection, path: bytes });
+export type KeyPlace = v.InferOutput<typeof keyPlace>;
+
+/** The characters of a field's path, and the fields of one list. */
+export const MAX_FIELD = 200;
+export const MAX_FIELDS = 6;
+/** A path into JSON, such as `.spec.ports[0].name`. */
+const jsonField = v.pipe(v.string(), v.startsWith('.'), v.maxLength(MAX_FIELD));
+export const jsonFields = v.pipe(v.array(jsonField), v.maxLength(MAX_FIELDS));
+
+/** Keys that can be glanced at in one call: two screens of a list. */
+export const MAX_GLANCES = 64;
+/** What a list shows of a key beside its name. Secrets are masked. */
+const keyGlance = v.object({
+  preview: valuePreview,
+  /** The start of each field that was asked for and that the value has, by its path. Numbers are as they are written. */
+  fields: v.record(v.string(), v.string()),
+  /** Bytes of the stored value. */
+  size: count,
+  modRevision: decimal,
+  /** In hex. */
+  lease: v.nullable(v.string()),
+});
+export type KeyGlance = v.InferOutput<typeof keyGlance>;
+/** A key, and the mod revision at which it is known already. */
+const glancedKey = v.object({ key: bytes, known: v.nullable(decimal) });
+export type GlancedKey = v.InferOutput<typeof glancedKey>;
+
+/** The last four are those of a Kubernetes object; `object` is its name. */
+export const valueColumns = [
+  'value',
+  'size',
+  'revision',
+  'lease',
+  'kind',
+  'namespace',
+  'object',
+  'uid',
+] as const;
+export const sortColumn = v.union([v.picklist(valueColumns), v.object({ field: jsonField })]);
+export type SortColumn = v.InferOutput<typeof sortColumn>;
+
+/** How far a sorted folder is. Until `isSorted`, its rows are in the tree's order. After a failure it retries by itself. */
+export const sorting = v.object({ read: count, isSorted: v.boolean(), failure: v.nullable(failureValue) });
+export type Sorting = v.InferOutput<typeof sorting>;
+
+/** See `jobs.ts`. */
+export const contentsJobs = {
+  /** Both prefixes are escaped, as shown. `count` is how many keys existed at the target, and were left as they are. */
+  duplicateFolder: {
+    about: v.object({ prefix: v.string(), target: v.string() }),
+    steps: { copying: v.object({}) },
+    result: v.object({ copied: count, count }),
+  },
+} as const;
+
+/** What reads the values of many keys. None of it is recorded in the etcdctl log. */
+export const contents = {
+  /**
+   * What a list shows of some keys; null for one that does not exist, `unchanged` for one that is as it is known. Costs a
+   * read of each with its whole value, unless it is unchanged.
+   */
+  glance: procedure
+    .input(
+      v.object({
+        ...ofConnection,
+        keys: v.pipe(v.array(glancedKey), v.maxLength(MAX_GLANCES)),
+        fields: jsonFields,
+      }),
+    )
+    .output(v.array(v.nullable(v.union([keyGlance, v.literal('unchanged')])))),
+  /** Recognises a store by a few of its values. What the user may not read counts as absent. */
+  store: procedure.input(v.object(ofConnection)).output(storeKind),
+  /** Made-up keys in the manner of well-known programs, with the IDs of their leases. Writes nothing. */
+  samples: procedure.output(v.array(v.object({ key: bytes, value: bytes, lease: v.nullable(v.string()) }))),
+  /** Counts the keys with a prefix that have a lease. Reads all their values, because etcd 3.7 tells no lease without them. */
+  countLeased: procedure.input(keyPlace).output(count),
+  /**
+   * Starts the job that copies all keys with one prefix, as they are now, to another prefix. It overwrites no key, and
+   * the copies have no lease. KEY_EMPTY.
+   */
+  duplicate: procedure
+    .input(v.object({ from: keyPlace, to: keyPlace }))
+    .output(v.object({ job: v.string() })),
+};
