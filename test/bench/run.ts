@@ -8,6 +8,7 @@ import { link } from './link';
 import { list } from './scale/list';
 import { memory } from './scale/memory';
 import { scroll } from './scale/scroll';
+import { table } from './scale/table';
 import { start } from './start';
 import { timeline } from './timeline';
 import { value } from './value';
@@ -26,6 +27,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   list,
   memory,
   scroll,
+  table,
   timeline,
   value,
   'watch.local': watchLocal,

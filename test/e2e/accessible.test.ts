@@ -7,6 +7,7 @@ import { TestHome } from '../support/app/home';
 import { drillScreens } from '../support/drill-screens';
 import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
+import { contentsScreens } from '../support/keys/contents-screens';
 import { largeClusterScreens } from '../support/large-cluster-screens';
 import { patternScreens } from '../support/patterns/screens';
 import { screens } from '../support/screens';
@@ -82,7 +83,7 @@ describe('a user of assistive technology', () => {
     )(...args);
 
   // Each screen is reached from the one before.
-  it.each([...screens, ...patternScreens, ...drillScreens, ...largeClusterScreens])(
+  it.each([...screens, ...patternScreens, ...contentsScreens, ...drillScreens, ...largeClusterScreens])(
     'can use the screen "$name", in light and dark',
     async ({ show }) => {
       const { page } = app;

@@ -6,6 +6,7 @@ import { TestHome } from './app/home';
 import { nodesIn } from './app/cluster-record';
 import { etcdctlAt } from './etcd/etcdctl';
 import { drillScreens } from './drill-screens';
+import { contentsScreens } from './keys/contents-screens';
 import { largeClusterScreens } from './large-cluster-screens';
 import { patternScreens } from './patterns/screens';
 import { type Screen, screens } from './screens';
@@ -22,6 +23,7 @@ const OF_README = [
   ['cluster-killed', 'light'],
   ['cluster-killed', 'dark'],
   ['keys', 'light'],
+  ['folder-fields', 'light'],
   ['watch', 'dark'],
   ['playground-lock', 'light'],
   ['present-killed', 'dark'],
@@ -30,17 +32,21 @@ const OF_README = [
 
 /** Takes the pictures of the README, in a window of 1280 x 800, into `folder`. */
 export async function takeScreenshots(folder: string): Promise<void> {
-  await walk(folder, [...screens, ...patternScreens, ...drillScreens], async (page, name) => {
-    for (const [screen, theme] of OF_README)
-      if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
-  });
+  await walk(
+    folder,
+    [...screens, ...patternScreens, ...contentsScreens, ...drillScreens],
+    async (page, name) => {
+      for (const [screen, theme] of OF_README)
+        if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
+    },
+  );
 }
 
 /** Takes every screen in both themes and all sizes into `folder`, for review. */
 export async function takeEveryScreen(folder: string): Promise<void> {
   await walk(
     folder,
-    [...screens, ...patternScreens, ...drillScreens, ...largeClusterScreens],
+    [...screens, ...patternScreens, ...contentsScreens, ...drillScreens, ...largeClusterScreens],
     async (page, name) => {
       for (const size of SIZES) {
         await page.setViewportSize(size);

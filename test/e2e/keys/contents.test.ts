@@ -55,7 +55,7 @@ it('the sample keyspaces overwrite nothing, and are recognised as a Kubernetes s
   expect(await etcdctl('get', '/myapp/config.yaml')).toContain('mine');
   await page.getByRole('note').getByText(WARNING).waitFor();
   await keyboard.activate(view.button('Got it'));
-  await page.getByRole('note').waitFor({ state: 'detached' });
+  await view.button('Got it').waitFor({ state: 'detached' });
 });
 
 it('a table has columns for JSON fields, is sorted by keyboard, and stays sorted', async () => {
@@ -190,7 +190,7 @@ it('after a reload the notice stays dismissed, and the dialogs that write still 
     await view.button('Cancel').click();
     await closed();
   }
-  expect(await page.getByRole('note').count()).toBe(0);
+  expect(await view.button('Got it').count()).toBe(0);
   await new LeasesView(page).open();
   await new LeasesView(page).row('694d8b1d8c332b01').click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Revoke…' }).click();

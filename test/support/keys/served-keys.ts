@@ -8,6 +8,7 @@ import { CommandLog } from '../../../src-main/etcdctl/command-log';
 import { Jobs } from '../../../src-main/jobs/jobs';
 import { keysArea } from '../../../src-main/keys/area';
 import { implementer } from '../../../src-main/rpc/implementer';
+import { callContext } from '../../../src-main/rpc/open-streams';
 import { contentsNeeds } from './needs';
 
 export const connection = { kind: 'remote', id: 'plain' } as const;
@@ -28,7 +29,7 @@ export function serveKeys(endpoints: readonly string[], log = silentLog) {
     { ...contentsNeeds(clientOf, jobs), commands: new CommandLog(), log },
     implementer(log).keys,
   );
-  const keys = createRouterClient(area.router);
+  const keys = createRouterClient(area.router, callContext());
   const abort = new AbortController();
   const { signal } = abort;
 
