@@ -111,11 +111,7 @@ export const treeQuery = v.object({
 });
 export type TreeQuery = v.InferOutput<typeof treeQuery>;
 
-/**
- * The longest key that a window opens, in bytes: as long as Linux lets the path of a file be. A key can have a million bytes, and
- * a window would freeze for seconds over each.
- */
-export const MAX_PATH = 4096;
+export { MAX_PATH } from './base/bytes';
 
 /**
  * A visible row. Rows are in etcd's byte order of `path`, except for `byNumber`. A folder exists because keys begin with its path; etcd

@@ -1,9 +1,8 @@
 import * as v from 'valibot';
-import { bytes } from './base/bytes';
+import { bytes, MAX_PATH } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
 import { live, procedure } from './base/procedures';
-import { MAX_PATH } from './keys';
 
 /** How many files a schema may have, and how many bytes they may have together. */
 export const MAX_SCHEMA = { files: 2000, bytes: 4 * 2 ** 20 };

@@ -4,6 +4,12 @@ import type { Base64 } from '../../base64';
 /** Keys and values stay bytes from etcd to the cell that shows them. `toText` of `bytes.ts` converts them to text. */
 export const bytes = v.custom<Uint8Array>((input) => input instanceof Uint8Array);
 
+/**
+ * The longest key that a window opens, in bytes: as long as Linux lets the path of a file be. A key can have a million bytes, and
+ * a window would freeze for seconds over each.
+ */
+export const MAX_PATH = 4096;
+
 /** oRPC reserves the numbers below 20. */
 const BYTES_TYPE = 20;
 
