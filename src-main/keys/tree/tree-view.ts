@@ -21,6 +21,8 @@ import { Slices } from '../../base/pace/slices';
 
 /** Maximum folders that "expand all" opens below one folder. */
 const EXPAND_LIMIT = 1000;
+/** More changes are applied at once, within the slice of whoever made them: a pile of them would block the event loop. */
+const MOST_MISSED = 256;
 
 export interface TreeOptions {
   /** Each of one or several bytes; none for a flat list. */
@@ -98,6 +100,7 @@ export class TreeView implements ListSource<TreeRow> {
     this.#slices = this.#store.add(new Slices((deadline) => this.#advance(deadline)));
     this.#store.add(
       this.#keys.onChange(() => {
+        if (this.#outline.missed > MOST_MISSED) this.#outline.advance(0);
         this.#tell();
         this.#slices.start();
       }),

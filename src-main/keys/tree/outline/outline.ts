@@ -7,7 +7,7 @@ import { countWhile, sums } from './sums';
 
 /** Chunks between two checks of the clock. */
 const LOOK_EVERY = 8;
-/** So many new keys are covered at once, in about a millisecond. */
+/** So many new keys are covered at once, in a few milliseconds. */
 const FOLLOWED_KEYS = 20_000;
 
 /**
@@ -39,6 +39,11 @@ export class Outline {
   /** How many keys it covers, counted from the first. */
   get keys(): number {
     return this.#keys;
+  }
+
+  /** About how many changes it has missed since it was complete; 0 while it is not. */
+  get missed(): number {
+    return this.#version < 0 ? 0 : this.index.version - this.#version;
   }
 
   /**
@@ -154,9 +159,10 @@ export class Outline {
   #partOf(chunk: Chunk, before: Chunk | undefined): Part {
     const part = this.#known.get(chunk) ?? new Part();
     if (part.stamp === chunk.stamp) return part;
+    const isNew = part.count === 0;
     part.update(chunk, before, this.#cut);
     // Mostly right. Otherwise "expand all" would count the rows of all keys in one go.
-    part.countRows(this.joinsChains ? 0 : null);
+    if (isNew) part.countRows(this.joinsChains ? 0 : null);
     this.#known.set(chunk, part);
     return part;
   }
