@@ -48,6 +48,7 @@ export default defineConfig({
         input: {
           preload: resolve('src-main/desktop/preload.ts'),
           links: resolve('src-main/local/links/thread.ts'),
+          search: resolve('src-main/keys/search/thread.ts'),
           workload: resolve('src-main/workload/thread.ts'),
           values: resolve('src-main/values/thread.ts'),
           playground: resolve('src-main/patterns/client/process.ts'),

@@ -6,14 +6,13 @@ import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
 import { type ContentsNeeds, contentsRouter, sortedRouter } from './contents-router';
 import { Keys } from './keys';
-import { searchRouter } from './search/router';
+import { openSearch, type SearchNeeds } from './search/router';
 import { Trees } from './trees';
 
 export function keysRouter(os: Implementer['keys'], keys: Keys, needs: ContentsNeeds) {
   const trees = new Trees();
   const views = new ListViews<TreeRow>();
   return {
-    search: searchRouter(os.search, keys),
     status: os.status.handler(({ input, signal }) => {
       const lent = keys.use(input.connection);
       return serveLive(lent.value.status, signal, lent);
@@ -85,11 +84,19 @@ interface Needs extends ContentsNeeds {
 }
 
 /** Registers the area of each connection's keys. */
-export function keysArea({ connections, commands, jobs, values, log }: Needs, os: Implementer['keys']) {
+export function keysArea(needs: Needs & SearchNeeds, os: Implementer['keys']) {
+  const { connections, commands, jobs, log } = needs;
   const keys = new Keys({ client: (ref) => connections.client(ref), recorder: commands, jobs, log });
+  const search = openSearch(needs, os.search, keys);
   return {
-    router: keysRouter(os, keys, { connections, jobs, values }),
-    retain: (isThere) => keys.retain(isThere),
-    dispose: () => keys.dispose(),
+    router: { ...keysRouter(os, keys, needs), search: search.router },
+    async retain(isThere) {
+      await keys.retain(isThere);
+      search.retain(isThere);
+    },
+    async dispose() {
+      await search.dispose();
+      await keys.dispose();
+    },
   } satisfies Area<unknown>;
 }

@@ -84,8 +84,9 @@ export function answerAlways(procedure: unknown, answer: Answer): void {
   answers.set(procedure, answer);
 }
 
-// Every field for a key asks for completions, and works without them.
-answerAlways(fakeEngine.keys.search.complete, () => new Promise(() => undefined));
+// Whatever takes or shows a key asks for these, and works without an answer.
+for (const stream of [fakeEngine.keys.search.complete, fakeEngine.keys.search.bookmarks.watch])
+  answerAlways(stream, () => new Promise(() => undefined));
 answerAlways(fakeEngine.keys.contents.store, () => Promise.resolve('other'));
 
 beforeEach(() => {

@@ -5,6 +5,7 @@ import { failureValue, type FailureValue } from './base/failures';
 import { contentsJobs } from './contents';
 import { keysJobs } from './keys';
 import { leasesJobs } from './leases';
+import { searchJobs } from './search';
 import { toolchainJobs } from './toolchain';
 
 /** The data of a text. */
@@ -23,6 +24,7 @@ export const jobKinds = {
   ...keysJobs,
   ...contentsJobs,
   ...leasesJobs,
+  ...searchJobs,
 } as const satisfies Readonly<Record<string, KindOfJob>>;
 
 type Kinds = typeof jobKinds;

@@ -9,6 +9,7 @@ import { list } from './scale/list';
 import { memory } from './scale/memory';
 import { scroll } from './scale/scroll';
 import { table } from './scale/table';
+import { search } from './scale/search';
 import { start } from './start';
 import { timeline } from './timeline';
 import { value } from './value';
@@ -28,6 +29,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   memory,
   scroll,
   table,
+  search,
   timeline,
   value,
   'watch.local': watchLocal,

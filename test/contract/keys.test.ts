@@ -8,6 +8,7 @@ import { EtcdClient } from '../../src-main/etcd/links/client';
 import { jobsArea } from '../../src-main/jobs/area';
 import { Jobs } from '../../src-main/jobs/jobs';
 import { Keys } from '../../src-main/keys/keys';
+import { openSearch } from '../../src-main/keys/search/router';
 import { implementer } from '../../src-main/rpc/implementer';
 import { keysRouter } from '../../src-main/keys/area';
 import { startCluster, type TestCluster } from '../support/etcd/etcd';
@@ -46,12 +47,9 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     const os = implementer(silentLog);
     const jobs = new Jobs({ log: silentLog });
     keys = new Keys({ client: () => etcd, recorder: commands, jobs, log: silentLog, lingerMs: 0 });
+    const needs = contentsNeeds(() => etcd, jobs);
     served = await serve({
-      keys: keysRouter(
-        os.keys,
-        keys,
-        contentsNeeds(() => etcd, jobs),
-      ),
+      keys: { ...keysRouter(os.keys, keys, needs), search: openSearch(needs, os.keys.search, keys).router },
       jobs: jobsArea({ jobs }, os.jobs).router,
     });
     one = (await served.connect()).client;

@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core';
+import { searchScreens } from './keys/search-screens';
 import { openArea } from './views/area';
 import { ClusterView } from './views/cluster-view';
 import { KeysView } from './views/keys-view';
@@ -128,6 +129,7 @@ export const screens: readonly Screen[] = [
       await keys.show('/app/config/limits');
     },
   },
+  ...searchScreens,
   {
     name: 'keys-changed',
     show: async ({ page, etcdctl }) => {

@@ -1,5 +1,6 @@
 import type { Disposable } from '../../base/lifecycle';
 import { DisposableStore } from '../../base/lifecycle';
+import type { Chunk } from '../index/chunk';
 import type { KeyEdit } from '../index/live-keys';
 import { LiveKeys } from '../index/live-keys';
 import { Slices } from '../../base/pace/slices';
@@ -68,16 +69,23 @@ export class Matches implements Disposable {
       if ((place - first) % LOOK_EVERY === LOOK_EVERY - 1 && performance.now() > deadline) break;
       const chunk = index.chunks[place];
       if (!chunk) break;
-      const search = this.needle.search(chunk.bytes.subarray(0, chunk.size));
-      for (let found = search(0); found;) {
-        const at = chunk.keyAtOffset(found.from);
-        const inOne = found.to <= chunk.end(at);
-        if (inOne) this.hits.insert(chunk.view(at));
-        found = search(inOne ? chunk.end(at) : found.from + 1);
-      }
+      for (const at of keysWith(chunk, this.needle)) this.hits.insert(chunk.view(at));
       this.#until = chunk.key(chunk.count - 1);
     }
     this.hits.tell();
     return place >= index.chunks.length;
   }
+}
+
+/** The positions of a chunk's keys that contain the needle. Searches all of their bytes at once. */
+export function keysWith(chunk: Chunk, needle: Needle): number[] {
+  const positions: number[] = [];
+  const search = needle.search(chunk.bytes.subarray(0, chunk.size));
+  for (let found = search(0); found;) {
+    const at = chunk.keyAtOffset(found.from);
+    const inOne = found.to <= chunk.end(at);
+    if (inOne) positions.push(at);
+    found = search(inOne ? chunk.end(at) : found.from + 1);
+  }
+  return positions;
 }

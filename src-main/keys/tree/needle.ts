@@ -49,6 +49,16 @@ export function caselessNeedle(sought: Uint8Array): Needle {
   };
 }
 
+/** A regular expression for exactly these bytes, in a string that has one character for each byte. */
+export function exactSource(sought: Uint8Array): string {
+  return patternOf([Buffer.from(sought)]);
+}
+
+/** As `exactSource`, for what `caselessNeedle` finds. */
+export function caselessSource(sought: Uint8Array): string {
+  return waysToWrite(sought).map(patternOf).join('');
+}
+
 /** For each letter or byte, the ways to write it, each as bytes. */
 function waysToWrite(sought: Uint8Array): readonly (readonly Buffer[])[] {
   const parts: Buffer[][] = [];
@@ -79,6 +89,6 @@ function patternOf(ways: readonly Buffer[]): string {
 }
 
 /** The same bytes as a Buffer, which can search. */
-function bufferOn(bytes: Uint8Array): Buffer {
+export function bufferOn(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -14,6 +14,10 @@ import KeyPane from './pane/KeyPane.vue';
 import { providePreviews } from './preview/previews';
 import { keyspacesRefusal } from './sample/sample-keys';
 import StoreNotice from './StoreNotice.vue';
+import BookmarkList from './search/BookmarkList.vue';
+import GoToKey from './search/GoToKey.vue';
+import SearchPane from './search/SearchPane.vue';
+import { useSearches } from './state/search';
 import KeyTreePanel from './tree/KeyTreePanel.vue';
 import { type KeySubject, useKeyActions } from './state/key-actions';
 import { DEFAULT_WIDTH, useTreeWidth } from './tree/tree-width';
@@ -23,6 +27,7 @@ import type { KeysView, Selection } from './state/view';
 const { connection, view } = defineProps<{ connection: ConnectionRef; view: KeysView }>();
 const actions = useKeyActions();
 providePreviews(connection);
+const search = useSearches().of(connection).state;
 const { width, min, max } = useTreeWidth();
 const panel = useTemplateRef<{
   readonly focus: () => void;
@@ -59,6 +64,15 @@ function askRemove({ kind, path }: Pick<TreeRow, 'kind' | 'path'>): void {
 function onCreated(path: Uint8Array): void {
   show({ kind: 'key', path });
   panel.value?.reveal(path);
+}
+/** Ends the tree's filter, which might hide the path. */
+function reveal(path: Uint8Array): void {
+  view.search('');
+  void nextTick(() => panel.value?.reveal(path));
+}
+function goTo(next: Selection): void {
+  show(next);
+  reveal(next.path);
 }
 /** Closes what was deleted. */
 function onRemoved(path: Uint8Array): void {
@@ -131,7 +145,9 @@ registerCommands(() => {
         @edit="edit"
         @remove="askRemove"
         @create="askCreate"
-      />
+      >
+        <BookmarkList :connection="connection" @open="goTo" />
+      </KeyTreePanel>
     </div>
     <UiResizeHandle
       v-model="width"
@@ -142,7 +158,18 @@ registerCommands(() => {
       :max="max"
       @reset="width = DEFAULT_WIDTH"
     />
-    <div class="grid min-w-0 flex-1 grid-cols-1 grid-rows-[minmax(0,1fr)_auto]">
+    <div
+      class="grid min-w-0 flex-1 grid-cols-1"
+      :class="search.isOpen && selection ? 'grid-rows-[minmax(0,4fr)_minmax(0,5fr)]' : 'grid-rows-1'"
+    >
+      <SearchPane
+        v-if="search.isOpen"
+        :class="{ 'border-b border-line-strong': selection }"
+        :connection="connection"
+        @open="(path) => show({ kind: 'key', path })"
+        @reveal="reveal"
+        @closed="panel?.focus()"
+      />
       <KeyPane
         v-if="selection?.kind === 'key'"
         ref="pane"
@@ -160,9 +187,15 @@ registerCommands(() => {
         @open="openRow"
         @expand="panel?.expandAll(selection.path)"
       />
-      <UiEmpty v-else :icon="KeyRound" :title="t('keys.panes.none')" :text="t('keys.empty.pane')" />
+      <UiEmpty
+        v-else-if="!search.isOpen"
+        :icon="KeyRound"
+        :title="t('keys.panes.none')"
+        :text="t('keys.empty.pane')"
+      />
       <StoreNotice :connection="connection" @dismissed="panel?.focus()" />
     </div>
+    <GoToKey :connection="connection" :selection="selection" @open="(path) => goTo({ kind: 'key', path })" />
     <KeyDialogs :connection="connection" :view="view" @created="onCreated" @removed="onRemoved" />
   </div>
 </template>

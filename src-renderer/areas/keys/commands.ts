@@ -1,12 +1,14 @@
 import { nextTick } from 'vue';
-import { registerCommands, runCommand } from '../../actions/commands';
+import { registerCommands } from '../../actions/commands';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { openArea } from '../../navigation/shown-area';
+import { useSearches } from './state/search';
 
 /** Registers what can be done with keys from everywhere. */
 export function registerKeyCommands(): void {
   const connection = useConnection();
+  const searches = useSearches();
   registerCommands([
     {
       id: 'keys.goTo',
@@ -16,8 +18,19 @@ export function registerKeyCommands(): void {
       enabled: () => connection.ref !== null,
       run: () => {
         openArea('keys');
-        // The area has its search once it is mounted.
-        void nextTick(() => runCommand('keys.search'));
+        // The area has its palette once it is mounted.
+        void nextTick(() => (searches.isGoingTo = true));
+      },
+    },
+    {
+      id: 'keys.find',
+      group: t('keys.command.group'),
+      title: t('search.command'),
+      shortcut: 'Mod+Shift+F',
+      enabled: () => connection.ref !== null,
+      run: () => {
+        openArea('keys');
+        if (connection.ref) searches.of(connection.ref).open();
       },
     },
   ]);

@@ -16,6 +16,22 @@ export default {
     what: 'The schema cannot be used, so nothing was saved: {detail}',
     next: 'Correct the schema or remove it.',
   },
+  REGEX_INVALID: {
+    what: 'The regular expression is not valid: {detail}.',
+    next: 'Correct it, or choose “Contains” to search for the text as it is.',
+  },
+  REGEX_TOO_SLOW: {
+    what: 'The regular expression took too long and was stopped after {seconds} s.',
+    next: 'Avoid a repetition inside a repetition, such as (a+)+, and leave out a leading .*.',
+  },
+  SEARCH_COMPACTED: {
+    what: 'The cluster compacted the revision that the search was reading.',
+    next: 'Search again. A longer prefix makes the search end sooner.',
+  },
+  TOO_MANY_BOOKMARKS: {
+    what: 'A connection can have {limit} bookmarks and saved searches.',
+    next: 'Remove one that you no longer need.',
+  },
   NO_CLIENT: {
     what: 'No client of the playground can do that right now.',
     next: 'Start, resume or reconnect a client, and try again.',

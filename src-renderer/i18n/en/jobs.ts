@@ -54,6 +54,14 @@ export default {
       cutShort: 'Copying to {target} was cut short. Duplicate the folder again to add the rest.',
       step: { copying: 'Copying the keys as they were at the start' },
     },
+    searchValues: {
+      running: 'Searching values',
+      done: 'The search found 1 key | The search found {count} keys',
+      failed: 'The search failed after {progress}',
+      cancelled: 'The search was stopped after {progress}',
+      cutShort: 'The search was cut short',
+      step: { reading: 'Reading the values at one revision' },
+    },
     revokeLeases: {
       running: 'Revoking leases',
       done: '1 lease is gone, with its keys | {count} leases are gone, with their keys',

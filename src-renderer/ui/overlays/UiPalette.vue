@@ -11,26 +11,30 @@ import {
   ListboxItem,
   ListboxRoot,
 } from 'reka-ui';
-import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, useId, useTemplateRef, watch } from 'vue';
 import { matchItems, type PaletteItem } from './palette';
 
 /**
  * All commands, found by typing. Emits the id of the choice after the palette has closed and the focus is
  * back, so that the command may move it.
  */
-const { items, label, placeholder, empty } = defineProps<{
+const { items, label, placeholder, empty, paths, busy } = defineProps<{
   items: readonly PaletteItem[];
   label: string;
   placeholder: string;
   /** The text for an empty result, given what the user typed. */
   empty: (filter: string) => string;
+  /** Whether the items are paths that the owner has found for `filter`, best first. A long one is cut at its start. */
+  paths?: boolean | undefined;
+  /** Whether the items are still those of an earlier filter. Enter then waits for the new ones. */
+  busy?: boolean | undefined;
 }>();
 const open = defineModel<boolean>('open', { required: true });
+const filter = defineModel<string>('filter', { default: '' });
 const emit = defineEmits<{ choose: [id: string] }>();
 
 const listId = useId();
-const filter = ref('');
-const found = computed(() => matchItems(items, filter.value));
+const found = computed(() => (paths ? items : matchItems(items, filter.value)));
 const list = useTemplateRef<{
   readonly highlightedElement: HTMLElement | null;
   highlightItem: (id: string) => void;
@@ -55,6 +59,23 @@ function keepHighlight(): void {
   else list.value?.highlightFirstItem();
 }
 watch(found, keepHighlight, { flush: 'post' });
+
+let isEntered = false;
+function onKeydown(event: KeyboardEvent): void {
+  isEntered = busy && event.key === 'Enter' && !event.isComposing;
+  if (isEntered) event.stopPropagation();
+}
+watch(
+  () => busy,
+  () => {
+    if (busy) return;
+    const [first] = found.value;
+    if (isEntered && open.value && first) choose(first.id);
+    else if (filter.value !== '') list.value?.highlightFirstItem();
+    isEntered = false;
+  },
+  { flush: 'post' },
+);
 
 let chosen: string | null = null;
 function choose(id: string): void {
@@ -85,6 +106,7 @@ function onClosed(): void {
           highlight-on-hover
           @highlight="(item) => (highlighted = item ? String(item.value) : null)"
           @leave="keepHighlight"
+          @keydown.capture="onKeydown"
         >
           <div class="flex items-center gap-2.5 border-b border-line px-4">
             <Search class="size-4 shrink-0 text-ink-faint" aria-hidden="true" />
@@ -111,7 +133,10 @@ function onClosed(): void {
               class="popup-item min-h-8"
               @select="choose(item.id)"
             >
-              <span class="min-w-0 flex-1 truncate"
+              <span v-if="paths" class="min-w-0 flex-1 truncate text-left font-mono text-sm" dir="rtl"
+                ><bdi dir="ltr">{{ item.title }}</bdi></span
+              >
+              <span v-else class="min-w-0 flex-1 truncate"
                 >{{ item.title
                 }}<span v-if="item.hindrance" class="ml-2 text-sm">{{ item.hindrance }}</span></span
               >

@@ -188,6 +188,12 @@ const single = {
   PREFIX_TOO_LARGE: v.object({ keys: v.number(), kib: v.number() }),
   /** A configuration's JSON Schema is broken, or takes too long. `detail` is the validator's text. */
   SCHEMA_UNUSABLE: v.object({ detail: v.string() }),
+  /** `detail` is what JavaScript says. */
+  REGEX_INVALID: v.object({ detail: v.string() }),
+  REGEX_TOO_SLOW: v.object({ seconds: v.number() }),
+  /** The revision that a search was reading has been compacted. */
+  SEARCH_COMPACTED: v.object({}),
+  TOO_MANY_BOOKMARKS: v.object({ limit: v.number() }),
   /** No client of a playground can take that action now. */
   NO_CLIENT: v.object({}),
   TOO_MANY_CLIENTS: v.object({ limit: v.number() }),

@@ -198,6 +198,7 @@ export const fileActions = v.picklist([
   'delete',
   'open-data-folder',
   'write-connections',
+  'write-bookmarks',
   'write-jobs',
   'write-schemas',
   'write-settings',

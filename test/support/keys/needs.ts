@@ -1,14 +1,21 @@
+import { devNull } from 'node:os';
+import { silentLog } from '../../../src-main/base/log';
 import type { ContentsNeeds } from '../../../src-main/keys/contents-router';
+import type { SearchNeeds } from '../../../src-main/keys/search/router';
 import { Values } from '../../../src-main/values/values';
 
-/** What the router of keys needs, for plain connections. Values are decoded without a thread. */
-export function contentsNeeds(client: ContentsNeeds['connections']['client'], jobs: ContentsNeeds['jobs']) {
+/** What the router of keys needs, for plain connections. Values are decoded without a thread, and no bookmark can be saved. */
+export function contentsNeeds(client: ContentsNeeds['connections']['client'], jobs: SearchNeeds['jobs']) {
   return {
     connections: {
       client,
+      has: () => true,
       access: (ref) => Promise.resolve({ endpoints: client(ref).endpoints, tls: null, user: null }),
     },
     jobs,
     values: new Values({ threads: null, messageOf: () => null }),
-  } satisfies ContentsNeeds;
+    host: { threads: null },
+    dataFolder: devNull,
+    log: silentLog,
+  } satisfies ContentsNeeds & SearchNeeds;
 }

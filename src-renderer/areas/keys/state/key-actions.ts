@@ -3,6 +3,7 @@ import {
   ChevronsUpDown,
   Copy,
   CopyPlus,
+  Crosshair,
   Eye,
   FileOutput,
   FolderX,
@@ -22,6 +23,7 @@ import { openPlace } from '../../../navigation/open-place';
 import { engine } from '../../../rpc/engine';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
+import { useFindActions } from './bookmarks';
 import { copyKey, copyPrefix } from './copy';
 import { copyKeyAs } from './copy-as';
 import { prefixOf, tooLong } from './paths';
@@ -40,6 +42,7 @@ export interface KeyAbilities {
   readonly edit?: (subject: KeySubject) => void;
   readonly expandAll?: (subject: KeySubject) => void;
   readonly collapseAll?: (subject: KeySubject) => void;
+  readonly reveal?: (subject: KeySubject) => void;
   readonly reload?: (subject: KeySubject) => void;
 }
 
@@ -184,6 +187,13 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
       applies: ({ kind }) => kind === 'folder',
       run: ({ path }) => void copyPrefix(path),
     },
+    ...useFindActions(),
+    ...where(abilities.reveal, {
+      id: 'reveal',
+      section: 'find',
+      title: () => t('search.reveal'),
+      icon: Crosshair,
+    }),
     ...where(abilities.expandAll, {
       id: 'expandAll',
       section: 'folder',

@@ -24,7 +24,7 @@ import TreeFooter from './TreeFooter.vue';
 import TreeToolbar from './TreeToolbar.vue';
 import type { KeysView } from '../state/view';
 
-/** All keys of the connection: the tree with its toolbar and its status. */
+/** All keys of the connection: the tree with its toolbar and its status. The slot stands below the tree. */
 const { connection, view, createRefusal } = defineProps<{
   connection: ConnectionRef;
   view: KeysView;
@@ -201,6 +201,7 @@ defineExpose({
         @create="emit('create')"
       />
     </div>
+    <slot />
     <SampleKeys v-if="empty !== 'noKeys'" :sample="sample" />
     <UnsavedEdits />
     <TreeFooter

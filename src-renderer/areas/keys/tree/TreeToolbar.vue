@@ -7,11 +7,13 @@ import {
   KeyRound,
   Plus,
   RefreshCw,
+  TextSearch,
 } from '@lucide/vue';
 import type { TreeSummary } from '@shared/contract/keys';
 import { computed, useTemplateRef } from 'vue';
 import { t } from '../../../i18n/text';
 import { formatNumber } from '../../../words/format';
+import { runCommand } from '../../../actions/commands';
 import { shortcutText } from '../../../actions/shortcut';
 import type { MenuItem } from '../../../ui/overlays/menu';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
@@ -147,6 +149,7 @@ defineExpose({
         :title="shortcutText('Mod+F')"
         @results="emit('enter')"
       />
+      <UiIconButton :icon="TextSearch" :label="t('search.open')" @click="runCommand('keys.find')" />
       <DelimiterMenu :view="view" />
       <UiIconButton
         :icon="Plus"

@@ -1,0 +1,92 @@
+import { isUtf8 } from 'node:buffer';
+import { fromText } from '@shared/bytes';
+import type { SearchPattern } from '@shared/contract/search';
+import { errorText, Failure } from '../../base/failure';
+import {
+  bufferOn,
+  caselessNeedle,
+  caselessSource,
+  exactNeedle,
+  exactSource,
+  type Found,
+  type Needle,
+} from '../tree/needle';
+
+/** A compiled pattern. */
+export interface Finder {
+  /** Every match contains it, so whole chunks of keys can be passed over; null when no such bytes are known. */
+  readonly needle: Needle | null;
+  /** The first match in a key or a value. For a regular expression, it may never return. */
+  find(bytes: Uint8Array): Found | null;
+}
+
+/** The bytes of an escaped text. ESCAPE_INVALID. */
+export function bytesOf(text: string): Uint8Array {
+  const parsed = fromText(text);
+  if (!parsed.ok) throw new Failure('ESCAPE_INVALID', { position: parsed.at, found: parsed.found });
+  return parsed.bytes;
+}
+
+/** Compiles a pattern. ESCAPE_INVALID, REGEX_INVALID. */
+export function finderOf({ text, mode, matchCase }: SearchPattern): Finder {
+  if (text === '') return { needle: null, find: () => ({ from: 0, to: 0 }) };
+  if (mode === 'regex') return regexFinder(compiled(text, matchCase ? 'm' : 'mi'));
+  const [needleOf, sourceOf] = matchCase ? [exactNeedle, exactSource] : [caselessNeedle, caselessSource];
+  const whole = needleOf(bytesOf(text));
+  if (mode === 'substring') return { needle: whole, find: (bytes) => whole.search(bytes)(0) };
+
+  const literal = (part: string) => sourceOf(bytesOf(part));
+  const shape = new RegExp(`^${mode === 'glob' ? globSource(text, literal) : literal(text)}`);
+  const longest = (mode === 'glob' ? text.split(/[*?]/) : [text]).reduce((a, b) =>
+    a.length > b.length ? a : b,
+  );
+  const needle = longest === '' ? null : needleOf(bytesOf(longest));
+  return {
+    needle,
+    // A glob matches the whole, so its longest part says best where to look.
+    find: (bytes) =>
+      shape.test(bufferOn(bytes).toString('latin1'))
+        ? (needle?.search(bytes)(0) ?? { from: 0, to: 0 })
+        : null,
+  };
+}
+
+/** A byte with those that continue it in UTF-8. */
+const CHARACTER = '[^\\x80-\\xbf][\\x80-\\xbf]*(?![\\x80-\\xbf])';
+
+/** Each part between two stars is taken at its first place. A lookahead is never tried again, so no glob takes long. */
+function globSource(glob: string, literal: (part: string) => string): string {
+  const [head = '', ...middle] = glob
+    .split(/\*+/)
+    .map((part) => part.split('?').map(literal).join(CHARACTER));
+  const tail = middle.pop();
+  const between = middle.map((part, at) => `(?=([^]*?${part}))\\${at + 1}`).join('');
+  return tail === undefined ? `${head}$` : `${head}${between}[^]*${tail}$`;
+}
+
+/** The flag `u` brings `\p{L}`, but refuses common habits such as `\-`. */
+function compiled(source: string, flags: string): RegExp {
+  let detail = '';
+  for (const each of [`${flags}u`, flags]) {
+    try {
+      return new RegExp(source, each);
+    } catch (error) {
+      detail = errorText(error).split(': ').at(-1) ?? '';
+    }
+  }
+  throw new Failure('REGEX_INVALID', { detail });
+}
+
+/** Bytes that are not UTF-8 are read as one character each, so that `\xff` finds that byte. */
+function regexFinder(regex: RegExp): Finder {
+  return {
+    needle: null,
+    find(bytes) {
+      const encoding = isUtf8(bytes) ? 'utf8' : 'latin1';
+      const found = regex.exec(bufferOn(bytes).toString(encoding));
+      if (!found) return null;
+      const from = Buffer.byteLength(found.input.slice(0, found.index), encoding);
+      return { from, to: from + Buffer.byteLength(found[0], encoding) };
+    },
+  };
+}

@@ -1,0 +1,133 @@
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { SearchQuery } from '@shared/contract/search';
+import { errorText, Failure, isFailure } from '../../base/failure';
+import type { Disposable } from '../../base/lifecycle';
+import type { Log } from '../../base/log';
+import { LazyThread } from '../../base/pace/lazy-thread';
+import type { Lent } from '../../base/shared';
+import type { EtcdClient } from '../../etcd/links/client';
+import type { Jobs } from '../../jobs/jobs';
+import type { Values } from '../../values/values';
+import { readsValues } from './in-values';
+import { type Listed, Search } from './search';
+import { type Batch, REGEX_SECONDS, sift, type Sifted } from './sift';
+
+export interface SearchesOptions {
+  readonly keys: { use(connection: ConnectionRef): Lent<Listed> };
+  readonly connections: { client(connection: ConnectionRef): EtcdClient };
+  readonly values: Pick<Values, 'contents'>;
+  readonly jobs: Pick<Jobs, 'run' | 'cancel'>;
+  /** `threads` is the folder of the built threads; null for tests. */
+  readonly host: { readonly threads: string | null };
+  readonly log: Log;
+}
+
+type Run = (signal: AbortSignal) => Promise<void>;
+
+interface Kept {
+  readonly connection: ConnectionRef;
+  readonly search: Search;
+  readonly stop: () => void;
+}
+
+/** A window keeps one search for each connection. The oldest goes first. */
+const MOST_KEPT = 8;
+
+/** The latest searches of all windows. */
+export class Searches implements Disposable {
+  readonly #options: SearchesOptions;
+  readonly #thread: LazyThread;
+  readonly #kept = new Map<string, Kept>();
+
+  constructor(options: SearchesOptions) {
+    const { threads } = options.host;
+    this.#options = options;
+    this.#thread = new LazyThread(threads === null ? null : join(threads, 'search.js'));
+  }
+
+  /** See `start` of the contract. Returns the ID. */
+  start(connection: ConnectionRef, query: SearchQuery, replaces: string | null = null): string {
+    const search = new Search(query);
+    const run = this.#runner(connection, search);
+    if (replaces !== null) this.#forget(replaces);
+    const id = randomUUID();
+    const stop = readsValues(query) ? this.#asJob(connection, search, run) : this.#alone(run);
+    this.#kept.set(id, { connection, search, stop });
+    for (const old of [...this.#kept.keys()].slice(0, -MOST_KEPT)) this.#forget(old);
+    return id;
+  }
+
+  /** null when it is no longer kept. */
+  find(id: string): Search | null {
+    return this.#kept.get(id)?.search ?? null;
+  }
+
+  /** Ends a search and keeps its hits. Does nothing when it has ended. */
+  stop(id: string): void {
+    this.#kept.get(id)?.stop();
+  }
+
+  /** Forgets the searches of connections that are gone. */
+  retain(isThere: (connection: ConnectionRef) => boolean): void {
+    for (const [id, { connection }] of this.#kept) if (!isThere(connection)) this.#forget(id);
+  }
+
+  dispose(): Promise<void> {
+    this.retain(() => false);
+    return this.#thread.dispose();
+  }
+
+  /** Holds the connection's keys until the run has ended. */
+  #runner(connection: ConnectionRef, search: Search): Run {
+    const { connections, keys, values } = this.#options;
+    const client = connections.client(connection);
+    const lent = keys.use(connection);
+    const contents = values.contents.bind(values, connection);
+    const sources = { client, contents, listed: lent.value, sift: this.#sift.bind(this) };
+    return (signal) => search.run(sources, signal).finally(() => lent.dispose());
+  }
+
+  #asJob(connection: ConnectionRef, search: Search, run: Run): () => void {
+    const { jobs } = this.#options;
+    const { state } = search;
+    const { id } = jobs.run({
+      kind: 'searchValues',
+      about: {},
+      connection,
+      work: async ({ signal, step, progress }) => {
+        step('reading', {});
+        const told = state.onChange(() => {
+          const { searched, of } = state.value;
+          progress({ done: searched, total: Math.max(searched, of), unit: 'keys' });
+        });
+        await run(signal).finally(() => told.dispose());
+        return { count: state.value.hits };
+      },
+    });
+    search.runsAs(id);
+    return () => void jobs.cancel(id);
+  }
+
+  /** A search of names takes a moment, and would only clutter the list of jobs. */
+  #alone(run: Run): () => void {
+    const abort = new AbortController();
+    run(abort.signal).catch((error: unknown) => {
+      if (!abort.signal.aborted && !isFailure(error))
+        this.#options.log.error('a search failed', { reason: errorText(error) });
+    });
+    return () => abort.abort();
+  }
+
+  async #sift(batch: Batch, signal: AbortSignal): Promise<Sifted[]> {
+    const sifted = await this.#thread.run(batch, sift, signal);
+    if (!sifted) throw new Failure('REGEX_TOO_SLOW', { seconds: REGEX_SECONDS });
+    return sifted;
+  }
+
+  #forget(id: string): void {
+    this.stop(id);
+    this.#kept.delete(id);
+  }
+}

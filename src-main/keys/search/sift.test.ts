@@ -1,0 +1,39 @@
+import type { SearchPattern } from '@shared/contract/search';
+import { expect, it } from 'vitest';
+import { sift } from './sift';
+
+function snippetOf(value: string | Buffer, text: string, mode: SearchPattern['mode'] = 'substring') {
+  const bytes = Buffer.from(value);
+  return sift({ pattern: { text, mode, matchCase: false }, of: 'values', bytes, ends: [bytes.length] })?.[0]
+    ?.snippet;
+}
+
+it('shows a match on one line, and cuts no character in two', () => {
+  expect(snippetOf(`${'é'.repeat(40)}\nÄ-12\n  b`, 'ä\\-\\d+', 'regex')).toEqual({
+    before: `…${'é'.repeat(11)} `,
+    match: 'Ä-12',
+    after: ' b',
+  });
+});
+
+it.each([
+  ['a URL', 'postgres://near:hunter2@db/app'],
+  ['a private key', `-----BEGIN PRIVATE KEY-----\n${'A'.repeat(500)}hunter2\n-----END x near`],
+  ['a Secret in YAML', `data:\n  near: hunter2\nother: ${'x'.repeat(500)}\nkind: Secret\n`],
+  ['a Secret in JSON', JSON.stringify({ kind: 'Secret', other: 'x'.repeat(500), data: { near: 'hunter2' } })],
+])('shows no secret of %s, neither as the match nor beside it', (_name, value) => {
+  expect(snippetOf(value, 'hunt')).toBe('masked');
+  expect(snippetOf(value, 'near')).toMatchObject({ match: 'near' });
+  expect(JSON.stringify([snippetOf(value, 'near'), snippetOf(value, 'near.*', 'regex')])).not.toContain(
+    'ter2',
+  );
+});
+
+it.each(['substring', 'prefix', 'glob', 'regex'] as const)('finds bytes that are no text by %s', (mode) => {
+  expect(snippetOf(Buffer.of(0xff, 0), '\\xff\\x00', mode)).toBeDefined();
+  expect(snippetOf(Buffer.of(0xfe, 0), '\\xff\\x00', mode)).toBeUndefined();
+});
+
+it('ends for a glob that would take a backtracking matcher for ever', () => {
+  expect(snippetOf('a'.repeat(10_000), `${'*a'.repeat(40)}*b`, 'glob')).toBeUndefined();
+});
