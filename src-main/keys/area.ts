@@ -66,6 +66,12 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: ContentsN
     remove: os.remove.handler(({ input: { connection, key, guard }, signal }) =>
       keys.remove(connection, key, guard, signal),
     ),
+    readSubtree: os.readSubtree.handler(({ input, signal }) =>
+      keys.readSubtree(input.connection, input.prefix, signal),
+    ),
+    writeSubtree: os.writeSubtree.handler(({ input: { connection, ...edit }, signal }) =>
+      keys.writeSubtree(connection, edit, signal),
+    ),
     countPrefix: os.countPrefix.handler(({ input: { connection, ...folder }, signal }) =>
       keys.countPrefix(connection, folder, signal),
     ),

@@ -8,6 +8,7 @@ import type {
   PutResult,
   RemovePrefixResult,
   RemoveResult,
+  SubtreeEdit,
 } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Disposable } from '../base/lifecycle';
@@ -33,6 +34,7 @@ import { some } from './folder';
 import { etcdSource } from './source/etcd-source';
 import { Keyspace } from './keyspace';
 import { type PrefixRemoval, removeInBatches } from './prefix-removal';
+import { readSubtree, writeSubtree, writeSubtreeCommand } from './subtree';
 
 export interface KeysOptions {
   /** NOT_FOUND when the connection does not exist. */
@@ -133,6 +135,21 @@ export class Keys implements Disposable {
   ): Promise<RemoveResult> {
     return this.#do(connection, { command: removeCommand(key, guard), on: one(key) }, (client) =>
       edits.remove(client, key, guard, { unsent }),
+    );
+  }
+
+  /** The keys of a small folder with their values; null for a larger one. */
+  readSubtree(connection: ConnectionRef, prefix: Uint8Array, signal?: AbortSignal) {
+    const command = { words: ['get'], flags: ['--prefix'], args: [prefix] };
+    return this.#do(connection, { command, on: whole({ prefix }) }, (client) =>
+      readSubtree(client, prefix, { ...(signal && { signal }) }),
+    );
+  }
+
+  /** Changes several keys of a folder in one guarded transaction. */
+  writeSubtree(connection: ConnectionRef, edit: SubtreeEdit, unsent?: AbortSignal) {
+    return this.#do(connection, { command: writeSubtreeCommand(edit), on: whole(edit) }, (client) =>
+      writeSubtree(client, edit, { unsent }),
     );
   }
 

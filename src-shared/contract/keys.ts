@@ -243,6 +243,18 @@ const keyFolder = v.object({
 });
 export type KeyFolder = v.InferOutput<typeof keyFolder>;
 
+/** What a folder may have to be edited as a whole. `changes` is etcd's default for --max-txn-ops. */
+export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
+
+/** A null `value` deletes the key. `modRevision` is the one that was read, or 0 for a new key. */
+const subtreeChange = v.object({ key: bytes, value: v.nullable(bytes), modRevision: decimal });
+const subtreeEdit = v.object({
+  prefix: bytes,
+  clusterId,
+  changes: v.pipe(v.array(subtreeChange), v.maxLength(MAX_SUBTREE.changes)),
+});
+export type SubtreeEdit = v.InferOutput<typeof subtreeEdit>;
+
 /** The jobs of this area, see `jobs.ts`. */
 export const keysJobs = {
   /**
@@ -370,4 +382,12 @@ export const keys = {
       }),
     )
     .output(v.object({ job: v.string() })),
+  /** The keys of a small folder with their values, at one revision; null when it is beyond `MAX_SUBTREE`. */
+  readSubtree: procedure
+    .input(v.object({ connection: connectionRef, prefix: bytes }))
+    .output(v.nullable(v.array(keyValue))),
+  /** One transaction. It saves nothing when one of its keys has changed since it was read. */
+  writeSubtree: procedure
+    .input(v.object({ connection: connectionRef, ...subtreeEdit.entries }))
+    .output(v.object({ saved: v.boolean() })),
 };

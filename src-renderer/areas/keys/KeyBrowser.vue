@@ -120,6 +120,13 @@ registerCommands(() => {
       hindrance: () => newRefusal() ?? keyspacesRefusal(connection),
       run: () => void panel.value?.putKeyspaces(),
     },
+    {
+      id: 'keys.schemas',
+      group,
+      title: t('schemas.open'),
+      run: () =>
+        void actions.run('schemas', open ?? { kind: 'folder', path: new Uint8Array(0), exists: false }),
+    },
     { id: 'keys.reload', group, title: title('reload'), run: () => void panel.value?.reload() },
     {
       id: 'keys.reveal',

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { computed } from 'vue';
+import { computed, defineAsyncComponent } from 'vue';
 import ChangeLease from './ChangeLease.vue';
 import CopyValue from './copy/CopyValue.vue';
 import DuplicateFolder from './copy/DuplicateFolder.vue';
 import CreateKey from './CreateKey.vue';
 import DeleteFolder from './DeleteFolder.vue';
 import DeleteKey from './DeleteKey.vue';
+import SchemasDialog from './schemas/SchemasDialog.vue';
 import { useKeys } from './state/store';
 import type { KeysView } from './state/view';
 
@@ -15,6 +16,8 @@ import type { KeysView } from './state/view';
 const { connection, view } = defineProps<{ connection: ConnectionRef; view: KeysView }>();
 const emit = defineEmits<{ created: [key: Uint8Array]; removed: [path: Uint8Array] }>();
 const keys = useKeys();
+// It brings a YAML parser along.
+const SubtreeDialog = defineAsyncComponent(() => import('./subtree/SubtreeDialog.vue'));
 
 const asking = computed(() => keys.asking);
 const NOTHING = { prefix: new Uint8Array(0), copied: null, withLease: '' };
@@ -57,6 +60,22 @@ function opened(now: boolean): void {
     open
     :connection="connection"
     :prefix="asking.prefix"
+    @update:open="opened"
+  />
+  <SchemasDialog
+    v-if="asking?.about === 'schemas'"
+    open
+    :connection="connection"
+    :path="asking.path"
+    @update:open="opened"
+  />
+  <SubtreeDialog
+    v-if="asking?.about === 'subtree'"
+    :key="toText(asking.prefix)"
+    open
+    :connection="connection"
+    :prefix="asking.prefix"
+    :delimiters="view.delimiters.value"
     @update:open="opened"
   />
   <DeleteKey

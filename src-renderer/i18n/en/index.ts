@@ -14,8 +14,10 @@ import patterns from './patterns';
 import playground from './playground';
 import reasons from './reasons';
 import search from './keys/search';
+import schemas from './keys/schemas';
 import settings from './settings';
 import shell from './shell';
+import subtree from './keys/subtree';
 import terminal from './terminal';
 import toolchain from './toolchain';
 import ui from './ui';
@@ -45,6 +47,8 @@ export const texts = {
   etcdctl,
   search,
   values,
+  schemas,
+  subtree,
   terminal,
   watch,
   leases,

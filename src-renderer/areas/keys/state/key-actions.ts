@@ -6,6 +6,7 @@ import {
   Crosshair,
   Eye,
   FileOutput,
+  FileCode,
   FolderX,
   Pencil,
   Plus,
@@ -159,6 +160,23 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
         return edited ? t('keys.key.isEdited') : null;
       },
       run: ({ path }) => void ask(path, (key) => ({ about: 'changeLease', key })),
+    },
+    {
+      id: 'subtree',
+      section: 'open',
+      title: () => t('subtree.open'),
+      command: t('subtree.command'),
+      icon: Pencil,
+      writes: true,
+      applies: isFolder,
+      run: ({ path }) => (keys.asking = { about: 'subtree', prefix: path }),
+    },
+    {
+      id: 'schemas',
+      section: 'open',
+      title: () => t('schemas.open'),
+      icon: FileCode,
+      run: ({ path }) => (keys.asking = { about: 'schemas', path: prefixOf(path, delimiters()) }),
     },
     {
       id: 'copyKey',

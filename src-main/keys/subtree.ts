@@ -1,0 +1,58 @@
+import { prefixEnd } from '@shared/bytes';
+import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
+import type { EtcdctlCommand } from '../base/recorder';
+import { operation, quoted } from '../base/txn-text';
+import { deleteOperation, putOperation, range, txn, unchangedSince } from '../etcd/calls/kv';
+import type { CallOptions } from '../etcd/links/channel';
+import type { EtcdClient } from '../etcd/links/client';
+import { asKeyValue, meantFor } from './edits';
+import { some } from './folder';
+
+/** Keys of one call. Few, because each value may have megabytes. */
+const PAGE = 32n;
+
+/** The keys below a prefix at one revision; null as soon as they are beyond `MAX_SUBTREE`. KEY_EMPTY. */
+export async function readSubtree(
+  client: EtcdClient,
+  prefix: Uint8Array,
+  options: CallOptions,
+): Promise<KeyValue[] | null> {
+  const request = { key: some(prefix), rangeEnd: prefixEnd(prefix), limit: PAGE, revision: 0n };
+  const all: KeyValue[] = [];
+  for (let bytes = 0; ;) {
+    const { kvs, more, count, header } = await range(client, request, options);
+    for (const { key, value } of kvs) bytes += key.length + value.length;
+    if (bytes > MAX_SUBTREE.bytes || Math.max(Number(count), all.length + kvs.length) > MAX_SUBTREE.keys)
+      return null;
+    all.push(...kvs.map((kv) => asKeyValue(kv, header)));
+    const last = kvs.at(-1);
+    if (!more || !last) return all;
+    request.key = Buffer.concat([last.key, Buffer.of(0)]);
+    request.revision ||= header?.revision ?? 0n;
+  }
+}
+
+/** Makes all changes in one transaction, or none if one of their keys has changed. Keys keep their leases. */
+export async function writeSubtree(
+  client: EtcdClient,
+  edit: SubtreeEdit,
+  options: CallOptions,
+): Promise<{ saved: boolean }> {
+  const compare = edit.changes.map(({ key, modRevision }) => unchangedSince(key, BigInt(modRevision)));
+  const success = edit.changes.map(({ key, value, modRevision }) =>
+    value ? putOperation({ key, value, ignoreLease: modRevision !== '0' }) : deleteOperation({ key }),
+  );
+  const { succeeded } = await txn(client, { compare, success }, { ...options, ...meantFor(edit) });
+  return { saved: succeeded };
+}
+
+/** The same transaction for etcdctl. */
+export function writeSubtreeCommand({ changes }: SubtreeEdit): EtcdctlCommand {
+  const compare = changes.map(({ key, modRevision }) => `mod(${quoted(key)}) = "${modRevision}"`);
+  const success = changes.map(({ key, value, modRevision }) =>
+    value
+      ? operation('put', modRevision === '0' ? [] : ['--ignore-lease'], [key, value])
+      : operation('del', [], [key]),
+  );
+  return { words: ['txn'], stdin: `${compare.join('\n')}\n\n${success.join('\n')}\n\n\n` };
+}

@@ -1,0 +1,89 @@
+<script setup lang="ts">
+import { toText } from '@shared/bytes';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { endingOf } from '@shared/delimiters';
+import { t } from '../../../i18n/text';
+import WriteCancel from '../../../members/WriteCancel.vue';
+import { useAttempt } from '../../../rpc/attempt';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import { showToast } from '../../../ui/overlays/toast';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiBanner from '../../../ui/UiBanner.vue';
+import UiCodeEditor from '../../../ui/UiCodeEditor.vue';
+import UiDiff from '../../../ui/UiDiff.vue';
+import UiFailure from '../../../ui/UiFailure.vue';
+import { textIn } from '../../../values/value-mode';
+import { announceFailure } from '../../../words/announce';
+import { useSubtreeEdit } from './subtree-edit';
+
+/** Edits a small folder of texts as one YAML document, and shows the difference before it saves. */
+const { connection, prefix, delimiters } = defineProps<{
+  connection: ConnectionRef;
+  prefix: Uint8Array;
+  delimiters: readonly Uint8Array[];
+}>();
+const open = defineModel<boolean>('open', { required: true });
+const delimiter = textIn(endingOf(prefix, delimiters) ?? new Uint8Array(0)) || '/';
+const { base, text, review, notice, isEdited, restart, startReview, save } = useSubtreeEdit(
+  connection,
+  prefix,
+  delimiter,
+);
+const { busy, error, attempt } = useAttempt(announceFailure);
+if (!isEdited.value) void attempt(restart);
+
+async function goOn(event: MouseEvent): Promise<void> {
+  const reviewed = review.value;
+  if (!reviewed) startReview();
+  // The second half of a double click on "Review changes" must not save.
+  if (!reviewed || event.detail > 1) return;
+  await attempt(async () => {
+    if (!(await save(reviewed))) return;
+    const n = reviewed.changes.size;
+    showToast({ tone: 'ok', title: t('subtree.saved', { n }, n) });
+    open.value = false;
+  });
+}
+</script>
+
+<template>
+  <UiDialog v-model:open="open" size="lg" :title="t('subtree.title')" :description="toText(prefix)">
+    <div class="flex flex-col gap-2" :class="{ 'h-[min(520px,calc(var(--window-height)-220px))]': base }">
+      <UiBanner v-if="notice" tone="warn" :title="notice" />
+      <UiFailure v-if="error" :error="error" />
+      <template v-if="base">
+        <div class="flex min-h-0 flex-1 flex-col">
+          <UiDiff
+            v-if="review"
+            :before="review.base.yaml"
+            :after="review.yaml"
+            :before-label="t('subtree.stored')"
+            :after-label="t('subtree.edited')"
+          />
+          <UiCodeEditor v-else v-model="text" language="yaml" autofocus :label="t('subtree.editor')" />
+        </div>
+        <p role="status" class="text-sm text-ink-muted">
+          {{ review ? t('subtree.counts', review.counts) : t('subtree.hint') }}
+        </p>
+      </template>
+      <p v-else-if="busy" role="status" class="text-ink-muted">{{ t('subtree.reading') }}</p>
+    </div>
+    <template #footer>
+      <UiButton v-if="review" class="mr-auto" :disabled="busy" @click="review = null">{{
+        t('subtree.back')
+      }}</UiButton>
+      <UiButton v-else-if="isEdited" class="mr-auto" @click="attempt(restart)">{{
+        t('subtree.discard')
+      }}</UiButton>
+      <WriteCancel :sent="busy && review !== null" @leave="open = false" />
+      <UiButton
+        v-if="base"
+        :variant="review?.counts.deleted ? 'danger' : 'primary'"
+        :busy="busy"
+        :disabled="!isEdited || review?.changes.size === 0"
+        @click="goOn"
+        >{{ t(review ? 'subtree.save' : 'subtree.review') }}</UiButton
+      >
+    </template>
+  </UiDialog>
+</template>

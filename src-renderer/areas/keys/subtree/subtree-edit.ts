@@ -1,0 +1,104 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type KeyValue, MAX_SUBTREE } from '@shared/contract/keys';
+import { computed, ref, shallowRef } from 'vue';
+import { t } from '../../../i18n/text';
+import { engine } from '../../../rpc/engine';
+import { textIn } from '../../../values/value-mode';
+import { formatBytes, formatNumber } from '../../../words/format';
+import { type Subtree, useSubtreeDrafts } from './subtree-drafts';
+import { changesOf, fromYaml, type Texts, toYaml, withChanges } from './subtree-yaml';
+
+const utf8 = (text: string) => new TextEncoder().encode(text);
+
+function subtreeOf(all: readonly KeyValue[], prefix: Uint8Array, delimiter: string): Subtree | null {
+  const [keys, texts] = [new Map<string, KeyValue>(), new Map<string, string>()];
+  for (const each of all) {
+    const [path, value] = [textIn(each.key.subarray(prefix.length)), textIn(each.value)];
+    if (path === null || value === null) return null;
+    keys.set(path, each);
+    texts.set(path, value);
+  }
+  return { keys, texts, yaml: toYaml(texts, delimiter) };
+}
+
+function reviewOf(base: Subtree, after: Texts, delimiter: string) {
+  const changes = changesOf(base.texts, after);
+  const created = [...changes.keys()].filter((path) => !base.texts.has(path)).length;
+  const deleted = [...changes.values()].filter((value) => value === null).length;
+  return {
+    base,
+    changes,
+    yaml: toYaml(after, delimiter),
+    counts: { created, deleted, changed: changes.size - created - deleted },
+  };
+}
+
+/** An edit of a folder as YAML: it is read, typed, reviewed and saved. */
+export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, delimiter: string) {
+  const { drafts } = useSubtreeDrafts();
+  const id = JSON.stringify([connection, [...prefix], delimiter]);
+  const base = shallowRef(drafts.get(id)?.base ?? null);
+  const review = shallowRef<ReturnType<typeof reviewOf> | null>(null);
+  /** Why the last step did not go on, as a sentence. */
+  const notice = ref<string | null>(null);
+  const text = computed({
+    get: () => drafts.get(id)?.text ?? base.value?.yaml ?? '',
+    set(typed) {
+      if (base.value && typed !== base.value.yaml) drafts.set(id, { base: base.value, text: typed });
+      else drafts.delete(id);
+    },
+  });
+
+  async function read(): Promise<Subtree | null> {
+    const all = await engine.keys.readSubtree({ connection, prefix });
+    const now = all && subtreeOf(all, prefix, delimiter);
+    const limits = { keys: formatNumber(MAX_SUBTREE.keys), size: formatBytes(MAX_SUBTREE.bytes) };
+    notice.value = now ? null : t(all ? 'subtree.unfit.binary' : 'subtree.unfit.large', limits);
+    if (now) base.value = now;
+    return now;
+  }
+
+  function startReview(): void {
+    if (!base.value) return;
+    const after = fromYaml(text.value, delimiter);
+    if ('why' in after) {
+      notice.value = t(`subtree.mistake.${after.why}`, { ...after });
+      return;
+    }
+    const next = reviewOf(base.value, after, delimiter);
+    const [n, limit] = [next.changes.size, MAX_SUBTREE.changes];
+    notice.value = n > limit ? t('subtree.tooMany', { n: formatNumber(n), limit }) : null;
+    review.value = n > limit ? null : next;
+  }
+
+  /** Whether it was saved. After a conflict, the same changes are up for review against the keys of now. */
+  async function save({ base: { keys }, changes }: ReturnType<typeof reviewOf>): Promise<boolean> {
+    const { saved } = await engine.keys.writeSubtree({
+      connection,
+      prefix,
+      clusterId: [...keys.values()][0]?.clusterId,
+      changes: [...changes].map(([path, value]) => ({
+        key: Uint8Array.from([...prefix, ...utf8(path)]),
+        value: value === null ? null : utf8(value),
+        modRevision: keys.get(path)?.modRevision ?? '0',
+      })),
+    });
+    if (saved) drafts.delete(id);
+    const now = saved ? null : await read();
+    if (now) {
+      review.value = reviewOf(now, withChanges(now.texts, changes), delimiter);
+      text.value = review.value.yaml;
+      notice.value = t('subtree.conflict');
+    }
+    return saved;
+  }
+
+  /** Drops the edit, and starts with what the cluster has. */
+  async function restart(): Promise<void> {
+    drafts.delete(id);
+    base.value = null;
+    await read();
+  }
+
+  return { base, text, review, notice, isEdited: computed(() => drafts.has(id)), restart, startReview, save };
+}

@@ -1,0 +1,32 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { fromYaml, toYaml } from './subtree-yaml';
+
+it('indices become lists, and a name with a value keeps its children beside it', () => {
+  const texts = new Map(
+    Object.entries({ 'at/1': '010', 'at/0': 'web', 'gap/1': 'no', tls: 'true', 'tls/by': 'acme' }),
+  );
+  expect(toYaml(texts, '/')).toBe('at:\n  - web\n  - 010\ngap:\n  1: no\ntls: true\ntls/by: acme\n');
+});
+
+it('any keys and values are read back exactly', () => {
+  const text = fc.string({
+    unit: fc.constantFrom(...Array.from('///||01a \n\t\r:#-"\'*é'), '<<', '---'),
+    maxLength: 5,
+  });
+  fc.assert(
+    fc.property(fc.array(fc.tuple(text, text)), fc.constantFrom('/', '||', ''), (entries, delimiter) => {
+      const texts = new Map(entries);
+      expect(fromYaml(toYaml(texts, delimiter), delimiter)).toEqual(texts);
+    }),
+  );
+});
+
+it.each([
+  ['a: 1\nb: c: d', 'syntax', 2],
+  ['a: {b: 1}\na/b: 2', 'twice', 2],
+  ['a: &x 1\nb: *x', 'shape', 2],
+  ['', 'shape', 1],
+])('%j is refused', (text, why, line) => {
+  expect(fromYaml(text, '/')).toMatchObject({ why, line });
+});

@@ -1,0 +1,96 @@
+import { isMap, isNode, isScalar, isSeq, parseDocument, stringify } from 'yaml';
+
+/** The values of a folder, by their keys without its prefix. */
+export type Texts = ReadonlyMap<string, string>;
+
+/** Why a text describes no keys. Lines count from 1. */
+export interface YamlMistake {
+  readonly why: 'syntax' | 'twice' | 'shape';
+  readonly line: number;
+  readonly detail: string;
+}
+
+/** Deeper segments stay in one name. */
+const MAX_DEPTH = 32;
+
+function nested(texts: Texts, delimiter: string, depth: number): unknown {
+  const children = new Map<string, string | Map<string, string>>();
+  for (const [path, value] of texts) {
+    const end = delimiter === '' || depth === MAX_DEPTH ? -1 : path.indexOf(delimiter);
+    const name = path.slice(0, end);
+    // A name has a value or children in YAML. When it has both, the children keep it in their own names.
+    if (end < 0 || texts.has(name)) children.set(path, value);
+    else {
+      const known = children.get(name);
+      children.set(
+        name,
+        (known instanceof Map ? known : new Map<string, string>()).set(
+          path.slice(end + delimiter.length),
+          value,
+        ),
+      );
+    }
+  }
+  const names = [...children.keys()].sort();
+  const at = (name: string) => {
+    const child = children.get(name);
+    return child instanceof Map ? nested(child, delimiter, depth + 1) : child;
+  };
+  const indices = names.map((_, index) => String(index));
+  return indices.every((index) => children.has(index))
+    ? indices.map(at)
+    : new Map(names.map((name) => [name, at(name)]));
+}
+
+/** The keys as nested YAML. A folder whose names are 0, 1, 2 and so on is a list. */
+export function toYaml(texts: Texts, delimiter: string): string {
+  const tree = nested(texts, delimiter, 0);
+  const style = { schema: 'failsafe', lineWidth: 0, doubleQuotedAsJSON: true };
+  const plain = stringify(tree, style);
+  const back = fromYaml(plain, delimiter);
+  // The library loses blanks in some odd texts, unless it quotes them.
+  const isExact = !('why' in back) && changesOf(texts, back).size === 0;
+  return isExact ? plain : stringify(tree, { ...style, defaultStringType: 'QUOTE_DOUBLE' });
+}
+
+/** The keys that a text describes. Every scalar is text as it is written: `010` and `no` stay that. */
+export function fromYaml(text: string, delimiter: string): Texts | YamlMistake {
+  const { contents, errors } = parseDocument(text, {
+    schema: 'failsafe',
+    stringKeys: true,
+    prettyErrors: false,
+  });
+  const lineAt = (at = 0) => text.slice(0, at).split('\n').length;
+  if (errors[0]) return { why: 'syntax', line: lineAt(errors[0].pos[0]), detail: errors[0].message };
+  const texts = new Map<string, string>();
+  const mistakes: YamlMistake[] = [];
+  function visit(node: unknown, path: readonly string[]): void {
+    if (mistakes.length > 0) return;
+    const key = path.join(delimiter);
+    const refuse = (why: YamlMistake['why']) =>
+      mistakes.push({ why, line: lineAt(isNode(node) ? node.range?.[0] : 0), detail: key });
+    if (isMap(node)) for (const pair of node.items) visit(pair.value, [...path, String(pair.key)]);
+    else if (isSeq(node)) node.items.forEach((item, index) => visit(item, [...path, String(index)]));
+    else if (!isScalar(node) || path.length === 0) refuse('shape');
+    else if (texts.has(key)) refuse('twice');
+    else texts.set(key, String(node.value));
+  }
+  visit(contents, []);
+  return mistakes[0] ?? texts;
+}
+
+/** The keys that differ, each with its new value; null for one that is deleted. */
+export function changesOf(before: Texts, after: Texts): Map<string, string | null> {
+  const paths = [...before.keys(), ...after.keys()].filter((path) => before.get(path) !== after.get(path));
+  return new Map(paths.map((path) => [path, after.get(path) ?? null]));
+}
+
+/** The keys after those changes. */
+export function withChanges(texts: Texts, changes: ReadonlyMap<string, string | null>): Texts {
+  const result = new Map(texts);
+  for (const [path, value] of changes) {
+    if (value === null) result.delete(path);
+    else result.set(path, value);
+  }
+  return result;
+}

@@ -1,0 +1,29 @@
+/** The dialog that edits the keys of a folder as one YAML document. */
+export default {
+  open: 'Edit as YAML…',
+  command: 'Edit the folder as YAML…',
+  title: 'Edit folder as YAML',
+  editor: 'Keys as YAML',
+  reading: 'Reading the keys…',
+  hint: 'Each scalar is the text of one key. The items of a list are numbered from 0.',
+  unfit: {
+    large: 'This folder has more than {keys} keys or {size}. Choose a smaller one.',
+    binary: 'A key or a value in this folder is not text. Edit its keys one by one.',
+  },
+  mistake: {
+    syntax: 'Line {line}: {detail}',
+    twice: 'Line {line}: {detail} is defined twice.',
+    shape: 'Line {line}: use only mappings and lists of scalars, without aliases.',
+  },
+  tooMany: 'This changes {n} keys, and one transaction takes {limit}. Save it in smaller steps.',
+  counts: '{created} to create, {changed} to change, {deleted} to delete, in one transaction.',
+  conflict:
+    'Nothing was saved, because keys changed meanwhile. Your edit is now compared with what they hold.',
+  stored: 'In the cluster',
+  edited: 'After saving',
+  discard: 'Discard edits',
+  review: 'Review changes',
+  back: 'Back',
+  save: 'Save',
+  saved: 'Saved the change of {n} key. | Saved the changes of {n} keys.',
+};
