@@ -21,8 +21,8 @@ export function valuesArea({ values, bindings }: Needs, os: Implementer['values'
         serveLive(bindings.of(input.connection), signal),
       ),
       compile: os.schemas.compile.handler(({ input, signal }) => values.compile(input.files, signal)),
-      bind: os.schemas.bind.handler(({ input }) => bindings.bind(input)),
-      unbind: os.schemas.unbind.handler(({ input }) => bindings.unbind(input.connection, input)),
+      add: os.schemas.add.handler(({ input }) => bindings.bind(input)),
+      remove: os.schemas.remove.handler(({ input }) => bindings.unbind(input.connection, input)),
     },
   };
   return { router, retain: () => bindings.retain() } satisfies Area<unknown>;

@@ -14,5 +14,6 @@ export const undecoded: DecodedValue = {
 
 /** No value of this file's tests has a format, unless a test says so. */
 export function withoutFormats(): void {
+  answerAlways(fakeEngine.values.schemas.bindings, () => new Promise(() => undefined));
   answerAlways(fakeEngine.values.decode, () => Promise.resolve(undecoded));
 }

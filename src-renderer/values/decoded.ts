@@ -3,6 +3,7 @@ import type { DecodedValue, FormatName } from '@shared/contract/values';
 import { isPlainText } from '@shared/values/plain';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { engine, link } from '../rpc/engine';
+import { onBindingsChange } from './bindings';
 import { textIn } from './value-mode';
 
 interface Pair {
@@ -83,6 +84,7 @@ export function useDecoded<P extends Pair>(
       answer.value = of && (await decode(of, route()));
     });
   }
+  onBindingsChange(() => connection, again);
   watch([source, route], again, { immediate: true, flush: 'sync' });
   watch(link, (state) => {
     if (state === 'open' && error.value) again();
@@ -97,8 +99,6 @@ export function useDecoded<P extends Pair>(
   return {
     now,
     error,
-    /** Decodes the same value again, as after a change of the schemas. */
-    again,
     /** Resolves when the value of this moment is decoded. */
     settled: () => last,
     /** Shows what was just saved, without waiting for the engine to decode it. */

@@ -39,6 +39,6 @@ export const schemas = {
   /** Reads files, and keeps nothing. SCHEMA_REFUSED. */
   compile: procedure.input(v.object({ files: v.array(schemaFile) })).output(compiledSchema),
   /** Replaces the binding of the same keys. NOT_FOUND, SCHEMA_REFUSED, FILE_NEWER, and the failures of a disk. */
-  bind: procedure.input(v.object({ ...ofKeys, type: name, set: bytes })).output(v.void()),
-  unbind: procedure.input(v.object(ofKeys)).output(v.void()),
+  add: procedure.input(v.object({ ...ofKeys, type: name, set: bytes })).output(v.void()),
+  remove: procedure.input(v.object(ofKeys)).output(v.void()),
 };

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { searchScreens } from './keys/search-screens';
+import { folderDialogScreens } from './keys/folder-dialog-screens';
 import { openArea } from './views/area';
 import { ClusterView } from './views/cluster-view';
 import { KeysView } from './views/keys-view';
@@ -159,6 +160,7 @@ export const screens: readonly Screen[] = [
       await dialog.getByRole('button', { name: 'Create', exact: true }).click();
     },
   },
+  ...folderDialogScreens,
   {
     name: 'keys-folder',
     show: async ({ page }) => {

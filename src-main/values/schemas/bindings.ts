@@ -100,7 +100,7 @@ export class Bindings {
     return found ? { id: found.schema, set: found.set, type: found.type } : null;
   }
 
-  /** See `schemas.bind` of the contract. */
+  /** See `schemas.add` of the contract. */
   bind(wanted: Omit<Entry, 'schema'>): void {
     const { connection, set } = wanted;
     if (!this.#isThere(connection))

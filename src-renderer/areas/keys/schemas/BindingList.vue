@@ -9,8 +9,8 @@ import { useAttempt } from '../../../rpc/attempt';
 import { engine } from '../../../rpc/engine';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
+import { useBindings } from '../../../values/bindings';
 import { announceFailure } from '../../../words/announce';
-import { useBindings } from './bindings';
 
 /** The bindings of a connection, each with a button that removes it. */
 const { connection } = defineProps<{ connection: ConnectionRef }>();
@@ -25,7 +25,7 @@ const keysOf = ({ prefix, suffix }: Binding) => `${toText(prefix)}*${toText(suff
 function remove({ prefix, suffix }: Binding): Promise<void> {
   // The button goes with its row.
   title.value?.focus();
-  return attempt(() => engine.values.schemas.unbind({ connection, prefix, suffix }));
+  return attempt(() => engine.values.schemas.remove({ connection, prefix, suffix }));
 }
 </script>
 

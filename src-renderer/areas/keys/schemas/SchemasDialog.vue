@@ -50,7 +50,7 @@ async function submit(): Promise<void> {
   const [start, end] = [fromText(prefix.value), fromText(suffix.value)];
   if (!schema.value || typeError.value || !start.ok || !end.ok) return;
   const binding = { prefix: start.bytes, suffix: end.bytes, type: type.value, set: schema.value.set };
-  await attempt(() => engine.values.schemas.bind({ connection, ...binding }));
+  await attempt(() => engine.values.schemas.add({ connection, ...binding }));
 }
 </script>
 

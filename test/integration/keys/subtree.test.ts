@@ -1,0 +1,57 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { put } from '../../../src-main/etcd/calls/kv';
+import { grantLease } from '../../../src-main/etcd/calls/lease';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { readSubtree, writeSubtree } from '../../../src-main/keys/subtree';
+import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
+
+const text = (string: string) => new TextEncoder().encode(string);
+const change = (key: string, value: string | null, modRevision = '0') => ({
+  key: text(key),
+  value: value === null ? null : text(value),
+  modRevision,
+});
+
+describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ folder }) => {
+  let cluster: TestCluster;
+  let client: EtcdClient;
+  beforeAll(async () => {
+    cluster = await startCluster({ folder, size: 1 });
+    client = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
+  });
+  afterAll(async () => {
+    client.dispose();
+    await cluster.dispose();
+  });
+  const read = (prefix: string) => readSubtree(client, text(prefix), {});
+  const write = (prefix: string, changes: ReturnType<typeof change>[]) =>
+    writeSubtree(client, { prefix: text(prefix), changes }, {});
+
+  it('is saved completely or not at all, and keeps its leases', async () => {
+    await grantLease(client, { id: 7n, ttl: 600 });
+    for (const key of ['a/1', 'a/2']) await put(client, { key: text(key), value: text('old'), lease: 7n });
+    const [one, two] = (await read('a/')) ?? [];
+    const changes = [change('a/1', '', one?.modRevision), change('a/3', 'new')];
+    expect(await write('a/', [...changes, change('a/2', 'taken')])).toEqual({ saved: false });
+    expect(await read('a/')).toEqual([one, two]);
+    expect(await write('a/', [...changes, change('a/2', null, two?.modRevision)])).toEqual({ saved: true });
+    expect(await read('a/')).toMatchObject([
+      { value: text(''), lease: one?.lease },
+      { key: text('a/3'), lease: null },
+    ]);
+  });
+
+  it('is read only while it is small', async () => {
+    const add = (name: string) =>
+      write(
+        'b/',
+        Array.from({ length: 128 }, (_, at) => change(`b/${name}${at}`, '')),
+      );
+    await Promise.all(['w', 'x', 'y'].map(add));
+    expect(await read('b/')).toHaveLength(384);
+    await add('z');
+    await put(client, { key: text('c/1'), value: new Uint8Array(200_000) });
+    expect([await read('b/'), await read('c/')]).toEqual([null, null]);
+  });
+});
