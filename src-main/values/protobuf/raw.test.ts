@@ -23,11 +23,9 @@ it.each(['', '08', '0000', '0a0561', '0c', '0b14', '0e00', '08ffffffffffffffffff
 
 it('a message is likely when it has enough structure, and is no text', () => {
   const text = recordOf(1, Buffer.from('http://pd-0.pd-peer.tidb.svc.local:2380'));
-  expect([Buffer.concat([text, hex('1001')]), text, hex('0801')].map(protobuf.detect)).toEqual([
-    'likely',
-    'possible',
-    'possible',
-  ]);
+  expect(
+    [Buffer.concat([text, hex('1001')]), text, hex('0801')].map((value) => protobuf.detect(value)),
+  ).toEqual(['likely', 'possible', 'possible']);
 });
 
 it('hashes are never likely, although some are messages', () => {

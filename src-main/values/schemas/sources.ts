@@ -23,10 +23,8 @@ function typeOf(name: string, resolved: protobuf.Field['resolvedType']) {
       type: resolved instanceof protobuf.Enum ? Type.ENUM : Type.MESSAGE,
       typeName: resolved.fullName,
     };
-  const scalar = wkt.FieldDescriptorProto_TypeSchema.values.find(
-    ({ localName }) => localName === name.toUpperCase(),
-  );
-  return { type: scalar?.number ?? Type.BYTES };
+  const types = Object.values(Type).filter((each) => typeof each === 'number');
+  return { type: types.find((each) => Type[each] === name.toUpperCase()) ?? Type.BYTES };
 }
 
 const entryName = (map: protobuf.FieldBase) => `${map.name}_Entry`;
@@ -61,7 +59,7 @@ function fieldOf(field: protobuf.Field, { fullName, oneofsArray }: protobuf.Type
   });
 }
 
-function messageOf(scope: protobuf.Namespace): wkt.DescriptorProto {
+function messageOf(scope: protobuf.NamespaceBase): wkt.DescriptorProto {
   const message = create(wkt.DescriptorProtoSchema, {
     name: scope.name,
     nestedType: scope.nestedArray.filter((each) => each instanceof protobuf.Namespace).map(messageOf),

@@ -5,6 +5,7 @@ import type { TreeRow } from '@shared/contract/keys';
 import { onScopeDispose, type ShallowRef, shallowRef, watch } from 'vue';
 import { engine } from '../../../rpc/engine';
 import { useLiveOf } from '../../../rpc/live';
+import { onBindingsChange } from '../../../values/bindings';
 
 export interface Glances {
   /**
@@ -96,11 +97,13 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
     [() => state.value?.revision, () => state.value?.phase.kind],
     () => (again ??= setTimeout(readAgain, AGAIN_MS)),
   );
-  // A known revision says nothing about another history, or about other fields.
-  watch([() => state.value?.relisted?.at, fields], () => {
+  /** A known revision says nothing about another history, other fields or another schema. */
+  function readAnew(): void {
     revisions = new Map();
     readAgain();
-  });
+  }
+  watch([() => state.value?.relisted?.at, fields], readAnew);
+  onBindingsChange(() => connection, readAnew);
   onScopeDispose(() => {
     clearTimeout(again);
     clearTimeout(reading);

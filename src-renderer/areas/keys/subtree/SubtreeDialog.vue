@@ -2,6 +2,7 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { endingOf } from '@shared/delimiters';
+import { useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../rpc/attempt';
@@ -31,6 +32,7 @@ const { base, text, review, notice, isEdited, restart, startReview, save } = use
 );
 const { busy, error, attempt } = useAttempt(announceFailure);
 if (!isEdited.value) void attempt(restart);
+watch(useTemplateRef<{ readonly focus: () => void }>('editor'), (editor) => editor?.focus());
 
 async function goOn(event: MouseEvent): Promise<void> {
   const reviewed = review.value;
@@ -60,7 +62,7 @@ async function goOn(event: MouseEvent): Promise<void> {
             :before-label="t('subtree.stored')"
             :after-label="t('subtree.edited')"
           />
-          <UiCodeEditor v-else v-model="text" language="yaml" autofocus :label="t('subtree.editor')" />
+          <UiCodeEditor v-else ref="editor" v-model="text" language="yaml" :label="t('subtree.editor')" />
         </div>
         <p role="status" class="text-sm text-ink-muted">
           {{ review ? t('subtree.counts', review.counts) : t('subtree.hint') }}
@@ -75,7 +77,7 @@ async function goOn(event: MouseEvent): Promise<void> {
       <UiButton v-else-if="isEdited" class="mr-auto" @click="attempt(restart)">{{
         t('subtree.discard')
       }}</UiButton>
-      <WriteCancel :sent="busy && review !== null" @leave="open = false" />
+      <WriteCancel :sent="busy && review !== null" :ended="!busy" @leave="open = false" />
       <UiButton
         v-if="base"
         :variant="review?.counts.deleted ? 'danger' : 'primary'"

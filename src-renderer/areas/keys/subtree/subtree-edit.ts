@@ -14,7 +14,8 @@ function subtreeOf(all: readonly KeyValue[], prefix: Uint8Array, delimiter: stri
   const [keys, texts] = [new Map<string, KeyValue>(), new Map<string, string>()];
   for (const each of all) {
     const [path, value] = [textIn(each.key.subarray(prefix.length)), textIn(each.value)];
-    if (path === null || value === null) return null;
+    // A Kubernetes object has a confirmation of its own before it is saved.
+    if (path === null || value === null || /^k8s[\0:]|"apiVersion"/.test(value)) return null;
     keys.set(path, each);
     texts.set(path, value);
   }

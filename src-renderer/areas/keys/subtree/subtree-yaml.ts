@@ -1,4 +1,4 @@
-import { isMap, isNode, isScalar, isSeq, parseDocument, stringify } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, parseDocument, Scalar, stringify } from 'yaml';
 
 /** The values of a folder, by their keys without its prefix. */
 export type Texts = ReadonlyMap<string, string>;
@@ -12,6 +12,9 @@ export interface YamlMistake {
 
 /** Deeper segments stay in one name. */
 const MAX_DEPTH = 32;
+
+/** An empty text is valid without quotes, but looks like a mistake. */
+const scalarOf = (text = '') => text || Object.assign(new Scalar(''), { type: Scalar.QUOTE_DOUBLE });
 
 function nested(texts: Texts, delimiter: string, depth: number): unknown {
   const children = new Map<string, string | Map<string, string>>();
@@ -34,12 +37,12 @@ function nested(texts: Texts, delimiter: string, depth: number): unknown {
   const names = [...children.keys()].sort();
   const at = (name: string) => {
     const child = children.get(name);
-    return child instanceof Map ? nested(child, delimiter, depth + 1) : child;
+    return child instanceof Map ? nested(child, delimiter, depth + 1) : scalarOf(child);
   };
   const indices = names.map((_, index) => String(index));
   return indices.every((index) => children.has(index))
     ? indices.map(at)
-    : new Map(names.map((name) => [name, at(name)]));
+    : new Map(names.map((name) => [scalarOf(name), at(name)]));
 }
 
 /** The keys as nested YAML. A folder whose names are 0, 1, 2 and so on is a list. */

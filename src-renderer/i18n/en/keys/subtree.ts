@@ -8,7 +8,7 @@ export default {
   hint: 'Each scalar is the text of one key. The items of a list are numbered from 0.',
   unfit: {
     large: 'This folder has more than {keys} keys or {size}. Choose a smaller one.',
-    binary: 'A key or a value in this folder is not text. Edit its keys one by one.',
+    binary: 'This folder holds binary data or Kubernetes objects. Edit its keys one by one.',
   },
   mistake: {
     syntax: 'Line {line}: {detail}',
