@@ -49,3 +49,7 @@ it.runIf(process.platform === 'linux')('a device that is really full is told as 
     await full.close();
   }
 });
+
+it('a NUL in a path is the fault of that path, not a bug', async () => {
+  await expect(onDisk('a\0b', 'create', () => open('a\0b'))).rejects.toMatchObject({ code: 'FILE_UNUSABLE' });
+});

@@ -14,6 +14,9 @@ const TOO_MANY: ReadonlySet<string> = new Set(['EMFILE', 'ENFILE']);
  */
 export function fileFailure(error: unknown, path: string, action: FileAction): unknown {
   const code = systemErrorCode(error);
+  // Node refuses a NUL in a path before the system sees it.
+  if (code === 'ERR_INVALID_ARG_VALUE' && path.includes('\0'))
+    return new Failure('FILE_UNUSABLE', { path, code: 'EINVAL', detail: 'NUL' }, { cause: error });
   // Node's own errors and those of its libraries have an underscore: ERR_INVALID_ARG_VALUE, Z_DATA_ERROR.
   if (code === null || error instanceof Failure || !/^E[A-Z0-9]+$/.test(code)) return error;
   const options = { cause: error };
