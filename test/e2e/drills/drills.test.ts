@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type App, launch } from '../../support/app/app';
-import { DesktopApp } from '../../support/app/desktop-app';
+import { downloadTo } from '../../support/app/downloads';
 import { TestHome } from '../../support/app/home';
 import { untilNext } from '../../support/drill-screens';
 import { button } from '../../support/screens';
@@ -61,14 +61,7 @@ it('it is presented by keys, goes back without undoing, and outlives a reload', 
 it('its report is saved as a file, and closing it leaves no cluster', async () => {
   const { page } = app;
   const file = join(home.folder, 'report.html');
-  if (app instanceof DesktopApp) {
-    // In place of the system's dialog.
-    await app.electron.evaluate(
-      ({ session }, path) =>
-        void session.defaultSession.once('will-download', (_, item) => item.setSavePath(path)),
-      file,
-    );
-  } else page.once('download', (download) => void download.saveAs(file));
+  await downloadTo(app, file);
   await button(page, 'HTML with timeline').click();
   await until('the report is saved', () => /<h1>Mine<.*<svg .*<\/html>/.test(readFileSync(file, 'utf8')));
   await button(page, 'Close and delete its cluster').click();

@@ -323,7 +323,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       const now = draft.value;
       const changed = now && inMode(now, next);
       if (changed && changed !== now) keys.keepDraft(connection, key, changed);
-      else if (!now) chosenMode.value = next;
+      if (!now || changed !== now) chosenMode.value = next;
     },
     type(text) {
       const from = current.value && view.now.value;
@@ -334,7 +334,6 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       keep(next);
     },
     discard() {
-      chosenMode.value = draft.value?.mode ?? null;
       saveError.value = misfit.value = null;
       keys.discardDraft(connection, key);
     },

@@ -27,6 +27,12 @@ export function useValueView(
 
   /** The mode the user chose for this key; null means the one that suits the value. */
   const chosenMode = ref<ValueMode | null>(null);
+  watch(
+    () => now.value?.steps.join(),
+    () => {
+      if (route.value === AUTOMATIC) chosenMode.value = null;
+    },
+  );
   const mode = computed(
     () => draft()?.mode ?? now.value?.language ?? chosenMode.value ?? autoMode(content.value, stored()?.key),
   );

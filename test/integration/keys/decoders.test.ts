@@ -1,0 +1,52 @@
+import { createCipheriv } from 'node:crypto';
+import { formatName, MAX_DECODED } from '@shared/contract/values';
+import { expect, it, onTestFinished } from 'vitest';
+import { fieldKeys } from '../../../src-main/keys/sample/field';
+import { samples } from '../../../src-main/values/decoding/samples.fixture';
+import { stepBy } from '../../../src-main/values/decoding/steps';
+import { textOf } from '../../../src-main/values/format/preview';
+
+const INPUTS = 1_000_000;
+
+/** The same random bytes in every run. */
+const stream = createCipheriv('aes-128-ctr', Buffer.alloc(16), Buffer.alloc(16));
+const random = (length: number) => stream.update(Buffer.alloc(length));
+
+const binary = fieldKeys.map(({ value }) => Buffer.from(value)).filter((value) => textOf(value) === null);
+const seeds = [...Object.values(samples), ...binary.filter(({ length }) => length < 200)];
+
+/** Random bytes, or a sample with a byte changed, cut off, with a part repeated, or with a random end. */
+function nextInput(): Buffer {
+  const [how = 0, which = 0, where = 0, what = 0] = random(4);
+  const seed = seeds[which % seeds.length] ?? Buffer.alloc(1);
+  const at = where % seed.length;
+  const ends = [
+    () => Buffer.concat([Buffer.of(what), seed.subarray(at + 1)]),
+    () => Buffer.alloc(0),
+    () => seed.subarray(what % seed.length),
+    () => random(what % 32),
+  ];
+  const end = ends[how % (2 * ends.length)];
+  return end ? Buffer.concat([seed.subarray(0, at), end()]) : random(what % 64);
+}
+
+it('the decoders end within their cap on a million random and mutated inputs', { timeout: 600_000 }, () => {
+  const { stackTraceLimit } = Error;
+  onTestFinished(() => void (Error.stackTraceLimit = stackTraceLimit));
+  // As in their thread.
+  Error.stackTraceLimit = 0;
+  const reached = new Set<string>();
+  let largest = 0;
+  for (let count = 0; count < INPUTS; count++) {
+    const input = nextInput();
+    for (const name of formatName.options) {
+      const step = stepBy(name, input, { message: null });
+      if (!('to' in step)) continue;
+      reached.add(name);
+      largest = Math.max(largest, step.to.length);
+    }
+  }
+  expect(largest).toBeLessThanOrEqual(MAX_DECODED);
+  // No schema is bound here.
+  expect(formatName.options.filter((name) => !reached.has(name))).toEqual(['message']);
+});
