@@ -16,6 +16,8 @@ import {
 export interface Finder {
   /** Every match contains it, so whole chunks of keys can be passed over; null when no such bytes are known. */
   readonly needle: Needle | null;
+  /** The user's regular expression, if it is one. */
+  readonly regex?: RegExp;
   /** The first match in a key or a value. For a regular expression, it may never return. */
   find(bytes: Uint8Array): Found | null;
 }
@@ -81,6 +83,7 @@ function compiled(source: string, flags: string): RegExp {
 function regexFinder(regex: RegExp): Finder {
   return {
     needle: null,
+    regex,
     find(bytes) {
       const encoding = isUtf8(bytes) ? 'utf8' : 'latin1';
       const found = regex.exec(bufferOn(bytes).toString(encoding));

@@ -1,4 +1,5 @@
 import type { SearchPattern } from '@shared/contract/search';
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { sift } from './sift';
 
@@ -33,6 +34,34 @@ it.each(['substring', 'prefix', 'glob', 'regex'] as const)('finds bytes that are
   expect(snippetOf(Buffer.of(0xff, 0), '\\xff\\x00', mode)).toBeDefined();
   expect(snippetOf(Buffer.of(0xfe, 0), '\\xff\\x00', mode)).toBeUndefined();
 });
+
+it.each(['substring', 'regex'] as const)(
+  'finds a long %s of ASCII in any case, as a plain scan does',
+  (mode) => {
+    const texts = (minLength: number) =>
+      fc.string({ unit: fc.constantFrom('a', 'A', 'b', '@', '`'), minLength });
+    const property = fc.property(texts(0), texts(7), texts(0), (before, text, after) => {
+      const keys = [
+        before + text.toUpperCase() + after,
+        before + text.slice(1),
+        text.slice(0, -1),
+        text.replace('@', '`'),
+        text,
+      ];
+      const ends = keys.map((_, at) => keys.slice(0, at + 1).join('').length);
+      const found = sift({
+        pattern: { text, mode, matchCase: false },
+        of: 'keys',
+        bytes: Buffer.from(keys.join('')),
+        ends,
+      });
+      expect(found?.map(({ at }) => keys[at])).toEqual(
+        keys.filter((key) => key.toLowerCase().includes(text.toLowerCase())),
+      );
+    });
+    fc.assert(property);
+  },
+);
 
 it('ends for a glob that would take a backtracking matcher for ever', () => {
   expect(snippetOf('a'.repeat(10_000), `${'*a'.repeat(40)}*b`, 'glob')).toBeUndefined();

@@ -1,3 +1,4 @@
+import { isAscii } from 'node:buffer';
 import { createContext, Script } from 'node:vm';
 import type { SearchPattern, Snippet } from '@shared/contract/search';
 import { maskSecrets } from '@shared/values/secrets';
@@ -32,10 +33,13 @@ export function itemOf({ bytes, ends }: Pick<Batch, 'bytes' | 'ends'>, at: numbe
 /** The matches of a batch; null when a regular expression ran out of time. It blocks for that long, so it runs in a thread. */
 export function sift(batch: Batch): Sifted[] | null {
   const finder = finderOf(batch.pattern);
-  const limited = batch.pattern.mode === 'regex' ? inTime : <T>(work: () => T) => work();
+  const limited = finder.regex ? inTime : <T>(work: () => T) => work();
+  // Making a string of each key costs more than matching it.
+  const text = finder.regex && isAscii(batch.bytes) ? bufferOn(batch.bytes).toString('latin1') : null;
   const matches = limited(() => {
     const all: Sifted[] = [];
     for (let at = 0; at < batch.ends.length; at++) {
+      if (text && !finder.regex?.test(text.slice(batch.ends[at - 1] ?? 0, batch.ends[at]))) continue;
       const found = finder.find(itemOf(batch, at));
       if (found) all.push({ at, found, snippet: null });
     }

@@ -99,7 +99,12 @@ defineExpose({
         :label="t(`search.bounds.${name}`)"
         :error="mistakes.get(name)"
       >
-        <UiNumberInput v-bind="field" v-model="form[name]" :min="0" />
+        <UiNumberInput
+          v-bind="field"
+          v-model="form[name]"
+          :min="0"
+          :suffix="name === 'minutes' ? t('search.minutes') : undefined"
+        />
       </UiField>
       <UiField v-slot="{ id }" :label="t('search.lease')">
         <UiSelect v-bind="leases" :id="id" :label="t('search.lease')" />

@@ -12,7 +12,7 @@ export default {
   mode: 'How to match',
   modes: { substring: 'Contains', prefix: 'Starts with', glob: 'Glob', regex: 'Regex' },
   examples: {
-    substring: 'Any part',
+    substring: 'Text to find',
     prefix: 'The beginning',
     glob: '/services/*/node-?',
     regex: 'node-\\d+',
@@ -36,8 +36,9 @@ export default {
     maxSize: 'Bytes up to',
     minRevision: 'Mod revision from',
     maxRevision: 'Mod revision up to',
-    minutes: 'Changed in last minutes',
+    minutes: 'Changed in the last',
   },
+  minutes: 'min',
   intro:
     'Key names are searched in memory. Values and filters read everything under the prefix from the cluster. Compressed and encoded values are decoded first.',
   none: 'Nothing matches. Try a shorter text, a shorter prefix or fewer filters.',
