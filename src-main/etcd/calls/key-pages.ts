@@ -62,6 +62,17 @@ export async function* keyPages(
   for await (const page of paged(client, rest, { limit, most: pageKeys }, signal)) yield take(page);
 }
 
+/** The first part of a stream, for which etcd counts nothing. No keys before etcd 3.7. */
+export async function firstKeys(
+  client: EtcdClient,
+  range: KeyRange,
+  signal: AbortSignal,
+): Promise<Uint8Array[]> {
+  for await (const page of streamed(client, { ...range, revision: 0n, count: FIRST_PAGE }, signal))
+    return [...page.keys((error) => unreadable(error, client))];
+  return [];
+}
+
 /** What a listing still has to read; it shrinks with each page. At one revision the count is fixed. */
 interface Rest extends KeyRange {
   revision: bigint;

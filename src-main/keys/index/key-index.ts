@@ -10,6 +10,9 @@ const LISTED_KEYS = CHUNK_KEYS - 16;
  */
 export class KeyIndex {
   readonly #chunks: Chunk[] = [];
+  /** Of each chunk, side by side: going through these is many times faster than visiting the chunks. */
+  readonly #stamps: number[] = [];
+  readonly #counts: number[] = [];
   #size = 0;
   #version = 0;
   /** The ordinal of each chunk's first key; valid up to and including chunk `#summed`. */
@@ -31,6 +34,11 @@ export class KeyIndex {
    */
   get chunks(): readonly Chunk[] {
     return this.#chunks;
+  }
+
+  /** The stamp of each chunk. */
+  get stamps(): readonly number[] {
+    return this.#stamps;
   }
 
   /** Bytes held in memory, without the chunk objects (about 200 bytes for 256 keys). */
@@ -61,7 +69,7 @@ export class KeyIndex {
   /** Ordinal of the first key of a chunk. */
   startOf(place: number): number {
     for (let at = this.#summed; at < place; at++)
-      this.#starts[at + 1] = (this.#starts[at] ?? 0) + (this.#chunks[at]?.count ?? 0);
+      this.#starts[at + 1] = (this.#starts[at] ?? 0) + (this.#counts[at] ?? 0);
     this.#summed = Math.max(this.#summed, place);
     return this.#starts[place] ?? 0;
   }
@@ -123,7 +131,7 @@ export class KeyIndex {
     if (!chunk || !next || chunk.count + next.count > CHUNK_KEYS / 2 || chunk.isFullFor(next.size))
       return false;
     chunk.append(next);
-    this.#chunks.splice(place + 1, 1);
+    this.#remove(place + 1);
     this.#changed(place, chunk);
     return true;
   }
@@ -155,6 +163,7 @@ export class KeyIndex {
 
   #add(place: number, chunk: Chunk): void {
     this.#chunks.splice(place, 0, chunk);
+    for (const list of [this.#stamps, this.#counts]) list.splice(place, 0, 0);
     if (this.#chunks.length + 1 >= this.#starts.length) {
       const grown = new Uint32Array(this.#starts.length * 2);
       grown.set(this.#starts);
@@ -164,15 +173,17 @@ export class KeyIndex {
   }
 
   #remove(place: number): void {
-    this.#chunks.splice(place, 1);
+    for (const list of [this.#chunks, this.#stamps, this.#counts]) list.splice(place, 1);
     this.#summed = Math.min(this.#summed, place);
   }
 
   /** The keys of the chunk at `place` changed. If its last one did, the next chunk has another key before its first. */
   #changed(place: number, chunk: Chunk, edit?: ChunkEdit): void {
-    chunk.restamp(++this.#version, edit);
+    this.#counts[place] = chunk.count;
+    chunk.restamp((this.#stamps[place] = ++this.#version), edit);
     const next = this.#chunks[place + 1];
-    if (next && (!edit || edit.at >= chunk.count - 1)) next.restamp(++this.#version);
+    if (next && (!edit || edit.at >= chunk.count - 1))
+      next.restamp((this.#stamps[place + 1] = ++this.#version));
     this.#summed = Math.min(this.#summed, place);
   }
 }

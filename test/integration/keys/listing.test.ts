@@ -3,7 +3,7 @@ import type { KeyRange } from '@shared/contract/keys';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { keyPages } from '../../../src-main/etcd/calls/key-pages';
-import { compact, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
+import { compact, deleteRange, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { Failure } from '../../../src-main/base/failure';
 import { Keyspace } from '../../../src-main/keys/keyspace';
@@ -69,6 +69,21 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     },
   );
 
+  if (hasStream)
+    it('shows some keys while the first page takes long, and corrects them', async () => {
+      await put(client, { key: bytes('!gone') });
+      const source = etcdSource(client, silentLog);
+      const pages: KeySource['pages'] = async function* (...asked) {
+        await until('the first keys are shown', () => keyspace.keys.index.has(bytes('!gone')));
+        await deleteRange(client, { key: bytes('!gone') });
+        yield* source.pages(...asked);
+      };
+      const keyspace = new Keyspace({ ...source, pages }, silentLog);
+      onTestFinished(() => keyspace.dispose());
+      await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
+      expect(keyspace.keys.index.size).toBe(names.length);
+    });
+
   it('starts again by itself when its revision is compacted, and shows no failure', async () => {
     const source = etcdSource(client, silentLog);
     const revisions = new Set<bigint>();
@@ -86,10 +101,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     onTestFinished(() => keyspace.dispose());
     const phases = new Set<string>();
     keyspace.status.onChange(() => phases.add(keyspace.status.value.phase.kind));
-    await until(
-      () => 'the keys are live',
-      () => phases.has('live'),
-    );
+    await until('the keys are live', () => phases.has('live'));
     expect([revisions.size, keyspace.keys.index.size, phases.has('failed')]).toEqual([
       2,
       names.length + 1,

@@ -3,7 +3,7 @@ import type { KeyIndex } from '../../index/key-index';
 import type { Segments } from '../../index/segments';
 import { Cut } from './cut';
 import { type Forks, Part } from './part';
-import { countWhile, sums } from './sums';
+import { countWhile, RunningSums, sums } from './sums';
 
 /** Chunks between two checks of the clock. */
 const LOOK_EVERY = 8;
@@ -19,13 +19,14 @@ const FOLLOWED_KEYS = 20_000;
 export class Outline {
   readonly #known = new WeakMap<Chunk, Part>();
   readonly #parts: Part[] = [];
+  readonly #stamps: number[] = [];
   readonly #cut: Cut;
   #keys = 0;
   /** The version of the index that it covers completely. */
   #version = -1;
   /** Rows before each chunk, and for each level the children before each chunk. Filled on demand. */
   #rowsBefore: number[] | null = null;
-  #childrenBefore: number[][] = [];
+  readonly #childrenBefore = new Map<number, RunningSums>();
 
   /** `joinsChains`: whether a folder that holds nothing but one folder shares its row with it. */
   constructor(
@@ -51,24 +52,22 @@ export class Outline {
    * covers all. Reads only the chunks that changed.
    */
   advance(deadline: number): boolean {
-    const { chunks, version, size } = this.index;
+    const { stamps, version, size } = this.index;
     if (this.#version === version) return true;
     const parts = this.#parts;
     // A complete outline stays complete when chunks split, or its last rows would come and go.
     const isFollowing = this.#version >= 0 && size - this.#keys < FOLLOWED_KEYS;
-    const covered = isFollowing ? chunks.length : parts.length;
+    const covered = isFollowing ? stamps.length : parts.length;
     let place = 0;
-    for (const chunk of chunks) {
+    for (; place < stamps.length; place++) {
       if (place >= covered && place % LOOK_EVERY === 0 && performance.now() > deadline) break;
-      if (parts[place]?.stamp !== chunk.stamp) parts[place] = this.#partOf(chunk, chunks[place - 1]);
-      place++;
+      if (this.#stamps[place] !== stamps[place]) this.#renew(place);
     }
-    parts.length = place;
-    const isDone = place === chunks.length;
+    parts.length = this.#stamps.length = place;
+    const isDone = place === stamps.length;
     this.#keys = isDone ? size : this.index.startOf(place);
     this.#version = isDone ? version : -1;
     this.#rowsBefore = null;
-    this.#childrenBefore = [];
     return isDone;
   }
 
@@ -90,16 +89,16 @@ export class Outline {
   /** Keys before that one that begin a child of a folder at that level. */
   childrenBefore(level: number, ordinal: number): number {
     const { part, place, at } = this.#find(ordinal);
-    return (this.#childrenByChunk(level)[place] ?? 0) + (part?.children(level, at) ?? 0);
+    return this.#childrenByChunk(level).before(place) + (part?.children(level, at) ?? 0);
   }
 
   /** The key that begins the `nth` such child, from 0. */
   childAt(level: number, nth: number): number {
-    const before = this.#childrenByChunk(level);
-    const place = countWhile(before.length, (at) => (before[at] ?? 0) <= nth) - 1;
+    const children = this.#childrenByChunk(level);
+    const place = countWhile(this.#parts.length, (at) => children.before(at + 1) <= nth);
     const part = this.#parts[place];
     if (!part) return this.#keys;
-    let rest = nth - (before[place] ?? 0);
+    let rest = nth - children.before(place);
     let at = 0;
     while (part.shared(at) > level || rest-- > 0) at++;
     return this.index.startOf(place) + at;
@@ -139,8 +138,12 @@ export class Outline {
     return { part, place, at: part ? ordinal - this.index.startOf(place) : 0 };
   }
 
-  #childrenByChunk(level: number): number[] {
-    return (this.#childrenBefore[level] ??= sums(this.#parts, (part) => part.children(level, part.count)));
+  #childrenByChunk(level: number): RunningSums {
+    const known = this.#childrenBefore.get(level);
+    if (known) return known;
+    const children = new RunningSums((place) => this.#parts[place]?.children(level) ?? 0);
+    this.#childrenBefore.set(level, children);
+    return children;
   }
 
   /** Goes backwards, since later keys decide whether a folder has a second child. */
@@ -154,6 +157,16 @@ export class Outline {
       this.joinsChains ? 0 : null,
     );
     return (this.#rowsBefore = sums(this.#parts, (part) => part.rowCount));
+  }
+
+  /** The chunk at that place has changed, or is another one. */
+  #renew(place: number): void {
+    const { chunks } = this.index;
+    const chunk = chunks[place];
+    if (!chunk) return;
+    this.#parts[place] = this.#partOf(chunk, chunks[place - 1]);
+    this.#stamps[place] = chunk.stamp;
+    for (const children of this.#childrenBefore.values()) children.changed(place);
   }
 
   #partOf(chunk: Chunk, before: Chunk | undefined): Part {

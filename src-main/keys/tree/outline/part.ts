@@ -86,7 +86,7 @@ export class Part {
   }
 
   /** How many keys before `to` begin a child of a folder at that level. */
-  children(level: number, to: number): number {
+  children(level: number, to = this.count): number {
     if (level < this.#leastShared) return 0;
     return to === this.count ? (this.#children[level] ??= this.#count(level, to)) : this.#count(level, to);
   }
