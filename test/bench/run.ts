@@ -42,7 +42,6 @@ const SERVED_ONLY: ReadonlySet<string> = new Set([
   'kills',
   'lag',
   'leases',
-  'scroll',
   'watch.local',
   'watch.remote',
   'soak',

@@ -1,10 +1,10 @@
 import { TestHome } from '../../support/app/home';
-import { ServedApp } from '../../support/app/served-app';
+import { launch } from '../../support/app/app';
 import { KeysView } from '../../support/views/keys-view';
 import { framesWhile, framesWhileScrolling } from '../frames';
 import { pause } from '../load';
 import { print } from '../measure';
-import { connectRemotely } from '../watch/watched';
+import { ConnectionView } from '../../support/views/connection-view';
 import { KEYS, withFilled } from './filled';
 import { WITHIN_MS } from './opened';
 import { otherClient } from './other-client';
@@ -19,12 +19,13 @@ export function scroll(): Promise<void> {
   return withFilled(KEYS, async (filled) => {
     const { cluster, parts } = filled;
     const home = parts.add(await TestHome.make());
-    const app = await ServedApp.launch(home.env());
-    home.closeAtEnd(app);
-    const { page } = app;
-    const { connection } = await connectRemotely(app.server, cluster, parts);
-    await page.evaluate((id) => (location.hash = `#/keys?remote=${id}`), connection.id);
+    const { page } = await launch(home);
+    const connection = new ConnectionView(page);
+    await connection.openNew();
+    await connection.type({ Name: 'Bench', Endpoints: cluster.endpoints.join() });
+    await connection.saveAndConnect();
     const keys = new KeysView(page);
+    await keys.open();
     await page
       .getByRole('treeitem', { name: KEYS.toLocaleString('en-US') })
       .first()

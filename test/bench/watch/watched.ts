@@ -8,8 +8,8 @@ import { TXN_EVENTS } from './stream';
 
 export const everything: EventFilter = { search: new Uint8Array(0), within: 'any', changes: [...keyChanges] };
 
-/** Saves a remote connection to a cluster in a headless host. */
-export async function connectRemotely(server: Server, { endpoints }: TestCluster, parts: DisposableStore) {
+/** Has a headless host watch all keys of a cluster through a remote connection. */
+export async function watchRemotely(server: Server, { endpoints }: TestCluster, parts: DisposableStore) {
   const socket = pageSocket(await session(server.url));
   parts.defer(() => socket.terminate());
   const engine = await clientOver(socket);
@@ -24,12 +24,7 @@ export async function connectRemotely(server: Server, { endpoints }: TestCluster
     roundTripMs: 2000,
   } as const;
   const { id } = await engine.connections.save({ id: null, draft });
-  return { engine, connection: { kind: 'remote', id } as const };
-}
-
-/** Has a headless host watch all keys of a cluster through a remote connection. */
-export async function watchRemotely(server: Server, cluster: TestCluster, parts: DisposableStore) {
-  const { engine, connection } = await connectRemotely(server, cluster, parts);
+  const connection = { kind: 'remote', id } as const;
   const { watch } = await engine.watch.start({ connection, range: { kind: 'all' }, from: null });
   async function info(): Promise<WatchInfo> {
     for await (const { watches } of await engine.watch.state({ connection }))

@@ -1,0 +1,81 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { launch } from '../../support/app/app';
+import { TestHome } from '../../support/app/home';
+import { Keyboard } from '../../support/app/keyboard';
+import { startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { putAll } from '../../support/etcd/put-all';
+import { ConnectionView } from '../../support/views/connection-view';
+import { KeysView } from '../../support/views/keys-view';
+
+const NAMES = ['a/b/c/10/Shard', 'a/b/c/9/Shard', 'own/', 'own/in/key', 'shop||cart:ada'];
+
+let home: TestHome;
+let cluster: TestCluster;
+let page: Page;
+let keys: KeysView;
+let keyboard: Keyboard;
+
+beforeAll(async () => {
+  home = await TestHome.make();
+  [{ page }, cluster] = await Promise.all([launch(home), startCluster({ size: 1 })]);
+  await putAll(
+    cluster.endpoints.join(),
+    NAMES.map((name) => [name, 'v']),
+  );
+  [keys, keyboard] = [new KeysView(page), new Keyboard(page)];
+  const connection = new ConnectionView(page);
+  await connection.openNew();
+  await connection.type({ Name: 'other', Endpoints: cluster.endpoints.join() });
+  await connection.saveAndConnect();
+  await keys.open();
+});
+afterAll(() => Promise.all([home.dispose(), cluster.dispose()]));
+
+const menu = () => page.getByRole('button', { name: /^Folder delimiter/ });
+const entry = (name: string) => page.getByRole('menuitemcheckbox', { name });
+const soon = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 });
+/** What each row shows on hover. */
+const paths = () =>
+  page.getByRole('treeitem').evaluateAll((rows) => rows.map((row) => row.getAttribute('title')));
+const chosen = () => page.getByRole('treeitem', { selected: true }).getAttribute('title');
+
+async function chooseByKeys(name: string): Promise<void> {
+  await keyboard.activate(menu());
+  await keyboard.downTo(entry(name));
+  await keyboard.press('Enter');
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+}
+
+it('joins chains of folders, but none that has a value, and the arrows walk through them', async () => {
+  await soon(paths).toEqual(['a/', 'own/', 'shop||cart:ada']);
+  await chooseByKeys('Join chains of folders');
+  await soon(paths).toEqual(['a/b/c/', 'own/', 'shop||cart:ada']);
+  await keyboard.tabTo(page.getByRole('tree'));
+  await keyboard.press('Home', 'ArrowRight');
+  await soon(paths).toEqual(['a/b/c/', 'a/b/c/9/', 'a/b/c/10/', 'own/', 'shop||cart:ada']);
+  await keyboard.press('ArrowDown', 'ArrowDown');
+  await soon(chosen).toBe('a/b/c/10/');
+  await keyboard.press('ArrowLeft');
+  await soon(chosen).toBe('a/b/c/');
+});
+
+it("shows etcd's own order when asked to, and the folder of keys that have one name", async () => {
+  await menu().click();
+  await entry('Sort list indices by number').click();
+  await soon(paths).toEqual(['a/b/c/', 'a/b/c/10/', 'a/b/c/9/', 'own/', 'shop||cart:ada']);
+  await keys.row('a/b/c/9/, folder, 1 key').click();
+  await keys.row('a/b/c/9/Shard').getByText('in 9').waitFor();
+});
+
+it('splits at several delimiters, refuses one that contains another, and remembers them', async () => {
+  await chooseByKeys('Another, or several…');
+  const field = page.getByRole('textbox', { name: 'Delimiters' });
+  await keyboard.fill(field, '/ || |');
+  await keyboard.press('Enter');
+  await page.getByText('|| contains |, so it would never be found.').waitFor();
+  await keyboard.press('Backspace', ':', 'Enter');
+  await soon(paths).toContain('shop||cart:');
+  await page.reload();
+  await soon(paths).toContain('shop||cart:');
+});
