@@ -257,3 +257,22 @@ it('rows that cannot be read leave the length, and are asked for once', async ()
   await flushPromises();
   expect([asked, before <= 3]).toEqual([before, true]);
 });
+
+it.each([30, -30])(
+  'rows are there before scrolling by %i reaches them, also while the list changes',
+  async (step) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { list, streams } = open();
+    await vi.advanceTimersByTimeAsync(0);
+    streams[0]?.signal(10_000);
+    const blank: number[] = [];
+    for (let frame = 0; frame < 40; frame++) {
+      const rows = Array.from({ length: 40 }, (_, at) => list.row(5000 + frame * step + at));
+      if (rows.includes(undefined)) blank.push(frame);
+      if (frame > 20) streams[0]?.signal(10_000 + frame);
+      await vi.advanceTimersByTimeAsync(16);
+    }
+    expect(blank).toEqual([0]);
+  },
+);

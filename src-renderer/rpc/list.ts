@@ -1,6 +1,7 @@
 import { type ListSignal, MAX_ROWS } from '@shared/contract/base/procedures';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { computed, onScopeDispose, type Ref, shallowRef, watch } from 'vue';
+import { Heading, type Range } from './heading';
 import { useLiveOf } from './live';
 
 /** A list area of the contract, as the client sees it. */
@@ -45,11 +46,6 @@ const OVERLAP = 100;
 /** The rows around the shown ones are fetched when the list has not changed for so long; a flooded log changes every 500. Milliseconds. */
 const QUIET_MS = 750;
 
-interface Range {
-  readonly from: number;
-  readonly to: number;
-}
-
 /** The list as the window shows it: one version of it, and the loaded rows. */
 interface Shown<R> extends ListSignal {
   /** Rows are numbered from the first row ever, so that a growing `dropped` does not shift them. */
@@ -74,6 +70,7 @@ export function useList<Q, R>(
   const shown = shallowRef<Shown<R> | null>(null);
   const abort = new AbortController();
   let asked: Range = { from: 0, to: 0 };
+  const heading = new Heading();
   let scheduled = false;
   let fetching = false;
   let quiet: ReturnType<typeof setTimeout> | undefined;
@@ -83,10 +80,12 @@ export function useList<Q, R>(
       asked = { from: Math.min(asked.from, index), to: Math.max(asked.to, index + 1) };
       return;
     }
+    const before = asked;
     asked = { from: index, to: index + 1 };
     scheduled = true;
     queueMicrotask(() => {
       scheduled = false;
+      if (!follows()) heading.note(before, asked);
       void fetch(MARGIN);
     });
   }
@@ -99,14 +98,17 @@ export function useList<Q, R>(
     const [signal, wanted, before] = [live.state.value, asked, shown.value];
     if (fetching || !signal || abort.signal.aborted) return;
     const range = moved(wanted, before, latest(signal, before), follows());
-    if (before && holds(before, latest(signal, before), around(range, needed))) {
+    if (before && holds(before, latest(signal, before), heading.needed(range) ?? around(range, needed))) {
       show(signal, before);
       return;
     }
     fetching = true;
     try {
       const { view } = signal;
-      const answer = await area.rows({ view, ...around(range, margin) }, { signal: abort.signal });
+      const answer = await area.rows(
+        { view, ...(heading.wanted(range) ?? around(range, margin)) },
+        { signal: abort.signal },
+      );
       const first = answer.from + answer.dropped;
       if (live.state.value?.view === view) show(signal, { ...answer, view, first });
       if (asked === wanted) asked = range;

@@ -35,32 +35,33 @@ export async function framesWhile(page: Page, run: () => Promise<unknown>): Prom
 
 /**
  * Drags through the list with that role, from top to end and back, a screen a frame, until `meanwhile` is done;
- * measures frames as `framesWhile` does.
+ * measures frames as `framesWhile` does, and the share of them in which a row was still loading.
  */
 export async function framesWhileScrolling(
   page: Page,
   role: string,
   meanwhile: () => Promise<unknown>,
-): Promise<Frames> {
+): Promise<Frames & { readonly blank: number }> {
   const scrolling = page.locator(`[role="${role}"]`).evaluate(
     (list) =>
-      new Promise<void>((resolved) => {
+      new Promise<number>((resolved) => {
         // Read once: reading them in each frame would force a second layout.
         const [screen, end] = [list.clientHeight, list.scrollHeight - list.clientHeight];
-        let [top, down, ended] = [0, 1, false];
+        let [top, down, ended, frames, blank] = [0, 1, false, 0, 0];
         document.addEventListener('bench-end', () => (ended = true), { once: true });
         const frame = () => {
+          frames++;
+          if (list.querySelector('[aria-busy]')) blank++;
           if (top >= end) down = -1;
           else if (top <= 0) down = 1;
           top += down * screen;
           list.scrollTop = top;
-          if (ended) resolved();
+          if (ended) resolved(blank / frames);
           else requestAnimationFrame(frame);
         };
         requestAnimationFrame(frame);
       }),
   );
   const frames = await framesWhile(page, meanwhile);
-  await scrolling;
-  return frames;
+  return { ...frames, blank: await scrolling };
 }

@@ -8,6 +8,7 @@ import { drillScreens } from '../support/drill-screens';
 import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { contentsScreens } from '../support/keys/contents-screens';
+import { groupingScreens } from '../support/keys/grouping-screens';
 import { largeClusterScreens } from '../support/large-cluster-screens';
 import { patternScreens } from '../support/patterns/screens';
 import { screens } from '../support/screens';
@@ -83,17 +84,21 @@ describe('a user of assistive technology', () => {
     )(...args);
 
   // Each screen is reached from the one before.
-  it.each([...screens, ...patternScreens, ...contentsScreens, ...drillScreens, ...largeClusterScreens])(
-    'can use the screen "$name", in light and dark',
-    async ({ show }) => {
-      const { page } = app;
-      await show({ page, etcdctl });
-      for (const theme of ['light', 'dark'] as const) {
-        await showTheme(page, theme);
-        expect(await lastingViolations(page), theme).toEqual([]);
-      }
-    },
-  );
+  it.each([
+    ...screens,
+    ...patternScreens,
+    ...contentsScreens,
+    ...groupingScreens,
+    ...drillScreens,
+    ...largeClusterScreens,
+  ])('can use the screen "$name", in light and dark', async ({ show }) => {
+    const { page } = app;
+    await show({ page, etcdctl });
+    for (const theme of ['light', 'dark'] as const) {
+      await showTheme(page, theme);
+      expect(await lastingViolations(page), theme).toEqual([]);
+    }
+  });
 
   it('can tell what is selected when the system forces its colours', async () => {
     const { page } = app;

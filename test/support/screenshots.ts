@@ -7,6 +7,7 @@ import { nodesIn } from './app/cluster-record';
 import { etcdctlAt } from './etcd/etcdctl';
 import { drillScreens } from './drill-screens';
 import { contentsScreens } from './keys/contents-screens';
+import { groupingScreens } from './keys/grouping-screens';
 import { largeClusterScreens } from './large-cluster-screens';
 import { patternScreens } from './patterns/screens';
 import { type Screen, screens } from './screens';
@@ -46,7 +47,14 @@ export async function takeScreenshots(folder: string): Promise<void> {
 export async function takeEveryScreen(folder: string): Promise<void> {
   await walk(
     folder,
-    [...screens, ...patternScreens, ...contentsScreens, ...drillScreens, ...largeClusterScreens],
+    [
+      ...screens,
+      ...patternScreens,
+      ...contentsScreens,
+      ...groupingScreens,
+      ...drillScreens,
+      ...largeClusterScreens,
+    ],
     async (page, name) => {
       for (const size of SIZES) {
         await page.setViewportSize(size);

@@ -10,7 +10,9 @@ import {
   rowAfterKey,
   rowsAt,
   scaleOf,
+  slotsAfter,
   type Geometry,
+  type Slots,
 } from './virtual-window';
 
 /**
@@ -105,6 +107,9 @@ const list = computed<Geometry>(() => ({ length, rowHeight, viewport: viewport.v
 const range = computed(() => rowsAt(offset.value, list.value));
 const indexes = computed(() =>
   Array.from({ length: range.value.to - range.value.from }, (_, at) => range.value.from + at),
+);
+const slots = computed<Slots>((before) =>
+  slotsAfter(before, range.value.from + dropped, indexes.value.length),
 );
 /** Top of the first drawn row, in the element's own px. */
 const shift = computed(
@@ -212,7 +217,7 @@ watch([range, () => dropped], ([now, out], [before, outBefore]) => {
   const element = scroller.value;
   if (!element || !(focused instanceof HTMLElement) || !element.contains(focused)) return;
   const row = Number(focused.dataset['index']) + outBefore;
-  const isKept = now.to - now.from === before.to - before.from;
+  const isKept = now.to - now.from === before.to - before.from && !slots.value.hasJumped;
   if (!isKept || row < now.from + out || row >= now.to + out) element.focus({ preventScroll: true });
 });
 watch(follow, (on) => {
@@ -256,9 +261,9 @@ onBeforeUnmount(() => observer?.disconnect());
       :style="{ transform: `translateY(${shift}px)` }"
     >
       <div
-        v-for="index in indexes"
+        v-for="(index, at) in indexes"
         :id="`${id}-${index + dropped}`"
-        :key="(index + dropped) % indexes.length"
+        :key="(slots.first + at) % indexes.length"
         :aria-selected="isSelected(index) && chosen(index)"
         v-bind="place(index)"
         :style="{ height: `${rowHeight}px` }"

@@ -46,6 +46,24 @@ export function rowsAt(offset: number, list: Geometry): { from: number; to: numb
   return { from: Math.max(0, Math.min(from, list.length)), to: Math.max(0, Math.min(to, list.length)) };
 }
 
+/** Which of the elements, which form a ring, draws the first row. */
+export interface Slots {
+  readonly row: number;
+  readonly first: number;
+  readonly hasJumped: boolean;
+}
+
+/**
+ * After a short way each row keeps its element, and the few others move to the other end. After a long way the elements stay
+ * and get other rows: the browser styles and lays out an element that moved as if it were new.
+ */
+export function slotsAfter(before: Slots | undefined, row: number, count: number): Slots {
+  if (!before || count === 0) return { row, first: 0, hasJumped: false };
+  const way = row - before.row;
+  const hasJumped = Math.abs(way) > count / 2;
+  return { row, first: (before.first + count + (hasJumped ? 0 : way)) % count, hasJumped };
+}
+
 /** The offset nearest to `offset` at which row `index` is fully visible. */
 export function offsetShowing(index: number, offset: number, list: Geometry): number {
   const top = index * list.rowHeight;

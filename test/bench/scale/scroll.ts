@@ -34,11 +34,12 @@ export function scroll(): Promise<void> {
     const other = otherClient(filled);
     const still = await framesWhile(page, () => pause(2000));
     for (const rate of [0, 5000, 20_000]) {
-      const { p95, max } = await framesWhileScrolling(page, 'tree', () =>
+      const { p95, max, blank } = await framesWhileScrolling(page, 'tree', () =>
         rate === 0 ? pause(SECONDS * 1000) : other('churn', { count: rate * SECONDS, rate, among: KEYS }),
       );
       print({ name: `scroll.p95.${KEYS}.${rate}`, value: p95, unit: 'ms', floor: still.p95 });
       print({ name: `scroll.max.${KEYS}.${rate}`, value: max, unit: 'ms', floor: still.max });
+      print({ name: `scroll.blank.${KEYS}.${rate}`, value: 100 * blank, unit: '% of frames' });
     }
   });
 }
