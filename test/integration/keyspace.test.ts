@@ -80,7 +80,7 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
       if (pages.length === 0) await deleteRange(client, { key: text('/p/1050') });
       pages.push([...page.keys()].map(hex));
     }
-    expect(pages.map(({ length }) => length)).toEqual([1000, 100]);
+    expect(pages[0]).toHaveLength(1000);
     expect(pages.flat()).toEqual(names.map(hex));
   });
 

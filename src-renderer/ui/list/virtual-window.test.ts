@@ -75,7 +75,7 @@ test('no key leads anywhere in an empty list', () => {
   expect(rowAfterKey('End', null, empty)).toBeNull();
 });
 
-it('rows keep their elements over a short way, and elements keep their places over a long one', () => {
+test('rows keep their elements over a short way, and elements keep their places over a long one', () => {
   const before = { row: 100, first: 2, hasJumped: false };
   expect([103, 97, 130].map((row) => slotsAfter(before, row, 40).first)).toEqual([5, 39, 2]);
 });

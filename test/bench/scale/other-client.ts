@@ -17,11 +17,11 @@ const cost = v.object({
   bytes: v.number(),
 });
 
-/** Starts `other-client.cjs` with the engine's options for gRPC. The result runs one of its ways. */
+/** Starts `other-process.cjs` with the engine's options for gRPC. The result runs one of its ways. */
 export function otherClient({ cluster, parts }: Filled) {
   const options = JSON.stringify({ ...grpcOptions, 'grpc.max_receive_message_length': -1 });
   const { host } = new URL(cluster.node('n1').clientUrl);
-  const child = fork('test/bench/scale/other-client.cjs', [host, options], { execArgv: ['--expose-gc'] });
+  const child = fork('test/bench/scale/other-process.cjs', [host, options], { execArgv: ['--expose-gc'] });
   parts.defer(() => void child.kill('SIGKILL'));
   const ended = new AbortController();
   child.once('exit', () => ended.abort());
