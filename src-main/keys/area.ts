@@ -4,12 +4,15 @@ import type { Recorder } from '../base/recorder';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
+import type { Values } from '../values/values';
 import { type ContentsNeeds, contentsRouter, sortedRouter } from './contents-router';
 import { Keys } from './keys';
 import { openSearch, type SearchNeeds } from './search/router';
 import { Trees } from './trees';
 
-export function keysRouter(os: Implementer['keys'], keys: Keys, needs: ContentsNeeds) {
+type RouterNeeds = ContentsNeeds & { readonly values: Pick<Values, 'ahead'> };
+
+export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNeeds) {
   const trees = new Trees();
   const views = new ListViews<TreeRow>();
   return {
@@ -40,9 +43,13 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: ContentsN
         return row === null ? null : { row };
       }),
     },
-    get: os.get.handler(({ input: { connection, unasked, ...wanted }, signal }) =>
-      unasked ? keys.refresh(connection, wanted, signal) : keys.get(connection, wanted, signal),
-    ),
+    get: os.get.handler(async ({ input: { connection, unasked, decode, ...wanted }, signal }) => {
+      const read = await (unasked
+        ? keys.refresh(connection, wanted, signal)
+        : keys.get(connection, wanted, signal));
+      const decoded = decode && read.current && (await needs.values.ahead(connection, read.current, signal));
+      return decoded ? { ...read, decoded } : read;
+    }),
     getAtMember: os.getAtMember.handler(({ input: { connection, key }, signal }) =>
       keys.getAtMember(connection, key, signal),
     ),
@@ -84,7 +91,7 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: ContentsN
   };
 }
 
-interface Needs extends ContentsNeeds {
+interface Needs extends RouterNeeds {
   readonly commands: Recorder;
   readonly log: Log;
 }

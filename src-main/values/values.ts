@@ -80,6 +80,16 @@ export class Values {
     return result;
   }
 
+  /** Decodes a binary value on its way to a window. Nothing for a text, or when it fails: the window then asks itself. */
+  async ahead(
+    connection: ConnectionRef,
+    { key, value }: Pair,
+    signal?: AbortSignal,
+  ): Promise<DecodedValue | undefined> {
+    if (isUtf8(value)) return undefined;
+    return this.decode({ connection, key, value, steps: [], further: true }, signal).catch(() => undefined);
+  }
+
   /** What each value surely decodes to, or the value itself. Secrets are not masked. At most 256 MiB in all. */
   contents(connection: ConnectionRef, pairs: readonly Pair[], signal?: AbortSignal): Promise<Uint8Array[]> {
     let size = 0;

@@ -33,6 +33,9 @@ export function isPlain(value: Uint8Array): boolean {
   return text !== null && isPlainText(text) && !text.includes('"apiVersion"');
 }
 
+/** What the engine has sent along with a value. It is used once, and saves sending the value back. */
+export const decodedAhead = new WeakMap<Uint8Array, DecodedValue>();
+
 function asStored<P extends Pair>(of: P): Decoding<P> {
   return {
     of,
@@ -65,7 +68,10 @@ export function useDecoded<P extends Pair>(
     error.value = null;
     if (value.length > SMALL && by.steps.length === 0 && isPlain(value)) return asStored(of);
     try {
-      const found = await engine.values.decode({ connection, key, value, ...by }, { signal: abort.signal });
+      const ahead = by === AUTOMATIC ? decodedAhead.get(value) : undefined;
+      decodedAhead.delete(value);
+      const found =
+        ahead ?? (await engine.values.decode({ connection, key, value, ...by }, { signal: abort.signal }));
       return { ...found, of, content: found.content ?? value };
     } catch (failure) {
       if (!isPlain(value)) error.value = failure;

@@ -6,6 +6,7 @@ import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
 import { search } from './search';
 import { contents, sortColumn, sorting } from './contents';
+import { decodedValue } from './values';
 
 /** A 64-bit revision, version or count, decimal. */
 const decimal = v.pipe(v.string(), v.digits());
@@ -328,11 +329,21 @@ export const keys = {
 
   /**
    * One key as it is now, or as it was at `revision` (REVISION_COMPACTED, REVISION_FUTURE). VALUE_TOO_LARGE. `unasked`: the window
-   * refreshes the key by itself, so it is not recorded in the etcdctl log.
+   * refreshes the key by itself, so it is not recorded in the etcdctl log. With `decode`, a binary value may come with what
+   * `values.decode` finds.
    */
   get: procedure
-    .input(v.object({ ...ofKey, revision: v.nullable(decimal), unasked: v.optional(v.boolean(), false) }))
-    .output(v.object({ current: v.nullable(keyValue), revision: decimal })),
+    .input(
+      v.object({
+        ...ofKey,
+        revision: v.nullable(decimal),
+        unasked: v.optional(v.boolean(), false),
+        decode: v.optional(v.boolean(), false),
+      }),
+    )
+    .output(
+      v.object({ current: v.nullable(keyValue), revision: decimal, decoded: v.optional(decodedValue) }),
+    ),
   /**
    * One key as a single member has it, which needs no quorum (a serializable read). Asks every member that answers, and takes
    * the one with the latest revision; others may have later ones. NO_ENDPOINT, VALUE_TOO_LARGE.

@@ -9,6 +9,7 @@ import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { contentsScreens } from '../support/keys/contents-screens';
 import { groupingScreens } from '../support/keys/grouping-screens';
+import { valueScreens } from '../support/keys/value-screens';
 import { largeClusterScreens } from '../support/large-cluster-screens';
 import { patternScreens } from '../support/patterns/screens';
 import { screens } from '../support/screens';
@@ -89,6 +90,7 @@ describe('a user of assistive technology', () => {
     ...patternScreens,
     ...contentsScreens,
     ...groupingScreens,
+    ...valueScreens,
     ...drillScreens,
     ...largeClusterScreens,
   ])('can use the screen "$name", in light and dark', async ({ show }) => {

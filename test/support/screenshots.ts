@@ -8,6 +8,7 @@ import { etcdctlAt } from './etcd/etcdctl';
 import { drillScreens } from './drill-screens';
 import { contentsScreens } from './keys/contents-screens';
 import { groupingScreens } from './keys/grouping-screens';
+import { valueScreens } from './keys/value-screens';
 import { largeClusterScreens } from './large-cluster-screens';
 import { patternScreens } from './patterns/screens';
 import { type Screen, screens } from './screens';
@@ -52,6 +53,7 @@ export async function takeEveryScreen(folder: string): Promise<void> {
       ...patternScreens,
       ...contentsScreens,
       ...groupingScreens,
+      ...valueScreens,
       ...drillScreens,
       ...largeClusterScreens,
     ],

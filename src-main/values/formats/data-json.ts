@@ -10,41 +10,34 @@ const BYTES = '$bytes';
 /** Marks an integer on its way through `JSON.parse`, which would round it. */
 const INTEGER = '\u0000integer';
 
-/** Writes data with two spaces per level. `replace` is asked about each part first, keys included. */
+/** Writes data on one line. `replace` is asked about each part that is an object, keys included. */
 export function toJson(data: unknown, replace: (part: unknown) => unknown): Buffer {
-  const out: string[] = [];
-  let size = 0;
-  function add(text: string): void {
-    checkSize((size += text.length));
-    out.push(text);
+  function textOf(given: unknown, depth: number): string {
+    if (depth > DEEPEST) throw new Misfit();
+    const part = typeof given === 'object' ? replace(given) : given;
+    if (typeof part !== 'object' || part === null) return scalarText(part);
+    const isList = Array.isArray(part);
+    const items = isList
+      ? part.map((item) => textOf(item, depth + 1))
+      : entriesOf(part).map(([key, item]) => `${nameOf(key, depth)}:${textOf(item, depth + 1)}`);
+    const text = items.join();
+    checkSize(text.length);
+    return isList ? `[${text}]` : `{${text}}`;
   }
-  function write(given: unknown, indent: string): void {
-    if (indent.length > 2 * DEEPEST) throw new Misfit();
-    const part = replace(given);
-    if (typeof part !== 'object' || part === null) {
-      add(scalarText(part));
-      return;
-    }
-    const [isList, inner] = [Array.isArray(part), `${indent}  `];
-    let comma = '';
-    add(isList ? '[' : '{');
-    for (const [key, entry] of entriesOf(part)) {
-      add(isList ? comma + inner : `${comma}${inner}${JSON.stringify(String(replace(key)))}: `);
-      write(entry, inner);
-      comma = ',';
-    }
-    add((comma && indent) + (isList ? ']' : '}'));
+  function nameOf(key: unknown, depth: number): string {
+    const text = textOf(key, depth + 1);
+    return text.startsWith('"') ? text : JSON.stringify(text);
   }
-  write(data, '\n');
-  return Buffer.from(out.join(''));
+  return Buffer.from(textOf(data, 0));
 }
 
-function entriesOf(part: object): Iterable<readonly [unknown, unknown]> {
+function entriesOf(part: object): (readonly [unknown, unknown])[] {
   if (part instanceof Uint8Array) return [[BYTES, Buffer.from(part).toString('hex')]];
-  return Array.isArray(part) || part instanceof Map ? part.entries() : Object.entries(part);
+  return part instanceof Map ? [...part] : Object.entries(part);
 }
 
 function scalarText(part: unknown): string {
+  if (typeof part === 'string') return /[^\w ./:-]/.test(part) ? JSON.stringify(part) : `"${part}"`;
   const isBare = typeof part === 'bigint' || typeof part === 'boolean' || Number.isFinite(part);
   const text = String(part);
   return isBare || part === null ? text : JSON.stringify(text);

@@ -67,7 +67,7 @@ onMounted(() => {
       extensions: [
         basics(phrases),
         accessPart.of(access()),
-        languagePart.of(languageOf(language)),
+        languagePart.of(languageOf(language, text.value.length)),
         attributesPart.of(attributes()),
         EditorView.updateListener.of((update) => {
           if (!update.docChanged || update.transactions.every((each) => each.annotation(Transaction.remote)))
@@ -102,7 +102,7 @@ function show(next: string, ...annotations: readonly Annotation<unknown>[]): voi
 watch(text, (next) => show(next));
 watch(
   () => language,
-  () => view?.dispatch({ effects: languagePart.reconfigure(languageOf(language)) }),
+  () => view?.dispatch({ effects: languagePart.reconfigure(languageOf(language, text.value.length)) }),
 );
 watch(
   () => readonly,

@@ -24,6 +24,15 @@ import { unixTimes } from './unix-times';
 /** The kind of content: text in a language, or lines of hex digits. */
 export type EditorLanguage = Language | 'hex';
 
+/** The carriage return of a line end gets a quiet sign that every font has. */
+function signOf(code: number, description: string | null, placeholder: string): HTMLElement {
+  const look =
+    code === 0x0d
+      ? { className: 'cm-return', textContent: 'CR' }
+      : { className: 'cm-specialChar', textContent: placeholder };
+  return Object.assign(document.createElement('span'), { ...look, title: description ?? '' });
+}
+
 /**
  * What every editor and both sides of a diff share. "\n" is the only line end; otherwise a value that
  * contains "\r" would lose it, because CodeMirror normalises line ends.
@@ -32,7 +41,7 @@ export function basics(phrases: Readonly<Record<string, string>>): Extension {
   return [
     EditorState.lineSeparator.of('\n'),
     EditorState.phrases.of(phrases),
-    highlightSpecialChars(),
+    highlightSpecialChars({ render: signOf }),
     drawSelection(),
     highlightSelectionMatches(),
     search({ top: true }),
@@ -65,7 +74,12 @@ const grammars: Record<Language, () => Extension> = {
   properties: () => StreamLanguage.define(properties),
 };
 
-export function languageOf(language: EditorLanguage): Extension {
+/** The parser of YAML makes typing stutter in a longer text, which therefore has no colours. Characters. */
+const LONGEST_YAML = 300_000;
+
+/** What an editor needs for a text of that language and length. */
+export function languageOf(language: EditorLanguage, length: number): Extension {
   if (language === 'hex') return hexFrame;
-  return [lineNumbers(), grammars[language](), unixTimes, EditorView.lineWrapping];
+  const grammar = language === 'yaml' && length > LONGEST_YAML ? [] : grammars[language]();
+  return [lineNumbers(), grammar, unixTimes, EditorView.lineWrapping];
 }

@@ -33,6 +33,7 @@ const look = EditorView.theme({
     color: 'var(--ink-muted)',
     padding: '0 4px',
   },
+  '.cm-return': { marginLeft: '4px', color: 'var(--ink-faint)', fontSize: '9px' },
   '.cm-specialChar': { color: 'var(--warn)' },
   '&.cm-focused .cm-matchingBracket': { backgroundColor: tint('accent', 20), color: 'inherit' },
   '&.cm-focused .cm-nonmatchingBracket': { backgroundColor: tint('danger', 25), color: 'inherit' },
@@ -102,6 +103,7 @@ export const diffTheme: Extension = EditorView.theme({
   '&.cm-merge-a .cm-changedLineGutter, & .cm-deletedLineGutter': { background: 'var(--danger)' },
   '&.cm-merge-b .cm-changedLineGutter, & .cm-inlineChangedLineGutter': { background: 'var(--ok)' },
   '& .cm-collapsedLines': {
+    '&:before, &:after': { content: 'none' },
     padding: '3px 10px',
     background: 'var(--sunken)',
     color: 'var(--ink-faint)',

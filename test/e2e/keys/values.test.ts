@@ -122,7 +122,7 @@ it('a Kubernetes object is checked against its type, and saved only after its na
   await view.says(/Nothing was saved: line \d+.*phaze/);
   await view.replace('phaze', 'phase');
   await view.keyboard.press('Control+s');
-  const name = page.getByRole('textbox', { name: 'Type default to confirm' });
+  const name = page.getByRole('textbox', { name: 'Type “default” to confirm' });
   await name.press('Enter');
   expect(await stored(key)).toEqual(fieldValue(key));
   await name.pressSequentially('default\n');

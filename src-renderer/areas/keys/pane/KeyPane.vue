@@ -197,13 +197,14 @@ defineExpose({ focus });
           ><FormatSteps :view="view" :is-edited="draft !== null" @mode="open.setMode"
         /></template>
         <template #notes><FormatNotes :view="view" :is-edited="draft !== null" /></template>
-        <UiButton v-if="draft" size="sm" variant="ghost" :icon="FileDiff" @click="reviewing = true">
-          {{ t('values.changes.open') }}
-        </UiButton>
+        <UiIconButton
+          v-if="draft"
+          :icon="FileDiff"
+          :label="t('values.changes.open')"
+          @click="reviewing = true"
+        />
         <ValueFiles v-else :view="view" @load="open.load" />
-        <UiButton v-if="bytes" size="sm" variant="ghost" :icon="Copy" @click="copyValue(bytes)">
-          {{ t('keys.key.copyValue') }}
-        </UiButton>
+        <UiIconButton v-if="bytes" :icon="Copy" :label="t('keys.key.copyValue')" @click="copyValue(bytes)" />
       </ValueEditor>
       <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>
       <UiFailure v-if="open.saveError.value" class="shrink-0" :error="open.saveError.value" />

@@ -85,13 +85,7 @@ defineExpose({ focus: () => editor.value?.focus() });
       >
         {{ t('keys.value.format') }}
       </UiButton>
-      <p v-if="shown.as === 'formatted' && !generated" class="text-xs text-ink-muted">
-        {{ t('keys.value.formatted') }}
-      </p>
-      <p v-else-if="shown.as === 'reformatted' && !generated" class="text-xs text-ink-muted" role="status">
-        {{ t('keys.value.reformatted') }}
-      </p>
-      <template v-else-if="shown.as === 'escaped'">
+      <template v-if="shown.as === 'escaped'">
         <p class="text-xs text-ink-muted">{{ t('keys.value.escaped') }}</p>
         <UiButton v-if="!readonly" size="sm" variant="ghost" @click="emit('mode', 'hex')">
           {{ t('keys.value.editHex') }}
@@ -112,6 +106,12 @@ defineExpose({ focus: () => editor.value?.focus() });
         :described-by="describedBy"
       />
     </div>
+    <p v-if="shown.as === 'formatted' && !generated" class="text-xs text-ink-muted">
+      {{ t('keys.value.formatted') }}
+    </p>
+    <p v-else-if="shown.as === 'reformatted' && !generated" class="text-xs text-ink-muted" role="status">
+      {{ t('keys.value.reformatted') }}
+    </p>
     <slot name="notes" />
     <p
       v-if="problem"

@@ -19,6 +19,7 @@ import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
 import { readAgainWhenServed, useStoppedCluster } from '../../../members/stopped';
 import { useKeys } from '../state/store';
+import { decodedAhead } from '../../../values/decoded';
 import { autoMode, type ValueMode } from '../../../values/value-mode';
 import { useValueView, type ValueView } from '../value/value-view';
 import { misfitText } from './value-check';
@@ -140,8 +141,9 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     for (let why = takeNext(); why; why = takeNext()) {
       try {
         if (why !== 'unsure' || !(await isSame())) {
-          const wanted = { connection, key, revision: null, unasked: why !== 'asked' };
+          const wanted = { connection, key, revision: null, unasked: why !== 'asked', decode: true };
           const answer = await engine.keys.get(wanted, { signal: abort.signal });
+          if (answer.current && answer.decoded) decodedAhead.set(answer.current.value, answer.decoded);
           take(answer.current, answer.revision);
         }
         readError.value = null;

@@ -61,7 +61,7 @@ export default {
   confirm: {
     title: 'Bypass the Kubernetes API server?',
     text: 'This write skips its validation, admission and audit log. A broken object can stop it from listing all objects of that kind. Use kubectl if you can.',
-    type: 'Type {word} to confirm',
+    type: 'Type “{word}” to confirm',
     submit: 'Write to etcd',
   },
   merge: {
