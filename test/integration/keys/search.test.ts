@@ -10,6 +10,7 @@ import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { UserTokens } from '../../../src-main/etcd/links/token';
 import { plainSecurity } from '../../../src-main/etcd/tls/security';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { fieldValue } from '../../support/keys/field';
 import { openSearches, outcomeOf } from '../../support/keys/searches';
 
 const text = (units: string, minLength: number, maxLength: number) =>
@@ -149,6 +150,17 @@ describe.each(etcdFolders())('a search in etcd $version', ({ folder }) => {
       keys: ['ü-new'],
       since: { revision: String(revision) },
     });
+  });
+
+  it('finds a Kubernetes Secret without showing its data', async () => {
+    await put(client, {
+      key: Buffer.from('secret'),
+      value: fieldValue('/registry/secrets/default/db-login'),
+    });
+    const snippetOf = async (sought: string) =>
+      (await outcomeOf(engine.start({ text: sought, target: 'values', scope: 'secret' }))).rows[0]?.inValue;
+    expect(JSON.stringify(await snippetOf('password'))).toContain(': •••••••• username: ••••••••');
+    expect(await snippetOf(btoa('hunter2'))).toBe('masked');
   });
 
   it('searches only the ranges that a user may read, and says so', async () => {

@@ -17,6 +17,7 @@ const keys: StorePart<typeof useKeys, 'connection' | 'draftOf' | 'view'> = {
 };
 const shown: StorePart<typeof useConnection, 'readOnly'> = { readOnly: false };
 vi.mock('../state/store', () => ({ useKeys: () => keys }));
+vi.mock('../state/bookmarks', () => ({ useFindActions: () => [] }));
 vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 
