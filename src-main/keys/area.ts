@@ -5,7 +5,8 @@ import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
 import type { Values } from '../values/values';
-import { type ContentsNeeds, contentsRouter, sortedRouter } from './contents-router';
+import { Contents, type ContentsNeeds } from './contents';
+import type { SortedFolder } from './contents/sorted-folder';
 import { Keys } from './keys';
 import { openSearch, type SearchNeeds } from './search/router';
 import { Trees } from './trees';
@@ -14,14 +15,15 @@ type RouterNeeds = ContentsNeeds & { readonly values: Pick<Values, 'ahead'> };
 
 export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNeeds) {
   const trees = new Trees();
+  const contents = new Contents(keys, needs);
   const views = new ListViews<TreeRow>();
   return {
     status: os.status.handler(({ input, signal }) => {
       const lent = keys.use(input.connection);
       return serveLive(lent.value.status, signal, lent);
     }),
-    contents: contentsRouter(os.contents, keys, needs),
-    sorted: sortedRouter(os.sorted, keys, trees, needs),
+    contents: contentsRouter(os.contents, contents),
+    sorted: sortedRouter(os.sorted, contents, trees),
     reload: os.reload.handler(({ input }) => keys.reload(input.connection)),
     tree: {
       open: os.tree.open.handler(({ input, signal }) =>
@@ -88,6 +90,29 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
     removePrefixInBatches: os.removePrefixInBatches.handler(({ input: { connection, ...removal } }) => ({
       job: keys.removePrefixInBatches(connection, removal),
     })),
+  };
+}
+
+function contentsRouter(os: Implementer['keys']['contents'], contents: Contents) {
+  return {
+    glance: os.glance.handler(({ input, signal }) =>
+      contents.glance(input.connection, input.keys, input.fields, signal),
+    ),
+    store: os.store.handler(({ input, signal }) => contents.store(input.connection, signal)),
+    samples: os.samples.handler(async () => (await import('./sample/field')).fieldKeys),
+    countLeased: os.countLeased.handler(({ input, signal }) => contents.countLeased(input, signal)),
+    duplicate: os.duplicate.handler(({ input }) => ({ job: contents.duplicate(input.from, input.to) })),
+  };
+}
+
+function sortedRouter(os: Implementer['keys']['sorted'], contents: Contents, trees: Trees) {
+  const views = new ListViews<TreeRow, SortedFolder>();
+  return {
+    open: os.open.handler(({ input: { connection, tree, path, by }, signal }) =>
+      views.open(contents.sorted(connection, trees.get(tree).children(path), by), signal),
+    ),
+    rows: os.rows.handler(({ input }) => views.rows(input)),
+    sorting: os.sorting.handler(({ input, signal }) => serveLive(views.source(input.view).sorting, signal)),
   };
 }
 

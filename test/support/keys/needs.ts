@@ -1,6 +1,6 @@
 import { devNull } from 'node:os';
 import { silentLog } from '../../../src-main/base/log';
-import type { ContentsNeeds } from '../../../src-main/keys/contents-router';
+import type { ContentsNeeds } from '../../../src-main/keys/contents';
 import type { SearchNeeds } from '../../../src-main/keys/search/router';
 import { Values } from '../../../src-main/values/values';
 

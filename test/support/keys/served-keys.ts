@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { createRouterClient } from '@orpc/server';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { SortColumn } from '@shared/contract/contents';
@@ -32,6 +33,7 @@ export function serveKeys(endpoints: readonly string[], log = silentLog) {
   const keys = createRouterClient(area.router, callContext());
   const abort = new AbortController();
   const { signal } = abort;
+  setMaxListeners(100, signal);
 
   return {
     keys,

@@ -24,7 +24,7 @@ export function useTarget(from: KeyPlace) {
     /** What is wrong with the input, once the user has tried to submit it. */
     mistake: computed(() => (tried.value && typeof read.value === 'string' ? read.value : null)),
     /** The place to write to. null when the input is wrong, or when a warning has appeared that the user has not seen. */
-    async confirm(): Promise<KeyPlace | null> {
+    confirm: async (): Promise<KeyPlace | null> => {
       tried.value = true;
       const place = read.value;
       if (typeof place === 'string') return null;

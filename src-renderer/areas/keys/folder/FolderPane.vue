@@ -79,6 +79,7 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
       <UiFailure v-if="error && !stopped" :error="error" />
       <div class="flex flex-wrap gap-2">
         <UiButton
+          size="sm"
           :icon="Plus"
           :disabled="actions.hindrance('new', folder) !== null"
           :title="actions.hindrance('new', folder) ?? undefined"
@@ -86,12 +87,17 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
         >
           {{ t('keys.folder.newKey') }}
         </UiButton>
-        <UiButton :icon="ChevronsUpDown" @click="emit('expand')">{{ t('keys.folder.expand') }}</UiButton>
-        <UiButton :icon="Eye" @click="actions.run('watch', folder)">{{ t('keys.folder.watch') }}</UiButton>
-        <UiButton :icon="CopyPlus" @click="actions.run('duplicateFolder', folder)">{{
+        <UiButton size="sm" :icon="ChevronsUpDown" @click="emit('expand')">{{
+          t('keys.folder.expand')
+        }}</UiButton>
+        <UiButton size="sm" :icon="Eye" @click="actions.run('watch', folder)">{{
+          t('keys.folder.watch')
+        }}</UiButton>
+        <UiButton size="sm" :icon="CopyPlus" @click="actions.run('duplicateFolder', folder)">{{
           t('contents.duplicate.action')
         }}</UiButton>
         <UiButton
+          size="sm"
           class="destroys"
           :icon="FolderX"
           :disabled="refusal !== null || counted?.count === 0"

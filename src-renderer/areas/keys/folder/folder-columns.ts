@@ -38,7 +38,7 @@ export function useFolderColumns(
 ): ListColumns<string> {
   const columns = useColumns('folder', () => [
     column('name', { width: 110, grows: 3, names: true }),
-    ...fields.value.map((id) => ({ id, title: id, width: 110, grows: 2, sorts: true, names: true })),
+    ...fields.value.map((id) => ({ id, title: id, width: 110, grows: 2, sorts: true })),
     column('value', { width: 120, grows: 5, extra: hasObjects() }),
     ...(hasObjects() ? objectColumns() : []),
     column('size', { width: 56, figures: true }),

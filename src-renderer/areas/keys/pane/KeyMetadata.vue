@@ -77,7 +77,12 @@ const hints = computed(() =>
           >{{ leaseText(of.lease) }}</PlaceLink
         >
         <span v-else class="text-ink-faint">{{ t('keys.key.noLease') }}</span>
-        <component :is="leaseTime" v-if="leaseTime && !gone" class="ml-1.5" :lease="of.lease" />
+        <component
+          :is="leaseTime"
+          v-if="leaseTime && !gone"
+          class="ml-1.5 inline-block min-w-22"
+          :lease="of.lease"
+        />
       </dd>
     </div>
     <div v-if="size !== null" class="flex items-center gap-1.5">

@@ -102,7 +102,7 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
     revisions = new Map();
     readAgain();
   }
-  watch([() => state.value?.relisted?.at, fields], readAnew);
+  watch([() => state.value?.relisted?.at, () => fields().join()], readAnew);
   onBindingsChange(() => connection, readAnew);
   onScopeDispose(() => {
     clearTimeout(again);

@@ -1,0 +1,107 @@
+import { toText } from '@shared/bytes';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { GlancedKey, KeyPlace, SortColumn } from '@shared/contract/contents';
+import type { Connections } from '../connections/connections';
+import { within } from '../etcd/ranges';
+import type { Jobs } from '../jobs/jobs';
+import { type Decoding, eachCell } from './contents/cells';
+import { duplicate } from './contents/duplicate';
+import { glance } from './contents/glance';
+import { SortedFolder } from './contents/sorted-folder';
+import { storeKind } from './contents/store-kind';
+import { countPrefix } from './edits';
+import { rangesOf, some } from './folder';
+import type { Keys } from './keys';
+import { scan } from './source/scan';
+import type { FolderChildren } from './tree/folder-children';
+
+export interface ContentsNeeds {
+  readonly connections: Pick<Connections, 'client' | 'access'>;
+  readonly jobs: Pick<Jobs, 'run'>;
+  readonly values: Decoding['values'];
+}
+
+const never = new AbortController().signal;
+
+/** What reads the values of many keys, for all connections. For costs and errors see the contract. */
+export class Contents {
+  readonly #keys: Keys;
+  readonly #needs: ContentsNeeds;
+
+  constructor(keys: Keys, needs: ContentsNeeds) {
+    this.#keys = keys;
+    this.#needs = needs;
+  }
+
+  /** What a list shows of some keys. */
+  glance(connection: ConnectionRef, keys: readonly GlancedKey[], fields: readonly string[], signal = never) {
+    const { connections, values } = this.#needs;
+    return glance(connections.client(connection), keys, fields, { values, connection, signal });
+  }
+
+  /** What kind of store a connection leads to. */
+  store(connection: ConnectionRef, signal = never) {
+    const { connections } = this.#needs;
+    return storeKind(connections.client(connection), () => connections.access(connection), signal);
+  }
+
+  /** How many keys of a folder have a lease. */
+  async countLeased(folder: KeyPlace, signal = never): Promise<number> {
+    let count = 0;
+    for await (const { kvs } of this.#pagesOf(folder, signal))
+      count += kvs.filter(({ lease }) => lease !== 0n).length;
+    return count;
+  }
+
+  /** Starts the job and returns its ID. */
+  duplicate(from: KeyPlace, to: KeyPlace): string {
+    const { connections, jobs } = this.#needs;
+    const [source, target] = [connections.client(from.connection), connections.client(to.connection)];
+    return jobs.run({
+      kind: 'duplicateFolder',
+      about: { prefix: toText(some(from.path)), target: toText(some(to.path)) },
+      connection: to.connection,
+      work: async ({ signal, step, progress }) => {
+        step('copying', {});
+        progress({ done: 0, total: null, unit: 'keys' });
+        const { count } = await countPrefix(source, { prefix: from.path }, { signal });
+        const { copied, skipped } = await duplicate(this.#pagesOf(from, signal), target, {
+          from: from.path,
+          to: to.path,
+          signal,
+          progress: (done) => progress({ done, total: Math.max(done, count), unit: 'keys' }),
+        });
+        return { copied, count: skipped };
+      },
+    }).id;
+  }
+
+  /** The children of a folder in the order of a column, until the result is disposed of. */
+  sorted(connection: ConnectionRef, children: FolderChildren, by: SortColumn): SortedFolder {
+    const { connections, values } = this.#needs;
+    const { value: keyspace, ...lent } = this.#keys.use(connection);
+    return new SortedFolder(children, {
+      async read(ranges, take, signal) {
+        const { scope } = keyspace.status.value;
+        const readable = scope.kind === 'all' ? ranges : ranges.flatMap((each) => within(each, scope.ranges));
+        const pages = scan(connections.client(connection), readable, {
+          signal,
+          index: keyspace.keys.index,
+        });
+        for await (const { kvs } of pages) await eachCell(kvs, by, { values, connection, signal }, take);
+      },
+      onChange: (listener) => keyspace.onKeyChange(listener),
+      ...lent,
+    });
+  }
+
+  async *#pagesOf({ connection, path }: KeyPlace, signal: AbortSignal) {
+    const lent = this.#keys.use(connection);
+    try {
+      const { index } = lent.value.keys;
+      yield* scan(this.#needs.connections.client(connection), rangesOf({ prefix: path }), { signal, index });
+    } finally {
+      await lent.dispose();
+    }
+  }
+}

@@ -1,0 +1,67 @@
+import type { KeyGlance } from '@shared/contract/contents';
+import type { TreeRow } from '@shared/contract/keys';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { effectScope, ref, watchEffect } from 'vue';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../../rpc/fake-live.fixture';
+import { useGlances } from './glances';
+
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
+
+const { glance } = fakeEngine.keys.contents;
+const status = fakeLive(fakeEngine.keys.status);
+const rowOf = (byte: number): TreeRow => ({
+  kind: 'key',
+  path: Uint8Array.of(byte),
+  label: Uint8Array.of(byte),
+  depth: 0,
+  count: 1,
+  expanded: false,
+});
+const at = (modRevision: string): KeyGlance => ({
+  preview: { steps: [], line: '', fact: null },
+  fields: {},
+  size: 0,
+  modRevision,
+  lease: null,
+});
+const asked = () => glance.mock.calls.flatMap(([{ keys }]) => keys.map(({ key, known }) => [key[0], known]));
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  glance.mockResolvedValue([at('2')]);
+});
+afterEach(() => vi.useRealTimers());
+
+/** A list with one row in sight, and the revision that each drawing showed. */
+function draw() {
+  const [top, scope] = [ref(0), effectScope()];
+  const drawn: (string | undefined)[] = [];
+  scope.run(() => {
+    const glances = useGlances({ kind: 'local', cluster: 'c1' });
+    watchEffect(() => drawn.push(glances.of(rowOf(top.value))?.modRevision));
+  });
+  onTestFinished(() => scope.stop());
+  return { top, drawn };
+}
+
+it('reads nothing of the rows that scroll past', async () => {
+  const { top } = draw();
+  for (; top.value < 100; top.value++) await vi.advanceTimersByTimeAsync(16);
+  await vi.runAllTimersAsync();
+  expect(asked()).toEqual([[100, null]]);
+});
+
+it('reads a row again after a change, and is never blank in between', async () => {
+  const { drawn } = draw();
+  await vi.runAllTimersAsync();
+  glance.mockResolvedValue([at('3')]);
+  status.send({ phase: { kind: 'live' }, keys: 1, revision: '3', scope: { kind: 'all' }, relisted: null });
+  await vi.runAllTimersAsync();
+  expect(asked()).toEqual([
+    [0, null],
+    [0, '2'],
+  ]);
+  expect(drawn.join()).toMatch(/^(,2)+,3$/);
+});
