@@ -3,6 +3,7 @@ import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { endingOf } from '@shared/delimiters';
 import { useTemplateRef, watch } from 'vue';
+import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../rpc/attempt';
@@ -51,6 +52,7 @@ async function goOn(event: MouseEvent): Promise<void> {
 <template>
   <UiDialog v-model:open="open" size="lg" :title="t('subtree.title')" :description="toText(prefix)">
     <div class="flex flex-col gap-2" :class="{ 'h-[min(520px,calc(var(--window-height)-220px))]': base }">
+      <KubernetesWarning :connection="connection" />
       <UiBanner v-if="notice" tone="warn" :title="notice" />
       <UiFailure v-if="error" :error="error" />
       <template v-if="base">
