@@ -11,6 +11,7 @@ vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.f
 
 const { glance } = fakeEngine.keys.contents;
 const status = fakeLive(fakeEngine.keys.status);
+fakeLive(fakeEngine.values.schemas.bindings);
 const rowOf = (byte: number): TreeRow => ({
   kind: 'key',
   path: Uint8Array.of(byte),
