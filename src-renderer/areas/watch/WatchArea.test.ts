@@ -13,6 +13,7 @@ import { firstRows } from '../../lists/first-rows.fixture';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import { withoutFormats } from '../../values/decoded.fixture';
 import WatchArea from './WatchArea.vue';
 import EventLine from './EventLine.vue';
 import { useWatchFilter } from './filter/filter';
@@ -104,6 +105,7 @@ function eventRow(seq: number, more: Partial<EventRow> = {}): EventRow {
 }
 const markerRow = (seq: number, marker: WatchMarker): WatchRow => ({ kind: 'marker', seq, at, marker });
 
+withoutFormats();
 beforeEach(() => {
   setActivePinia(createPinia());
   shown.ref = { kind: 'local', cluster: 'c' };

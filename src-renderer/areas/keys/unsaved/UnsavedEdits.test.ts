@@ -9,6 +9,7 @@ import { useConnection } from '../../../connection/current';
 import { sampleCluster, up } from '../../../members/sample';
 import { answerAlways, fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
+import { withoutFormats } from '../../../values/decoded.fixture';
 import { copyText } from '../../../ui/clipboard';
 import { dismissToast, toasts } from '../../../ui/overlays/toast';
 import KeysArea from '../KeysArea.vue';
@@ -62,6 +63,7 @@ afterEach(() => toasts.value.forEach(({ id }) => dismissToast(id)));
 let pinia: Pinia;
 // The stores of a test must not follow what the next one sends.
 afterEach(() => disposePinia(pinia));
+withoutFormats();
 beforeEach(() => {
   localStorage.clear();
   setActivePinia((pinia = createPinia()));
