@@ -37,7 +37,7 @@ const changes = fakeLive(calls.changes);
 const path = bytes('config');
 
 const plainDialog = {
-  props: ['open', 'title'],
+  props: { open: Boolean, title: String },
   emits: ['update:open'],
   template: '<div v-if="open" role="dialog" :aria-label="title"><slot /><slot name="footer" /></div>',
 };
