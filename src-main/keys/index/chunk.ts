@@ -28,11 +28,11 @@ export class Chunk {
   #edits: ChunkEdit[] | null = null;
   #count = 0;
   #bytes: Uint8Array;
-  #ends: Uint32Array;
+  #ends: Uint16Array | Uint32Array = new Uint16Array(CHUNK_KEYS);
 
-  constructor(bytes: Uint8Array, ends = new Uint32Array(CHUNK_KEYS)) {
+  constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
-    this.#ends = ends;
+    this.#fitEnds();
   }
 
   get count(): number {
@@ -180,5 +180,11 @@ export class Chunk {
     const grown = new Uint8Array(Math.ceil(size * (size < SMALL ? 2 : 1.03)));
     grown.set(this.#bytes.subarray(0, this.size));
     this.#bytes = grown;
+    this.#fitEnds();
+  }
+
+  /** Two bytes tell where a key ends, except among very long keys. */
+  #fitEnds(): void {
+    if (this.#bytes.length > 0xffff) this.#ends = Uint32Array.from(this.#ends);
   }
 }

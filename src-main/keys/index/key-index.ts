@@ -4,7 +4,7 @@ import { Chunk, CHUNK_BYTES, CHUNK_KEYS, type ChunkEdit } from './chunk';
 const LISTED_KEYS = CHUNK_KEYS - 16;
 
 /**
- * A sorted set for millions of keys, packed in chunks of up to 256, with about 5 bytes a key of overhead. Keys are
+ * A sorted set for millions of keys, packed in chunks of up to 256, with about 4 bytes a key of overhead. Keys are
  * addressed by their ordinal in etcd's byte order. A search, insert or delete costs a binary search and a move
  * within one chunk. Ordinals after a change are summed up again when next needed (one addition a chunk).
  */

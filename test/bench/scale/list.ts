@@ -61,10 +61,11 @@ async function listing(client: EtcdClient) {
 
 /** The floor is the rate at which etcd took the writes. */
 async function live(filled: Filled, { tree, holds }: Opened): Promise<void> {
+  const other = otherClient(filled);
   const stop = stopwatch();
   let changedAt = 0;
   filled.parts.add(tree.onChange(() => (changedAt = wallClock())));
-  const { ms: writtenMs, endedAt } = await otherClient(filled)('churn', CHURN);
+  const { ms: writtenMs, endedAt } = await other('churn', CHURN);
   await holds(KEYS);
   const { p99, max } = stop();
   const ms = writtenMs + Math.max(0, changedAt - endedAt);
