@@ -121,17 +121,21 @@ function gapBefore(last: KeyRange | undefined, next: KeyRange): KeyRange {
   return Buffer.compare(key, next.key) < 0 ? { key, rangeEnd: next.key } : nothing;
 }
 
-/** The same items, but requests each before the previous one is processed. */
+/** The same items, but requests two ahead: a small page arrives long before a large one is processed. */
 async function* ahead<T>(source: AsyncIterable<T>): AsyncGenerator<T, void, void> {
   const iterator = source[Symbol.asyncIterator]();
-  let next = iterator.next();
+  const request = () => {
+    const item = iterator.next();
+    // A rejection is handled when it is awaited.
+    item.catch(() => undefined);
+    return item;
+  };
+  let [next, later] = [request(), request()];
   try {
     for (;;) {
       const result = await next;
       if (result.done === true) return;
-      next = iterator.next();
-      // A rejection is handled when it is awaited.
-      next.catch(() => undefined);
+      [next, later] = [later, request()];
       yield result.value;
     }
   } finally {
