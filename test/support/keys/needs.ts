@@ -1,7 +1,7 @@
 import { devNull } from 'node:os';
 import { silentLog } from '../../../src-main/base/log';
 import type { ContentsNeeds } from '../../../src-main/keys/contents';
-import type { SearchNeeds } from '../../../src-main/keys/search/router';
+import type { SearchNeeds } from '../../../src-main/keys/area';
 import { Values } from '../../../src-main/values/values';
 
 /** What the router of keys needs, for plain connections. Values are decoded without a thread, and no bookmark can be saved. */
