@@ -53,7 +53,9 @@ function linesOf(text: string): number {
       v-if="beforeLabel !== undefined || afterLabel !== undefined || foldable"
       class="flex shrink-0 items-center border-b border-line text-xs"
     >
-      <p class="min-w-0 flex-1 truncate px-2.5 py-1 text-danger">− {{ names.before }}</p>
+      <p class="min-w-0 truncate px-2.5 py-1 text-danger" :class="{ 'flex-1': layout === 'sides' }">
+        − {{ names.before }}
+      </p>
       <p
         class="min-w-0 flex-1 truncate py-1 pr-2.5 text-ok"
         :class="layout === 'sides' ? 'border-l border-line pl-2.5' : ''"

@@ -69,7 +69,12 @@ export const valuePreview = v.object({
 export type ValuePreview = v.InferOutput<typeof valuePreview>;
 
 /** Where a text is wrong, in UTF-16 units from 0, and what its parser says; null for what is not known. */
-const mistake = v.object({ at: v.nullable(v.number()), detail: v.nullable(v.string()) });
+const mistake = v.object({
+  at: v.nullable(v.number()),
+  detail: v.nullable(v.string()),
+  /** Present when `detail` is the path of a field: the type that it must have, or null when there is no such field. */
+  expected: v.optional(v.nullable(v.string())),
+});
 export type Mistake = v.InferOutput<typeof mistake>;
 
 /** A value after its steps. */

@@ -38,6 +38,7 @@ export class Misfit extends Error {
   constructor(
     readonly at: number | null = null,
     readonly detail: string | null = null,
+    readonly expected?: string | null,
   ) {
     super(detail ?? undefined);
   }
@@ -56,6 +57,6 @@ const LONGEST_DETAIL = 300;
 
 /** What a window is told about anything that a parser or an encoder has thrown. */
 export function mistakeOf(error: unknown): Mistake {
-  const { at, detail } = error instanceof Misfit ? error : { at: null, detail: errorText(error) };
-  return { at, detail: detail ? detail.slice(0, LONGEST_DETAIL) : null };
+  const { at, detail, expected } = error instanceof Misfit ? error : new Misfit(null, errorText(error));
+  return { at, expected, detail: detail ? detail.slice(0, LONGEST_DETAIL) : null };
 }

@@ -110,15 +110,20 @@ describe('an edit', () => {
     ['metadata: {labels: {ready: yes}}', 'ready', '.metadata.labels.ready: string'],
     ['status: {startTime: 2025-02-30T00:00:00Z}', 'startTime', '.status.startTime: meta.v1.Time'],
     ['$unknown: CgA=', '$unknown', '.$unknown'],
-  ])('is refused for %s', (line, place, detail) => {
+  ])('is refused for %s', (line, place, field) => {
+    const [detail, expected = null] = field.split(': ');
     const yaml = `apiVersion: v1\nkind: Pod\n${line}`;
-    expect(() => saved(yaml, pod())).toThrow(expect.objectContaining({ at: yaml.indexOf(place), detail }));
+    expect(() => saved(yaml, pod())).toThrow(
+      expect.objectContaining({ at: yaml.indexOf(place), detail, expected }),
+    );
   });
 
   it('cannot change the kind, or put plain text into a Secret', () => {
     const yaml = 'apiVersion: v1\nkind: Secret\ndata: {a: hunter2}';
-    expect(() => saved(yaml, pod())).toThrow('.kind: Pod');
-    expect(() => saved(yaml, object('v1', 'Secret'))).toThrow('.data.a: base64');
+    expect(() => saved(yaml, pod())).toThrow(expect.objectContaining({ detail: '.kind', expected: 'Pod' }));
+    expect(() => saved(yaml, object('v1', 'Secret'))).toThrow(
+      expect.objectContaining({ detail: '.data.a', expected: 'base64' }),
+    );
   });
 });
 

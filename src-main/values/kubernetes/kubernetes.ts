@@ -65,7 +65,7 @@ export const kubernetes = {
       return patched(envelopeOf(before), tree);
     } catch (error) {
       throw error instanceof WrongField
-        ? new Misfit(placeOf(error.path), error.message.slice(0, 300))
+        ? new Misfit(placeOf(error.path), error.message, error.expected)
         : error;
     }
   },

@@ -26,10 +26,9 @@ import type { Path } from './yaml';
 export class WrongField extends Error {
   constructor(
     readonly path: Path,
-    expected: string | null,
+    readonly expected: string | null,
   ) {
-    const name = path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('') || '.';
-    super(expected === null ? name : `${name}: ${expected}`);
+    super(path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('') || '.');
   }
 }
 

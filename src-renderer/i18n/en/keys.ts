@@ -260,7 +260,7 @@ export default {
     value: 'Value',
     lease: 'Lease',
     noLease: 'No lease',
-    leaseHint: 'The key is deleted when this lease ends.',
+    leaseHint: 'The key is deleted when this lease ends. Leave it empty for no lease.',
     leaseInvalid: 'A lease ID is 1 to 16 hex digits, or a decimal that is negative or longer, and not 0.',
     exists: 'This key already exists (revision {revision}). Nothing was written.',
     open: 'Open it',

@@ -143,7 +143,11 @@ function onClosed(): void {
               <span v-if="item.group" class="shrink-0 text-sm text-ink-faint">{{ item.group }}</span>
               <kbd v-if="item.shortcut" class="shrink-0">{{ item.shortcut }}</kbd>
             </ListboxItem>
-            <p v-if="found.length === 0" class="px-3 py-6 text-center text-ink-muted" role="status">
+            <p
+              v-if="found.length === 0"
+              class="px-3 py-6 text-center wrap-anywhere text-ink-muted"
+              role="status"
+            >
               {{ empty(filter) }}
             </p>
           </ListboxContent>

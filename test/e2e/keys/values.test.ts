@@ -53,7 +53,7 @@ afterAll(async () => {
 });
 
 it.each([
-  ['/registry/pods/default/web-0', /kind: Pod.*Pod web-0 in default/],
+  ['/registry/pods/default/web-0', /kind: Pod.*Pod web-0 in namespace default/],
   ['/registry/secrets/default/api-token', /with aescbc and the key “key1”/],
   ['/registry/example.com/widgets/default/in-cbor', /CBOR.*"replicas": 3.*Widget in-cbor/],
   ['/service/shop/status', /"optime": 9007199254740993/],

@@ -69,7 +69,9 @@ watch(
         v-model:text="text"
         :original="prefix"
         :label="t('contents.duplicate.prefix')"
-        :hint="t('contents.duplicate.example', { from: toText(prefix), to: text })"
+        :hint="
+          text === toText(prefix) ? '' : t('contents.duplicate.example', { from: toText(prefix), to: text })
+        "
         :mistake="mistake"
       />
       <UiFailure v-if="error" :error="error" />

@@ -7,6 +7,7 @@ import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { formatNumber } from '../../../words/format';
@@ -106,6 +107,11 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
         >
           {{ t('keys.folder.remove') }}
         </UiButton>
+        <UiMenu
+          size="sm"
+          :label="t('contents.folderTools')"
+          :items="actions.menu(folder, ['subtree', 'schemas', 'findInFolder', 'bookmark'])"
+        />
       </div>
     </div>
     <FolderTable

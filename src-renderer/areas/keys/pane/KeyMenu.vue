@@ -21,6 +21,8 @@ const items = computed(() => {
     'duplicateFolder',
     'copyTo',
     'lease',
+    'schemas',
+    'bookmark',
     ...keyForm.options,
     'reload',
     'remove',

@@ -68,9 +68,15 @@ export async function problemIn({ mode, text }: Draft): Promise<Problem | null> 
 }
 
 /** Says why an edit of a decoded value cannot be encoded. */
-export function misfitText({ text, decoded }: Draft, { at, detail }: Mistake): string {
+export function misfitText({ text, decoded }: Draft, { at, detail, expected }: Mistake): string {
   const name = decoded?.steps.at(-1) ?? 'stored';
   const named = { ...placeOf(text, at ?? 0), format: t(`values.formats.${name}`) };
+  if (expected !== undefined)
+    return t(expected === null ? 'values.noField' : 'values.wrongField', {
+      ...named,
+      field: detail ?? '',
+      expected: expected ?? '',
+    });
   return inTurn([t(at === null ? 'values.misfit' : 'values.misfitAt', named), ...(detail ? [detail] : [])]);
 }
 

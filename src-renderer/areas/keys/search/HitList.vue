@@ -54,7 +54,7 @@ defineExpose({
     @choose="open"
   >
     <template #row="{ row: hit, columns: shown }">
-      <div v-if="hit" class="list-row h-full text-sm">
+      <div v-if="hit" class="list-row h-full text-sm" v-on="{ click: () => emit('open', hit.key) }">
         <!-- Keys differ at their ends, so a long one is cut at its start. -->
         <span
           v-for="{ id, before, match, after } in cellsOf(hit, shown)"

@@ -94,6 +94,8 @@ function close(): void {
         @type="fields?.focus()"
       />
     </div>
-    <p v-else-if="state?.phase === 'done'" class="m-auto p-3 text-ink-muted">{{ t('search.none') }}</p>
+    <p v-else-if="state?.phase === 'done'" class="m-auto p-3 text-ink-muted">
+      {{ t(state.query.target === 'keys' ? 'search.noKey' : 'search.none') }}
+    </p>
   </section>
 </template>

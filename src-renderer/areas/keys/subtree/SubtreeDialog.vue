@@ -2,7 +2,8 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { endingOf } from '@shared/delimiters';
-import { useTemplateRef, watch } from 'vue';
+import { maskSecrets } from '@shared/values/secrets';
+import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
@@ -34,6 +35,19 @@ const { base, text, review, notice, isEdited, restart, startReview, save } = use
 const { busy, error, attempt } = useAttempt(announceFailure);
 if (!isEdited.value) void attempt(restart);
 watch(useTemplateRef<{ readonly focus: () => void }>('editor'), (editor) => editor?.focus());
+onUnmounted(() => {
+  if (!isEdited.value || busy.value) return;
+  showToast({
+    tone: 'warn',
+    title: t('subtree.kept', { prefix: toText(prefix) }),
+    text: t('subtree.keptText'),
+  });
+});
+
+const isRevealed = ref(false);
+const hasSecrets = computed(() =>
+  [...(base.value?.texts.values() ?? [])].some((each) => maskSecrets(each) !== each),
+);
 
 async function goOn(event: MouseEvent): Promise<void> {
   const reviewed = review.value;
@@ -55,7 +69,12 @@ async function goOn(event: MouseEvent): Promise<void> {
       <KubernetesWarning :connection="connection" />
       <UiBanner v-if="notice" tone="warn" :title="notice" />
       <UiFailure v-if="error" :error="error" />
-      <template v-if="base">
+      <UiBanner v-if="hasSecrets && !isRevealed" tone="info" :title="t('subtree.secrets')">
+        <template #actions
+          ><UiButton size="sm" @click="isRevealed = true">{{ t('values.reveal') }}</UiButton></template
+        >
+      </UiBanner>
+      <template v-else-if="base">
         <div class="flex min-h-0 flex-1 flex-col">
           <UiDiff
             v-if="review"

@@ -29,22 +29,37 @@ const notes = computed(() => {
   }
   if (steps.value.includes('jwt')) all.push(t('values.unsigned'));
   if (found === 'unknown') all.push(t('values.obstacle.unknown'));
+  else if (found?.format === 'protobuf') all.push(t('values.needsSchema'));
   else if (found && found.format !== 'encrypted')
     all.push(t(`values.obstacle.${found.why}`, { format: t(`values.formats.${found.format}`) }));
+  if (fact && /\$unknown"?:/.test(view.shown.value.text)) all.push(t('values.unknownFields'));
   if (isMasked.value) all.push(t('values.masked'));
   return inTurn(all);
+});
+/** Formats that read all of some bytes, which may be chance. */
+const offers = computed(() => {
+  const choices = isEdited || view.mode.value !== 'hex' ? [] : (now.value?.choices.at(-1) ?? []);
+  return choices.filter((name) => name === 'protobuf' || name === 'msgpack');
 });
 const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
 </script>
 
 <template>
   <div
-    v-if="notes || hasSecrets || readings.length > 0"
+    v-if="notes || hasSecrets || readings.length + offers.length > 0"
     class="flex shrink-0 flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-muted"
   >
     <p v-if="notes" class="min-w-0 wrap-anywhere" role="status">{{ notes }}</p>
     <UiButton v-if="hasSecrets" size="sm" :icon="isMasked ? Eye : EyeOff" @click="view.toggleSecrets">
       {{ t(isMasked ? 'values.reveal' : 'values.hide') }}
+    </UiButton>
+    <UiButton
+      v-for="name in offers"
+      :key="name"
+      size="sm"
+      @click="view.showBy({ steps: [...steps, name], further: true })"
+    >
+      {{ t('values.possibly', { format: t(`values.formats.${name}`) }) }}
     </UiButton>
     <p v-for="{ format, text } in readings" :key="format" class="mr-2">
       {{ t('values.reading', { format: t(`values.formats.${format}`) }) }}

@@ -3,8 +3,9 @@ export default {
   store: {
     kubernetes: 'This is a Kubernetes store',
     kubernetesText:
-      'Reading is safe. A write from here bypasses the API server’s checks and can break the cluster: prefer kubectl.',
-    beforeWrite: 'This change bypasses the API server’s checks and can break the cluster.',
+      'Reading is safe. Writing its objects from here bypasses the API server’s checks and can break the cluster: prefer kubectl.',
+    beforeWrite:
+      'If Kubernetes owns these keys, this change bypasses the API server’s checks and can break the cluster.',
     beforeRevoke: 'Its leases hold events and the addresses of API servers. Revoking deletes them.',
     v2: 'This cluster has data in the old v2 store',
     v2Text:
@@ -17,6 +18,7 @@ export default {
     choice: { value: 'Values beside keys', size: 'Sizes beside keys', none: 'Nothing beside keys' },
   },
   table: { kind: '{kind} ({apiVersion})', sorting: 'Sorting: {read} of {of} read…', stop: 'Stop sorting' },
+  folderTools: 'Other tools for this folder',
   fields: {
     label: 'JSON field',
     placeholder: 'Column for a JSON field, such as .state',
@@ -41,7 +43,7 @@ export default {
   },
   target: {
     connection: 'To connection',
-    same: 'This is the original. Type another name, or choose another connection.',
+    same: 'This is the original. Type another name.',
   },
   duplicate: {
     action: 'Duplicate folder…',

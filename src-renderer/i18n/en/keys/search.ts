@@ -32,16 +32,17 @@ export default {
   badRange: 'This is below the lower limit.',
   tooLong: 'The text and the prefix can have {n} characters each. Shorten them.',
   bounds: {
-    minSize: 'Bytes from',
-    maxSize: 'Bytes up to',
-    minRevision: 'Mod revision from',
-    maxRevision: 'Mod revision up to',
+    minSize: 'Minimum bytes',
+    maxSize: 'Maximum bytes',
+    minRevision: 'From mod revision',
+    maxRevision: 'Up to mod revision',
     minutes: 'Changed in the last',
   },
   minutes: 'min',
   intro:
     'Key names are searched in memory. Values and filters read everything under the prefix from the cluster. Compressed and encoded values are decoded first.',
   none: 'Nothing matches. Try a shorter text, a shorter prefix or fewer filters.',
+  noKey: 'No key name matches. Choose “Both” to search the values, too.',
   count: '{n} hit | {n} hits',
   phases: {
     listing: 'Waiting for the list of keys…',

@@ -5,7 +5,7 @@ export default {
   title: 'Edit folder as YAML',
   editor: 'Keys as YAML',
   reading: 'Reading the keys…',
-  hint: 'Each scalar is the text of one key. The items of a list are numbered from 0.',
+  hint: 'Each value is one key. The items of a list are numbered from 0.',
   unfit: {
     large: 'This folder has more than {keys} keys or {size}. Choose a smaller one.',
     binary: 'This folder holds binary data or Kubernetes objects. Edit its keys one by one.',
@@ -19,6 +19,9 @@ export default {
   counts: '{created} to create, {changed} to change, {deleted} to delete, in one transaction.',
   conflict:
     'Nothing was saved, because keys changed meanwhile. Your edit is now compared with what they hold.',
+  kept: 'Your edit of {prefix} is not saved',
+  keptText: 'Choose “Edit as YAML…” again to save or discard it.',
+  secrets: 'This folder holds private keys or passwords, and the editor shows them.',
   stored: 'In the cluster',
   edited: 'After saving',
   discard: 'Discard edits',

@@ -25,7 +25,7 @@ export default {
   reading: '{format}:',
   fact: {
     object: '{kind} {name} ({apiVersion}).',
-    namespaced: '{kind} {name} in {namespace} ({apiVersion}).',
+    namespaced: '{kind} {name} in namespace {namespace} ({apiVersion}).',
     encrypted:
       'The Kubernetes API server has encrypted this value with {provider} and the key “{keyName}”. Read it with kubectl.',
     message: 'The message type is {type}.',
@@ -45,7 +45,12 @@ export default {
   },
   misfit: 'Nothing was saved: this cannot be written as {format}.',
   misfitAt: 'Nothing was saved: line {line}, column {column} cannot be written as {format}.',
-  masked: 'Secrets are hidden. Show them to edit the value.',
+  noField: 'Nothing was saved: line {line} sets {field}, but this kind has no such field.',
+  wrongField: 'Nothing was saved: line {line} has a wrong value for {field}. Expected: {expected}.',
+  needsSchema: 'To see field names and edit this value, bind a schema under “Protobuf schemas…”.',
+  unknownFields: 'The schema lacks some fields. They are kept as they are, in base64.',
+  possibly: 'Try as {format}',
+  masked: 'Secrets are hidden on the screen, but not in a copy. Show them to edit the value.',
   reveal: 'Show secrets',
   hide: 'Hide secrets',
   changes: { open: 'Changes', title: 'Your unsaved changes' },
@@ -67,7 +72,7 @@ export default {
   merge: {
     open: 'Merge…',
     title: 'Merge both edits',
-    text: 'The edits do not overlap. These are the changes of both. | The edits overlap in one place. Choose what to keep there. | The edits overlap in {n} places. Choose what to keep in each.',
+    text: 'The edits do not overlap. Both are kept. | The edits overlap in one place. Choose what to keep there. | The edits overlap in {n} places. Choose what to keep in each.',
     conflict: 'Conflict {n}',
     sides: { theirs: 'Theirs', mine: 'Yours', both: 'Both' },
     deleted: '(no lines)',
