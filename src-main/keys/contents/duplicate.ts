@@ -1,5 +1,6 @@
 import { Failure } from '../../base/failure';
-import { type Operation, putOperation, txn, unchangedSince } from '../../etcd/calls/kv';
+import { putOperation, rangeOperation, txn, unchangedSince } from '../../etcd/calls/kv';
+import type { CallOptions } from '../../etcd/links/channel';
 import type { EtcdClient } from '../../etcd/links/client';
 import type { ScanPage } from '../source/scan';
 
@@ -39,15 +40,9 @@ export async function duplicate(
     }));
     for (const batch of batchesOf(copies)) {
       if (signal.aborted) throw new Failure('CANCELLED', { action: 'duplicateFolder' });
-      const { header, responses } = await txn(
-        target,
-        { success: batch.map(create) },
-        { unsent: signal, ...cluster },
-      );
-      if (header?.clusterId) cluster = { clusterId: header.clusterId };
-      copied += responses.filter(
-        ({ response }) => response.case === 'responseTxn' && response.value.succeeded,
-      ).length;
+      const { count, clusterId } = await create(target, batch, { unsent: signal, ...cluster });
+      if (clusterId) cluster = { clusterId };
+      copied += count;
       done += batch.length;
       progress(done);
     }
@@ -55,16 +50,35 @@ export async function duplicate(
   return { copied, skipped: done - copied };
 }
 
-function create(pair: Pair): Operation {
-  const value = { compare: [unchangedSince(pair.key, 0n)], success: [putOperation(pair)] };
-  return { request: { case: 'requestTxn', value } };
+/**
+ * Puts the pairs whose keys do not exist. A nested transaction for each would take one call, but older servers check neither
+ * permissions (3.4.23) nor the quota (3.5.30) inside it.
+ */
+async function create(
+  target: EtcdClient,
+  pairs: readonly Pair[],
+  options: CallOptions,
+): Promise<{ readonly count: number; readonly clusterId: bigint | undefined }> {
+  const compare = pairs.map(({ key }) => unchangedSince(key, 0n));
+  const failure = pairs.map(({ key }) => rangeOperation({ key, countOnly: true }));
+  const { header, succeeded, responses } = await txn(
+    target,
+    { compare, success: pairs.map(putOperation), failure },
+    options,
+  );
+  const absent = pairs.filter((_, at) => {
+    const answer = responses[at]?.response;
+    return answer?.case === 'responseRange' && answer.value.count === 0n;
+  });
+  if (absent.length > 0 && absent.length < pairs.length) return create(target, absent, options);
+  return { count: succeeded ? pairs.length : 0, clusterId: header?.clusterId };
 }
 
 function* batchesOf(pairs: readonly Pair[]): Generator<readonly Pair[]> {
   let batch: Pair[] = [];
   let bytes = 0;
   for (const pair of pairs) {
-    const size = 2 * pair.key.length + pair.value.length;
+    const size = 3 * pair.key.length + pair.value.length;
     if (batch.length === BATCH_KEYS || (batch.length > 0 && bytes + size > BATCH_BYTES)) {
       yield batch;
       [batch, bytes] = [[], 0];

@@ -3,6 +3,7 @@ import { prefixEnd } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
+import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { rangesOf } from '../../../src-main/keys/folder';
 import { scan } from '../../../src-main/keys/source/scan';
@@ -161,5 +162,13 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder, version
     await expect(duplicate(pages, served.client, { from, to, signal, progress })).rejects.toThrow();
     expect(await under('/part/')).toHaveLength(reported);
     expect(reported).toBeLessThanOrEqual(200);
+  });
+
+  it('are not duplicated beyond the quota', async () => {
+    const { header } = await served.client.call(Maintenance.method.status, {});
+    const alarm = { action: AlarmRequest_AlarmAction.ACTIVATE, alarm: AlarmType.NOSPACE };
+    await served.client.call(Maintenance.method.alarm, { ...alarm, memberID: header?.memberId ?? 0n });
+    expect(await copy('/myapp/', '/full/')).toMatchObject({ trouble: { failure: { code: 'NO_SPACE' } } });
+    expect(await under('/full/')).toEqual([]);
   });
 });
