@@ -3,7 +3,7 @@ import type { SearchHit, SearchQuery } from '@shared/contract/search';
 import type { KeyIndex } from '../index/key-index';
 import { keysWith } from '../tree/matches';
 import type { Found } from '../tree/needle';
-import { finderOf } from './pattern';
+import { canBeSlow, finderOf } from './pattern';
 import { type Batch, itemOf, type Sifted } from './sift';
 import { type Run, walk } from './walk';
 
@@ -35,7 +35,7 @@ export function hitOf(key: Uint8Array, inKey: Found | null): SearchHit {
 
 /** Searches the names of the listed keys. Does not ask the cluster. */
 export async function* inKeys(searching: Searching): AsyncGenerator<Finding, void, void> {
-  const inRange = searching.query.mode === 'regex' ? inThread : inPlace;
+  const inRange = canBeSlow(searching.query) ? inThread : inPlace;
   for (const range of searching.ranges) yield* inRange(searching, range);
 }
 

@@ -1,10 +1,12 @@
+import { isUtf8 } from 'node:buffer';
 import { searchBounds, type SearchHit, type SearchQuery } from '@shared/contract/search';
+import { isFailure } from '../../base/failure';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/links/client';
 import { scan } from '../source/scan';
 import { BATCH_BYTES, type Finding, hitOf, type Searching } from './in-keys';
-import type { Batch, Sifted } from './sift';
+import { type Batch, maskedOf, type Sifted } from './sift';
 
 /** Where the values come from. */
 export interface ValueSource {
@@ -34,17 +36,49 @@ export async function* inValues(
       'keys',
       query.target === 'values' ? [] : kvs.map(({ key }) => key),
     );
-    const values = await matchesIn(
-      searching,
-      'values',
-      query.target === 'keys' ? [] : await contents(kvs, signal),
-    );
+    const values = await snippetsOf(searching, contents, query.target === 'keys' ? [] : kvs);
     const hits = kvs.flatMap((kv, at): SearchHit[] => {
-      const [inKey, inValue] = [keys.get(at)?.found ?? null, values.get(at)?.snippet ?? null];
+      const [inKey, inValue] = [keys.get(at)?.found ?? null, values[at] ?? null];
       return inKey || inValue ? [{ ...hitOf(kv.key, inKey), inValue, stored: storedOf(kv) }] : [];
     });
     yield { hits, searched: all.length, revision };
   }
+}
+
+/** What matches in each value: in its decoded form, or else in the stored text of a token or of base64. */
+async function snippetsOf(
+  searching: Searching,
+  contents: ValueSource['contents'],
+  kvs: readonly KeyValue[],
+): Promise<SearchHit['inValue'][]> {
+  if (kvs.length === 0) return [];
+  const decoded = await contents(kvs, searching.signal).catch((error: unknown) => {
+    if (kvs.length > 1 && isFailure(error) && error.code === 'VALUE_TOO_COMPLEX') return null;
+    throw error;
+  });
+  // Together they inflate to too much.
+  if (!decoded) {
+    const first = await snippetsOf(searching, contents, kvs.slice(0, kvs.length >> 1));
+    return [...first, ...(await snippetsOf(searching, contents, kvs.slice(first.length)))];
+  }
+  const inDecoded = await matchesIn(searching, 'values', decoded);
+  const snippets = kvs.map((_, at) => inDecoded.get(at)?.snippet ?? null);
+  const texts = kvs.flatMap(({ value }, at) => {
+    const content = decoded[at] ?? value;
+    return !snippets[at] && Buffer.compare(value, content) !== 0 && isUtf8(value)
+      ? { at, value, content }
+      : [];
+  });
+  const inStored = await matchesIn(
+    searching,
+    'values',
+    texts.map(({ value }) => value),
+  );
+  for (const [index, { at, content }] of texts.entries()) {
+    const snippet = inStored.get(index)?.snippet;
+    if (snippet) snippets[at] = maskedOf(content) ? 'masked' : snippet;
+  }
+  return snippets;
 }
 
 function storedOf({ value, modRevision, lease }: KeyValue): SearchHit['stored'] {

@@ -29,6 +29,14 @@ export function bytesOf(text: string): Uint8Array {
   return parsed.bytes;
 }
 
+/** A glob takes its own length times that of the text. Characters. */
+const SHORT_GLOB = 40;
+
+/** Whether a pattern needs the thread and its time limit. */
+export function canBeSlow({ mode, text }: SearchPattern): boolean {
+  return mode === 'regex' || (mode === 'glob' && text.length > SHORT_GLOB);
+}
+
 /** Compiles a pattern. ESCAPE_INVALID, REGEX_INVALID. */
 export function finderOf({ text, mode, matchCase }: SearchPattern): Finder {
   if (text === '') return { needle: null, find: () => ({ from: 0, to: 0 }) };
@@ -56,7 +64,7 @@ export function finderOf({ text, mode, matchCase }: SearchPattern): Finder {
 /** A byte with those that continue it in UTF-8. */
 const CHARACTER = '[^\\x80-\\xbf][\\x80-\\xbf]*(?![\\x80-\\xbf])';
 
-/** Each part between two stars is taken at its first place. A lookahead is never tried again, so no glob takes long. */
+/** Each part between two stars is taken at its first place. A lookahead is never tried again, so stars do not multiply the time. */
 function globSource(glob: string, literal: (part: string) => string): string {
   const [head = '', ...middle] = glob
     .split(/\*+/)

@@ -3,7 +3,7 @@ import { createContext, Script } from 'node:vm';
 import type { SearchPattern, Snippet } from '@shared/contract/search';
 import { maskSecrets } from '@shared/values/secrets';
 import { bufferOn, type Found } from '../tree/needle';
-import { finderOf } from './pattern';
+import { canBeSlow, finderOf } from './pattern';
 
 /** Keys or values to search, end to end: one buffer reaches a thread much faster than thousands. */
 export interface Batch {
@@ -33,7 +33,7 @@ export function itemOf({ bytes, ends }: Pick<Batch, 'bytes' | 'ends'>, at: numbe
 /** The matches of a batch; null when a regular expression ran out of time. It blocks for that long, so it runs in a thread. */
 export function sift(batch: Batch): Sifted[] | null {
   const finder = finderOf(batch.pattern);
-  const limited = finder.regex ? inTime : <T>(work: () => T) => work();
+  const limited = canBeSlow(batch.pattern) ? inTime : <T>(work: () => T) => work();
   // Making a string of each key costs more than matching it.
   const text = finder.regex && isAscii(batch.bytes) ? bufferOn(batch.bytes).toString('latin1') : null;
   const matches = limited(() => {
@@ -56,8 +56,8 @@ export function sift(batch: Batch): Sifted[] | null {
   );
 }
 
-/** null when it has no secrets. */
-function maskedOf(value: Uint8Array): Uint8Array | null {
+/** A value without its secrets; null when it has none. */
+export function maskedOf(value: Uint8Array): Uint8Array | null {
   const text = bufferOn(value).toString();
   const masked = maskSecrets(text);
   return masked === text ? null : Buffer.from(masked);

@@ -21,7 +21,7 @@ export default {
     next: 'Correct it, or choose “Contains” to search for the text as it is.',
   },
   REGEX_TOO_SLOW: {
-    what: 'The regular expression took too long and was stopped after {seconds} s.',
+    what: 'The pattern took too long and was stopped after {seconds} s.',
     next: 'Avoid a repetition inside a repetition, such as (a+)+, and leave out a leading .*.',
   },
   SEARCH_COMPACTED: {

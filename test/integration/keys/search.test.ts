@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { searchModes, type SearchQuery, searchTargets } from '@shared/contract/search';
 import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { Failure } from '../../../src-main/base/failure';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog as log } from '../../../src-main/base/log';
 import { compact, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
@@ -161,6 +162,21 @@ describe.each(etcdFolders())('a search in etcd $version', ({ folder }) => {
       (await outcomeOf(engine.start({ text: sought, target: 'values', scope: 'secret' }))).rows[0]?.inValue;
     expect(JSON.stringify(await snippetOf('password'))).toContain(': •••••••• username: ••••••••');
     expect(await snippetOf(btoa('hunter2'))).toBe('masked');
+  });
+
+  it('finds a token by its stored text, too', async () => {
+    const value = fieldValue('/encoded/jwt');
+    await put(client, { key: Buffer.from('token'), value });
+    expect((await outcomeOf(engine.start({ text: String(value), target: 'values' }))).keys).toEqual([
+      'token',
+    ]);
+  });
+
+  it('decodes a page in parts when it inflates to too much', async () => {
+    const search = async () => (await outcomeOf(engine.start({ text: 'ab', target: 'values' }))).keys;
+    const whole = await search();
+    vi.spyOn(engine.values, 'contents').mockRejectedValueOnce(new Failure('VALUE_TOO_COMPLEX', {}));
+    expect(await search()).toEqual(whole);
   });
 
   it('searches only the ranges that a user may read, and says so', async () => {

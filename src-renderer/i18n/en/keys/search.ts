@@ -40,8 +40,8 @@ export default {
   },
   minutes: 'min',
   intro:
-    'Key names are searched in memory. Values and filters read everything under the prefix from the cluster. Compressed and encoded values are decoded first.',
-  none: 'Nothing matches. Try a shorter text, a shorter prefix or fewer filters.',
+    'Key names are searched in memory. Values and filters read everything under the prefix from the cluster. Compressed and encoded values are decoded first, up to 16 MiB each.',
+  none: 'Nothing matches. Try a shorter text, a shorter prefix or fewer filters. Values that cannot be decoded are searched only as they are stored.',
   noKey: 'No key name matches. Choose “Both” to search the values, too.',
   count: '{n} hit | {n} hits',
   phases: {

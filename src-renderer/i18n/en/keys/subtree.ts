@@ -13,7 +13,8 @@ export default {
   mistake: {
     syntax: 'Line {line}: {detail}',
     twice: 'Line {line}: {detail} is defined twice.',
-    shape: 'Line {line}: use only mappings and lists of scalars, without aliases.',
+    shape:
+      'Line {line}: use only mappings and lists of scalars, without aliases or tags. Put anything else in quotes.',
   },
   tooMany: 'This changes {n} keys, and one transaction takes {limit}. Save it in smaller steps.',
   counts: '{created} to create, {changed} to change, {deleted} to delete, in one transaction.',
