@@ -4,6 +4,8 @@ import { MASK, maskSecrets } from './secrets';
 it.each([
   ['a URL', '{"conn_url":"postgres://app:hunter2@db:5432/x"}', 'postgres://app:'],
   ['a URL whose password has an @', 'redis://:a@hunter2@cache', '@cache'],
+  ['a URL with escaped slashes', '"amqp:\\/\\/me@x.com:hunter2@h"', 'me@x.com'],
+  ['a Secret with comments', 'kind: Secret # x\ndata:\n# y\n  pw: hunter2', 'pw: '],
   ['PEM', '-----BEGIN RSA PRIVATE KEY-----\nhunter2\n-----END RSA PRIVATE KEY-----\nrest', 'rest'],
   ['PEM that was cut', '{"key":"-----BEGIN PRIVATE KEY-----\\nhunter2', '"key"'],
   [

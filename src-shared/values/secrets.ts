@@ -3,7 +3,7 @@ export const MASK = '••••••••';
 
 /** Up to its end, or to the end of a text that was cut. */
 const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----)[^]*?(?=-----END |$)/g;
-const URL_PASSWORD = /(:\/\/[^\s:/@"]{0,200}:)[^\s/"]{1,200}@/g;
+const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]{0,200}:)[^\s/"]{1,200}@/g;
 /** The fields of a Kubernetes Secret that hold its data. kubectl keeps a copy of it in an annotation. */
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 
@@ -17,7 +17,7 @@ export function maskSecrets(text: string): string {
 
 function maskSecretObject(text: string): string {
   if (!text.includes('Secret')) return text;
-  if (/^kind: "?Secret"?\r?$/m.test(text)) return maskYaml(text);
+  if (/^kind: +["']?Secret\b/m.test(text)) return maskYaml(text);
   return /"kind"\s*:\s*"Secret"/.test(text) ? maskJson(text) : text;
 }
 
@@ -29,6 +29,7 @@ function maskYaml(text: string): string {
     const depth = line.search(/\S/);
     const colon = line.search(/:(\s|$)/);
     const masked = `${line.slice(0, colon + 1)} ${MASK}`;
+    if (open && line[depth] === '#') continue;
     if (open && (depth < 0 || depth > open.field)) {
       if (depth >= 0 && depth === (open.entries ??= depth)) kept.push(masked);
       continue;

@@ -57,6 +57,7 @@ describe('a value', () => {
     ['gzip', 'too-large', gzipSync(Buffer.alloc(MAX_DECODED + 1))],
     ['zstd', 'too-large', hex('28b52ffd 00 a0 010000')],
     ['zstd', 'too-large', hex(`28b52ffd 00 38 ${'020010 61'.repeat(200)} 010000`)],
+    ['zstd', 'too-large', hex(`28b52ffd 00 70 ${'0a0000 61'.repeat(1000)} 010000`)],
     ['gzip', 'malformed', samples.gzip.subarray(0, -1)],
     ['gzip', 'malformed', Buffer.concat([samples.gzip, hex('00 01')])],
     ['cbor', 'malformed', hex(`d9d9f7 ${'81'.repeat(100_000)} 00`)],
@@ -101,6 +102,8 @@ describe('the rule for saving', () => {
   it.each([
     ['{"a": 18446744073709551616}', samples.msgpack, 'msgpack'],
     ['{"$bytes": "xy"}', samples.cbor, 'cbor'],
+    ['[2.0]', samples.msgpack, 'msgpack'],
+    ['[1e999]', samples.cbor, 'cbor'],
     ['{', samples.cbor, 'cbor'],
     ['18446744073709551616', samples.time, 'number'],
     ['2023-02-30T00:00:00Z', samples.time, 'time'],

@@ -42,13 +42,21 @@ export const zlib: Format = {
 };
 
 const ZSTD_MAGIC = '28b52ffd';
+/** Twice what the largest value needs in full blocks. Bytes. */
+const MOST_MOVED = 256 * MAX_DECODED;
 
 /** RFC 8878. It is only read, because Node 20 cannot write it, and its checksum is not checked. */
 export const zstd: Format = {
   language: null,
   detect: (value) => (value.toString('hex', 0, 4) === ZSTD_MAGIC ? 'certain' : null),
   decode(value) {
-    for (let at = 0; at < value.length;) at = checkFrame(value, at);
+    for (let at = 0, moved = 0; at < value.length;) {
+      const { end, window, blocks } = frameAt(value, at);
+      // The library allocates the window that a header asks for, and moves all of it for each block.
+      checkSize(window);
+      if ((moved += window * blocks) > MOST_MOVED) throw new TooLarge();
+      at = end;
+    }
     const parts: Uint8Array[] = [];
     let size = 0;
     new Decompress((part) => {
@@ -59,22 +67,22 @@ export const zstd: Format = {
   },
 };
 
-/** Refuses a frame whose window is beyond the cap: the library allocates what a header asks for. Returns its end. */
-function checkFrame(value: Buffer, start: number): number {
+function frameAt(value: Buffer, start: number): { end: number; window: number; blocks: number } {
   if (value.toString('hex', start, start + 4) !== ZSTD_MAGIC) throw new Misfit();
   const flags = value.readUInt8(start + 4);
   const [isOneSegment, hasChecksum] = [(flags & 0x20) !== 0, (flags & 4) !== 0];
   const dictionaryBytes = (2 ** (flags & 3)) >> 1;
   const sizeBytes = flags >> 6 === 0 ? Number(isOneSegment) : 2 ** (flags >> 6);
   let at = start + 5;
-  if (!isOneSegment) checkSize(2 ** (10 + (value.readUInt8(at++) >> 3)));
+  const window = isOneSegment ? 0 : 2 ** (10 + (value.readUInt8(at++) >> 3));
   at += dictionaryBytes;
-  checkSize(value.subarray(at, (at += sizeBytes)).reduceRight((size, byte) => size * 256 + byte, 0));
-  for (let isLast = false; !isLast;) {
+  const size = value.subarray(at, (at += sizeBytes)).reduceRight((sum, byte) => sum * 256 + byte, 0);
+  let blocks = 0;
+  for (let isLast = false; !isLast; blocks++) {
     const block = value.readUIntLE(at, 3);
     const isOneRepeatedByte = (block & 6) === 2;
     at += 3 + (isOneRepeatedByte ? 1 : block >> 3);
     isLast = (block & 1) === 1;
   }
-  return hasChecksum ? at + 4 : at;
+  return { end: hasChecksum ? at + 4 : at, window: Math.max(window, size), blocks };
 }

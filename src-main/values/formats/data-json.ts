@@ -48,9 +48,13 @@ export function fromJson(content: Buffer, revive = (part: unknown) => part): unk
   const text = content.toString();
   // Its error speaks of the text that the user sees.
   JSON.parse(text);
-  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
-    /^-?\d{10,}$/.test(token) ? JSON.stringify({ [INTEGER]: token }) : token,
-  );
+  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token, at: number) => {
+    if (/^-?\d+$/.test(token)) return token.length < 10 ? token : JSON.stringify({ [INTEGER]: token });
+    // The libraries would write 2.0 as an integer, and 1e999 as infinity.
+    if (Number.isSafeInteger(Number(token)) || Math.abs(Number(token)) === Infinity)
+      throw new Misfit(at, token);
+    return token;
+  });
   return JSON.parse(marked, (name, part: unknown) => {
     if (name === INTEGER || name === BYTES) return part;
     if (!(part instanceof Object)) return revive(part);

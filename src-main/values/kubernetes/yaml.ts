@@ -1,6 +1,7 @@
 import { isMap, isNode, isScalar, isSeq, parseDocument, type Tags } from 'yaml';
 import { errorText } from '../../base/failure';
 import { checkSize, Misfit } from '../format/format';
+import { checkUniqueKeys } from '../format/unique-keys';
 import { type Mapping, sortedEntries, type Tree, treeOf } from './tree';
 
 /** Keys and list indices, from the top of a document. */
@@ -85,10 +86,12 @@ export function fromYaml(text: string): { readonly tree: Tree; readonly placeOf:
     customTags: kubectlTags,
     intAsBigInt: true,
     stringKeys: true,
+    uniqueKeys: false,
     prettyErrors: false,
   });
   const [problem] = [...document.errors, ...document.warnings];
-  if (problem) throw new Misfit(problem.pos[0], problem.message.slice(0, 300));
+  if (problem) throw new Misfit(problem.pos[0], problem.message);
+  checkUniqueKeys(document);
 
   function placeOf(path: Path): number {
     if (path.length === 0) return 0;

@@ -8,6 +8,7 @@ it.each([
     'a: 010 # why\r\nb:\r\n  - "no"\r\n  - 1.0\r\nc:\r\n',
   ],
   ['yaml', 'a:  9007199254740993\n---\nb: !!int 2', 'a: 9007199254740993\n---\nb: !!int 2\n'],
+  ['yaml', 'a:   {{ .Values.x }}', null],
   ['yaml', '# only this', null],
   [
     'xml',

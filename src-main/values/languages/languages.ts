@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Checked, CheckedLanguage } from '@shared/contract/values';
 import { parse as parseToml, TomlError } from 'smol-toml';
-import { parseAllDocuments } from 'yaml';
+import { type Document, parseAllDocuments, visit } from 'yaml';
 import { Misfit, mistakeOf } from '../format/format';
+import { checkUniqueKeys } from '../format/unique-keys';
 import { formatXml } from './xml';
 
 /** Each formats a text without changing what it means, keeps its comments, and throws when it is invalid. */
@@ -24,13 +25,26 @@ export function check({ language, text }: { language: CheckedLanguage; text: str
   }
 }
 
+/** In the failsafe schema every scalar is a string, so `010` and `1.0` are written as they were read. */
+const yamlIn = (text: string) =>
+  parseAllDocuments(text, { schema: 'failsafe', prettyErrors: false, uniqueKeys: false });
+
 function formatYaml(text: string): string {
-  // In this schema every scalar is a string, so `010` and `1.0` are written as they were read.
-  const documents = parseAllDocuments(text, { schema: 'failsafe', prettyErrors: false });
+  const documents = yamlIn(text);
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error) throw new Misfit(error.pos[0], error.message);
-  const options = { lineWidth: 0, flowCollectionPadding: false };
-  return documents.map((document) => document.toString(options)).join('') || text;
+  documents.forEach(checkUniqueKeys);
+  const options = { lineWidth: 0, flowCollectionPadding: false, doubleQuotedAsJSON: true };
+  const formatted = documents.map((document) => document.toString(options)).join('');
+  // The library rewrites some things, such as a template's braces, and loses blanks in odd strings.
+  if (formatted === text || formatted.replace(/\s/g, '') !== text.replace(/\s/g, '')) return text;
+  return isDeepStrictEqual(yamlIn(formatted).map(scalarsOf), documents.map(scalarsOf)) ? formatted : text;
+}
+
+function scalarsOf(document: Document): unknown[] {
+  const all: unknown[] = [];
+  visit(document, { Scalar: (_, { value }) => void all.push(value) });
+  return all;
 }
 
 function formatToml(text: string): string {

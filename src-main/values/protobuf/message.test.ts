@@ -59,6 +59,11 @@ it('an edit keeps the order, the zeros and the packing of everything else', () =
   expect(saved(shown(stored('61')).replace('"a"', '"b"'), stored('61'))).toBe(stored('62'));
 });
 
+it('an edit of one item keeps the bytes of the others, also a number that has outgrown the schema', () => {
+  const stored = (name: string) => `1a0810003085808080101a030a01${name}`;
+  expect(saved(shown(stored('61')).replace('"a"', '"b"'), stored('61'))).toBe(stored('62'));
+});
+
 it('unknown fields are shown, and move with their message', () => {
   const before = '1a02 7801 1a02 7802';
   expect(data(before)).toEqual({ parts: [{ $unknown: 'eAE=' }, { $unknown: 'eAI=' }] });

@@ -11,7 +11,7 @@ import { EmptySchema } from '@bufbuild/protobuf/wkt';
 import { errorText } from '../../base/failure';
 import { checkSize, type Format, Misfit } from '../format/format';
 import { type BoundType, boundType, CARRIER } from './bound-type';
-import { byNumber, joined, recordOf, recordsOf, spliced, split } from './wire';
+import { byNumber, joined, recordOf, recordsOf, spliced, split, type WireRecord } from './wire';
 
 /** Visits a message and all messages in it, each with the field that carries its unknown fields. */
 function eachCarrier(message: ReflectMessage, visit: (of: ReflectMessage, carrier: DescField) => void): void {
@@ -60,6 +60,21 @@ function bytesOf(json: string, { type, registry }: BoundType): Buffer {
 
 const rewritten = (type: DescMessage, value: Buffer) => Buffer.from(toBinary(type, fromBinary(type, value)));
 
+/** The items of a list or a map, each with its stored bytes if it reads as it did. */
+function withStoredItems(
+  items: readonly WireRecord[],
+  stored: readonly WireRecord[],
+  type: DescMessage,
+): Buffer {
+  const alike = new Map<string, Buffer[]>();
+  for (const { whole } of [...stored].reverse()) {
+    const reading = rewritten(type, whole).toString('latin1');
+    if (!alike.has(reading)) alike.set(reading, []);
+    alike.get(reading)?.push(whole);
+  }
+  return Buffer.concat(items.map(({ whole }) => alike.get(whole.toString('latin1'))?.pop() ?? whole));
+}
+
 /** The edited message, with the stored bytes of each unchanged field: writers differ in order, packing and zeros. */
 function laidOutAs(before: Buffer, edited: Buffer, type: DescMessage): Buffer {
   const records = split(before);
@@ -73,7 +88,8 @@ function laidOutAs(before: Buffer, edited: Buffer, type: DescMessage): Buffer {
     const field = type.fields.find((each) => each.number === number);
     const [from, to] = [stored.get(number)?.[0], is.get(number)?.[0]];
     const isNested = field?.fieldKind === 'message' && !field.delimitedEncoding && from && to;
-    changed.set(number, isNested ? recordOf(number, laidOutAs(from.body, to.body, field.message)) : now);
+    if (isNested) changed.set(number, recordOf(number, laidOutAs(from.body, to.body, field.message)));
+    else changed.set(number, withStoredItems(is.get(number) ?? [], stored.get(number) ?? [], type));
   }
   const result = spliced(records, changed);
   // A stored record that a later one overrode, as in a oneof, must not come back.

@@ -1,0 +1,16 @@
+import { type Document, isScalar, visit } from 'yaml';
+import { Misfit } from './format';
+
+/** Throws at the second of two equal keys in YAML. The library's own check takes half a minute for 70,000 keys. */
+export function checkUniqueKeys(document: Document): void {
+  visit(document, {
+    Map(_, { items }) {
+      const seen = new Set<unknown>();
+      for (const { key } of items) {
+        if (!isScalar(key) || key.value === '<<') continue;
+        if (seen.has(key.value)) throw new Misfit(key.range?.[0], `DUPLICATE_KEY: ${String(key)}`);
+        seen.add(key.value);
+      }
+    },
+  });
+}
