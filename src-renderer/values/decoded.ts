@@ -27,10 +27,10 @@ export interface Decoding<P extends Pair> extends DecodedValue {
 /** Plain text up to this size goes to the engine all the same, for the formats that it may offer. Bytes. */
 const SMALL = 64 * 1024;
 
-/** Whether a value can be shown, and saved over, without waiting for what the engine says about it. */
-export function isPlain(value: Uint8Array): boolean {
+/** Whether a value can be shown without waiting for what the engine says about it. */
+function isPlain(value: Uint8Array): boolean {
   const text = textIn(value);
-  return text !== null && isPlainText(text) && !text.includes('"apiVersion"');
+  return text !== null && isPlainText(text);
 }
 
 /** What the engine has sent along with a value. It is used once, and saves sending the value back. */
@@ -105,8 +105,6 @@ export function useDecoded<P extends Pair>(
   return {
     now,
     error,
-    /** Resolves when the value of this moment is decoded. */
-    settled: () => last,
     /** Shows what was just saved, without waiting for the engine to decode it. */
     assume(of: P, steps: FormatName[], content: Uint8Array): void {
       const like = answer.value?.steps.join() === steps.join() ? answer.value : asStored(of);

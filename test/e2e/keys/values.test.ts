@@ -186,3 +186,14 @@ it('a save right after typing in a long value has every character', async () => 
   await saved();
   expect(String(await stored('/long')) === `typed${long}`).toBe(true);
 });
+
+it('a copy over a Kubernetes object needs its name, too', async () => {
+  const pod = '/registry/pods/default/web-0';
+  await view.open('/service/shop/leader');
+  await view.keyboard.command('Copy the value of the open key to another key…');
+  await page.getByRole('combobox', { name: 'To key' }).fill(pod);
+  for (const name of ['Copy', 'Overwrite it']) await view.press(name);
+  await page.getByRole('textbox', { name: 'Type “web-0” to confirm' }).pressSequentially('web-0\n');
+  await seen(page, 'Value copied to');
+  expect(String(await stored(pod))).toBe('pg-1');
+});

@@ -27,7 +27,7 @@ export const valueScreens: readonly Screen[] = [
     name: 'value-merge',
     show: async ({ page, etcdctl }) => {
       const view = new ValueView(page);
-      for (const name of ['Keep editing', 'Discard']) await button(page, name).click();
+      for (const name of ['Cancel', 'Discard']) await button(page, name).click();
       await etcdctl('put', CONFIG, '[server]\nport = 8080\n');
       await view.open(CONFIG);
       await view.replace('8080', '8443');

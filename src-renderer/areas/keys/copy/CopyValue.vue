@@ -17,6 +17,8 @@ import { withMarks } from '../../../values/key-text';
 import { announceFailure } from '../../../words/announce';
 import { formatBytes, formatNumber } from '../../../words/format';
 import { guardOf } from '../state/drafts';
+import { wordToOverwrite } from '../state/kubernetes';
+import ConfirmObject from '../value/ConfirmObject.vue';
 import { useTarget } from './target';
 import TargetFields from './TargetFields.vue';
 
@@ -38,6 +40,16 @@ const factsOf = (kv: KeyValue) => ({
   size: formatBytes(kv.value.length),
   revision: formatNumber(kv.modRevision),
 });
+
+const word = shallowRef<string | null>(null);
+function overwrite(known: KeyValue): void {
+  word.value = wordToOverwrite(known);
+  if (word.value === null) void writeOver(known);
+}
+function answer(isConfirmed: boolean): void {
+  word.value = null;
+  if (isConfirmed && conflict.value) void writeOver(conflict.value.current);
+}
 
 function writeOver(known: KeyValue | null): Promise<void> {
   return attempt(async () => {
@@ -81,7 +93,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
         :text="t('contents.copyTo.existsText', factsOf(conflict.current))"
       >
         <template #actions>
-          <UiButton size="sm" variant="danger" @click="writeOver(conflict.current)">
+          <UiButton size="sm" variant="danger" @click="overwrite(conflict.current)">
             {{ t('contents.copyTo.overwrite') }}
           </UiButton>
         </template>
@@ -89,6 +101,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
       <UiBanner v-else-if="conflict" tone="warn" :title="t('contents.copyTo.gone')" />
       <UiFailure v-if="error" :error="error" />
     </form>
+    <ConfirmObject v-if="word !== null" :word="word" @answer="answer" />
     <template #footer>
       <WriteCancel :sent="busy" @leave="open = false" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">

@@ -211,7 +211,9 @@ defineExpose({ focus });
     </template>
     <template v-if="question && draft">
       <InvalidText v-if="'problem' in question" :problem="question.problem" @answer="question.answer" />
-      <ConfirmObject v-else :draft="draft" :word="question.word" @answer="question.answer" />
+      <ConfirmObject v-else :word="question.word" @answer="question.answer"
+        ><DraftDiff :draft="draft"
+      /></ConfirmObject>
     </template>
     <UiDialog v-if="draft" v-model:open="reviewing" size="lg" :title="t('values.changes.title')">
       <DraftDiff :draft="draft" />

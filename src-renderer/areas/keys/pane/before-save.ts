@@ -1,18 +1,10 @@
-import type { ValueFact } from '@shared/contract/values';
 import { ref, shallowRef } from 'vue';
-import { isPlain } from '../../../values/decoded';
 import type { Draft } from '../state/drafts';
+import { wordToOverwrite } from '../state/kubernetes';
 import type { OpenKey } from './open-key';
 import { type Problem, problemIn } from './value-check';
 
 type Doubt = { readonly problem: Problem } | { readonly word: string };
-
-/** What must be typed before a value is overwritten; null when Kubernetes has not stored it. */
-function wordFor(fact: ValueFact | null | undefined): string | null {
-  if (fact?.is !== 'object' && fact?.is !== 'encrypted') return null;
-  const name = fact.is === 'object' ? fact.name : fact.provider;
-  return /^[!-~]+$/.test(name) ? name : 'kubernetes';
-}
 
 /** The questions before a save: about a text that is invalid, and about an object of Kubernetes. Each is asked once per edit. */
 export function useBeforeSave({ draft, view, encode }: OpenKey) {
@@ -26,12 +18,12 @@ export function useBeforeSave({ draft, view, encode }: OpenKey) {
     );
 
   async function approve(edit: Draft): Promise<boolean> {
-    if (!isPlain(edit.base?.value ?? edit.bytes ?? new Uint8Array(0))) await view.settled();
     if (!(await encode(edit))) return false;
     // A format that writes a text has just read it, too.
     const problem = edit.decoded && view.now.value?.language ? null : await problemIn(edit);
     if (problem && !(await ask({ problem }))) return false;
-    const word = wordFor(view.now.value?.fact);
+    const stored = view.now.value?.of ?? edit.base;
+    const word = stored && wordToOverwrite(stored);
     return word === null || ask({ word });
   }
 

@@ -56,8 +56,8 @@ export interface OpenKey {
   readonly encode: (edit: Draft) => Promise<Uint8Array | null>;
   /** Replaces the unsaved edit. */
   readonly keep: (edit: Draft | null) => void;
-  /** Makes these stored bytes the unsaved edit. */
-  readonly load: (value: Uint8Array) => void;
+  /** Makes these stored bytes an unsaved edit of the key as the user has seen it. */
+  readonly load: (value: Uint8Array, seen: KeyValue | null) => void;
   readonly setMode: (mode: ValueMode) => void;
   readonly type: (text: string) => void;
   /** Drops the unsaved edit, and takes back its save while that waits for a leader. */
@@ -226,8 +226,8 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     keys.keepDraft(connection, key, next);
   }
 
-  function load(value: Uint8Array): void {
-    const base = current.value;
+  function load(value: Uint8Array, seen: KeyValue | null): void {
+    const base = current.value && seen;
     keep(
       base && bytesEqual(base.value, value) ? null : { ...draftWith(key, value, autoMode(value, key)), base },
     );
@@ -339,7 +339,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       saveError.value = misfit.value = null;
       keys.discardDraft(connection, key);
     },
-    restore: () => load(known.value?.value ?? NOTHING),
+    restore: () => load(known.value?.value ?? NOTHING, null),
     reload: () => refresh('asked'),
     // A key known to be deleted is created, which overwrites nobody's value.
     save: (edit) => write(state.value.kind === 'absent' ? null : ((edit ?? draft.value)?.base ?? null), edit),

@@ -5,6 +5,7 @@ import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
+import { wordToOverwrite } from '../state/kubernetes';
 import { type Subtree, useSubtreeDrafts } from './subtree-drafts';
 import { changesOf, fromYaml, type Texts, toYaml, withChanges } from './subtree-yaml';
 
@@ -15,7 +16,7 @@ function subtreeOf(all: readonly KeyValue[], prefix: Uint8Array, delimiter: stri
   for (const each of all) {
     const [path, value] = [textIn(each.key.subarray(prefix.length)), textIn(each.value)];
     // A Kubernetes object has a confirmation of its own before it is saved.
-    if (path === null || value === null || /^k8s[\0:]|"apiVersion"/.test(value)) return null;
+    if (path === null || value === null || wordToOverwrite(each) !== null) return null;
     keys.set(path, each);
     texts.set(path, value);
   }

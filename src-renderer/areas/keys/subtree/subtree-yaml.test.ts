@@ -27,6 +27,8 @@ it.each([
   ['a: {b: 1}\na/b: 2', 'twice', 2],
   ['a: &x 1\nb: *x', 'shape', 2],
   ['', 'shape', 1],
+  ['a: {}', 'shape', 1],
+  ['a: !Host x', 'shape', 1],
 ])('%j is refused', (text, why, line) => {
   expect(fromYaml(text, '/')).toMatchObject({ why, line });
 });

@@ -72,7 +72,9 @@ export function fromYaml(text: string, delimiter: string): Texts | YamlMistake {
     const key = path.join(delimiter);
     const refuse = (why: YamlMistake['why']) =>
       mistakes.push({ why, line: lineAt(isNode(node) ? node.range?.[0] : 0), detail: key });
-    if (isMap(node)) for (const pair of node.items) visit(pair.value, [...path, String(pair.key)]);
+    const isEmpty = (isMap(node) || isSeq(node)) && node.items.length === 0 && path.length > 0;
+    if (isEmpty || (isNode(node) && node.tag)) refuse('shape');
+    else if (isMap(node)) for (const pair of node.items) visit(pair.value, [...path, String(pair.key)]);
     else if (isSeq(node)) node.items.forEach((item, index) => visit(item, [...path, String(index)]));
     else if (!isScalar(node) || path.length === 0) refuse('shape');
     else if (texts.has(key)) refuse('twice');

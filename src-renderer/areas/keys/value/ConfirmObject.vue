@@ -5,11 +5,9 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
-import type { Draft } from '../state/drafts';
-import DraftDiff from './DraftDiff.vue';
 
-/** Asks for a word before an edit of what Kubernetes has stored is saved. */
-const { draft, word } = defineProps<{ draft: Draft; word: string }>();
+/** Asks for a word before a value of Kubernetes is overwritten. The slot shows what changes. */
+const { word } = defineProps<{ word: string }>();
 const emit = defineEmits<{ answer: [isConfirmed: boolean] }>();
 const form = useId();
 const typed = ref('');
@@ -28,10 +26,10 @@ const isConfirmed = computed(() => typed.value.trim() === word);
       <UiField v-slot="field" :label="t('values.confirm.type', { word })">
         <UiTextInput v-bind="field" v-model="typed" mono />
       </UiField>
-      <DraftDiff :draft="draft" />
+      <slot />
     </form>
     <template #footer>
-      <UiButton @click="emit('answer', false)">{{ t('keys.conflict.edit') }}</UiButton>
+      <UiButton @click="emit('answer', false)">{{ t('ui.cancel') }}</UiButton>
       <UiButton variant="danger" type="submit" :form="form" :disabled="!isConfirmed">
         {{ t('values.confirm.submit') }}
       </UiButton>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { FileDown, FileUp, Paperclip } from '@lucide/vue';
+import type { KeyValue } from '@shared/contract/keys';
 import { computed } from 'vue';
 import { registerCommands } from '../../../actions/commands';
 import { useActions } from '../../../actions/use-actions';
@@ -11,7 +12,7 @@ import type { ValueView } from './value-view';
 
 /** Loads the value of the open key from a file, as an unsaved edit, or saves it in one. */
 const { view } = defineProps<{ view: ValueView }>();
-const emit = defineEmits<{ load: [value: Uint8Array] }>();
+const emit = defineEmits<{ load: [value: Uint8Array, seen: KeyValue] }>();
 
 const named = (id: 'load' | 'save' | 'saveDecoded') => ({
   id: `file.${id}`,
@@ -19,12 +20,12 @@ const named = (id: 'load' | 'save' | 'saveDecoded') => ({
   title: () => t(`values.file.${id}`),
   command: t(`values.file.${id}`),
 });
-async function load(): Promise<void> {
+async function load(seen: KeyValue): Promise<void> {
   const value = await loadValue();
-  if (value) emit('load', value);
+  if (value) emit('load', value, seen);
 }
 const actions = useActions<NonNullable<ValueView['now']['value']>>('keys', [
-  { ...named('load'), icon: FileUp, writes: true, run: () => void load() },
+  { ...named('load'), icon: FileUp, writes: true, run: ({ of }) => void load(of) },
   { ...named('save'), icon: FileDown, run: ({ of }) => saveValue(of.key, of.value) },
   {
     ...named('saveDecoded'),
