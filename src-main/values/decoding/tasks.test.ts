@@ -18,7 +18,7 @@ const encode = (text: string | Uint8Array, ...asked: Parameters<typeof of>) =>
   tasks.encode({ ...of(...asked), content: Buffer.from(text) });
 
 describe('a value', () => {
-  const data = `{"id":${0x64a56f8e3f3d2bd3n},"b":{"$bytes":"ff00"},"l":[null,1.5]}`;
+  const data = `{"id":${String(0x64a56f8e3f3d2bd3n)},"b":{"$bytes":"ff00"},"l":[null,1.5]}`;
   it.each([
     ['gzip', ['gzip'], '7252327498286490579'],
     ['zlib', ['zlib'], '7252327498286490579'],

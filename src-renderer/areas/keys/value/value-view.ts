@@ -85,7 +85,7 @@ export function useValueView(
     hasSecrets: computed(() => masked.value !== null),
     isAutomatic: computed(() => route.value === AUTOMATIC),
     toggleSecrets: () => (isRevealed.value = !isRevealed.value),
-    showBy(next: Route, inMode: ValueMode | null = null): void {
+    showBy: (next: Route, inMode: ValueMode | null = null): void => {
       route.value = next;
       chosenMode.value = inMode;
     },
