@@ -13,6 +13,7 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['bytes that are not base64', 'a bug of ours: bugs show their detail as it is'],
   ['the server has no port', 'a bug of ours'],
   ['playgrounds need a build', 'a bug of ours'],
+  ['no row …', 'a bug of ours'],
   ['… is missing', 'a bug of ours'],
   ['No way to the endpoint: ', 'a mark within gRPC’s errors, cut off before they are told'],
   ['<meta name="key"', 'HTML'],
@@ -29,6 +30,8 @@ const allowed: ReadonlyMap<string, string> = new Map([
 ]);
 /** What the hosts say outside of a window's page, in each language. */
 const HOST_TEXTS = /^(src-main\/base\/texts\/|src-shared\/story\/en)/;
+/** The values of the sample keys, which stand for what other programs write. */
+const SAMPLES = /^src-main\/keys\/sample\//;
 
 const sources = ['src-main', 'src-shared']
   .flatMap((folder) =>
@@ -76,7 +79,7 @@ describe('the engine', () => {
   it('says nothing in words to a window', () => {
     expect(sources.length).toBeGreaterThan(150);
     const found = sources
-      .filter((path) => !HOST_TEXTS.test(path))
+      .filter((path) => !HOST_TEXTS.test(path) && !SAMPLES.test(path))
       .flatMap((path) => textsIn(path, readFileSync(path, 'utf8')).map((text) => `${path}: ${text}`));
     const isOf = (line: string) => (text: string) => line.includes(`: ${text}`);
     expect(found.filter((line) => ![...allowed.keys()].some(isOf(line)))).toEqual([]);

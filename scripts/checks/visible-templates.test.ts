@@ -57,6 +57,9 @@ const KNOWN = new Set([
   'src-renderer/ui/overlays/UiHint.vue',
   'src-renderer/ui/editor/hex.ts',
   'src-renderer/areas/terminal/screen.ts',
+  // The sign for an invisible character, and a date.
+  'src-renderer/ui/editor/setup.ts',
+  'src-renderer/ui/editor/unix-times.ts',
 ]);
 
 it('nothing else puts text into the page', () => {

@@ -113,9 +113,9 @@ it('has the search again after a reload, and filters it, by mouse', async () => 
   await says('2 hits in 2 keys.');
   expect(await sought().inputValue()).toBe('postgres');
   await button('Filters').click();
-  await pane().getByLabel('Bytes up to').fill('-1');
+  await pane().getByLabel('Maximum bytes').fill('-1');
   await says('Type a whole number');
-  await pane().getByLabel('Bytes up to').fill('30');
+  await pane().getByLabel('Maximum bytes').fill('30');
   await button('Search').click();
   await says('1 hit in 2 keys.');
   await option('/app/url').click({ button: 'right' });

@@ -98,12 +98,12 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
     () => (again ??= setTimeout(readAgain, AGAIN_MS)),
   );
   /** A known revision says nothing about another history, other fields or another schema. */
-  function readAnew(): void {
+  function reload(): void {
     revisions = new Map();
     readAgain();
   }
-  watch([() => state.value?.relisted?.at, () => fields().join()], readAnew);
-  onBindingsChange(() => connection, readAnew);
+  watch([() => state.value?.relisted?.at, () => fields().join()], reload);
+  onBindingsChange(() => connection, reload);
   onScopeDispose(() => {
     clearTimeout(again);
     clearTimeout(reading);
