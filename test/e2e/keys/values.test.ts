@@ -74,8 +74,11 @@ it.each([
 it('a Unix time is told under the pointer, and at the cursor', async () => {
   await view.open('/apisix/routes/1');
   const time = 'As a Unix time: 2025-10-09 08:53:20 UTC';
-  await view.editor.getByText('1760000000').first().hover();
-  await page.getByRole('tooltip').getByText(time).waitFor();
+  // A hint goes when the editor redraws its line, or when another window takes the pointer.
+  await until('the hint is shown', async () => {
+    await view.editor.getByText('1760000000').first().hover();
+    return page.getByRole('tooltip').getByText(time).isVisible();
+  });
   await view.reach(view.editor);
   for (const key of ['Control+End', 'ArrowUp', 'ArrowUp', 'End', 'ArrowLeft']) await view.keyboard.press(key);
   await view.says(time);
