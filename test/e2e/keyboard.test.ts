@@ -52,7 +52,14 @@ describe('by the keyboard alone', () => {
     const details = page.getByRole('region', { name: `Node ${node}` });
     await keyboard.tabTo(page.getByRole('listbox', { name: /^Nodes of / }));
     await until(`the arrows lead to ${node}`, async () => {
-      if (await details.isVisible()) return true;
+      // The details follow the ring a frame later, so they may still be those of the node before.
+      if (
+        await cluster
+          .card(node)
+          .and(page.getByRole('option', { selected: true }))
+          .isVisible()
+      )
+        return true;
       await keyboard.press('ArrowRight');
       return null;
     });
