@@ -1,4 +1,4 @@
-import { ref, shallowRef } from 'vue';
+import { ref, shallowRef, watch } from 'vue';
 import type { Draft } from '../state/drafts';
 import { wordToOverwrite } from '../state/kubernetes';
 import type { OpenKey } from './open-key';
@@ -11,6 +11,9 @@ export function useBeforeSave({ draft, view, encode }: OpenKey) {
   const question = shallowRef<(Doubt & { readonly answer: (yes: boolean) => void }) | null>(null);
   const isChecking = ref(false);
   let approved: Draft | null = null;
+  /** A new edit may have begun by the time the check of a discarded one ends. */
+  let discards = 0;
+  watch(draft, (edit) => edit ?? discards++, { flush: 'sync' });
 
   const ask = (doubt: Doubt) =>
     new Promise<boolean>((answer) => (question.value = { ...doubt, answer })).finally(
@@ -29,12 +32,12 @@ export function useBeforeSave({ draft, view, encode }: OpenKey) {
 
   /** The edit of this moment, once it may be saved; null when it may not, or was discarded meanwhile. */
   async function cleared(): Promise<Draft | null> {
-    const edit = draft.value;
+    const [edit, before] = [draft.value, discards];
     if (!edit?.bytes || isChecking.value) return null;
     isChecking.value = true;
     try {
       if (approved !== edit) approved = (await approve(edit)) ? edit : null;
-      return draft.value && approved;
+      return discards === before ? approved : null;
     } finally {
       isChecking.value = false;
     }

@@ -10,6 +10,7 @@ import { withoutFormats } from '../../../values/decoded.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import { typed } from '../state/drafts';
 import { useKeys } from '../state/store';
+import { useBeforeSave } from './before-save';
 import { type OpenKey, type SaveOutcome, useOpenKey } from './open-key';
 
 const connection = { kind: 'local', cluster: 'c' } as const;
@@ -155,4 +156,13 @@ it('a save that ends after the window went to another connection leaves the edit
   expect(outcome).toBe('saved');
   expect(keys.draftOf(elsewhere, now.key)).toBe(theirs);
   expect(keys.draftOf(connection, now.key)).toBeNull();
+});
+
+it('an edit that is discarded during its check is not saved, even if a new one has begun', async () => {
+  const open = await opened();
+  open.type('discarded');
+  const cleared = useBeforeSave(open).cleared();
+  open.discard();
+  open.type('new');
+  expect(await cleared).toBeNull();
 });
