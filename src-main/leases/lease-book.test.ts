@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Failure } from '../base/failure';
-import { expectedAt } from './expiry';
+import { expectedAt, heardExpiry } from './expiry';
 import { FakeLeases } from './fake-source.fixture';
 import { LeaseBook } from './lease-book';
 
@@ -221,6 +221,19 @@ it('a lease that runs out in sight is remembered with its keys, and a revoked on
   source.leases.clear();
   await pass(2000);
   expect(book.status.ranOut).toMatchObject([{ id: '1', keys: 2, firstKey: { key: Uint8Array.of(97) } }]);
+});
+
+it('a lease that the leader stops listing just after its last answer is remembered too', async () => {
+  source.isByEnd = true;
+  source.add(1n, 1, ['a']);
+  const viewer = {};
+  open().onChange(() => book.look(viewer, book.byEnd?.map(({ id }) => id) ?? []));
+  await pass(1995);
+  const asked = { askedAt: clock(), answeredAt: clock() };
+  book.hear(1n, asked, heardExpiry(0, asked), 1);
+  source.leases.clear();
+  await pass(3000);
+  expect(book.status.ranOut).toMatchObject([{ id: '1', keys: 1 }]);
 });
 
 it('a listing that waited for an election does not delay the next one', async () => {

@@ -184,7 +184,7 @@ export class LeaseBook implements Disposable {
     const untracked = total - ids.length;
     let isChanged = this.phase.value.kind === 'loading' || untracked !== this.#untracked || isSwitched;
     // Set first, so that new leases are not asked for.
-    if (isByEnd) this.#byEnd ??= [];
+    this.#byEnd = isByEnd ? (before ?? []) : null;
     const listed: TrackedLease[] = [];
     await eachInSlices(signal, ids, (id) => {
       const known = this.#leases.get(id);
@@ -196,16 +196,19 @@ export class LeaseBook implements Disposable {
       lease.listedAt = askedAt;
       listed.push(lease);
     });
-    this.#byEnd = isByEnd ? listed : null;
     // A new leader extends all leases.
     const isNewLeader = term > this.#term && this.#term > 0n;
     await eachInSlices(signal, this.#leases.values(), (lease) => {
-      if (lease.listedAt !== askedAt && lease.heardAt <= askedAt - LAG_MS) {
+      // A sorted listing comes from the leader, which does not lag behind an earlier listing.
+      const isCertain = lease.heardAt <= askedAt - LAG_MS || (isByEnd && lease.listedAt > -Infinity);
+      if (lease.listedAt !== askedAt && isCertain) {
         this.#remove(lease);
         isChanged = true;
       } else if (isNewLeader && this.#isFollowed(lease)) this.#asks.hurry(lease);
       else if (isSwitched) this.#schedule(lease);
     });
+    // Set last: a lease must still be in sight when it is removed, or nobody is told that it ran out.
+    if (isByEnd) this.#byEnd = listed;
     await eachInSlices(signal, this.#ended, ([id, at]) => {
       if (at <= askedAt - LAG_MS) this.#ended.delete(id);
     });
