@@ -226,12 +226,13 @@ it('a lease that runs out in sight is remembered with its keys, and a revoked on
 it('a lease that the leader stops listing just after its last answer is remembered too', async () => {
   source.isByEnd = true;
   source.add(1n, 1, ['a']);
+  source.add(2n, 600);
   const viewer = {};
   open().onChange(() => book.look(viewer, book.byEnd?.map(({ id }) => id) ?? []));
   await pass(1995);
   const asked = { askedAt: clock(), answeredAt: clock() };
   book.hear(1n, asked, heardExpiry(0, asked), 1);
-  source.leases.clear();
+  source.leases.delete(1n);
   await pass(3000);
   expect(book.status.ranOut).toMatchObject([{ id: '1', keys: 1 }]);
 });
