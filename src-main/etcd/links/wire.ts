@@ -31,12 +31,12 @@ import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
 import { DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
-import { refuseUnasked } from './unasked-streams';
+import { prepareSessions } from './sessions';
 
 const { READY, TRANSIENT_FAILURE } = connectivityState;
 joinSmallFrames();
 boundAnswers();
-refuseUnasked();
+prepareSessions();
 limitDials();
 
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */

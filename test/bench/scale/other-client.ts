@@ -2,6 +2,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import * as v from 'valibot';
 import { grpcOptions } from '../../../src-main/etcd/links/grpc-options';
+import { WIDEST_WINDOW } from '../../../src-main/etcd/links/sessions';
 import { type Filled, KEYS } from './filled';
 
 /** Ten seconds of changes. */
@@ -19,7 +20,11 @@ const cost = v.object({
 
 /** Starts `other-process.cjs` with the engine's options for gRPC. The result runs one of its ways. */
 export function otherClient({ cluster, parts }: Filled) {
-  const options = JSON.stringify({ ...grpcOptions, 'grpc.max_receive_message_length': -1 });
+  const options = JSON.stringify({
+    ...grpcOptions,
+    'grpc.max_receive_message_length': -1,
+    'grpc-node.flow_control_window': WIDEST_WINDOW,
+  });
   const { host } = new URL(cluster.node('n1').clientUrl);
   const child = fork('test/bench/scale/other-process.cjs', [host, options], { execArgv: ['--expose-gc'] });
   parts.defer(() => void child.kill('SIGKILL'));

@@ -1,0 +1,58 @@
+import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
+import type { ClientHttp2Session } from 'node:http2';
+
+/** Prepares each HTTP/2 session that gRPC opens, before its first call. */
+export function prepareSessions(): void {
+  const connector = Http2SubchannelConnector.prototype;
+  const connect = Reflect.get(connector, 'connect');
+  connector.connect = async function (...to) {
+    const transport = await connect.apply(this, to);
+    const session = Reflect.get(transport, 'session') as ClientHttp2Session;
+    refuseUnasked(session);
+    widenWindow(session);
+    return transport;
+  };
+}
+
+/**
+ * Ends a connection whose server pushes streams or sends informational headers. No etcd does, and gRPC limits
+ * neither: pushed streams fill the memory, and each of them fails on its own when the connection ends; headers without end
+ * keep the event loop from everything else.
+ */
+function refuseUnasked(session: ClientHttp2Session): void {
+  const end = () => session.destroy();
+  session.on('stream', (pushed) => {
+    // Without a listener, the end of the connection would be an uncaught error for each of them.
+    pushed.on('error', () => undefined);
+    end();
+  });
+  const request = session.request.bind(session);
+  session.request = (...asked) => request(...asked).once('headers', end);
+}
+
+/** How much a server may send ahead: by HTTP/2's default, and at most. Bytes. */
+const FIRST_WINDOW = 65_535;
+export const WIDEST_WINDOW = 2 * 2 ** 20;
+/** A window holds no more than its link carried in this time, since pings and other calls wait behind it. Milliseconds. */
+const QUEUE_MS = 1000;
+
+/**
+ * Doubles the flow-control window of a connection whenever the link proves fast enough. gRPC for Node stays at 64 kB, which is
+ * 1.3 MB a second at a round trip of 50 ms, and which stops the server whenever the event loop is busy.
+ */
+function widenWindow(session: ClientHttp2Session): void {
+  let window = FIRST_WINDOW;
+  let [since, received] = [-Infinity, 0];
+  const count = ({ length }: Buffer) => {
+    if (window === WIDEST_WINDOW || session.destroyed) return;
+    const now = performance.now();
+    if (now - since > QUEUE_MS) [since, received] = [now, 0];
+    received += length;
+    if (received < 2 * window) return;
+    window = Math.min(2 * window, WIDEST_WINDOW);
+    session.settings({ initialWindowSize: window });
+    session.setLocalWindowSize(window);
+  };
+  const request = session.request.bind(session);
+  session.request = (...asked) => request(...asked).on('data', count);
+}
