@@ -160,7 +160,7 @@ describe('the keys of a cluster', () => {
   ] as const)(
     'that may not be %s are looked for again by themselves, but seldom',
     async (_, call, phases) => {
-      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
       try {
         const source = new FakeSource();
         source.put(text('a'));

@@ -21,11 +21,6 @@ export interface ListingOptions {
   readonly progress: (progress: ListingProgress) => void;
 }
 
-/** Keys between two checks of the clock; there is one after each long key as well. */
-const LOOK_EVERY = 64;
-/** To take a key of that many bytes costs as much as 64 short ones. */
-const LONG_KEY = 16 * 1024;
-
 /**
  * Makes `keys` match the cluster's keys in these ranges (merged, in order), all at one revision, which it returns.
  * Never blocks the event loop for longer than a slice. Fetches the next page while it processes one. When it fails
@@ -49,12 +44,17 @@ export async function list(
   const clearRest = async (reconcile: Reconcile) => {
     while (!reconcile.clearRest()) if (breather.isDue) await breathe();
   };
-  const take = async (page: KeyPage, reconcile: Reconcile, total: number | null) => {
-    for (const key of page.keys()) {
+  const takeEach = async (run: Iterable<Uint8Array>, reconcile: Reconcile) => {
+    for (const key of run) {
       while (!reconcile.clearBefore(key)) if (breather.isDue) await breathe();
       reconcile.take(key);
-      const mayRest = ++loaded % LOOK_EVERY === 0 || key.length > LONG_KEY;
-      if (!mayRest || !breather.isDue) continue;
+    }
+  };
+  const take = async (page: KeyPage, reconcile: Reconcile, total: number | null) => {
+    for (const run of page.runs()) {
+      if (!reconcile.takeAtOnce(run)) await takeEach(run, reconcile);
+      loaded += run.count;
+      if (!breather.isDue) continue;
       progress({ loaded, total, revision: page.revision });
       await breathe();
     }

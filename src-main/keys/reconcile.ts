@@ -1,4 +1,5 @@
 import type { KeyRange } from '@shared/contract/keys';
+import type { KeyRun } from '../base/memory/key-run';
 import type { LiveKeys } from './index/live-keys';
 import { endOf } from '../etcd/ranges';
 
@@ -34,8 +35,15 @@ export class Reconcile {
 
   /** Adds the listing's next key, copied. Call `clearBefore` until it is done first. */
   take(key: Uint8Array): void {
-    this.#keys.insert(key, this.#isAtEnd);
+    this.#keys.insert(key);
     this.#at++;
+  }
+
+  /** Adds the listing's next keys where there is nothing to compare them with. False when they must be taken one by one. */
+  takeAtOnce(run: KeyRun): boolean {
+    const isTaken = this.#isAtEnd && this.#keys.append(run);
+    if (isTaken) this.#at += run.count;
+    return isTaken;
   }
 
   get #isAtEnd(): boolean {

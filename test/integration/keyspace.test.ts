@@ -6,6 +6,7 @@ import { EtcdClient } from '../../src-main/etcd/links/client';
 import { compact, deleteRange, put, putOperation, txn } from '../../src-main/etcd/calls/kv';
 import { get, put as putGuarded, remove, removePrefix, countPrefix } from '../../src-main/keys/edits';
 import { etcdSource } from '../../src-main/keys/source/etcd-source';
+import { keysIn } from '../../src-main/base/memory/key-run';
 import { keyPages } from '../../src-main/etcd/calls/key-pages';
 import { Keyspace } from '../../src-main/keys/keyspace';
 import { allKeys } from '../../src-main/keys/source/source';
@@ -64,7 +65,7 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
   async function fresh(): Promise<string[]> {
     const found: string[] = [];
     for await (const page of keyPages(client, allKeys, null, never))
-      for (const one of page.keys()) found.push(hex(one));
+      for (const one of keysIn(page.runs())) found.push(hex(one));
     return found;
   }
 
@@ -78,7 +79,7 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
     const pages: string[][] = [];
     for await (const page of keyPages(client, allKeys, null, never)) {
       if (pages.length === 0) await deleteRange(client, { key: text('/p/1050') });
-      pages.push([...page.keys()].map(hex));
+      pages.push([...keysIn(page.runs())].map(hex));
     }
     expect(pages[0]).toHaveLength(1000);
     expect(pages.flat()).toEqual(names.map(hex));

@@ -2,6 +2,7 @@ import type { KeyRange } from '@shared/contract/keys';
 import type { EtcdClient } from '../links/client';
 import { type RawPage, rawPage, rawRange } from './raw-range';
 import { Failure, isFailure } from '../../base/failure';
+import { type KeyRun, keysIn } from '../../base/memory/key-run';
 import { Damaged } from '../fields';
 import { endOf, nextKey } from '../ranges';
 import { type PageEnds, pageEnds } from './page-ends';
@@ -13,8 +14,8 @@ export interface KeyPage {
   readonly revision: bigint;
   /** Keys of the range from the first of this page on. */
   readonly count: number;
-  /** Decoded one by one; each is a view, valid until the next. */
-  keys(): Iterable<Uint8Array>;
+  /** Its keys; each run is valid until the next. */
+  runs(): Iterable<KeyRun>;
 }
 
 /**
@@ -55,7 +56,7 @@ export async function* keyPages(
     const { count } = rest;
     rest.count -= page.length;
     if (page.lastKey) rest.key = nextKey(page.lastKey);
-    return { revision: rest.revision, count, keys: () => page.keys((error) => unreadable(error, client)) };
+    return { revision: rest.revision, count, runs: () => page.runs((error) => unreadable(error, client)) };
   };
   yield take(first);
   if (rest.count > 0) for await (const page of streamed(client, rest, signal)) yield take(page);
@@ -69,7 +70,7 @@ export async function firstKeys(
   signal: AbortSignal,
 ): Promise<Uint8Array[]> {
   for await (const page of streamed(client, { ...range, revision: 0n, count: FIRST_PAGE }, signal))
-    return [...page.keys((error) => unreadable(error, client))];
+    return [...keysIn(page.runs((error) => unreadable(error, client)))];
   return [];
 }
 
@@ -117,7 +118,7 @@ async function* paged(
     }
     if (page.length >= FIRST_PAGE) limit = nextLimit(page.length, performance.now() - startedAt);
     if (page.length > 0) yield page;
-    const [first = rest.key] = page.keys((error) => unreadable(error, client));
+    const [first = rest.key] = keysIn(page.runs((error) => unreadable(error, client)));
     if (page.more) ends = pageEnds(first, rest.key, page.length * ENOUGH);
     else if (rangeEnd === rest.rangeEnd) return;
     guess = ends?.next(page.length).value;

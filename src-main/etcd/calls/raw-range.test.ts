@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { RangeRequestSchema, RangeResponseSchema } from '../gen/kv_pb';
 import { answerOf } from '../links/answer';
 import { readMillion } from '../random-bytes.fixture';
+import { keysIn } from '../../base/memory/key-run';
 import { rawPage, rawRange } from './raw-range';
 
 const kv = fc.record({
@@ -39,7 +40,7 @@ describe('the answer of a raw range', () => {
         const message = create(RangeResponseSchema, { header, kvs: some, more, count: BigInt(total) });
         const read = page(toBinary(RangeResponseSchema, message));
         expect(read).toMatchObject({ revision, count: total, more, length: some.length });
-        expect([...read.keys()]).toEqual(some.map(({ key }) => key));
+        expect([...keysIn(read.runs())]).toEqual(some.map(({ key }) => key));
         expect(read.lastKey).toEqual(some.at(-1)?.key ?? null);
       }),
     );
@@ -59,7 +60,7 @@ describe('the answer of a raw range', () => {
     ['keys out of order', answer(['b', 'a']), 'order'],
     ['headers without an end', Buffer.from('0a00'.repeat(101), 'hex'), 'too-many-fields'],
   ])('is refused with %s', (_, bytes, why) => {
-    expect(() => [...page(bytes).keys()]).toThrow(why);
+    expect(() => [...keysIn(page(bytes).runs())]).toThrow(why);
   });
 
   it('is refused when it says that there is more and is not full', () => {
@@ -75,7 +76,7 @@ describe('the answer of a raw range', () => {
       let wrong = 0;
       const read = await readMillion(answer(['a', 'bb', 'ccc', '/a/longer/one']), (bytes) => {
         const answered = page(bytes);
-        if ([...answered.keys()].length !== answered.length) wrong++;
+        if ([...keysIn(answered.runs())].length !== answered.length) wrong++;
       });
       expect(wrong).toBe(0);
       expect(read).toBeGreaterThan(1000);

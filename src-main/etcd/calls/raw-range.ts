@@ -1,5 +1,6 @@
 import type { DescMethodUnary } from '@bufbuild/protobuf';
 import type { BytesValue, BytesValueSchema } from '@bufbuild/protobuf/wkt';
+import { KeyRun } from '../../base/memory/key-run';
 import { Damaged, Fields } from '../fields';
 import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
 import type { RangeRequest, RangeRequestSchema } from '../gen/kv_pb';
@@ -37,8 +38,8 @@ export interface RawPage {
   readonly length: number;
   /** null when the page is empty. */
   readonly lastKey: Uint8Array | null;
-  /** Decoded one by one; each key is a view on the answer. Throws Damaged, or what `explain` makes of it, also when a key is out of order. */
-  keys(explain?: Explain): Generator<Uint8Array, void, void>;
+  /** Its keys; each run is valid until the next. Throws Damaged, or what `explain` makes of it, also when a key is out of order. */
+  runs(explain?: Explain): Generator<KeyRun, void, void>;
 }
 
 /** Scans the answer to a request for the keys from `first` on once: 2 ms for 100,000 keys. Throws Damaged. */
@@ -56,23 +57,28 @@ export function rawPage({ value: bytes }: BytesValue, first: Uint8Array): RawPag
     else if (fields.no === COUNT) count = fields.value;
   }
   const lastKey = length === 0 ? null : keyField(new Fields(bytes, last, end)).view();
-  return { revision, count, more, length, lastKey, keys: (explain) => keysOf(bytes, first, explain) };
+  return { revision, count, more, length, lastKey, runs: (explain) => runsOf(bytes, first, explain) };
 }
 
-function* keysOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Generator<Uint8Array, void, void> {
+function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Generator<KeyRun, void, void> {
   const fields = new Fields(bytes, 0, bytes.length);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const { buffer, byteOffset } = bytes;
+  const run = new KeyRun(view);
   let last: Fields | null = null;
-  try {
-    while (fields.next()) {
+  const fill = () => {
+    run.clear();
+    while (!run.isFull && fields.next()) {
       if (fields.no !== KVS) continue;
-      const field = keyField(fields.inside());
-      const key = new Uint8Array(buffer, byteOffset + field.start, field.end - field.start);
-      if (last ? !isBefore(view, last, field) : Buffer.compare(key, first) < 0) throw new Damaged('order');
-      last = field;
-      yield key;
+      const key = keyField(fields.inside());
+      if (last ? !isBefore(view, last, key) : Buffer.compare(key.view(), first) < 0)
+        throw new Damaged('order');
+      run.add(key.start, key.end);
+      last = key;
     }
+    return run.count > 0;
+  };
+  try {
+    while (fill()) yield run;
   } catch (error) {
     throw explain && error instanceof Damaged ? explain(error) : error;
   }

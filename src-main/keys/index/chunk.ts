@@ -1,11 +1,15 @@
-/** Maximum keys of a chunk. One insert moves at most this many. */
-export const CHUNK_KEYS = 256;
+import { type KeyRun, RUN_KEYS } from '../../base/memory/key-run';
+
+/** Maximum keys of a chunk, which one insert may move. More than a listing puts in, or the first new key would split it. */
+export const CHUNK_KEYS = RUN_KEYS + 16;
 /** A chunk with more bytes takes no further key; a single longer key still gets a chunk of its own. */
 export const CHUNK_BYTES = 64 * 1024;
 
 /** From about this length on, Node compares keys faster than a loop does: a megabyte in 0.05 ms and not in 1.6. Bytes. */
 const LONG = 100;
 
+/** A chunk of more than `SMALL` bytes reserves this share for further keys. */
+const SPARE = 0.02;
 const SMALL = 1024;
 
 /** How many edits a chunk remembers. Whoever missed more reads all its keys again. */
@@ -33,6 +37,13 @@ export class Chunk {
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
     this.#fitEnds();
+  }
+
+  static of(run: KeyRun): Chunk {
+    const chunk = new Chunk(new Uint8Array(run.size));
+    run.pack(chunk.#bytes, chunk.#ends);
+    chunk.#count = run.count;
+    return chunk;
   }
 
   get count(): number {
@@ -147,6 +158,7 @@ export class Chunk {
     const ends = this.#ends;
     for (let i = at; i < this.#count - 1; i++) ends[i] = (ends[i + 1] ?? 0) - (end - start);
     this.#count--;
+    if (this.#bytes.length > Math.max(2 * SMALL, this.size * (1 + 2 * SPARE))) this.trim();
   }
 
   /** Keeps `[0, at)` and returns the rest as a chunk of its own. */
@@ -167,6 +179,7 @@ export class Chunk {
     this.#bytes.set(next.#bytes.subarray(0, next.size), size);
     for (let i = 0; i < next.#count; i++) this.#ends[this.#count + i] = size + next.end(i);
     this.#count += next.#count;
+    this.trim();
   }
 
   /** Frees the memory reserved for further keys. */
@@ -177,7 +190,7 @@ export class Chunk {
   /** Doubles while it is small. Later it adds little, because after scattered changes every chunk holds that much. */
   #reserve(size: number): void {
     if (size <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.ceil(size * (size < SMALL ? 2 : 1.03)));
+    const grown = new Uint8Array(Math.ceil(size * (size < SMALL ? 2 : 1 + SPARE)));
     grown.set(this.#bytes.subarray(0, this.size));
     this.#bytes = grown;
     this.#fitEnds();

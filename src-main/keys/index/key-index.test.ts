@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runsOf } from '../../base/memory/key-run.fixture';
 import { CHUNK_KEYS } from './chunk';
 import { KeyIndex } from './key-index';
 
@@ -73,6 +74,30 @@ describe('the index of keys', () => {
     for (let n = 1; n <= 5000; n++) if (n % 50 !== 0) index.delete(numbered(n));
     expect(index.size).toBe(100);
     expect(index.chunks.length).toBeLessThan(5);
+  });
+
+  it('takes the runs of a listing whole, whatever the lengths of their keys', () => {
+    const some = fc.array(fc.uint8Array({ minLength: 1, maxLength: 10 }), { minLength: 300, maxLength: 700 });
+    const hex = (one: Uint8Array) => Buffer.from(one).toString('hex');
+    fc.assert(
+      fc.property(some, (short) => {
+        const keys = sorted([...short, new Uint8Array(70_000).fill(200)]);
+        const index = new KeyIndex();
+        for (const run of runsOf(keys)) index.append(run);
+        expect(all(index).map(hex)).toEqual(keys.map(hex));
+        expect(keys.map((one) => index.rank(one))).toEqual([...keys.keys()]);
+      }),
+      { numRuns: 20 },
+    );
+  });
+
+  it('gives back the memory of keys that came and went all over it', () => {
+    const index = indexOf(Array.from({ length: 24_000 }, (_, n) => numbered(2 * n)));
+    const before = index.footprint;
+    const passing = Array.from({ length: 2400 }, (_, n) => numbered(20 * n + 1));
+    for (const one of passing) index.insert(one);
+    for (const one of passing) index.delete(one);
+    expect(index.footprint / before).toBeLessThan(1.05);
   });
 
   it('takes keys of hundreds of kilobytes among short ones', () => {

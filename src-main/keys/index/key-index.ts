@@ -1,7 +1,5 @@
-import { Chunk, CHUNK_BYTES, CHUNK_KEYS, type ChunkEdit } from './chunk';
-
-/** A listing leaves some room in each chunk, or the first new key would split it. */
-const LISTED_KEYS = CHUNK_KEYS - 16;
+import { type KeyRun, RUN_KEYS } from '../../base/memory/key-run';
+import { Chunk, CHUNK_BYTES, type ChunkEdit } from './chunk';
 
 /**
  * A sorted set for millions of keys, packed in chunks of up to 256, with about 4 bytes a key of overhead. Keys are
@@ -87,11 +85,11 @@ export class KeyIndex {
     return low;
   }
 
-  /** Adds a copy of a key. False when it is already there. `isLast`: the caller knows that it comes after all others. */
-  insert(key: Uint8Array, isLast = false): boolean {
+  /** Adds a copy of a key. False when it is already there. */
+  insert(key: Uint8Array): boolean {
     const last = this.#chunks[this.#chunks.length - 1];
-    if (isLast || !last || (last.count > 0 && last.compare(last.count - 1, key) < 0)) {
-      this.#append(key);
+    if (!last || (last.count > 0 && last.compare(last.count - 1, key) < 0)) {
+      this.#insertLast(key);
       return true;
     }
     let place = this.#placeOf(key);
@@ -111,6 +109,13 @@ export class KeyIndex {
     return true;
   }
 
+  /** Adds a copy of a run that comes after all keys, as a chunk of its own. */
+  append(run: KeyRun): void {
+    this.#chunks.at(-1)?.trim();
+    this.#add(this.#chunks.length, Chunk.of(run));
+    this.#size += run.count;
+  }
+
   /** Removes a key. False when it is not there. */
   delete(key: Uint8Array): boolean {
     const place = this.#placeOf(key);
@@ -125,20 +130,19 @@ export class KeyIndex {
     return true;
   }
 
-  /** Joins a chunk with the next one when both have become small. */
+  /** Joins a chunk with the next one when that leaves room for new keys. */
   #join(place: number): boolean {
     const [chunk, next] = [this.#chunks[place], this.#chunks[place + 1]];
-    if (!chunk || !next || chunk.count + next.count > CHUNK_KEYS / 2 || chunk.isFullFor(next.size))
-      return false;
+    if (!chunk || !next || chunk.count + next.count > RUN_KEYS || chunk.isFullFor(next.size)) return false;
     chunk.append(next);
     this.#remove(place + 1);
     this.#changed(place, chunk);
     return true;
   }
 
-  #append(key: Uint8Array): void {
+  #insertLast(key: Uint8Array): void {
     let last = this.#chunks[this.#chunks.length - 1];
-    if (!last || last.count >= LISTED_KEYS || last.isFullFor(key.length)) {
+    if (!last || last.count >= RUN_KEYS || last.isFullFor(key.length)) {
       last?.trim();
       // Neighbours are of similar size.
       last = new Chunk(new Uint8Array(Math.min(last?.size ?? 0, CHUNK_BYTES)));

@@ -2,6 +2,7 @@ import { prefixEnd } from '@shared/bytes';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { Failure } from '../../base/failure';
+import type { KeyRun } from '../../base/memory/key-run';
 import { KeyIndex } from './key-index';
 
 export type KeyEdit = 'insert' | 'delete';
@@ -23,14 +24,26 @@ export class LiveKeys {
     this.#mostMib = mostMib;
   }
 
-  /** KEYS_TOO_LARGE when there is no room for another key. `isLast`: see `KeyIndex.insert`. */
-  insert(key: Uint8Array, isLast = false): void {
+  /** KEYS_TOO_LARGE when there is no room for another key. */
+  insert(key: Uint8Array): void {
     const bytes = this.#bytes + key.length + OVERHEAD;
     if (bytes > this.#mostMib * 2 ** 20 && !this.index.has(key))
       throw new Failure('KEYS_TOO_LARGE', { limitMib: this.#mostMib });
-    if (!this.index.insert(key, isLast)) return;
+    if (!this.index.insert(key)) return;
     this.#bytes = bytes;
     if (this.#edits.size > 0) this.#edits.tell('insert', key);
+  }
+
+  /**
+   * Adds a full run that comes after all keys. Does nothing and returns false for a short run, when there is no room for all of
+   * it, or while somebody listens to each edit.
+   */
+  append(run: KeyRun): boolean {
+    const bytes = this.#bytes + run.size + run.count * OVERHEAD;
+    if (!run.isFull || bytes > this.#mostMib * 2 ** 20 || this.#edits.size > 0) return false;
+    this.index.append(run);
+    this.#bytes = bytes;
+    return true;
   }
 
   delete(key: Uint8Array): void {

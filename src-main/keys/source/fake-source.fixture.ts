@@ -1,5 +1,6 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
+import { runsOf } from '../../base/memory/key-run.fixture';
 import { Failure } from '../../base/failure';
 import { toDisposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
@@ -86,7 +87,7 @@ export class FakeSource implements KeySource {
         throw new Failure('REVISION_COMPACTED', { revision: String(at), compacted: null });
       const keys = this.keysAt(at).filter((key) => within(range, key));
       const page = keys.slice(from, from + this.pageSize);
-      yield { revision: at, count: keys.length - from, keys: () => page };
+      yield { revision: at, count: keys.length - from, runs: () => runsOf(page) };
       this.betweenPages();
       if (from + this.pageSize >= keys.length) return;
     }

@@ -3,6 +3,7 @@ import type { KeyRange } from '@shared/contract/keys';
 import { type FoundSite, LONGEST_PREFIX } from '@shared/contract/patterns';
 import { eachInSlices } from '../../base/pace/slices';
 import { grantsOf, isRefusal } from '../../etcd/calls/grants';
+import { keysIn } from '../../base/memory/key-run';
 import { keyPages } from '../../etcd/calls/key-pages';
 import { ALL_KEYS, range } from '../../etcd/calls/kv';
 import type { EtcdClient } from '../../etcd/links/client';
@@ -65,7 +66,7 @@ async function scan(client: EtcdClient, ranges: readonly KeyRange[], signal: Abo
   };
   for (const each of ranges.slice(0, MOST_RANGES)) {
     for await (const page of keyPages(client, each, null, signal)) {
-      await eachInSlices(signal, page.keys(), (key) => take(key, page.revision));
+      await eachInSlices(signal, keysIn(page.runs()), (key) => take(key, page.revision));
       if (seen > MOST_KEYS) return { samples, isWhole: false };
     }
   }

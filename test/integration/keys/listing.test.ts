@@ -2,6 +2,7 @@ import { prefixEnd } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
+import { keysIn } from '../../../src-main/base/memory/key-run';
 import { keyPages } from '../../../src-main/etcd/calls/key-pages';
 import { compact, deleteRange, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -40,7 +41,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     const totals = new Set<number>();
     for await (const page of keyPages(client, range, null, never, pageKeys)) {
       totals.add(found.length + page.count);
-      for (const key of page.keys()) found.push(Buffer.from(key).toString('latin1'));
+      for (const key of keysIn(page.runs())) found.push(Buffer.from(key).toString('latin1'));
     }
     expect([...totals]).toEqual([found.length]);
     return found;
