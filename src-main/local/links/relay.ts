@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { Lane } from './lane';
-import { intoOneBuffer, readIntoOneBuffer } from './one-buffer';
+import { borrowBuffer, intoOneBuffer, readIntoOneBuffer, returnBuffers } from './one-buffer';
 import type { LinkRule, Place } from './protocol';
 import { readHead, type RequestHead } from './request-head';
 
@@ -41,13 +41,15 @@ export class Relay {
     accepted: Socket,
     { port, listens, ruleOf }: { port: number; listens: Place; ruleOf: (way: Way) => LinkRule | null },
   ) {
-    const inbound = readIntoOneBuffer(accepted, (bytes) => this.#take(bytes));
-    const onread = intoOneBuffer((bytes) => this.#answers.send(bytes));
+    const [forRequests, forAnswers] = [borrowBuffer(), borrowBuffer()];
+    const inbound = readIntoOneBuffer(accepted, forRequests, (bytes) => this.#take(bytes));
+    const onread = intoOneBuffer(forAnswers, (bytes) => this.#answers.send(bytes));
     const outbound = connect(
       typeof listens === 'string'
         ? { path: listens, onread }
         : { port: listens, host: '127.0.0.1', noDelay: true, onread },
     );
+    returnBuffers([forRequests, forAnswers], [inbound, outbound]);
     inbound.setNoDelay(true);
     this.#inbound = inbound;
     this.#outbound = outbound;
