@@ -77,6 +77,13 @@ test('a value nested half a million deep is laid out', () => {
   expect(deep.replace(/\s/g, '')).toHaveLength(2 * depth);
 });
 
+test('a value that is deep and wide grows by a few megabytes at most', () => {
+  const json = `${'['.repeat(99)}${'1,'.repeat(200_000)}1${']'.repeat(99)}`;
+  const text = formatted(json);
+  expect(text.length).toBeLessThan(10_000_000);
+  expect(text.replace(/\s+/g, '')).toBe(json);
+});
+
 test('a long line is laid out to the last character', () => {
   const items = Array.from({ length: 3000 }, (_, id) => ({
     id,

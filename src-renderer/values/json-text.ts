@@ -4,6 +4,8 @@ export type FormattedJson =
 
 /** Deeper levels stay on one line; otherwise the indentation of a million brackets would fill the memory. */
 const DEEPEST = 100;
+/** Once a text has grown by so many bytes, its rest stays on one line: at that depth, each `1,` grows a hundredfold. */
+const MOST_ADDED = 8 * 2 ** 20;
 
 /** The characters of JSON as bytes. END is what is read past the end of a text; no JSON contains it. */
 const [QUOTE, BACKSLASH, COMMA, COLON] = [0x22, 0x5c, 0x2c, 0x3a];
@@ -113,7 +115,7 @@ class Copy {
 
   newLine(until: number, depth: number): void {
     this.take(until);
-    if (depth > DEEPEST) return;
+    if (depth > DEEPEST || this.#filled - until > MOST_ADDED) return;
     this.#reserve(1 + 2 * depth);
     const bytes = this.#bytes;
     bytes[this.#filled++] = LINE_END;

@@ -8,7 +8,8 @@ export function maskedText(
   mode: ValueMode,
 ): string | null {
   const text = textIn(content) ?? '';
-  if (maskSecrets(text) !== text) return mode === 'hex' ? MASK : maskSecrets(showValue(content, mode).text);
+  const masked = maskSecrets(text);
+  if (masked !== text) return mode === 'hex' ? MASK : showValue(new TextEncoder().encode(masked), mode).text;
   // In any other form than its YAML or JSON, all of a Secret is hidden.
   return fact?.is === 'object' && fact.kind === 'Secret' ? MASK : null;
 }

@@ -31,3 +31,15 @@ it.each([
 ])('leaves %j as it is', (text) => {
   expect(maskSecrets(text)).toBe(text);
 });
+
+it.each([
+  ['deep and wide', 500, 5000],
+  ['too deep for the stack', 100_000, 0],
+  ['inflated', 1, 2 ** 20],
+])('hides a Secret that is %s, and does not make it longer', (_, depth, width) => {
+  const lists = `${'['.repeat(depth)}${'1,'.repeat(width)}1${']'.repeat(depth)}`;
+  const text = `{"kind":"Secret","data":{"pw":"hunter22"},"more":${lists}}`;
+  const masked = maskSecrets(text);
+  expect(masked.includes('hunter22')).toBe(false);
+  expect(masked.length).toBeLessThanOrEqual(text.length);
+});

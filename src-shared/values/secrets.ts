@@ -40,16 +40,21 @@ function maskYaml(text: string): string {
   return kept.join('\n');
 }
 
+/** More than etcd takes by default, so only a value that was inflated. Characters. */
+const LONGEST_PARSED = 2 * 2 ** 20;
+
+/** On one line, because indentation can make it thousands of times as long. What is too long or too deep is hidden whole. */
 function maskJson(text: string): string {
+  if (text.length > LONGEST_PARSED) return MASK;
   const mask = (name: string, value: unknown) =>
     SECRET_FIELDS.includes(name) && value instanceof Object
       ? Object.fromEntries(Object.keys(value).map((entry) => [entry, MASK]))
       : value;
   try {
-    const object: unknown = JSON.parse(text, mask);
+    const object: unknown = JSON.parse(text);
     const isSecret = object instanceof Object && 'kind' in object && object.kind === 'Secret';
-    return isSecret ? JSON.stringify(object, null, 2) : text;
-  } catch {
-    return text;
+    return isSecret ? JSON.stringify(object, mask) : text;
+  } catch (error) {
+    return error instanceof SyntaxError ? text : MASK;
   }
 }
