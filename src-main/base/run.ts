@@ -11,6 +11,8 @@ export interface RunOptions {
   /** The program and its children are killed when they take longer. */
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
+  /** Whether its children in the background count as part of it, and all end with the app, even a killed one. Not on Windows. */
+  readonly isTied?: boolean;
 }
 
 /** Runs a program to its end and returns its output; throws a `RunError` that explains a failure. */
@@ -29,14 +31,29 @@ const MAX_CHARACTERS = 64 * 1024;
 /** In a process group of its own, a wrapper script can be ended together with its children. */
 const ownGroup = process.platform !== 'win32';
 
-export const runProgram: RunProgram = (file, args, { environment, input, timeoutMs, signal }) =>
+/**
+ * A guard kills the group when pipe 3 closes, which it does however the app ends. A child that redirects its output still
+ * holds it as descriptor 9, and so is waited for.
+ */
+const TIE = '( (read _ <&3; kill -s KILL 0) >/dev/null 2>&1 & ); exec "$@" 3<&- 9>&1';
+
+function start(
+  file: string,
+  args: readonly string[],
+  { environment, input, isTied }: RunOptions,
+): ChildProcess {
+  const options = { env: { ...environment }, detached: ownGroup, windowsHide: true };
+  const stdio = [input ? 'pipe' : 'ignore', 'pipe', 'pipe'] as const;
+  if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: [...stdio] });
+  const child = spawn('/bin/sh', ['-c', TIE, 'sh', file, ...args], { ...options, stdio: [...stdio, 'pipe'] });
+  const release = () => child.stdio[3]?.destroy();
+  return child.once('exit', () => (child.stdout?.closed ? release() : child.stdout?.once('close', release)));
+}
+
+export const runProgram: RunProgram = (file, args, options) =>
   new Promise((resolve, reject) => {
-    const child: ChildProcess = spawn(file, [...args], {
-      env: { ...environment },
-      detached: ownGroup,
-      windowsHide: true,
-      stdio: [input ? 'pipe' : 'ignore', 'pipe', 'pipe'],
-    });
+    const { input, timeoutMs, signal } = options;
+    const child = start(file, args, options);
     child.once('error', (error) => {
       settle();
       reject(error);

@@ -37,6 +37,7 @@ export async function runAlertCommand(
       input: Buffer.from(valueOf(entry) ?? []),
       timeoutMs: COMMAND_SECONDS * 1000,
       signal,
+      isTied: true,
     });
     return null;
   } catch (error) {

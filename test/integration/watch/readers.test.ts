@@ -5,6 +5,7 @@ import { type AlertRule, keyChanges, noCondition } from '@shared/contract/watch-
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
+import { processStart } from '../../../src-main/base/process-start';
 import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { rowOf } from '../../../src-main/watch/log/rows';
@@ -172,4 +173,15 @@ it('an alert runs one command at a time, which ends with its watch', async () =>
   const pid = await until('it runs', () => (existsSync(out) && Number(readFileSync(out, 'utf8'))) || null);
   await watches.stop(watch.id);
   expect(() => process.kill(pid, 0)).toThrow('ESRCH');
+});
+
+it('a child that a command leaves in the background ends with its watch', async () => {
+  const watch = await watchOn('background');
+  const out = join(folder, 'background');
+  const command = `sh -c 'while kill -0 $0; do :; done; echo $$ > ${out}; exec sleep 600' $$ >/dev/null 2>&1 &`;
+  watch.alerts.set('a', { ...rule, command });
+  await write('background');
+  const pid = await until('it runs', () => (existsSync(out) && Number(readFileSync(out, 'utf8'))) || null);
+  await watches.stop(watch.id);
+  await until('it has ended', async () => (await processStart(pid)) === null);
 });
