@@ -1,5 +1,6 @@
+import { bytesEqual } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
-import { isFailure } from '../../base/failure';
+import { Failure, isFailure } from '../../base/failure';
 import { range } from '../../etcd/calls/kv';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import type { EtcdClient } from '../../etcd/links/client';
@@ -34,7 +35,8 @@ const PAGE_DEADLINE_MS = 30_000;
 
 /**
  * Reads the keys of ranges (merged, in order) with their values and leases, all at one revision. Holds one page at a
- * time, and asks for the next when the caller does. PERMISSION_DENIED; REVISION_COMPACTED, also between two pages.
+ * time, and asks for the next when the caller does. PERMISSION_DENIED; REVISION_COMPACTED, also between two pages;
+ * ANSWER_UNREADABLE when a server sends more keys than it has counted.
  */
 export async function* scan(
   client: EtcdClient,
@@ -45,6 +47,8 @@ export async function* scan(
   for (const whole of ranges) {
     const end = endOf(whole);
     let key: Uint8Array | null = whole.key.length > 0 ? whole.key : allKeys.key;
+    /** The keys that the last page has left of its range. */
+    let left: { readonly rangeEnd: Uint8Array; readonly count: bigint } | null = null;
     while (key) {
       signal.throwIfAborted();
       const stop: Uint8Array | null = before(end, index?.at(index.rank(key) + limit));
@@ -54,6 +58,9 @@ export async function* scan(
         limit = 1;
         continue;
       }
+      const most: bigint = left && bytesEqual(left.rangeEnd, rangeEnd) ? left.count : page.count;
+      left = { rangeEnd, count: most - BigInt(page.kvs.length) };
+      if (left.count < 0n) throw miscounted(client);
       revision ||= page.header?.revision ?? 0n;
       const last: KeyValue | undefined = page.kvs.at(-1);
       key = page.more && last ? nextKey(last.key) : stop;
@@ -61,6 +68,11 @@ export async function* scan(
       yield { revision, kvs: page.kvs };
     }
   }
+}
+
+function miscounted({ endpoints }: EtcdClient): Failure {
+  const endpoint = endpoints.join(', ');
+  return new Failure('ANSWER_UNREADABLE', { endpoint, action: 'Range', reason: { kind: 'count' } });
 }
 
 /** `key`, if it is a key before `end`. */

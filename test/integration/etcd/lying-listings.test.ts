@@ -7,6 +7,7 @@ import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb'
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
+import { scan } from '../../../src-main/keys/source/scan';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
 
@@ -50,6 +51,26 @@ describe('a server without an end of its keys', () => {
     const phase = () => keyspace.status.value.phase;
     return { server, client, keyspace, phase };
   }
+
+  it('has no more values read than it has counted', async () => {
+    let given = 1_000_000;
+    const next = () => ({ key: text(`k${given++}`), createRevision: 2n, modRevision: 2n, version: 1n });
+    const { client, keyspace } = await keysOf((reply, request) => {
+      const kvs = Array.from({ length: Number(fromBinary(RangeRequestSchema, request).limit) }, next);
+      reply.send(encoded(RangeResponseSchema, { header, kvs, more: true, count: 2000n }));
+      reply.end();
+    });
+    keyspace.dispose();
+    const pages = scan(client, [{ key: text('k'), rangeEnd: text('l') }], new AbortController());
+    const readAll = async () => {
+      let read = 0;
+      for await (const { kvs } of pages) expect((read += kvs.length)).toBeLessThanOrEqual(2000);
+    };
+    await expect(readAll()).rejects.toMatchObject({
+      code: 'ANSWER_UNREADABLE',
+      data: { reason: { kind: 'count' } },
+    });
+  });
 
   it.each([
     ['count grows', (given: number) => given + 1_000_000, 'count'],
