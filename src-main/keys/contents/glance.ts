@@ -1,10 +1,14 @@
 import type { GlancedKey, KeyGlance } from '@shared/contract/contents';
 import { range } from '../../etcd/calls/kv';
+import { VALUE_DEADLINE_MS } from '../../etcd/limits';
 import type { EtcdClient } from '../../etcd/links/client';
 import { type Decoding, glanceOf } from './cells';
 
-/** Keys that are read at the same time: their values may be large. */
-const AT_ONCE = 8;
+/**
+ * Keys that are read at the same time, and their bytes if they are like those before them. On a narrow link, more would
+ * hold up the user's own calls.
+ */
+const AT_ONCE = { keys: 8, bytes: 32 * 1024 };
 
 /**
  * The preview and fields of each key, with its size, revision and lease; null for a key that does not exist. etcd sends no
@@ -18,15 +22,19 @@ export async function glance(
   decoding: Decoding,
 ): Promise<(KeyGlance | 'unchanged' | null)[]> {
   const seen: (KeyGlance | 'unchanged' | null)[] = [];
-  for (let at = 0; at < keys.length; at += AT_ONCE) {
-    const some = keys.slice(at, at + AT_ONCE).map(async ({ key, known }) => {
+  const options = { signal: decoding.signal, deadlineMs: VALUE_DEADLINE_MS };
+  for (let width = 1; seen.length < keys.length;) {
+    let largest = 1;
+    const some = keys.slice(seen.length, seen.length + width).map(async ({ key, known }) => {
       const since = known === null ? 0n : BigInt(known) + 1n;
       // The count has the keys that are left out for their revision, too.
-      const { kvs, count } = await range(client, { key, minModRevision: since }, { signal: decoding.signal });
+      const { kvs, count } = await range(client, { key, minModRevision: since }, options);
+      largest = Math.max(largest, kvs[0]?.value.length ?? 0);
       if (kvs[0]) return glanceOf(kvs[0], fields, decoding);
       return count > 0n ? 'unchanged' : null;
     });
     seen.push(...(await Promise.all(some)));
+    width = Math.min(Math.floor(AT_ONCE.bytes / largest) || 1, 2 * width, AT_ONCE.keys);
   }
   return seen;
 }

@@ -1,0 +1,54 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { KV, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';
+import { encoded, LyingServer } from '../../support/etcd/lying-server';
+import { connection, serveKeys } from '../../support/keys/served-keys';
+
+const key = Buffer.from('large');
+const answer = encoded(RangeResponseSchema, {
+  header: { memberId: 1n, clusterId: 1n, revision: 5n },
+  kvs: [{ key, value: Buffer.alloc(40_000, 'a b'), createRevision: 2n, modRevision: 2n, version: 1n }],
+  count: 1n,
+});
+
+/** A server whose value takes so long to arrive. `underWay` counts the values that travel at the same time. */
+async function sending(ms: number) {
+  const underWay = { now: 0, most: 0 };
+  const server = await LyingServer.start([
+    [
+      KV.method.range,
+      (reply) => {
+        underWay.most = Math.max(underWay.most, ++underWay.now);
+        setTimeout(() => {
+          underWay.now--;
+          reply.send(answer);
+          reply.end();
+        }, ms);
+      },
+    ],
+  ]);
+  const served = serveKeys([server.endpoint]);
+  onTestFinished(() => served.dispose().then(() => server.stop()));
+  const glance = (length: number) =>
+    served.keys.contents.glance({
+      connection,
+      keys: Array.from({ length }, () => ({ key, known: null })),
+      fields: [],
+    });
+  return { keys: served.keys, glance, underWay };
+}
+
+it('previews read large values one at a time', async () => {
+  const { glance, underWay } = await sending(10);
+  expect(await glance(8)).toHaveLength(8);
+  expect(underWay.most).toBe(1);
+});
+
+it(
+  'a value that takes longer than other calls may is opened and previewed',
+  { timeout: 90_000 },
+  async () => {
+    const { keys, glance } = await sending(7000);
+    const read = await Promise.all([keys.get({ connection, key, revision: null }), glance(1)]);
+    expect(read).toMatchObject([{ current: { modRevision: '2' } }, [{ size: 40_000 }]]);
+  },
+);
