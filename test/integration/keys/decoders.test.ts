@@ -5,6 +5,7 @@ import { fieldKeys } from '../../../src-main/keys/sample/field';
 import { samples } from '../../../src-main/values/decoding/samples.fixture';
 import { stepBy } from '../../../src-main/values/decoding/steps';
 import { textOf } from '../../../src-main/values/format/preview';
+import { compile } from '../../../src-main/values/schemas/compile';
 
 const INPUTS = 1_000_000;
 
@@ -12,8 +13,23 @@ const INPUTS = 1_000_000;
 const stream = createCipheriv('aes-128-ctr', Buffer.alloc(16), Buffer.alloc(16));
 const random = (length: number) => stream.update(Buffer.alloc(length));
 
+const SOURCE = `syntax = "proto3"; import "google/protobuf/any.proto"; import "google/protobuf/timestamp.proto";
+  message Item {
+    string name = 1; int64 id = 2; repeated Item parts = 3; map<int32, Item> by_size = 4; repeated sint32 sizes = 5;
+    oneof price { uint32 cents = 6; bool free = 7; }
+    google.protobuf.Any extra = 8; google.protobuf.Timestamp made = 9;
+  }`;
+const schema = compile([{ name: 'item.proto', content: Buffer.from(SOURCE) }]);
+if ('why' in schema) throw new Error(schema.detail);
+const context = { message: { id: 'item', set: schema.set, type: 'Item' } };
+/** Has each kind of field, and an unknown one. */
+const item = Buffer.from(
+  '0a016110071a02100122060801120210022a0201023005420b0a052f4974656d120210034a0208017801',
+  'hex',
+);
+
 const binary = fieldKeys.map(({ value }) => Buffer.from(value)).filter((value) => textOf(value) === null);
-const seeds = [...Object.values(samples), ...binary.filter(({ length }) => length < 200)];
+const seeds = [item, ...Object.values(samples), ...binary.filter(({ length }) => length < 200)];
 
 /** Random bytes, or a sample with a byte changed, cut off, with a part repeated, or with a random end. */
 function nextInput(): Buffer {
@@ -40,13 +56,13 @@ it('the decoders end within their cap on a million random and mutated inputs', {
   for (let count = 0; count < INPUTS; count++) {
     const input = nextInput();
     for (const name of formatName.options) {
-      const step = stepBy(name, input, { message: null });
+      const step = stepBy(name, input, context);
       if (!('to' in step)) continue;
       reached.add(name);
       largest = Math.max(largest, step.to.length);
     }
   }
   expect(largest).toBeLessThanOrEqual(MAX_DECODED);
-  // No schema is bound here.
-  expect(formatName.options.filter((name) => !reached.has(name))).toEqual(['message']);
+  expect(stepBy('message', item, context)).toHaveProperty('to');
+  expect(formatName.options.filter((name) => !reached.has(name))).toEqual([]);
 });
