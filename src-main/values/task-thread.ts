@@ -1,6 +1,14 @@
 import { LazyThread } from '../base/pace/lazy-thread';
 import type { TaskInput, TaskName, TaskOutput } from './decoding/tasks';
 
+/** Tasks that start by a mere look at what others have stored get less time than an edit. Milliseconds. */
+const LIMITS: Partial<Record<TaskName, number>> = {
+  decode: 10_000,
+  contents: 5000,
+  previews: 5000,
+  fields: 5000,
+};
+
 /** Runs the tasks of the values, by their names, in a `LazyThread`. */
 export class TaskThread {
   readonly #thread: LazyThread;
@@ -12,7 +20,7 @@ export class TaskThread {
   /** VALUE_TOO_COMPLEX when the task runs out of time or memory. */
   run<N extends TaskName>(name: N, input: TaskInput<N>, signal?: AbortSignal): Promise<TaskOutput<N>> {
     const here = async (): Promise<TaskOutput<N>> => (await import('./decoding/tasks')).runTask(name, input);
-    return this.#thread.run([name, input], here, signal);
+    return this.#thread.run([name, input], here, signal, LIMITS[name]);
   }
 
   dispose(): Promise<void> {

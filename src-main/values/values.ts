@@ -12,10 +12,11 @@ import {
   type ValuePreview,
 } from '@shared/contract/values';
 import { isPlainText } from '@shared/values/plain';
-import { Failure } from '../base/failure';
+import { Failure, isFailure } from '../base/failure';
+import { Breather } from '../base/pace/slices';
 import type { Subject, TaskInput } from './decoding/tasks';
 import type { BoundMessage } from './format/format';
-import { asBuffer, objectInJson, previewOf } from './format/preview';
+import { asBuffer, fieldsAt, hexLine, objectInJson, previewOf } from './format/preview';
 import { TaskThread } from './task-thread';
 
 interface Pair {
@@ -34,13 +35,14 @@ export interface ValuesOptions {
 }
 
 /** A larger value is looked at in a thread even if it is plain text. Bytes. */
-const SMALL = 64 * 1024;
+const SMALL = 16 * 1024;
 /** The values of one task: each may decode to `MAX_DECODED`. */
 const BATCH = 16;
 
 /**
  * Says what values are. No decoder runs in the main thread, because a few hundred bytes can inflate to megabytes. Lists
- * have a thread of their own, so that a search does not hold up the open key. All calls can fail with VALUE_TOO_COMPLEX.
+ * have a thread of their own, so that a search does not hold up the open key. A call about one value can fail with
+ * VALUE_TOO_COMPLEX; in a list, such a value stays undecoded.
  */
 export class Values {
   readonly #editor: TaskThread;
@@ -90,25 +92,50 @@ export class Values {
     return this.decode({ connection, key, value, steps: [], further: true }, signal).catch(() => undefined);
   }
 
-  /** What each value surely decodes to, or the value itself. Secrets are not masked. At most 256 MiB in all. */
-  contents(connection: ConnectionRef, pairs: readonly Pair[], signal?: AbortSignal): Promise<Uint8Array[]> {
+  /**
+   * What each value surely decodes to, or the value itself; null for one that is too complex. Secrets are not masked.
+   * VALUE_TOO_COMPLEX beyond 256 MiB in all.
+   */
+  contents(
+    connection: ConnectionRef,
+    pairs: readonly Pair[],
+    signal?: AbortSignal,
+  ): Promise<(Uint8Array | null)[]> {
     let size = 0;
     const decoded = async (batch: readonly Subject[]) => {
-      const contents = await this.#lists.run('contents', batch, signal);
-      for (const { length } of contents) size += length;
+      const contents = await apart(
+        batch,
+        (some) => this.#lists.run('contents', some, signal),
+        () => null,
+      );
+      for (const content of contents) size += content?.length ?? 0;
       if (size > BATCH * MAX_DECODED) throw new Failure('VALUE_TOO_COMPLEX', {});
       return contents;
     };
-    return this.#each<Uint8Array>(connection, pairs, (value) => value, decoded);
+    return this.#each<Uint8Array | null>(connection, pairs, (value) => value, decoded);
   }
 
   /** What a list shows of each value. */
   previews(connection: ConnectionRef, pairs: readonly Pair[], signal?: AbortSignal): Promise<ValuePreview[]> {
+    const inHex = ({ value }: Subject) => ({ steps: [], fact: null, line: hexLine(asBuffer(value)) });
     return this.#each(
       connection,
       pairs,
       (value) => previewOf(value, [], objectInJson(value)),
-      (batch) => this.#lists.run('previews', batch, signal),
+      (batch) => apart(batch, (some) => this.#lists.run('previews', some, signal), inHex),
+    );
+  }
+
+  /** The JSON fields of each decoded value, see `fieldsAt`. */
+  fields(
+    connection: ConnectionRef,
+    pairs: readonly Pair[],
+    paths: readonly string[],
+    signal?: AbortSignal,
+  ): Promise<(string | null)[][]> {
+    const read = (subjects: readonly Subject[]) => this.#lists.run('fields', { subjects, paths }, signal);
+    return this.#each(connection, pairs, fieldsAt(paths), (batch) =>
+      apart(batch, read, () => paths.map(() => null)),
     );
   }
 
@@ -119,6 +146,7 @@ export class Values {
     ofOthers: (batch: readonly Subject[]) => Promise<T[]>,
   ): Promise<T[]> {
     const results = new Array<T>(pairs.length);
+    const breather = new Breather();
     const others: (Subject & { readonly at: number })[] = [];
     for (const [at, pair] of pairs.entries()) {
       const [value, message] = [asBuffer(pair.value), this.#messageOf(connection, pair.key)];
@@ -126,11 +154,13 @@ export class Values {
       if (isPlain) results[at] = ofPlain(value);
       // A view would take its whole page to the thread.
       else others.push({ at, message, value: new Uint8Array(value) });
+      if (breather.isDue) await breather.breathe();
     }
     for (let from = 0; from < others.length; from += BATCH) {
       const batch = others.slice(from, from + BATCH);
       const answers = await ofOthers(batch);
-      for (const [index, { at }] of batch.entries()) if (answers[index]) results[at] = answers[index];
+      for (const [index, { at }] of batch.entries())
+        if (answers[index] !== undefined) results[at] = answers[index];
     }
     return results;
   }
@@ -142,4 +172,21 @@ export class Values {
   async dispose(): Promise<void> {
     await Promise.all([this.#editor.dispose(), this.#lists.dispose()]);
   }
+}
+
+/** Runs a batch. When it is too complex, each value is tried alone, and `instead` answers for those that fail again. */
+async function apart<T, U>(
+  batch: readonly Subject[],
+  run: (batch: readonly Subject[]) => Promise<T[]>,
+  instead: (subject: Subject) => U,
+): Promise<(T | U)[]> {
+  try {
+    return await run(batch);
+  } catch (error) {
+    if (!isFailure(error) || error.code !== 'VALUE_TOO_COMPLEX') throw error;
+  }
+  if (batch.length === 1) return batch.map(instead);
+  const answers: (T | U)[] = [];
+  for (const subject of batch) answers.push(...(await apart([subject], run, instead)));
+  return answers;
 }

@@ -94,6 +94,8 @@ const searchState = v.object({
   /** Keys. */
   searched: count,
   of: count,
+  /** Values that are too complex to decode, and were searched as they are stored. */
+  undecoded: count,
   /** Whether the user may read only some ranges. */
   isPartial: v.boolean(),
   /** A search that reads values is a job, and reads them at one revision. */

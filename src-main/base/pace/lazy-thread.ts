@@ -24,23 +24,28 @@ export class LazyThread {
    * `work` is what the thread does with a task; it is called only without a thread. VALUE_TOO_COMPLEX when the task runs
    * out of time or memory. The next one then gets a new thread.
    */
-  run<Task, T>(task: Task, work: (task: Task) => T | Promise<T>, signal?: AbortSignal): Promise<T> {
+  run<Task, T>(
+    task: Task,
+    work: (task: Task) => T | Promise<T>,
+    signal?: AbortSignal,
+    limitMs = this.#limits.task,
+  ): Promise<T> {
     const result = this.#last.then(async (): Promise<T> => {
       signal?.throwIfAborted();
       this.#disposed.signal.throwIfAborted();
       if (this.#file === null) return work(task);
       this.#worker ??= new Worker(this.#file, { resourceLimits });
-      return this.#ask<T>(this.#worker, task, signal);
+      return this.#ask<T>(this.#worker, task, limitMs, signal);
     });
     // Keeps no result.
     this.#last = Promise.allSettled([result]).then(() => undefined);
     return result;
   }
 
-  async #ask<T>(worker: Worker, task: unknown, signal?: AbortSignal): Promise<T> {
+  async #ask<T>(worker: Worker, task: unknown, limitMs: number, signal?: AbortSignal): Promise<T> {
     clearTimeout(this.#idle);
     const endIn = (ms: number) => setTimeout(() => void this.#end(), ms).unref();
-    const timers = [endIn(this.#limits.task)];
+    const timers = [endIn(limitMs)];
     const abandon = () => timers.push(endIn(this.#limits.abandoned));
     signal?.addEventListener('abort', abandon);
     try {

@@ -1,8 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyGlance, SortColumn } from '@shared/contract/contents';
-import { maskSecrets } from '@shared/values/secrets';
-import { fieldOf, MOST_PARSED } from '../../base/json-field';
-import { shown } from '../../base/large-parts';
 import { Breather } from '../../base/pace/slices';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
@@ -10,7 +7,7 @@ import type { Values } from '../../values/values';
 
 /** What decodes the values of a connection. */
 export interface Decoding {
-  readonly values: Pick<Values, 'contents' | 'previews'>;
+  readonly values: Pick<Values, 'fields' | 'previews'>;
   readonly connection: ConnectionRef;
   readonly signal: AbortSignal;
 }
@@ -23,10 +20,10 @@ export async function glanceOf(
 ): Promise<KeyGlance> {
   const { values, connection, signal } = decoding;
   const [preview = { steps: [], line: '', fact: null }] = await values.previews(connection, [kv], signal);
-  const [content] = paths.length > 0 ? await maskedContents([kv], decoding) : [];
-  const fields = paths.flatMap((path) => {
-    const field = content && fieldOf(path)(content);
-    return field ? [[path, shown(field.toString())] as const] : [];
+  const [found] = paths.length > 0 ? await values.fields(connection, [kv], paths, signal) : [];
+  const fields = paths.flatMap((path, at) => {
+    const field = found?.[at] ?? null;
+    return field === null ? [] : [[path, field] as const];
   });
   return {
     preview,
@@ -59,27 +56,18 @@ export async function eachCell(
 async function cellsOf(
   kvs: readonly KeyValue[],
   column: SortColumn,
-  decoding: Decoding,
+  { values, connection, signal }: Decoding,
 ): Promise<(string | null)[]> {
   if (column === 'size') return kvs.map(({ value }) => String(value.length));
   if (column === 'revision') return kvs.map(({ modRevision }) => String(modRevision));
   if (column === 'lease')
     return kvs.map(({ lease }) => (lease === 0n ? null : String(BigInt.asUintN(64, lease))));
-  if (typeof column === 'object') {
-    const read = fieldOf(column.field);
-    return (await maskedContents(kvs, decoding)).map((content) => read(content)?.toString() ?? null);
-  }
-  const previews = await decoding.values.previews(decoding.connection, kvs, decoding.signal);
+  if (typeof column === 'object')
+    return (await values.fields(connection, kvs, [column.field], signal)).flat();
+  const previews = await values.previews(connection, kvs, signal);
   return previews.map(({ line, fact }) => {
     if (fact?.is !== 'object') return column === 'value' ? line : null;
     if (column === 'value') return `${fact.kind}, ${fact.namespace}`;
     return column === 'object' ? fact.name : fact[column];
   });
-}
-
-async function maskedContents(kvs: readonly KeyValue[], { values, connection, signal }: Decoding) {
-  const contents = await values.contents(connection, kvs, signal);
-  return contents.map((each) =>
-    Buffer.from(each.length > MOST_PARSED ? '' : maskSecrets(Buffer.from(each).toString())),
-  );
 }

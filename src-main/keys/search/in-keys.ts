@@ -22,6 +22,7 @@ export interface Searching {
 export interface Finding {
   readonly hits: readonly SearchHit[];
   readonly searched: number;
+  readonly undecoded?: number;
   readonly revision?: bigint;
 }
 

@@ -1,18 +1,18 @@
 import { isUtf8 } from 'node:buffer';
-import { searchBounds, type SearchHit, type SearchQuery } from '@shared/contract/search';
+import { emptyQuery, searchBounds, type SearchHit, type SearchQuery } from '@shared/contract/search';
 import { isFailure } from '../../base/failure';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/links/client';
 import { scan } from '../source/scan';
 import { BATCH_BYTES, type Finding, hitOf, type Searching } from './in-keys';
-import { type Batch, maskedOf, type Sifted } from './sift';
+import { type Batch, type Sifted } from './sift';
 
 /** Where the values come from. */
 export interface ValueSource {
   readonly client: EtcdClient;
-  /** What each value decodes to. */
-  readonly contents: (kvs: readonly KeyValue[], signal: AbortSignal) => Promise<Uint8Array[]>;
+  /** What each value decodes to; null for one that is too complex. */
+  readonly contents: (kvs: readonly KeyValue[], signal: AbortSignal) => Promise<(Uint8Array | null)[]>;
 }
 
 /** Whether names are not enough. Metadata takes values, too: without them etcd tells no sizes, and 3.7 no leases. */
@@ -36,23 +36,29 @@ export async function* inValues(
       'keys',
       query.target === 'values' ? [] : kvs.map(({ key }) => key),
     );
-    const values = await snippetsOf(searching, contents, query.target === 'keys' ? [] : kvs);
+    let undecoded = 0;
+    const decode = async (some: readonly KeyValue[]) => {
+      const decoded = await contents(some, signal);
+      undecoded += decoded.filter((content) => !content).length;
+      return some.map(({ value }, at) => decoded[at] ?? value);
+    };
+    const values = await snippetsOf(searching, decode, query.target === 'keys' ? [] : kvs);
     const hits = kvs.flatMap((kv, at): SearchHit[] => {
       const [inKey, inValue] = [keys.get(at)?.found ?? null, values[at] ?? null];
       return inKey || inValue ? [{ ...hitOf(kv.key, inKey), inValue, stored: storedOf(kv) }] : [];
     });
-    yield { hits, searched: all.length, revision };
+    yield { hits, searched: all.length, undecoded, revision };
   }
 }
 
 /** What matches in each value: in its decoded form, or else in the stored text of a token or of base64. */
 async function snippetsOf(
   searching: Searching,
-  contents: ValueSource['contents'],
+  contents: (kvs: readonly KeyValue[]) => Promise<Uint8Array[]>,
   kvs: readonly KeyValue[],
 ): Promise<SearchHit['inValue'][]> {
   if (kvs.length === 0) return [];
-  const decoded = await contents(kvs, searching.signal).catch((error: unknown) => {
+  const decoded = await contents(kvs).catch((error: unknown) => {
     if (kvs.length > 1 && isFailure(error) && error.code === 'VALUE_TOO_COMPLEX') return null;
     throw error;
   });
@@ -74,9 +80,17 @@ async function snippetsOf(
     'values',
     texts.map(({ value }) => value),
   );
-  for (const [index, { at, content }] of texts.entries()) {
+  // The empty text matches every content, and so tells which have secrets.
+  const inContents = await matchesIn(
+    { ...searching, query: emptyQuery },
+    'values',
+    inStored.size === 0
+      ? []
+      : texts.map(({ content }, index) => (inStored.has(index) ? content : new Uint8Array())),
+  );
+  for (const [index, { at }] of texts.entries()) {
     const snippet = inStored.get(index)?.snippet;
-    if (snippet) snippets[at] = maskedOf(content) ? 'masked' : snippet;
+    if (snippet) snippets[at] = inContents.get(index)?.hasSecrets ? 'masked' : snippet;
   }
   return snippets;
 }

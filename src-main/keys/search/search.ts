@@ -48,6 +48,7 @@ export class Search {
       hits: 0,
       searched: 0,
       of: 0,
+      undecoded: 0,
       ...unknown,
     });
   }
@@ -81,12 +82,13 @@ export class Search {
   /** Searches, once. When it fails or is aborted, the state says so and it rejects. */
   async run(sources: Sources, signal: AbortSignal): Promise<void> {
     try {
-      for await (const { hits, searched, revision } of await this.#begin(sources, signal)) {
+      for await (const { hits, searched, undecoded = 0, revision } of await this.#begin(sources, signal)) {
         const fits = hits.every((hit) => this.#keep(hit));
         this.#tell({
           phase: fits ? 'searching' : 'full',
           hits: this.#hits.length,
           searched: this.#state.value.searched + searched,
+          undecoded: this.#state.value.undecoded + undecoded,
           revision: revision?.toString() ?? null,
         });
         if (!fits) return;

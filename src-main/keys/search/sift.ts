@@ -18,6 +18,7 @@ export interface Sifted {
   readonly at: number;
   readonly found: Found;
   readonly snippet: Snippet | 'masked' | null;
+  readonly hasSecrets?: true;
 }
 
 /** What a regular expression may take for one batch. */
@@ -51,13 +52,14 @@ export function sift(batch: Batch): Sifted[] | null {
   return limited(() =>
     shown.map(({ at, found, masked }): Sifted => {
       const place = masked ? finder.find(masked) : found;
-      return { at, found, snippet: place ? snippetOf(masked ?? itemOf(batch, at), place) : 'masked' };
+      const snippet = place ? snippetOf(masked ?? itemOf(batch, at), place) : 'masked';
+      return { at, found, snippet, ...(masked && { hasSecrets: true }) };
     }),
   );
 }
 
 /** A value without its secrets; null when it has none. */
-export function maskedOf(value: Uint8Array): Uint8Array | null {
+function maskedOf(value: Uint8Array): Uint8Array | null {
   const text = bufferOn(value).toString();
   const masked = maskSecrets(text);
   return masked === text ? null : Buffer.from(masked);

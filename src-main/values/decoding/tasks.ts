@@ -7,7 +7,7 @@ import {
   type ValuePreview,
 } from '@shared/contract/values';
 import type { Context } from '../format/format';
-import { asBuffer, previewOf } from '../format/preview';
+import { asBuffer, fieldsAt, previewOf } from '../format/preview';
 import { check } from '../languages/languages';
 import { compile } from '../schemas/compile';
 import { obstacleOf, wrap } from './saving';
@@ -74,6 +74,8 @@ export const tasks = {
   check,
   compile,
   previews: (subjects: readonly Subject[]) => subjects.map(preview),
+  fields: ({ subjects, paths }: { subjects: readonly Subject[]; paths: readonly string[] }) =>
+    subjects.map((each) => fieldsAt(paths)(found(each).content)),
   contents: (subjects: readonly Subject[]): Uint8Array[] => subjects.map((each) => found(each).content),
 };
 

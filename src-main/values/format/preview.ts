@@ -3,6 +3,8 @@ import type { FormatName, ValueFact, ValuePreview } from '@shared/contract/value
 import { CONTROLS } from '@shared/values/plain';
 import { MASK, maskSecrets } from '@shared/values/secrets';
 import * as v from 'valibot';
+import { fieldOf, MOST_PARSED } from '../../base/json-field';
+import { shown } from '../../base/large-parts';
 
 /** Characters of a preview, and the bytes of one in hex. */
 const [LINE, HEX_BYTES] = [200, 32];
@@ -45,9 +47,23 @@ export function previewOf(content: Buffer, steps: FormatName[], fact: ValueFact 
   return { steps, fact, line: isSecret ? MASK : lineOf(content) };
 }
 
+/** The start of each JSON field of a content, with secrets masked; null for one that it lacks. */
+export function fieldsAt(paths: readonly string[]): (content: Buffer) => (string | null)[] {
+  const readers = paths.map(fieldOf);
+  return (content) => {
+    const masked = Buffer.from(content.length > MOST_PARSED ? '' : maskSecrets(content.toString()));
+    return readers.map((read) => read(masked)).map((field) => field && shown(field.toString()));
+  };
+}
+
+/** The first bytes in hex. */
+export function hexLine(bytes: Buffer): string {
+  return bytes.toString('hex', 0, HEX_BYTES).replace(/..(?!$)/g, '$& ');
+}
+
 function lineOf(content: Buffer): string {
   const text = textOf(content);
-  if (text === null) return content.toString('hex', 0, HEX_BYTES).replace(/..(?!$)/g, '$& ');
+  if (text === null) return hexLine(content);
   const start = maskSecrets(text)
     .trimStart()
     .slice(0, 8 * LINE);

@@ -172,6 +172,20 @@ describe.each(etcdFolders())('a search in etcd $version', ({ folder }) => {
     ]);
   });
 
+  it('does not show the base64 of a secret', async () => {
+    const urls = { 'wrapped/a': 'https://example.com', 'wrapped/b': 'https://ann:hunter2@example.com' };
+    for (const [key, url] of Object.entries(urls))
+      await put(client, { key: Buffer.from(key), value: Buffer.from(btoa(JSON.stringify({ url }))) });
+    const { rows } = await outcomeOf(engine.start({ text: 'eyJ', target: 'values', scope: 'wrapped/' }));
+    expect(rows).toMatchObject([{ inValue: { match: 'eyJ' } }, { inValue: 'masked' }]);
+  });
+
+  it('searches a value that is too complex as it is stored, and counts it', async () => {
+    vi.spyOn(engine.values, 'contents').mockResolvedValueOnce([null]);
+    const found = await outcomeOf(engine.start({ text: 'eyJ', target: 'values', scope: 'token' }));
+    expect(found).toMatchObject({ phase: 'done', keys: ['token'], undecoded: 1 });
+  });
+
   it('decodes a page in parts when it inflates to too much', async () => {
     const search = async () => (await outcomeOf(engine.start({ text: 'ab', target: 'values' }))).keys;
     const whole = await search();

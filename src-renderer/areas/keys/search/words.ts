@@ -10,7 +10,8 @@ import { formatBytes, formatClock, formatNumber } from '../../../words/format';
 export type HitColumn = 'key' | 'value' | 'size' | 'revision' | 'lease';
 
 /** How far a search has come, and what its hits stand for. */
-export function summaryOf({ phase, hits, searched, of, revision, since, isPartial }: SearchState): string {
+export function summaryOf(state: SearchState): string {
+  const { phase, hits, searched, of, undecoded, revision, since, isPartial } = state;
   const keys = (count: number) => t('search.complete.keys', { n: formatNumber(count) }, count);
   return inTurn([
     t(`search.phases.${phase}`, {
@@ -23,6 +24,7 @@ export function summaryOf({ phase, hits, searched, of, revision, since, isPartia
     ...(since
       ? [t('search.since', { revision: formatNumber(since.revision), at: formatClock(since.at) })]
       : []),
+    ...(undecoded > 0 ? [t('search.undecoded', { n: formatNumber(undecoded) }, undecoded)] : []),
     ...(isPartial ? [t('search.partial')] : []),
   ]);
 }

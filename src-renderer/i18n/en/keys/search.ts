@@ -54,6 +54,8 @@ export default {
   },
   atRevision: 'Read at revision {revision}.',
   since: 'etcd stores no times: these are the changes after revision {revision}, which Quorate saw at {at}.',
+  undecoded:
+    '{n} value is too complex to decode, and was searched as it is stored. | {n} values are too complex to decode, and were searched as they are stored.',
   partial: 'Only keys that you may read are searched.',
   hits: 'Hits',
   columns: { key: 'Key', value: 'Value', size: 'Size', revision: 'Mod revision', lease: 'Lease' },

@@ -1,0 +1,37 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { Values } from './values';
+
+const connection = { kind: 'local', cluster: 'test' } as const;
+const pairOf = (value: Buffer) => ({ key: Buffer.from('key'), value });
+
+/** Values whose thread answers with the name of its task, and ends at a value that starts with 0xff. */
+async function openValues(): Promise<Values> {
+  const threads = await mkdtemp(join(tmpdir(), 'quorate-thread-'));
+  await writeFile(
+    join(threads, 'values.js'),
+    `const { parentPort } = require('node:worker_threads');
+     parentPort.on('message', ([name, input]) =>
+       parentPort.postMessage((input.subjects ?? input).map(({ value }) => (value[0] === 0xff ? process.exit() : name))));`,
+  );
+  const values = new Values({ threads, messageOf: () => null });
+  onTestFinished(() => values.dispose().then(() => rm(threads, { recursive: true })));
+  return values;
+}
+
+it('a value that ends its thread fails no other value of a list', { timeout: 60_000 }, async () => {
+  const values = await openValues();
+  const pairs = [0, 0xff, 1].map((byte) => pairOf(Buffer.of(byte, 0)));
+  const inHex = { steps: [], fact: null, line: 'ff 00' };
+  expect(await values.previews(connection, pairs)).toEqual(['previews', inHex, 'previews']);
+  expect(await values.contents(connection, pairs)).toEqual(['contents', null, 'contents']);
+  expect(await values.fields(connection, pairs, ['.a'])).toEqual(['fields', [null], 'fields']);
+});
+
+it('the fields of a large value are read in the thread', async () => {
+  const values = await openValues();
+  const pairs = [0, 20_000].map((length) => pairOf(Buffer.from('{"a":1}'.padEnd(length))));
+  expect(await values.fields(connection, pairs, ['.a'])).toEqual([['1'], 'fields']);
+});
