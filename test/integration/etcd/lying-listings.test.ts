@@ -110,8 +110,8 @@ describe('a server without an end of its keys', () => {
         let revision = header.revision;
         const more = setInterval(() => {
           revision++;
-          const events = Array.from({ length: 5000 }, (_, at) => ({
-            kv: { key: text(`k${revision}-${at}`), modRevision: revision },
+          const events = Array.from({ length: 100 }, (_, at) => ({
+            kv: { key: text(`k${revision}-${at}`.padEnd(200)), modRevision: revision },
           }));
           reply.send(encoded(WatchResponseSchema, { header: { ...header, revision }, events }));
         }, 10);
