@@ -47,6 +47,13 @@ describe('the leader', () => {
     expect(leaderOf([silent(a), b, c], noNames, notLost)?.memberId).toBe('a');
   });
 
+  it('is none that hangs and that only its own log names', () => {
+    const byLog = { memberId: 'a', name: 'node a', term: '2' };
+    const alone = answeredRow({ memberId: 'c', leader: null });
+    expect(leaderOf([silent(a), silent(b), alone], noNames, notLost, byLog)).toBeNull();
+    expect(leaderOf([a, b, c].map(silent), noNames, notLost, byLog)).toBeNull();
+  });
+
   it('is none that fell silent just now, though its followers name it', () => {
     const lost = silent(a);
     expect(leaderOf([lost, b, c], noNames, (row) => row === lost)).toBeNull();

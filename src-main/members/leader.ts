@@ -9,7 +9,8 @@ export type Leader = MembersState['leader'];
  * process is known not to run, or that fell silent just now (`isLost`), does not count either, even if others still name
  * it. `names` maps member IDs to names, for a leader without a row or a name in it.
  *
- * `byLog` is the leader that the members' logs name: after an election they do so before any member is asked again.
+ * `byLog` is the leader that the members' logs name: after an election they do so before any member is asked again. The
+ * log of a leader that hangs says for ever that it leads, so a silent one counts only while another member names it.
  */
 export function leaderOf(
   rows: readonly MemberRow[],
@@ -21,9 +22,11 @@ export function leaderOf(
   const anyVoter = rows.some(({ status }) => status?.isLearner === false);
   const isKnown = rows.some(({ status }) => status !== null && status.memberId === byLog?.memberId);
   let best: { memberId: string; term: string } | null = isKnown ? byLog : null;
+  const named = new Set<string>();
   for (const { status, failure } of rows) {
     if (failure !== null || !status?.leader || status.raftTerm === null) continue;
     if (anyVoter && status.isLearner) continue;
+    named.add(status.leader);
     if (best === null || BigInt(status.raftTerm) > BigInt(best.term)) {
       best = { memberId: status.leader, term: status.raftTerm };
     }
@@ -32,6 +35,7 @@ export function leaderOf(
   const { memberId, term } = best;
   const row = rows.find((each) => each.status?.memberId === memberId);
   if (row && (isNotRunning(row) || isLost(row) || deniesToLead(row, term))) return null;
+  if (row?.failure && !keepsStatus(row) && !named.has(memberId)) return null;
   return { memberId, name: nameOf(memberId, row, names), term };
 }
 
