@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { failureValue } from './base/failures';
 
 /* The clients of a playground. Recordings hold `clientEvent` and `testimony`, so a change to them needs a new format. */
 
@@ -50,6 +51,8 @@ const belief = v.object({
   phase: v.picklist(['connecting', 'registered', 'watching', 'waiting', 'holding', 'releasing', 'idle']),
   /** Whether etcd answers it. */
   isInTouch: v.boolean(),
+  /** Why etcd refuses what it keeps trying; null when etcd does not. */
+  refusal: v.nullable(failureValue),
   /** Hex. */
   lease: v.nullable(v.string()),
   /** Its key after the playground's prefix, and the key's create revision, which is its fencing token. */

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { prefixEnd } from '@shared/bytes';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { Belief, ClientEvent } from '@shared/contract/playground';
 import { isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
@@ -10,6 +11,9 @@ import { openCredentials } from '../../etcd/links/credentials';
 import { Mirror } from '../../etcd/watch/mirror';
 import type { ClientOrder, FromClient, Told } from './protocol';
 
+/** Failures that last until a person acts. */
+const REFUSALS = new Set(['PERMISSION_DENIED', 'AUTH_FAILED', 'AUTH_REQUIRED', 'NO_SPACE']);
+
 /** What every client has, whatever its role: a connection of its own, a watch on the playground's keys, and a line to the engine. */
 export class Self {
   readonly etcd: EtcdClient;
@@ -17,6 +21,8 @@ export class Self {
   readonly told = new EventEmitter<Record<Told, []> & { counter: [number] }>();
   /** Its present lease, which a clean stop revokes. */
   lease: bigint | null = null;
+  /** By what is refused: etcd may renew a lease while it refuses a write. */
+  readonly #refusals = new Map<object, FailureValue>();
 
   constructor(
     readonly order: ClientOrder,
@@ -26,6 +32,7 @@ export class Self {
     const key = Buffer.from(order.prefix);
     this.etcd = new EtcdClient({ endpoints, credentials: openCredentials(identity), log: silentLog });
     this.mirror = new Mirror(this.etcd, { key, rangeEnd: prefixEnd(key) }, silentLog);
+    this.mirror.onChange(() => this.#note(this.mirror, this.mirror.failure));
   }
 
   believe(belief: Partial<Belief>): void {
@@ -41,9 +48,12 @@ export class Self {
     const backoff = new Backoff();
     for (;;) {
       try {
-        return await call();
+        const answer = await call();
+        this.#note(call, null);
+        return answer;
       } catch (error) {
         if (!isFailure(error)) throw error;
+        this.#note(call, error.value);
         if (error.code === 'LEASE_NOT_FOUND') return null;
       }
       await pause(backoff.next());
@@ -63,5 +73,12 @@ export class Self {
       signal.addEventListener('abort', look);
       look();
     });
+  }
+
+  #note(tried: object, failure: FailureValue | null): void {
+    if (failure && REFUSALS.has(failure.code)) this.#refusals.set(tried, failure);
+    else if (!this.#refusals.delete(tried)) return;
+    const [refusal = null] = this.#refusals.values();
+    this.believe({ refusal });
   }
 }

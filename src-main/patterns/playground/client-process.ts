@@ -7,6 +7,7 @@ import type { ClientOrder, FromClient, ToClient } from '../client/protocol';
 const AT_FIRST: Belief = {
   phase: 'connecting',
   isInTouch: false,
+  refusal: null,
   lease: null,
   key: null,
   revision: null,

@@ -77,6 +77,7 @@ export default {
   holding: { candidate: 'Leads', worker: 'Holds the lock' },
   mistaken: { candidate: 'Thinks it leads', worker: 'Thinks it holds the lock' },
   calls: '{answered} calls answered, {failed} failed',
+  refused: 'Refused by etcd',
   outOfTouch: 'Waiting for etcd',
   fact: {
     lease: 'Lease',

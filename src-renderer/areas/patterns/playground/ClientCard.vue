@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Pattern, PlayClient } from '@shared/contract/playground';
 import { computed } from 'vue';
+import { failureSentence } from '../../../i18n/failure-text';
 import { t, type TextsIn } from '../../../i18n/text';
 import UiContextMenu from '../../../ui/overlays/UiContextMenu.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
@@ -69,6 +70,12 @@ const facts = computed((): readonly Fact[] => {
       <p class="pb-1 text-sm" :class="look.ink">
         {{ look.text
         }}<strong v-if="look.mistake" class="font-medium text-danger"> · {{ look.mistake }}</strong>
+      </p>
+      <p
+        v-if="client.condition === 'running' && client.belief.refusal"
+        class="pb-1 text-xs break-words text-ink-muted"
+      >
+        {{ failureSentence(client.belief.refusal) }}
       </p>
       <dl class="grid grid-cols-[auto_minmax(0,1fr)] items-center gap-x-2 text-sm">
         <template v-for="{ id, text, isBad } in facts" :key="id">

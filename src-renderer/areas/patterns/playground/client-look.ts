@@ -1,4 +1,4 @@
-import { CircleDot, Crown, Hourglass, Lock, Pause, Power, Unplug } from '@lucide/vue';
+import { Ban, CircleDot, Crown, Hourglass, Lock, Pause, Power, Unplug } from '@lucide/vue';
 import type { PlayClient } from '@shared/contract/playground';
 import type { Component } from 'vue';
 import { t } from '../../../i18n/text';
@@ -17,7 +17,7 @@ interface ClientLook {
 export function lookOf({
   role,
   condition,
-  belief: { phase, isInTouch },
+  belief: { phase, isInTouch, refusal },
   isKeyGone,
   pid,
 }: PlayClient): ClientLook {
@@ -42,6 +42,7 @@ export function lookOf({
       mistake,
     };
   const plain = { border: 'border-line-strong', text: t(`playground.phase.${phase}`), mistake };
+  if (refusal) return { ...plain, icon: Ban, ink: 'text-danger', text: t('playground.refused') };
   if (!isInTouch && phase !== 'connecting')
     return { ...plain, icon: Hourglass, ink: 'text-warn', text: t('playground.outOfTouch') };
   return phase === 'registered' || phase === 'watching'
