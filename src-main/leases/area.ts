@@ -53,6 +53,7 @@ export function leasesRouter(os: Implementer['leases'], leases: Leases) {
       leases.revoke(connection, id, confirmed, signal),
     ),
     mark: os.mark.handler(({ input }) => ({ count: leases.mark(input.list) })),
+    countMarked: os.countMarked.handler(({ input, signal }) => leases.countMarked(input.list, signal)),
     revokeMarked: os.revokeMarked.handler(({ input }) => ({ job: leases.revokeMarked(input.list) })),
   };
 }

@@ -27,6 +27,7 @@ import {
 } from './etcdctl';
 import { followedLease } from './followed-lease';
 import { LeaseView } from './lease-view';
+import { countAll } from './count-all';
 import { revokeAll } from './revoke-all';
 import type { LeaseSource } from './source';
 
@@ -167,6 +168,13 @@ export class Leases implements Disposable {
     if (!open) throw new Failure('NOT_FOUND', { what: 'list', name: list });
     open.marked = { ids: open.view.ids, clusterId: this.#of(open.connection).source.clusterId() };
     return open.marked.ids.length;
+  }
+
+  /** Counts the keys of the marked leases. NOT_FOUND. */
+  countMarked(list: string, signal?: AbortSignal) {
+    const open = this.#views.get(list);
+    if (!open?.marked) throw new Failure('NOT_FOUND', { what: 'list', name: list });
+    return countAll(open.marked.ids, (id) => this.countKeys(open.connection, hexId(id), signal));
   }
 
   /** Starts a job that revokes the marked leases, and returns its ID. NOT_FOUND. */

@@ -170,6 +170,11 @@ export const leases = {
   revoke: procedure.input(v.object({ ...ofLease, confirmed: v.nullable(count) })).output(revokeResult),
   /** Marks the leases that a list shows now, in place of those marked before, and counts them. NOT_FOUND. */
   mark: procedure.input(v.object(ofList)).output(v.object({ count })),
+  /**
+   * Counts the keys of the marked leases, by one call for each. `isAll` is false when there are too many leases for that,
+   * or the user may not read the keys of some. NOT_FOUND when the list has no marks.
+   */
+  countMarked: procedure.input(v.object(ofList)).output(v.object({ keys: count, isAll: v.boolean() })),
   /** Starts a job that revokes the marked leases, and none that came later. NOT_FOUND when the list has no marks. */
   revokeMarked: procedure.input(v.object(ofList)).output(v.object({ job: v.string() })),
 };

@@ -1,6 +1,7 @@
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import ChangeLease from './ChangeLease.vue';
 
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ count: 0 }) }));
@@ -80,4 +81,22 @@ it('says beside the field that there is no such lease', async () => {
   expect(wrapper.get('[role=alert]').text()).toContain('There is no lease 7c');
   await wrapper.get('input').setValue('7d');
   expect(wrapper.find('[role=alert]').exists()).toBe(false);
+});
+
+it('gives each try the whole TTL, and revokes only the leases that surely got no key', async () => {
+  const { grant, revoke } = fakeEngine.leases;
+  for (const id of ['a', 'b', 'c', 'd']) grant.mockResolvedValueOnce({ id, ttl: 60 });
+  revoke.mockResolvedValue({ kind: 'revoked' });
+  put.mockResolvedValueOnce({ kind: 'conflict', current: key });
+  put.mockRejectedValueOnce({ code: 'PERMISSION_DENIED', data: { user: 'ann', action: 'Txn', key: 'k' } });
+  put.mockRejectedValueOnce(new Error('The link broke'));
+  const { wrapper, isOpen } = show();
+  await wrapper.getComponent(UiNumberInput).setValue(60);
+  for (let tries = 0; tries < 4; tries++) {
+    await wrapper.get('form').trigger('submit');
+    await flushPromises();
+  }
+  expect(put.mock.lastCall?.[0].lease).toEqual({ kind: 'lease', id: 'd' });
+  expect(revoke.mock.calls.map(([{ id }]) => id)).toEqual(['a', 'b']);
+  expect(isOpen()).toBe(false);
 });

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { KeyValue } from '@shared/contract/keys';
+import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
 import { MAX_TTL } from '@shared/contract/leases';
 import { leaseText } from '@shared/lease-id';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
@@ -11,6 +11,7 @@ import { t } from '../../i18n/text';
 import WriteCancel from '../../members/WriteCancel.vue';
 import { useAttempt } from '../../rpc/attempt';
 import { engine } from '../../rpc/engine';
+import { failureOf } from '../../rpc/failure';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
@@ -58,23 +59,38 @@ const fieldError = computed(() => {
 
 async function submit(): Promise<void> {
   if (ttlError.value !== null) return;
-  const { key, value } = current.value;
   await attempt(async () => {
-    // The new lease goes into the field, so that a second try uses it again.
-    if (ttl.value !== null)
-      text.value = leaseText((await engine.leases.grant({ connection, ttl: ttl.value, id: null })).id);
-    const chosen = lease.value;
-    if (!chosen.ok) return;
-    const guard = guardOf(current.value);
-    const result = await engine.keys.put({ connection, key, value, lease: chosen.lease, guard });
-    if (result.kind === 'conflict' && result.current) {
-      current.value = result.current;
-      isChanged.value = true;
-      return;
-    }
-    open.value = false;
-    if (result.kind === 'conflict') showToast({ tone: 'warn', title: t('keys.key.isGone') });
+    if (ttl.value !== null) await attachToNew(ttl.value);
+    else if (lease.value.ok) await attach(lease.value.lease);
   });
+}
+
+/** Each try grants its own lease, so that the key gets the whole time. */
+async function attachToNew(seconds: number): Promise<void> {
+  const { id } = await engine.leases.grant({ connection, ttl: seconds, id: null });
+  // If this fails, the empty lease runs out by itself.
+  const takeBack = () => engine.leases.revoke({ connection, id, confirmed: 0 }).catch(() => undefined);
+  try {
+    if (!(await attach({ kind: 'lease', id }))) void takeBack();
+  } catch (failure) {
+    // After other failures the write may still arrive, and revoking would delete the key.
+    if (failureOf(failure)?.code === 'PERMISSION_DENIED') void takeBack();
+    throw failure;
+  }
+}
+
+/** Returns whether the key was written. */
+async function attach(to: LeaseChoice): Promise<boolean> {
+  const { key, value } = current.value;
+  const result = await engine.keys.put({ connection, key, value, lease: to, guard: guardOf(current.value) });
+  if (result.kind === 'conflict' && result.current) {
+    current.value = result.current;
+    isChanged.value = true;
+    return false;
+  }
+  open.value = false;
+  if (result.kind === 'conflict') showToast({ tone: 'warn', title: t('keys.key.isGone') });
+  return result.kind !== 'conflict';
 }
 </script>
 

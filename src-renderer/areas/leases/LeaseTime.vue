@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue';
+import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
 import { useLeases } from './store';
@@ -16,8 +17,12 @@ const { state } = useLiveOf(
 );
 const row = computed(() => (state.value?.kind === 'here' ? state.value.row : null));
 watch(row, (now) => now && clock.heard([now]), { flush: 'sync', immediate: true });
+/** No lease ends without a leader, and the next leader starts its time again. */
+const isUnknown = computed(() => leases.state?.phase.kind === 'failing');
 </script>
 
 <template>
-  <span v-if="row" class="text-ink-muted">{{ leftText(clock.remaining(row)) }}</span>
+  <span v-if="row" class="text-ink-muted">{{
+    isUnknown ? t('leases.timeUnknown') : leftText(clock.remaining(row))
+  }}</span>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isIdSearch } from '@shared/lease-id';
-import { computed, ref, useId } from 'vue';
+import { computed, ref, useId, watch } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
 import { useAttempt } from '../../rpc/attempt';
@@ -31,6 +31,20 @@ const named = computed(() => ({ n: formatNumber(count.value ?? 0), search }));
 const typed = ref('');
 const ready = computed(() => count.value !== 0 && typed.value.replace(/\D/g, '') === String(count.value));
 const { busy, error, attempt } = useAttempt(announceFailure);
+
+/** How many keys go, as a sentence. */
+const loss = ref('');
+watch([count, open], async ([marked, isOpen], _before, onCleanup) => {
+  if (!marked || !isOpen) return;
+  const abort = new AbortController();
+  onCleanup(() => abort.abort());
+  loss.value = t('leases.revokeShown.counting');
+  const { keys, isAll } = await engine.leases
+    .countMarked({ list }, { signal: abort.signal })
+    .catch(() => ({ keys: 0, isAll: false }));
+  const sentence = isAll ? 'leases.revokeShown.keys' : 'leases.revokeShown.atLeast';
+  if (!abort.signal.aborted) loss.value = t(sentence, { n: formatNumber(keys) }, keys);
+});
 
 async function mark(): Promise<void> {
   count.value = null;
@@ -65,6 +79,7 @@ async function confirm(): Promise<void> {
         <p v-if="search !== '' && isIdSearch(search)" class="text-warn">
           {{ t('leases.revokeShown.byId', named) }}
         </p>
+        <p v-if="count > 0" aria-live="polite" class="font-medium">{{ loss }}</p>
         <UiField v-if="count > 0" v-slot="field" :label="t('leases.revoke.typeCount', named)">
           <UiTextInput ref="first" v-bind="field" v-model="typed" mono />
         </UiField>

@@ -15,6 +15,7 @@ export default {
   search: 'Search by ID, key or TTL',
   searchHint: 'ID, key or ttl=60',
   unread: 'Still asking etcd about {n} leases…',
+  timeUnknown: 'time left unknown',
   ending: 'ending…',
   time: {
     seconds: '{n} s',
@@ -139,6 +140,10 @@ export default {
     title: 'Revoke the listed leases?',
     text: 'They end now, and every key attached to them is deleted, whether or not it matches a search. Leases granted from now on are kept.',
     all: 'No lease is left. | This is the only lease of the cluster. | No search is set, so this revokes all {n} leases in the list.',
+    counting: 'Counting the attached keys…',
+    keys: 'No key is attached now. | This deletes 1 key. | This deletes {n} keys.',
+    atLeast:
+      'It is not known how many keys this deletes. | This deletes at least 1 key: not all leases were counted. | This deletes at least {n} keys: not all leases were counted.',
     byId: 'They match by their ID. To search their keys, type key:{search}',
     found:
       'No lease matches “{search}” any more. | 1 lease matches “{search}”. | {n} leases match “{search}”.',

@@ -57,7 +57,9 @@ it('the listed leases are revoked by keyboard, once their number is typed', asyn
   const keyboard = new Keyboard(page);
   await leases.search('/services/7/');
   await leases.untilCounted('210 of 2,100');
+  await cluster.etcdctl(['put', '/elsewhere', 'x', '--lease=7']);
   await keyboard.command('Revoke listed leases…');
+  await page.getByText('This deletes 211 keys.').waitFor({ timeout: 40_000 });
   await until('the field has the focus', () => hasFocus(page.getByLabel('Type 210 to confirm')));
   await keyboard.type('21');
   expect(await page.getByRole('button', { name: 'Revoke', exact: true }).isDisabled()).toBe(true);
