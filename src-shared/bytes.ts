@@ -11,6 +11,11 @@ export function bytesEqual(some: Uint8Array, other: Uint8Array): boolean {
   return true;
 }
 
+/** Whether a key begins with a prefix, or equals it. */
+export function startsWith(key: Uint8Array, prefix: Uint8Array): boolean {
+  return bytesEqual(key.subarray(0, prefix.length), prefix);
+}
+
 /**
  * The `range_end` for which [prefix, range_end) is all keys that begin with `prefix`: increments its last byte
  * below 0xff. For an empty or all-0xff prefix it is "\0", which etcd reads as "to the last key".

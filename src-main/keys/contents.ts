@@ -1,4 +1,4 @@
-import { toText } from '@shared/bytes';
+import { startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { GlancedKey, KeyPlace, SortColumn } from '@shared/contract/contents';
 import type { Connections } from '../connections/connections';
@@ -57,6 +57,7 @@ export class Contents {
   duplicate(from: KeyPlace, to: KeyPlace): string {
     const { connections, jobs } = this.#needs;
     const [source, target] = [connections.client(from.connection), connections.client(to.connection)];
+    const isInside = source === target && startsWith(to.path, from.path);
     return jobs.run({
       kind: 'duplicateFolder',
       about: { prefix: toText(some(from.path)), target: toText(some(to.path)) },
@@ -64,10 +65,13 @@ export class Contents {
       work: async ({ signal, step, progress }) => {
         step('copying', {});
         progress({ done: 0, total: null, unit: 'keys' });
-        const { count } = await countPrefix(source, { prefix: from.path }, { signal });
+        const countOf = async (prefix: Uint8Array) =>
+          (await countPrefix(source, { prefix }, { signal })).count;
+        const count = (await countOf(from.path)) - (isInside ? await countOf(to.path) : 0);
         const { copied, skipped } = await duplicate(this.#pagesOf(from, signal), target, {
           from: from.path,
           to: to.path,
+          isInside,
           signal,
           progress: (done) => progress({ done, total: Math.max(done, count), unit: 'keys' }),
         });

@@ -93,7 +93,7 @@ export const contents = {
   countLeased: procedure.input(keyPlace).output(count),
   /**
    * Starts the job that copies all keys with one prefix, as they are now, to another prefix. It overwrites no key, and
-   * the copies have no lease. KEY_EMPTY.
+   * the copies have no lease. A new prefix inside the folder, on the same connection, is itself left out. KEY_EMPTY.
    */
   duplicate: procedure
     .input(v.object({ from: keyPlace, to: keyPlace }))

@@ -98,6 +98,8 @@ const searchState = v.object({
   undecoded: count,
   /** Whether the user may read only some ranges. */
   isPartial: v.boolean(),
+  /** `not-live`: it searched names that were not up to date. `other-history`: the cluster was restored or replaced since. */
+  doubt: v.nullable(v.picklist(['not-live', 'other-history'])),
   /** A search that reads values is a job, and reads them at one revision. */
   job: v.nullable(v.string()),
   revision: v.nullable(v.string()),

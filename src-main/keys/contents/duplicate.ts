@@ -1,4 +1,5 @@
-import { Failure } from '../../base/failure';
+import { startsWith } from '@shared/bytes';
+import { Failure, isFailure } from '../../base/failure';
 import { putOperation, rangeOperation, txn, unchangedSince } from '../../etcd/calls/kv';
 import type { CallOptions } from '../../etcd/links/channel';
 import type { EtcdClient } from '../../etcd/links/client';
@@ -17,6 +18,8 @@ interface Duplication {
   /** The prefix of all scanned keys, and the prefix that replaces it. */
   readonly from: Uint8Array;
   readonly to: Uint8Array;
+  /** Whether the copies land in the scanned folder. Keys under `to` are then left out, or a second run would copy the copies. */
+  readonly isInside?: boolean;
   readonly signal: AbortSignal;
   /** Called after each batch with the number of keys that were copied or skipped so far. */
   readonly progress: (done: number) => void;
@@ -29,20 +32,30 @@ interface Duplication {
 export async function duplicate(
   pages: AsyncIterable<ScanPage>,
   target: EtcdClient,
-  { from, to, signal, progress }: Duplication,
+  { from, to, isInside = false, signal, progress }: Duplication,
 ): Promise<{ readonly copied: number; readonly skipped: number }> {
   let [done, copied] = [0, 0];
   let cluster = {};
+  let most = BATCH_KEYS;
   for await (const { kvs } of pages) {
-    const copies = kvs.map(({ key, value }) => ({
+    const originals = isInside ? kvs.filter(({ key }) => !startsWith(key, to)) : kvs;
+    const copies = originals.map(({ key, value }) => ({
       key: Buffer.concat([to, key.subarray(from.length)]),
       value,
     }));
-    for (const batch of batchesOf(copies)) {
+    while (copies.length > 0) {
       if (signal.aborted) throw new Failure('CANCELLED', { action: 'duplicateFolder' });
-      const { count, clusterId } = await create(target, batch, { unsent: signal, ...cluster });
-      if (clusterId) cluster = { clusterId };
-      copied += count;
+      const batch = firstBatch(copies, most);
+      try {
+        const { count, clusterId } = await create(target, batch, { unsent: signal, ...cluster });
+        if (clusterId) cluster = { clusterId };
+        copied += count;
+      } catch (error) {
+        if (batch.length === 1 || !isTooMuch(error)) throw error;
+        most = batch.length >> 1;
+        continue;
+      }
+      copies.splice(0, batch.length);
       done += batch.length;
       progress(done);
     }
@@ -74,17 +87,15 @@ async function create(
   return { count: succeeded ? pairs.length : 0, clusterId: header?.clusterId };
 }
 
-function* batchesOf(pairs: readonly Pair[]): Generator<readonly Pair[]> {
-  let batch: Pair[] = [];
+/** Whether the server has lower limits than the default. It has written nothing then. */
+function isTooMuch(error: unknown): boolean {
+  return isFailure(error) && (error.code === 'TOO_MANY_OPERATIONS' || error.code === 'REQUEST_TOO_LARGE');
+}
+
+function firstBatch(pairs: readonly Pair[], most: number): readonly Pair[] {
   let bytes = 0;
-  for (const pair of pairs) {
-    const size = 3 * pair.key.length + pair.value.length;
-    if (batch.length === BATCH_KEYS || (batch.length > 0 && bytes + size > BATCH_BYTES)) {
-      yield batch;
-      [batch, bytes] = [[], 0];
-    }
-    batch.push(pair);
-    bytes += size;
-  }
-  if (batch.length > 0) yield batch;
+  return pairs.slice(0, most).filter(({ key, value }, at) => {
+    bytes += 3 * key.length + value.length;
+    return at === 0 || bytes <= BATCH_BYTES;
+  });
 }

@@ -41,7 +41,7 @@ export class Search {
     finderOf(query);
     const key = bytesOf(query.scope);
     this.#scope = { key, rangeEnd: prefixEnd(key) };
-    const unknown = { failure: null, job: null, revision: null, since: null, isPartial: false };
+    const unknown = { failure: null, job: null, revision: null, since: null, isPartial: false, doubt: null };
     this.#state = new LiveValue<SearchState>({
       query,
       phase: 'listing',
@@ -79,6 +79,11 @@ export class Search {
     this.#tell({ job });
   }
 
+  /** Notes that what it has read so far is of a history that the cluster no longer has. */
+  wentBack(): void {
+    if (this.#state.value.phase !== 'listing') this.#tell({ doubt: 'other-history' });
+  }
+
   /** Searches, once. When it fails or is aborted, the state says so and it rejects. */
   async run(sources: Sources, signal: AbortSignal): Promise<void> {
     try {
@@ -95,16 +100,14 @@ export class Search {
       }
       this.#tell({ phase: 'done' });
     } catch (error) {
-      const isOvertaken = isFailure(error) && error.code === 'REVISION_COMPACTED';
-      const reason = isOvertaken ? new Failure('SEARCH_COMPACTED', {}, { cause: error }) : error;
       if (signal.aborted) this.#tell({ phase: 'stopped' });
-      else this.#tell({ phase: 'failed', failure: isFailure(reason) ? reason.value : null });
-      throw reason;
+      else this.#tell({ phase: 'failed', failure: isFailure(error) ? error.value : null });
+      throw error;
     }
   }
 
   async #begin(sources: Sources, signal: AbortSignal): Promise<AsyncIterable<Finding>> {
-    const { scope, revision } = await whenListed(sources.listed.status, signal);
+    const { scope, revision, phase } = await whenListed(sources.listed.status, signal);
     const [{ query }, { index }] = [this.#state.value, sources.listed.keys];
     const ranges = scope.kind === 'all' ? [this.#scope] : within(this.#scope, scope.ranges);
     const now = { at: Date.now(), revision: BigInt(revision ?? 0) };
@@ -116,6 +119,7 @@ export class Search {
       phase: 'searching',
       of: ranges.reduce((sum, range) => sum + countIn(index, range), 0),
       isPartial: scope.kind !== 'all',
+      doubt: phase.kind === 'live' || readsValues(query) ? null : 'not-live',
       since: since && { revision: String(since.revision), at: new Date(since.at).toISOString() },
     });
     const searching = { query, index, ranges, signal, sift: (batch: Batch) => sources.sift(batch, signal) };

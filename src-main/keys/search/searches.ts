@@ -30,6 +30,7 @@ interface Kept {
   readonly connection: ConnectionRef;
   readonly search: Search;
   readonly stop: () => void;
+  readonly listening: Disposable;
 }
 
 /** A window keeps one search for each connection. The oldest goes first. */
@@ -54,7 +55,9 @@ export class Searches implements Disposable {
     if (replaces !== null) this.#forget(replaces);
     const id = randomUUID();
     const stop = readsValues(query) ? this.#asJob(connection, search, run) : this.#alone(run);
-    this.#kept.set(id, { connection, search, stop });
+    const { lineage } = this.#options.connections.client(connection);
+    const listening = lineage.onWentBack(() => search.wentBack());
+    this.#kept.set(id, { connection, search, stop, listening });
     for (const old of [...this.#kept.keys()].slice(0, -MOST_KEPT)) this.#forget(old);
     return id;
   }
@@ -128,6 +131,7 @@ export class Searches implements Disposable {
 
   #forget(id: string): void {
     this.stop(id);
+    void this.#kept.get(id)?.listening.dispose();
     this.#kept.delete(id);
   }
 }

@@ -35,7 +35,7 @@ const PAGE_DEADLINE_MS = 30_000;
 
 /**
  * Reads the keys of ranges (merged, in order) with their values and leases, all at one revision. Holds one page at a
- * time, and asks for the next when the caller does. PERMISSION_DENIED; REVISION_COMPACTED, also between two pages;
+ * time, and asks for the next when the caller does. PERMISSION_DENIED; SCAN_COMPACTED, also between two pages;
  * ANSWER_UNREADABLE when a server sends more keys than it has counted.
  */
 export async function* scan(
@@ -95,6 +95,7 @@ async function onePage(
     return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS });
   } catch (error) {
     const code = isFailure(error) ? error.code : null;
+    if (code === 'REVISION_COMPACTED') throw new Failure('SCAN_COMPACTED', {}, { cause: error });
     if (request.limit > 1n && (code === 'ANSWER_TOO_LARGE' || code === 'DEADLINE_EXCEEDED')) return null;
     throw error;
   }

@@ -24,9 +24,9 @@ export default {
     what: 'The pattern took too long and was stopped after {seconds} s.',
     next: 'Avoid a repetition inside a repetition, such as (a+)+, and leave out a leading .*.',
   },
-  SEARCH_COMPACTED: {
-    what: 'The cluster compacted the revision that the search was reading.',
-    next: 'Search again. A longer prefix makes the search end sooner.',
+  SCAN_COMPACTED: {
+    what: 'The cluster compacted the revision that Quorate was reading.',
+    next: 'Try again. With a longer prefix there is less to read, so it ends sooner.',
   },
   TOO_MANY_BOOKMARKS: {
     what: 'A connection can have {limit} bookmarks and saved searches.',

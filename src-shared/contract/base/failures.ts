@@ -191,8 +191,8 @@ const single = {
   /** `detail` is what JavaScript says. */
   REGEX_INVALID: v.object({ detail: v.string() }),
   REGEX_TOO_SLOW: v.object({ seconds: v.number() }),
-  /** The revision that a search was reading has been compacted. */
-  SEARCH_COMPACTED: v.object({}),
+  /** The revision that a search, a count or a duplicate was reading has been compacted. */
+  SCAN_COMPACTED: v.object({}),
   TOO_MANY_BOOKMARKS: v.object({ limit: v.number() }),
   /** No client of a playground can take that action now. */
   NO_CLIENT: v.object({}),

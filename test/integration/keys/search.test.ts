@@ -126,7 +126,7 @@ describe.each(etcdFolders())('a search in etcd $version', ({ folder }) => {
 
   it('says so when that revision is compacted', async () => {
     const found = await interrupted(async () => compact(client, { revision: await write('ü-late') }));
-    expect(found).toMatchObject({ phase: 'failed', failure: { code: 'SEARCH_COMPACTED' } });
+    expect(found).toMatchObject({ phase: 'failed', failure: { code: 'SCAN_COMPACTED' } });
   });
 
   it('keeps its hits when its job is cancelled', async () => {

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { toText } from '@shared/bytes';
+import { startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, ref, useId, useTemplateRef, watch } from 'vue';
+import { isSameConnection } from '../../../connection/choice';
 import { t } from '../../../i18n/text';
 import JobProgress from '../../../jobs/JobProgress.vue';
 import { useJobs } from '../../../jobs/jobs';
@@ -20,8 +21,15 @@ const { connection, prefix } = defineProps<{ connection: ConnectionRef; prefix: 
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 const from = { connection, path: prefix };
-const { connection: to, text, mistake, confirm } = useTarget(from);
+const { connection: to, text, place, mistake, confirm } = useTarget(from);
 const { busy, error, attempt } = useAttempt(announceFailure);
+const hint = computed(() => {
+  const named = { from: toText(prefix), to: text.value };
+  if (named.from === named.to) return '';
+  const isInside =
+    place.value && isSameConnection(to.value, connection) && startsWith(place.value.path, prefix);
+  return t(isInside ? 'contents.duplicate.inside' : 'contents.duplicate.example', named);
+});
 
 const jobs = useJobs();
 const started = ref<string | null>(null);
@@ -69,9 +77,7 @@ watch(
         v-model:text="text"
         :original="prefix"
         :label="t('contents.duplicate.prefix')"
-        :hint="
-          text === toText(prefix) ? '' : t('contents.duplicate.example', { from: toText(prefix), to: text })
-        "
+        :hint="hint"
         :mistake="mistake"
       />
       <UiFailure v-if="error" :error="error" />

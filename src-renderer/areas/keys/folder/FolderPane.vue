@@ -3,8 +3,10 @@ import { ChevronsUpDown, Copy, CopyPlus, Eye, FolderX, Plus, RefreshCw } from '@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
-import { computed } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { t } from '../../../i18n/text';
+import { engine } from '../../../rpc/engine';
+import { useLiveOf } from '../../../rpc/live';
 import KeyText from '../../../values/KeyText.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
@@ -31,6 +33,23 @@ const { counted, error, busy, count } = usePrefixCount(() => ({ connection, pref
 void count();
 const stopped = useStoppedCluster();
 readAgainWhenServed(() => error.value, count);
+
+const { state: status } = useLiveOf(
+  () => connection,
+  (to, signal) => engine.keys.status({ connection: to }, { signal }),
+);
+// After a restore or a change of roles, the count says nothing any more.
+watch(status, (now, before) => {
+  if (!now || !before || now.relisted?.at === before.relisted?.at) return;
+  counted.value = null;
+  void count();
+});
+const hasRows = ref(false);
+watch(
+  () => hasRows.value && counted.value?.count === 0,
+  (isRefuted) => isRefuted && count(),
+);
+
 const name = toText(path);
 const folder: KeySubject = { kind: 'folder', path, exists: true };
 const refusal = computed(() => actions.hindrance('removeFolder', folder));
@@ -120,6 +139,8 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
       :connection="connection"
       :tree="tree"
       :path="path"
+      :shown-error="stopped ? null : error"
+      @filled="(isFilled) => (hasRows = isFilled)"
       @open="(row) => emit('open', row)"
     />
   </section>

@@ -2,7 +2,8 @@
 import { Folder, FolderKey, KeyRound } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
+import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import ListView from '../../../lists/ListView.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -18,13 +19,15 @@ import { folderCell, type FolderEntry, useFolderRows } from './folder-rows';
 import FolderFields from './FolderFields.vue';
 
 /** What is directly in a folder: its folders and its keys with previews and chosen fields. Remounted for each tree. */
-const { connection, tree, path } = defineProps<{
+const { connection, tree, path, shownError } = defineProps<{
   connection: ConnectionRef;
   /** The name of the open tree. */
   tree: string;
   path: Uint8Array;
+  /** The failure that stands above the table, which the table does not repeat. */
+  shownError: unknown;
 }>();
-const emit = defineEmits<{ open: [row: TreeRow] }>();
+const emit = defineEmits<{ open: [row: TreeRow]; filled: [hasRows: boolean] }>();
 
 const look = useFolderLook(connection, path);
 const { fields, sort } = look;
@@ -36,7 +39,14 @@ const hasObjects = computed<boolean>((had) => {
 });
 const columns = useFolderColumns(look, () => hasObjects.value);
 const list = useFolderRows(connection, { tree, path }, () => sort.value, glances);
-const error = computed(() => list.sorting.value?.failure ?? glances.error.value);
+watch(
+  () => list.length.value > 0,
+  (hasRows) => emit('filled', hasRows),
+);
+const error = computed(() => {
+  const own = list.sorting.value?.failure ?? glances.error.value;
+  return own && shownError && failureSentence(own) === failureSentence(shownError) ? null : own;
+});
 const progress = computed(() => {
   const [now, of] = [list.sorting.value, list.length.value];
   if (!now || now.isSorted) return null;

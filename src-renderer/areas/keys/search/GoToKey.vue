@@ -2,6 +2,7 @@
 import { fromText, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { useLiveOf } from '../../../rpc/live';
@@ -66,7 +67,12 @@ const items = computed((): readonly PaletteItem[] => {
 function whyEmpty(text: string): string {
   if (text === '') return t('search.goTo.start');
   if (busy.value) return t('search.goTo.busy');
-  return isListed.value ? t('search.goTo.none', { typed: text }) : t('search.goTo.unlisted');
+  if (!isListed.value) return t('search.goTo.unlisted');
+  return inTurn([
+    t('search.goTo.none', { typed: text }),
+    ...(status.value?.phase.kind === 'live' ? [] : [t('search.doubt.not-live')]),
+    ...(status.value?.scope.kind === 'all' ? [] : [t('search.partial')]),
+  ]);
 }
 function open(text: string): void {
   const key = fromText(text);

@@ -66,7 +66,12 @@ function close(): void {
     <SearchFields ref="fields" :connection="connection" @close="close" @results="hits?.focus()" />
     <UiFailure v-if="trouble" class="mx-2 mb-2 shrink-0" :error="trouble" />
     <div class="flex min-h-7 shrink-0 items-center gap-3 border-t border-line px-3 py-0.5">
-      <p class="min-w-0 flex-1 text-xs text-ink-muted" role="status" :aria-busy="isRunning">
+      <p
+        class="min-w-0 flex-1 text-xs"
+        :class="state?.doubt ? 'text-warn' : 'text-ink-muted'"
+        role="status"
+        :aria-busy="isRunning"
+      >
         {{ state ? summaryOf(state) : t('search.intro') }}
       </p>
       <template v-if="state && isRunning">

@@ -11,7 +11,7 @@ export type HitColumn = 'key' | 'value' | 'size' | 'revision' | 'lease';
 
 /** How far a search has come, and what its hits stand for. */
 export function summaryOf(state: SearchState): string {
-  const { phase, hits, searched, of, undecoded, revision, since, isPartial } = state;
+  const { phase, hits, searched, of, undecoded, revision, since, isPartial, doubt } = state;
   const keys = (count: number) => t('search.complete.keys', { n: formatNumber(count) }, count);
   return inTurn([
     t(`search.phases.${phase}`, {
@@ -25,6 +25,7 @@ export function summaryOf(state: SearchState): string {
       ? [t('search.since', { revision: formatNumber(since.revision), at: formatClock(since.at) })]
       : []),
     ...(undecoded > 0 ? [t('search.undecoded', { n: formatNumber(undecoded) }, undecoded)] : []),
+    ...(doubt ? [t(`search.doubt.${doubt}`)] : []),
     ...(isPartial ? [t('search.partial')] : []),
   ]);
 }

@@ -57,6 +57,10 @@ export default {
   undecoded:
     '{n} value is too complex to decode, and was searched as it is stored. | {n} values are too complex to decode, and were searched as they are stored.',
   partial: 'Only keys that you may read are searched.',
+  doubt: {
+    'not-live': 'The list of keys was not live, so newer keys may be missing.',
+    'other-history': 'The cluster was restored or replaced since then. Search again.',
+  },
   hits: 'Hits',
   columns: { key: 'Key', value: 'Value', size: 'Size', revision: 'Mod revision', lease: 'Lease' },
   masked: 'The match is hidden: this value has secrets',

@@ -1,0 +1,56 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { put } from '../../../src-main/etcd/calls/kv';
+import { rangesOf } from '../../../src-main/keys/folder';
+import { scan } from '../../../src-main/keys/source/scan';
+import { startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { putAll } from '../../support/etcd/put-all';
+import { connection, serveKeys } from '../../support/keys/served-keys';
+import { until } from '../../support/until';
+
+let cluster: TestCluster;
+let served: ReturnType<typeof serveKeys>;
+const folder = (prefix: string, length: number, value: string) =>
+  Array.from({ length }, (_, at) => [`${prefix}${at}`, value] as const);
+
+beforeAll(async () => {
+  cluster = await startCluster({ size: 1, flags: ['--max-txn-ops=10', '--max-request-bytes=8000'] });
+  served = serveKeys(cluster.endpoints);
+  await putAll(cluster.node('n1').clientUrl, [
+    ...folder('/small/', 40, 'x'),
+    ...folder('/large/', 40, 'x'.repeat(3000)),
+    ...folder('/app/', 3, 'x'),
+  ]);
+});
+afterAll(async () => {
+  await served.dispose();
+  await cluster.dispose();
+});
+
+async function copy(from: string, to: string) {
+  const place = (path: string) => ({ connection, path: Buffer.from(path) });
+  const { job } = await served.keys.contents.duplicate({ from: place(from), to: place(to) });
+  await until('the job has ended', () => !served.jobs.isRunning(job));
+  return served.jobs.state.value.jobs.find(({ id }) => id === job)?.status;
+}
+
+it.each(['/small/', '/large/'])('%s is duplicated on a server with low limits', async (prefix) => {
+  expect(await copy(prefix, `/copy${prefix}`)).toMatchObject({ result: { copied: 40, count: 0 } });
+  const copies = await cluster.etcdctl(['get', '--prefix', `/copy${prefix}`]);
+  expect(copies.replaceAll('/copy', '')).toBe(await cluster.etcdctl(['get', '--prefix', prefix]));
+});
+
+it('a second duplicate into the folder itself adds the rest, and copies no copy', async () => {
+  await copy('/app/', '/app/old/');
+  await cluster.etcdctl(['del', '/app/old/2']);
+  expect(await copy('/app/', '/app/old/')).toMatchObject({ result: { copied: 1, count: 2 } });
+  expect(await cluster.etcdctl(['get', '--prefix', '/app/old/old/'])).toBe('');
+});
+
+it('a read that a compaction overtakes does not ask the user for another revision', async () => {
+  const { signal } = new AbortController();
+  const pages = scan(served.client, rangesOf({ prefix: Buffer.from('/small/') }), { signal });
+  await pages.next();
+  const { header } = await put(served.client, { key: Buffer.from('later') });
+  await cluster.etcdctl(['compact', String(header?.revision)]);
+  await expect(pages.next()).rejects.toMatchObject({ code: 'SCAN_COMPACTED' });
+});
