@@ -92,9 +92,12 @@ const menu = useRowMenu(
   () => active.value,
   (index) => {
     const row = list.peek(index);
-    if (row === undefined) return [];
-    const own = menuOf(row);
-    return [...own, ...(own.length > 0 ? [{ kind: 'separator' } as const] : []), ...copyMenu(index)];
+    if (row === undefined) return null;
+    const copies = copyMenu(index);
+    return () => {
+      const own = menuOf(row);
+      return [...own, ...(own.length > 0 ? [{ kind: 'separator' } as const] : []), ...copies];
+    };
   },
   (index) => lines.value?.reveal(index),
 );

@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type App, launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
-import { until } from '../support/until';
 import { ClusterView } from '../support/views/cluster-view';
 
 /** Three nodes that become more and fewer, from the window alone. */
@@ -12,16 +11,8 @@ describe('the members of a cluster', () => {
 
   const dialog = () => app.page.getByRole('dialog');
   async function fromMenu(node: string, action: string): Promise<void> {
-    const item = app.page.getByRole('menuitem', { name: action });
-    // An open menu keeps what was possible when it opened, as during an election.
-    await until(`“${action}” is possible`, async () => {
-      await view.card(node).click({ button: 'right' });
-      if (await item.isEnabled()) return true;
-      await app.page.keyboard.press('Escape');
-      await item.waitFor({ state: 'detached' });
-      return false;
-    });
-    await item.click();
+    await view.card(node).click({ button: 'right' });
+    await app.page.getByRole('menuitem', { name: action }).click();
   }
 
   beforeAll(async () => {

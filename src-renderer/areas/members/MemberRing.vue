@@ -145,9 +145,9 @@ const menu = useRowMenu(
   () => members.findIndex(({ id }) => id === chosen),
   (index) => {
     const id = members[index]?.id;
-    if (id === undefined) return [];
+    if (id === undefined) return null;
     emit('choose', id);
-    return menuOf?.(id) ?? [];
+    return () => menuOf?.(id) ?? [];
   },
 );
 

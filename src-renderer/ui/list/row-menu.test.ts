@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { ref } from 'vue';
 import type { MenuItem } from '../overlays/menu';
 import { useRowMenu } from './row-menu';
 
@@ -19,7 +20,7 @@ function rightClick(menu: ReturnType<typeof useRowMenu>, at: 'list' | number, bu
 it('is the menu of the row under the pointer, whichever row is active', () => {
   const menu = useRowMenu(
     () => 0,
-    (index) => [entry(`row ${index}`)],
+    (index) => () => [entry(`row ${index}`)],
   );
   expect(rightClick(menu, 1)).toBe(true);
   expect(menu.items.value).toMatchObject([{ id: 'row 1' }]);
@@ -29,7 +30,7 @@ it('of the menu key is that of the active row, which is revealed, and opens at t
   const reveal = vi.fn();
   const menu = useRowMenu(
     () => 1,
-    (index) => [entry(`row ${index}`)],
+    (index) => () => [entry(`row ${index}`)],
     reveal,
   );
   const opened: EventTarget[] = [];
@@ -45,7 +46,7 @@ it('of the menu key is that of the active row, which is revealed, and opens at t
 it('does not open beside the rows, whichever row is active', () => {
   const menu = useRowMenu(
     () => 0,
-    (index) => [entry(`row ${index}`)],
+    (index) => () => [entry(`row ${index}`)],
   );
   expect(rightClick(menu, 'list')).toBe(false);
   expect(menu.items.value).toEqual([]);
@@ -54,12 +55,27 @@ it('does not open beside the rows, whichever row is active', () => {
 it('stays closed when there are no entries', () => {
   const none = useRowMenu(
     () => null,
-    () => [entry('a')],
+    () => () => [entry('a')],
   );
   expect(rightClick(none, 'list')).toBe(false);
   const empty = useRowMenu(
     () => 0,
-    () => [],
+    () => () => [],
   );
   expect(rightClick(empty, 1)).toBe(false);
+});
+
+it('follows what is possible while it is open, and keeps its subject when the rows move', () => {
+  const [rows, isBusy] = [ref(['a', 'b']), ref(true)];
+  const menu = useRowMenu(
+    () => 0,
+    (index) => {
+      const id = rows.value[index] ?? '';
+      return () => [{ ...entry(id), disabled: isBusy.value }];
+    },
+  );
+  rightClick(menu, 1);
+  expect(menu.items.value).toMatchObject([{ id: 'b', disabled: true }]);
+  [rows.value, isBusy.value] = [['b', 'c'], false];
+  expect(menu.items.value).toMatchObject([{ id: 'b', disabled: false }]);
 });

@@ -1,30 +1,35 @@
-import { nextTick, type ShallowRef, shallowRef } from 'vue';
+import { computed, type ComputedRef, nextTick, shallowRef } from 'vue';
 import type { MenuItem } from '../overlays/menu';
 import { rowIndexOf } from './row-index';
 
 export interface RowMenu {
-  readonly items: Readonly<ShallowRef<readonly MenuItem[]>>;
+  readonly items: ComputedRef<readonly MenuItem[]>;
   /** Handles `contextmenu` on the list, in the capture phase. */
   readonly onContextmenu: (event: Event) => void;
 }
+
+/** Makes the entries for one subject, which stays the same when the rows move. */
+type Entries = () => readonly MenuItem[];
 
 /** Frames that a row may take to be drawn after it was revealed. */
 const FRAMES = 10;
 
 /**
  * The context menu of a list's rows: of the row under the pointer, or of the active row when the menu key was
- * pressed; that row is revealed, and the menu opens at it. `menuOf` returns its entries, or none for no menu.
+ * pressed; that row is revealed, and the menu opens at it. `menuOf` is called once as it opens, and returns null for no menu.
+ * The entries follow the state that they read, so an open menu shows what is possible now.
  */
 export function useRowMenu(
   active: () => number | null,
-  menuOf: (index: number) => readonly MenuItem[],
+  menuOf: (index: number) => Entries | null,
   reveal: (index: number) => void = () => undefined,
 ): RowMenu {
-  const items = shallowRef<readonly MenuItem[]>([]);
+  const entries = shallowRef<Entries | null>(null);
+  const items = computed(() => entries.value?.() ?? []);
 
   function onContextmenu(event: Event): void {
     const index = rowIndexOf(event);
-    items.value = index === null ? [] : menuOf(index);
+    entries.value = index === null ? null : menuOf(index);
     if (items.value.length > 0) return;
     event.stopPropagation();
     const [list, at] = [event.currentTarget, active()];

@@ -26,7 +26,7 @@ function onClosed(): void {
     <ContextMenuTrigger as-child><slot /></ContextMenuTrigger>
     <ContextMenuPortal>
       <ContextMenuContent
-        class="popup max-w-80 min-w-44 animate-[pop-in_100ms] overflow-y-auto"
+        class="popup max-w-80 min-w-44 animate-[pop-in_100ms] overflow-y-auto empty:opacity-0"
         :collision-padding="8"
         :aria-label="label"
         @close-auto-focus="onClosed"

@@ -47,9 +47,9 @@ const menu = useRowMenu(
   () => cursor.active.value,
   (index) => {
     const row = tree.peek(index);
-    if (!row) return [];
+    if (!row) return null;
     cursor.moveTo(index);
-    return actions.menu({ kind: row.kind, path: row.path, exists: true });
+    return () => actions.menu({ kind: row.kind, path: row.path, exists: true });
   },
   (index) => list.value?.reveal(index),
 );
