@@ -32,7 +32,8 @@ export function askAboutUnsaved(window: BrowserWindow, insist: () => boolean): v
       asking = false;
       if (response !== 0 || window.isDestroyed()) return;
       leaves = true;
-      if (wasClosing) window.close();
+      // Chromium drops a second `close` that comes before the page's refusal of the first has settled.
+      if (wasClosing) setImmediate(() => window.isDestroyed() || window.destroy());
       else webContents.reload();
     });
   });

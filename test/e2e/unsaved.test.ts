@@ -90,4 +90,9 @@ describe('an unsaved edit', () => {
     await keys.show('draft');
     await keys.value.filter({ hasText: /^new$/ }).waitFor();
   });
+
+  it('does not keep the app from ending, however soon the user chooses to leave', async () => {
+    await keys.type('newest');
+    expect(await app.close()).toBe(0);
+  });
 });
