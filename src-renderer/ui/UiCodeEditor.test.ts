@@ -1,3 +1,4 @@
+import { undo } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -44,4 +45,16 @@ test('a text set from outside replaces the shown one, and is not emitted again',
   expect(view.state.doc.sliceString(0)).toBe('{"theirs": 1}');
   view.dispatch({ changes: { from: 0, to: 1, insert: '[' } });
   expect(told.at(-1)).toBe('["theirs": 1}');
+});
+
+test('undo goes back past a save and a formatting, but not past a text of another origin', async () => {
+  const { view, told, wrapper } = await show({ modelValue: 'a' });
+  await wrapper.setProps({ modelValue: 'formatted' });
+  await wrapper.setProps({ origin: 'saved' });
+  undo(view);
+  expect(told).toEqual(['a']);
+  await wrapper.setProps({ modelValue: 'theirs', origin: 'updated' });
+  view.dispatch({ changes: { from: 0, insert: 'not ' } });
+  expect([undo(view), undo(view)]).toEqual([true, false]);
+  expect(told.at(-1)).toBe('theirs');
 });

@@ -17,6 +17,7 @@ const {
   id,
   autofocus,
   assistant,
+  origin,
 } = defineProps<{
   language?: EditorLanguage | undefined;
   readonly?: boolean | undefined;
@@ -28,6 +29,8 @@ const {
   autofocus?: boolean | undefined;
   /** Makes the text YAML, with completion and errors. */
   assistant?: Assistant | undefined;
+  /** Names what the text is based on. Undo does not go back past a text that arrives with another origin. */
+  origin?: string | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 
@@ -62,6 +65,7 @@ defineExpose({ focus });
       :language="language"
       :readonly="readonly ?? false"
       :assistant="assistant"
+      :origin="origin"
       :label="label"
       :invalid="invalid ?? false"
       :described-by="describedBy"

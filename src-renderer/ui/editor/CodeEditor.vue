@@ -15,7 +15,7 @@ import { basics, editing, type EditorLanguage, languageOf, reading } from './set
 import { Typing } from './typing';
 
 /** The editor behind `UiCodeEditor`: a separate chunk, so that a window without an editor need not load it. */
-const { language, readonly, label, invalid, describedBy, id, assistant } = defineProps<{
+const { language, readonly, label, invalid, describedBy, id, assistant, origin } = defineProps<{
   language: EditorLanguage;
   readonly: boolean;
   label: string;
@@ -23,6 +23,7 @@ const { language, readonly, label, invalid, describedBy, id, assistant } = defin
   describedBy: string | undefined;
   id: string | undefined;
   assistant?: Assistant | undefined;
+  origin?: string | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const host = useTemplateRef<HTMLElement>('host');
@@ -99,7 +100,13 @@ function show(next: string, ...annotations: readonly Annotation<unknown>[]): voi
     annotations: [Transaction.remote.of(true), ...annotations],
   });
 }
-watch(text, (next) => show(next));
+watch([text, () => origin], ([next, from], [, fromBefore]) => {
+  const isForeign = from !== fromBefore && next !== known;
+  // CodeMirror forgets its history when that extension is taken out.
+  if (isForeign) view?.dispatch({ effects: accessPart.reconfigure([]) });
+  show(next);
+  if (isForeign) view?.dispatch({ effects: accessPart.reconfigure(access()) });
+});
 watch(
   () => language,
   () => view?.dispatch({ effects: languagePart.reconfigure(languageOf(language, text.value.length)) }),

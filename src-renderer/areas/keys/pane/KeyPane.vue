@@ -188,6 +188,7 @@ defineExpose({ focus });
         :label="t('keys.value.label', { key: name })"
         :readonly="readonly"
         :editor-key="`${name} ${steps.join()} ${view.isMasked.value}`"
+        :revision="(draft ? draft.base : view.now.value?.of)?.modRevision"
         :generated="steps.length > 0 && Boolean(view.now.value?.language)"
         :error="open.misfit.value"
         @mode="open.setMode"

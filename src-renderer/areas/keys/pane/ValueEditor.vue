@@ -12,7 +12,7 @@ import type { ValueMode, ValueText } from '../../../values/value-mode';
  * Shows and edits a value as text, in a language or as hex. Escapes cannot be edited, and offer hex instead. Errors are shown
  * below. The slots add content to the start and the end of the bar, and below the editor.
  */
-const { shown, mode, label, readonly, editorKey, id, error, generated } = defineProps<{
+const { shown, mode, label, readonly, editorKey, revision, id, error, generated } = defineProps<{
   shown: ValueText;
   mode: ValueMode;
   /** Accessible name. */
@@ -21,6 +21,8 @@ const { shown, mode, label, readonly, editorKey, id, error, generated } = define
   readonly: boolean;
   /** Identifies the value: another one starts with an empty undo history. */
   editorKey: string;
+  /** The mod revision that the text is based on. Undo never takes back the text of another one. */
+  revision?: string | undefined;
   id?: string | undefined;
   /** Whether a format has written the text, which then has no other mode. */
   generated?: boolean | undefined;
@@ -100,6 +102,7 @@ defineExpose({ focus: () => editor.value?.focus() });
         ref="editor"
         v-model="text"
         :language="mode"
+        :origin="revision"
         :label="label"
         :readonly="readonly || shown.as === 'escaped'"
         :invalid="(problem?.blocks ?? false) || Boolean(error)"
