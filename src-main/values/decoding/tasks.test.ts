@@ -102,7 +102,6 @@ describe('the rule for saving', () => {
   it.each([
     ['{"a": 18446744073709551616}', samples.msgpack, 'msgpack'],
     ['{"$bytes": "xy"}', samples.cbor, 'cbor'],
-    ['[2.0]', samples.msgpack, 'msgpack'],
     ['[1e999]', samples.cbor, 'cbor'],
     ['{', samples.cbor, 'cbor'],
     ['18446744073709551616', samples.time, 'number'],
@@ -138,4 +137,14 @@ describe('the rule for saving', () => {
       { numRuns: 300, seed: 1 },
     );
   });
+});
+
+it.each([
+  ['msgpack', '95cb400000000000000002cb8000000000000000cccba161'],
+  ['cbor', '85f9400002f9800018cb6161'],
+] as const)('in %s, 2.0 is written as a float, is read as one, and can be edited again', (format, digits) => {
+  const [text, value] = ['[2.0,2,-0.0,203,"a"]', hex(digits)];
+  expect(encode(text, hex('80'), [format])).toEqual({ value });
+  expect(textOf(value, [format])).toBe(text);
+  expect(tasks.obstacle(of(value, [format]))).toBeNull();
 });

@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer';
-import { decode, encode, Simple, Tag } from 'cbor2';
+import { decode, encode, encodedNumber, getEncoded, Simple, Tag } from 'cbor2';
 import type { Format } from '../format/format';
 import { asBuffer } from '../format/preview';
-import { fromJson, toJson } from './data-json';
+import { Float, fromJson, toJson } from './data-json';
 
 /** The tag that says "this is CBOR". */
 const MAGIC = Buffer.from('d9d9f7', 'hex');
@@ -12,6 +12,7 @@ const NAMED_FIELDS =
 /** A map after the magic whose first key is a byte string: Kubernetes writes every string as one. */
 const KUBERNETES = /^\xd9\xd9\xf7([\xa1-\xb7]|\xb8.)[\x41-\x58]/s;
 
+const isFloatHead = (byte = 0) => byte >= 0xf9 && byte <= 0xfb;
 const startOf = (value: Buffer) => value.toString('latin1', 0, 16);
 const magicOf = (value: Buffer) => (MAGIC.equals(value.subarray(0, MAGIC.length)) ? MAGIC : Buffer.alloc(0));
 
@@ -24,18 +25,26 @@ export const cbor: Format = {
     return (value[0] ?? 0) >= 0x80 ? 'possible' : null;
   },
   decode(value) {
-    const data = decode(value.subarray(magicOf(value).length), { preferMap: true, ignoreGlobalTags: true });
+    // Only a boxed number tells whether it was a float. Boxes take time.
+    const boxed = value.some(isFloatHead);
+    const data = decode(value.subarray(magicOf(value).length), {
+      preferMap: true,
+      ignoreGlobalTags: true,
+      boxed,
+    });
     return toJson(data, KUBERNETES.test(startOf(value)) ? bytesAsString : readable);
   },
   encode(content, before) {
     const data = KUBERNETES.test(startOf(before))
       ? fromJson(content, stringAsBytes)
-      : fromJson(content, asMap);
+      : fromJson(content, writable);
     return Buffer.concat([magicOf(before), encode(data)]);
   },
 };
 
 function readable(part: unknown): unknown {
+  if (part instanceof Number && isFloatHead(getEncoded(part)?.[0])) return new Float(part.valueOf());
+  if (part instanceof Number || part instanceof String || part instanceof BigInt) return part.valueOf();
   if (part instanceof Simple) return { $simple: part.value };
   return part instanceof Tag ? { $tag: part.tag, value: part.contents } : part;
 }
@@ -45,11 +54,12 @@ function bytesAsString(part: unknown): unknown {
 }
 
 function stringAsBytes(part: unknown): unknown {
-  return typeof part === 'string' ? new TextEncoder().encode(part) : asMap(part, stringAsBytes);
+  return typeof part === 'string' ? new TextEncoder().encode(part) : writable(part, stringAsBytes);
 }
 
-/** The library would take a field named `constructor` or `toJSON` for the object's own. */
-function asMap(part: unknown, keyOf = (name: string): unknown => name): unknown {
+/** Objects become maps: the library would take a field named `constructor` or `toJSON` for the object's own. */
+function writable(part: unknown, keyOf = (name: string): unknown => name): unknown {
+  if (part instanceof Float) return encodedNumber(part.value, 'f');
   if (!(part instanceof Object) || Array.isArray(part)) return part;
   return new Map(Object.entries(part).map(([name, entry]) => [keyOf(name), entry]));
 }

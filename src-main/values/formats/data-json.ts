@@ -1,14 +1,20 @@
 import { checkSize, Misfit } from '../format/format';
 
 /*
- * The data of MessagePack and CBOR as JSON. Integers keep all digits, and bytes are `{"$bytes": "<hex>"}`. What else JSON
- * cannot say is written so that it can be read; the rule for saving then makes the value read-only.
+ * The data of MessagePack and CBOR as JSON. Integers keep all digits, 2.0 stays a float, and bytes are `{"$bytes": "<hex>"}`.
+ * What else JSON cannot say is written so that it can be read; the rule for saving then makes the value read-only.
  */
 
 const DEEPEST = 100;
 const BYTES = '$bytes';
 /** Marks an integer on its way through `JSON.parse`, which would round it. */
 const INTEGER = '\u0000integer';
+const FLOAT = '\u0000float';
+
+/** A number that is stored as a float, even if it has no fraction. */
+export class Float {
+  constructor(readonly value: number) {}
+}
 
 /** Writes data on one line. `replace` is asked about each part that is an object, keys included. */
 export function toJson(data: unknown, replace: (part: unknown) => unknown): Buffer {
@@ -16,6 +22,7 @@ export function toJson(data: unknown, replace: (part: unknown) => unknown): Buff
     if (depth > DEEPEST) throw new Misfit();
     const part = typeof given === 'object' ? replace(given) : given;
     if (typeof part !== 'object' || part === null) return scalarText(part);
+    if (part instanceof Float) return floatText(part.value);
     const isList = Array.isArray(part);
     const items = isList
       ? part.map((item) => textOf(item, depth + 1))
@@ -36,6 +43,10 @@ function entriesOf(part: object): (readonly [unknown, unknown])[] {
   return part instanceof Map ? [...part] : Object.entries(part);
 }
 
+function floatText(value: number): string {
+  return Object.is(value, -0) ? '-0.0' : scalarText(value).replace(/^-?\d+$/, '$&.0');
+}
+
 function scalarText(part: unknown): string {
   if (typeof part === 'string') return /[^\w ./:-]/.test(part) ? JSON.stringify(part) : `"${part}"`;
   const isBare = typeof part === 'bigint' || typeof part === 'boolean' || Number.isFinite(part);
@@ -43,21 +54,21 @@ function scalarText(part: unknown): string {
   return isBare || part === null ? text : JSON.stringify(text);
 }
 
-/** Reads what `toJson` wrote. Integers beyond 32 bits are bigints. `revive` is asked about each part last. */
-export function fromJson(content: Buffer, revive = (part: unknown) => part): unknown {
+/** Reads what `toJson` wrote. Integers beyond 32 bits are bigints, and 2.0 is a `Float`. `revive` is asked about each part last. */
+export function fromJson(content: Buffer, revive: (part: unknown) => unknown): unknown {
   const text = content.toString();
   // Its error speaks of the text that the user sees.
   JSON.parse(text);
   const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token, at: number) => {
     if (/^-?\d+$/.test(token)) return token.length < 10 ? token : JSON.stringify({ [INTEGER]: token });
-    // The libraries would write 2.0 as an integer, and 1e999 as infinity.
-    if (Number.isSafeInteger(Number(token)) || Math.abs(Number(token)) === Infinity)
-      throw new Misfit(at, token);
-    return token;
+    // The libraries would write 1e999 as infinity, and 2.0 as an integer.
+    if (Math.abs(Number(token)) === Infinity) throw new Misfit(at, token);
+    return Number.isInteger(Number(token)) ? JSON.stringify({ [FLOAT]: token }) : token;
   });
   return JSON.parse(marked, (name, part: unknown) => {
-    if (name === INTEGER || name === BYTES) return part;
+    if ([INTEGER, FLOAT, BYTES].includes(name)) return part;
     if (!(part instanceof Object)) return revive(part);
+    if (FLOAT in part) return revive(new Float(Number(part[FLOAT])));
     if (INTEGER in part) return integerOf(String(part[INTEGER]), text);
     return BYTES in part && Object.keys(part).length === 1 ? bytesOf(String(part[BYTES])) : revive(part);
   });

@@ -1,9 +1,14 @@
 import { decode, encode, ExtData } from '@msgpack/msgpack';
 import type { Format } from '../format/format';
-import { fromJson, toJson } from './data-json';
+import { asBuffer } from '../format/preview';
+import { Float, fromJson, toJson } from './data-json';
 
 /** A map whose first key is a word, or a list of such maps. Other bytes hardly begin like this and also end in time. */
 const NAMED_FIELDS = /^([\x91-\x9f]|\xdc..|\xdd....)?([\x81-\x8f]|\xde..|\xdf....)(\xa1\w|[\xa2-\xbf]\w\w)/s;
+
+/** The library cannot tell 2.0 from 2, so such a float passes through it as an extension of a reserved type. */
+const FLOAT_TYPE = -128;
+const [FLOAT64, FLOAT_EXTENSION] = [Buffer.of(0xcb), Buffer.of(0xd7, FLOAT_TYPE)];
 
 /** MessagePack. It cannot keep float32, integers that are longer than they need be, other keys than strings, or extensions. */
 export const msgpack: Format = {
@@ -12,11 +17,36 @@ export const msgpack: Format = {
     if ((value[0] ?? 0) < 0x80 || !isOneItem(value)) return null;
     return NAMED_FIELDS.test(value.toString('latin1', 0, 16)) ? 'likely' : 'possible';
   },
-  decode: (value) => toJson(decode(value, { useBigInt64: true }), readable),
-  encode: (content) => Buffer.from(encode(fromJson(content), { useBigInt64: true })),
+  decode: (value) =>
+    toJson(decode(swapFloatHeads(value, FLOAT64, FLOAT_EXTENSION), { useBigInt64: true }), readable),
+  encode(content) {
+    const encoded = encode(fromJson(content, writable), { useBigInt64: true });
+    return swapFloatHeads(asBuffer(encoded), FLOAT_EXTENSION, FLOAT64);
+  },
 };
 
+/** Gives another head to each float that has no fraction. */
+function swapFloatHeads(value: Buffer, from: Buffer, to: Buffer): Buffer {
+  const parts: Buffer[] = [];
+  let taken = 0;
+  isOneItem(value, (at) => {
+    if (value[at] !== from[0] || !Number.isInteger(value.readDoubleBE(at + from.length))) return;
+    parts.push(value.subarray(taken, at), to);
+    taken = at + from.length;
+  });
+  return Buffer.concat([...parts, value.subarray(taken)]);
+}
+
+function writable(part: unknown): unknown {
+  if (!(part instanceof Float)) return part;
+  const data = Buffer.alloc(8);
+  data.writeDoubleBE(part.value);
+  return new ExtData(FLOAT_TYPE, data);
+}
+
 function readable(part: unknown): unknown {
+  if (part instanceof ExtData && part.type === FLOAT_TYPE && part.data instanceof Uint8Array)
+    return new Float(asBuffer(part.data).readDoubleBE());
   if (part instanceof Date) return { $time: part.toISOString() };
   return part instanceof ExtData ? { $extension: part.type, data: part.data } : part;
 }
@@ -29,9 +59,10 @@ const FIXED_BYTES = [0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8,
 const [FIXMAP, FIXARRAY, FIXSTR, NIL, ARRAY16, MAP16] = [0x80, 0x90, 0xa0, 0xc0, 0xdc, 0xde];
 
 /** Whether all lengths add up. The library allocates each array at its claimed length, which 30 kB can make gigabytes. */
-function isOneItem(value: Buffer): boolean {
+function isOneItem(value: Buffer, onHead: (at: number) => void = () => undefined): boolean {
   let at = 0;
   for (let items = 1; items > 0; items--) {
+    onHead(at);
     const head = value[at++] ?? 0;
     const lengthBytes = head < NIL ? 0 : (LENGTH_BYTES[head - NIL] ?? 0);
     if (at + lengthBytes > value.length) return false;
