@@ -74,6 +74,8 @@ const mistake = v.object({
   detail: v.nullable(v.string()),
   /** Present when `detail` is the path of a field: the type that it must have, or null when there is no such field. */
   expected: v.optional(v.nullable(v.string())),
+  /** Whether `detail` is a name that a mapping has twice. */
+  repeated: v.optional(v.boolean()),
 });
 export type Mistake = v.InferOutput<typeof mistake>;
 

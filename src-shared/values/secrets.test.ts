@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MASK, maskSecrets } from './secrets';
+import { MASK, maskSecrets, secretData } from './secrets';
 
 it.each([
   ['a URL', '{"conn_url":"postgres://app:hunter2@db:5432/x"}', 'postgres://app:'],
@@ -16,6 +16,13 @@ it.each([
   ['a Secret on one line', 'kind: Secret\nstringData: {pw: hunter2}\ntype: Opaque', 'type: Opaque'],
   ['kubectl’s copy', 'kind: Secret\nmetadata:\n  annotations:\n    last: hunter2\n  name: db', 'name: db'],
   ['a Secret in JSON', '{"kind":"Secret","data":{"pw":"hunter2"}}', '"pw"'],
+  [
+    'a List in JSON',
+    '{"kind":"List","items":[{"kind":"Secret","data":{"pw":"hunter2"}},{"data":{"a":"open"}}]}',
+    'open',
+  ],
+  ['a SecretList', '{"kind":"SecretList","items":[{"metadata":{"annotations":{"last":"hunter2"}}}]}', 'last'],
+  ['a List in YAML', 'items:\n- data:\n    pw: hunter2\n  kind: Secret\nkind: List', 'kind: Secret'],
 ])('hides the secret in %s, and keeps the rest', (_, text, kept) => {
   const masked = maskSecrets(text);
   expect(masked).not.toContain('hunter2');
@@ -42,4 +49,12 @@ it.each([
   const masked = maskSecrets(text);
   expect(masked.includes('hunter22')).toBe(false);
   expect(masked.length).toBeLessThanOrEqual(text.length);
+});
+
+it.each([
+  ['data:\n  a.b: YQ==\nkind: Secret\nmetadata:\n  name: YQ==', ['a.b']],
+  ['[{"kind":"Secret","metadata":{"name":"db"},"data":{"a":"YQ=="}},{"kind":"Secret"}]', ['db/a']],
+  ['data:\n  a: YQ==\nkind: ConfigMap', []],
+])('finds the data of Secrets in %j', (text, names) => {
+  expect(secretData(text)).toEqual(names.map((name) => ({ name, base64: 'YQ==' })));
 });

@@ -6,6 +6,7 @@ const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----)[^]*?(?
 const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]{0,200}:)[^\s/"]{1,200}@/g;
 /** The fields of a Kubernetes Secret that hold its data. kubectl keeps a copy of it in an annotation. */
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
+const YAML_SECRET = /^kind: +["']?Secret(List)?\b/m;
 
 /**
  * The text without what must not be on a projector: the data of a Kubernetes Secret, private keys in PEM, and passwords
@@ -17,8 +18,10 @@ export function maskSecrets(text: string): string {
 
 function maskSecretObject(text: string): string {
   if (!text.includes('Secret')) return text;
-  if (/^kind: +["']?Secret\b/m.test(text)) return maskYaml(text);
-  return /"kind"\s*:\s*"Secret"/.test(text) ? maskJson(text) : text;
+  // In a YAML List with a Secret, the data of all items is masked.
+  const isInList = /^kind: +["']?List\b/m.test(text) && /^[ -]+kind: +["']?Secret\b/m.test(text);
+  if (isInList || YAML_SECRET.test(text)) return maskYaml(text);
+  return maskJson(text);
 }
 
 function maskYaml(text: string): string {
@@ -34,7 +37,8 @@ function maskYaml(text: string): string {
       if (depth >= 0 && depth === (open.entries ??= depth)) kept.push(masked);
       continue;
     }
-    open = SECRET_FIELDS.includes(line.slice(depth, colon)) ? { field: depth } : null;
+    const field = line.search(/[^\s-]/);
+    open = SECRET_FIELDS.includes(line.slice(field, colon)) ? { field } : null;
     kept.push(open && line.slice(colon + 1).trim() !== '' ? masked : line);
   }
   return kept.join('\n');
@@ -42,19 +46,60 @@ function maskYaml(text: string): string {
 
 /** More than etcd takes by default, so only a value that was inflated. Characters. */
 const LONGEST_PARSED = 2 * 2 ** 20;
+const DEEPEST = 600;
+
+type Fields = Record<string, unknown>;
+const hasFields = (part: unknown): part is Fields => part instanceof Object;
+const fieldsOf = (part: unknown): Fields => (hasFields(part) ? part : {});
+
+/** The Secrets anywhere in a JSON text, as parts of `whole`; null when it is too long or too deep to tell. */
+function secretsInJson(
+  text: string,
+): { readonly whole?: unknown; readonly secrets: readonly Fields[] } | null {
+  if (!/"kind"\s*:\s*"Secret(List)?"/.test(text)) return { secrets: [] };
+  if (text.length > LONGEST_PARSED) return null;
+  const found: unknown[] = [];
+  function visit(part: unknown, depth: number): boolean {
+    if (!hasFields(part)) return true;
+    if (part['kind'] === 'Secret') found.push(part);
+    // Its items do not say their kind.
+    if (part['kind'] === 'SecretList') found.push(part['items']);
+    return depth < DEEPEST && Object.values(part).every((each) => visit(each, depth + 1));
+  }
+  try {
+    const whole: unknown = JSON.parse(text);
+    return visit(whole, 0) ? { whole, secrets: [...new Set(found.flat())].map(fieldsOf) } : null;
+  } catch (error) {
+    return error instanceof SyntaxError ? { secrets: [] } : null;
+  }
+}
 
 /** On one line, because indentation can make it thousands of times as long. What is too long or too deep is hidden whole. */
 function maskJson(text: string): string {
-  if (text.length > LONGEST_PARSED) return MASK;
-  const mask = (name: string, value: unknown) =>
-    SECRET_FIELDS.includes(name) && value instanceof Object
-      ? Object.fromEntries(Object.keys(value).map((entry) => [entry, MASK]))
-      : value;
-  try {
-    const object: unknown = JSON.parse(text);
-    const isSecret = object instanceof Object && 'kind' in object && object.kind === 'Secret';
-    return isSecret ? JSON.stringify(object, mask) : text;
-  } catch (error) {
-    return error instanceof SyntaxError ? text : MASK;
+  const found = secretsInJson(text);
+  if (!found) return MASK;
+  const { whole, secrets } = found;
+  const hidden = secrets
+    .flatMap((secret) => [secret, fieldsOf(secret['metadata'])])
+    .flatMap((part) => SECRET_FIELDS.map((name) => part[name]))
+    .filter(hasFields);
+  for (const entries of hidden) for (const name of Object.keys(entries)) entries[name] = MASK;
+  return hidden.length > 0 ? JSON.stringify(whole) : text;
+}
+
+/** The entries of `data`, still in base64: of all Secrets in JSON, or of one Secret in YAML as kubectl writes it. */
+export function secretData(text: string): { readonly name: string; readonly base64: string }[] {
+  if (YAML_SECRET.test(text)) {
+    const block = /^data:\r?\n((?: .*\r?\n?)*)/m.exec(text)?.[1] ?? '';
+    const entries = block.matchAll(/^ +["']?([\w.-]+)["']?: +["']?([\w+/=]*)["']?$/gm);
+    return Array.from(entries, ([, name = '', base64 = '']) => ({ name, base64 }));
   }
+  const secrets = secretsInJson(text)?.secrets ?? [];
+  return secrets.flatMap(({ data, metadata }) => {
+    const { name: owner } = fieldsOf(metadata);
+    const prefix = secrets.length > 1 && typeof owner === 'string' ? `${owner}/` : '';
+    return Object.entries(fieldsOf(data)).flatMap(([name, base64]) =>
+      typeof base64 === 'string' ? { name: prefix + name, base64 } : [],
+    );
+  });
 }

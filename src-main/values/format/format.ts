@@ -44,6 +44,9 @@ export class Misfit extends Error {
   }
 }
 
+/** A mapping has the name in `detail` twice. */
+export class RepeatedName extends Misfit {}
+
 /** A value that decodes to more than `MAX_DECODED` bytes. */
 export class TooLarge extends Error {}
 
@@ -58,5 +61,10 @@ const LONGEST_DETAIL = 300;
 /** What a window is told about anything that a parser or an encoder has thrown. */
 export function mistakeOf(error: unknown): Mistake {
   const { at, detail, expected } = error instanceof Misfit ? error : new Misfit(null, errorText(error));
-  return { at, expected, detail: detail ? detail.slice(0, LONGEST_DETAIL) : null };
+  return {
+    at,
+    expected,
+    detail: detail ? detail.slice(0, LONGEST_DETAIL) : null,
+    ...(error instanceof RepeatedName && { repeated: true }),
+  };
 }

@@ -1,5 +1,5 @@
 import { type Document, isScalar, visit } from 'yaml';
-import { Misfit } from './format';
+import { RepeatedName } from './format';
 
 /** Throws at the second of two equal keys in YAML. The library's own check takes half a minute for 70,000 keys. */
 export function checkUniqueKeys(document: Document): void {
@@ -8,7 +8,7 @@ export function checkUniqueKeys(document: Document): void {
       const seen = new Set<unknown>();
       for (const { key } of items) {
         if (!isScalar(key) || key.value === '<<') continue;
-        if (seen.has(key.value)) throw new Misfit(key.range?.[0], `DUPLICATE_KEY: ${String(key)}`);
+        if (seen.has(key.value)) throw new RepeatedName(key.range?.[0], String(key));
         seen.add(key.value);
       }
     },

@@ -9,6 +9,7 @@ export const valueScreens: readonly Screen[] = [
     name: 'value-secret',
     show: ({ page }) => new ValueView(page).open('/registry/secrets/default/db-login'),
   },
+  { name: 'value-revealed', show: ({ page }) => button(page, 'Show secrets').click() },
   {
     name: 'value-nested',
     show: ({ page }) => new ValueView(page).open('/encoded/base64-of-protobuf'),

@@ -43,8 +43,16 @@ export function checkValue({ text, as }: ValueText, mode: ValueMode): ValueCheck
   return { problem: invalid(text, mode, { at: read.at, detail: null }), laidOut: null };
 }
 
-function invalid(text: string, mode: ValueMode, { at, detail }: Mistake): Problem {
-  const named = { ...placeOf(text, at ?? 0), language: t(`keys.value.modes.${mode}`), detail: detail ?? '' };
+function detailOf({ detail, repeated }: Mistake): string {
+  return repeated ? t('values.repeated', { name: detail ?? '' }) : (detail ?? '');
+}
+
+function invalid(text: string, mode: ValueMode, mistake: Mistake): Problem {
+  const named = {
+    ...placeOf(text, mistake.at ?? 0),
+    language: t(`keys.value.modes.${mode}`),
+    detail: detailOf(mistake),
+  };
   return { key: 'keys.value.invalid', named, blocks: false };
 }
 
@@ -68,7 +76,8 @@ export async function problemIn({ mode, text }: Draft): Promise<Problem | null> 
 }
 
 /** Says why an edit of a decoded value cannot be encoded. */
-export function misfitText({ text, decoded }: Draft, { at, detail, expected }: Mistake): string {
+export function misfitText({ text, decoded }: Draft, mistake: Mistake): string {
+  const { at, detail, expected } = mistake;
   const name = decoded?.steps.at(-1) ?? 'stored';
   const named = { ...placeOf(text, at ?? 0), format: t(`values.formats.${name}`) };
   if (expected !== undefined)
@@ -77,7 +86,10 @@ export function misfitText({ text, decoded }: Draft, { at, detail, expected }: M
       field: detail ?? '',
       expected: expected ?? '',
     });
-  return inTurn([t(at === null ? 'values.misfit' : 'values.misfitAt', named), ...(detail ? [detail] : [])]);
+  return inTurn([
+    t(at === null ? 'values.misfit' : 'values.misfitAt', named),
+    ...(detail ? [detailOf(mistake)] : []),
+  ]);
 }
 
 /** Up to this length, a check takes under 10 ms and runs at each keystroke (measured: 100 ms per MB). */

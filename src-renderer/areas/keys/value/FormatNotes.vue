@@ -7,6 +7,8 @@ import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { formatBytes } from '../../../words/format';
+import { dnsNameOf } from './dns-name';
+import SecretData from './SecretData.vue';
 import type { ValueView } from './value-view';
 
 /** What there is to know about a value beside its text: what it is or could be, what is hidden, and why it is read-only. */
@@ -41,12 +43,14 @@ const offers = computed(() => {
   const choices = isEdited || view.mode.value !== 'hex' ? [] : (now.value?.choices.at(-1) ?? []);
   return choices.filter((name) => name === 'protobuf' || name === 'msgpack');
 });
+const dnsName = computed(() => now.value && dnsNameOf(now.value.of.key));
 const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
 </script>
 
 <template>
+  <SecretData v-if="(hasSecrets || isEdited) && !isMasked" :text="view.shown.value.text" />
   <div
-    v-if="notes || hasSecrets || readings.length + offers.length > 0"
+    v-if="notes || dnsName || hasSecrets || readings.length + offers.length > 0"
     class="flex shrink-0 flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-muted"
   >
     <p v-if="notes" class="min-w-0 wrap-anywhere" role="status">{{ notes }}</p>
@@ -61,6 +65,9 @@ const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
     >
       {{ t('values.possibly', { format: t(`values.formats.${name}`) }) }}
     </UiButton>
+    <p v-if="dnsName" class="wrap-anywhere">
+      {{ t('values.dnsName') }} <span class="font-mono text-ink select-text">{{ dnsName }}</span>
+    </p>
     <p v-for="{ format, text } in readings" :key="format" class="mr-2">
       {{ t('values.reading', { format: t(`values.formats.${format}`) }) }}
       <span class="font-mono text-ink select-text">{{ text }}</span>

@@ -45,6 +45,7 @@ export default {
   },
   misfit: 'Nothing was saved: this cannot be written as {format}.',
   misfitAt: 'Nothing was saved: line {line}, column {column} cannot be written as {format}.',
+  repeated: 'The name “{name}” appears twice. Remove or rename one of them.',
   noField: 'Nothing was saved: line {line} sets {field}, but this kind has no such field.',
   wrongField: 'Nothing was saved: line {line} has a wrong value for {field}. Expected: {expected}.',
   needsSchema: 'To see field names and edit this value, bind a schema under “Protobuf schemas…”.',
@@ -53,6 +54,14 @@ export default {
   masked: 'Secrets are hidden on the screen, but not in a copy. Show them to edit the value.',
   reveal: 'Show secrets',
   hide: 'Hide secrets',
+  secret: {
+    title: 'Data, decoded from base64',
+    copy: 'Copy {name}',
+    binary: '({size} of binary data)',
+    invalid: '(not valid base64)',
+    more: 'And {n} more.',
+  },
+  dnsName: 'DNS name:',
   changes: { open: 'Changes', title: 'Your unsaved changes' },
   file: {
     title: 'File',
