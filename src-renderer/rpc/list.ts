@@ -193,7 +193,9 @@ export function useList<Q, R>(
 function moved({ from, to }: Range, shown: ListSignal | null, now: ListSignal, follows: boolean): Range {
   if (shown?.view !== now.view) return { from, to };
   const by = follows && to >= shown.length ? now.length - shown.length : shown.dropped - now.dropped;
-  return { from: Math.max(0, from + by), to: Math.max(0, to + by) };
+  // A list whose end is in sight may have room for its new rows.
+  const added = !follows && to >= shown.length ? Math.min(Math.max(0, now.length - shown.length), MARGIN) : 0;
+  return { from: Math.max(0, from + by), to: Math.max(0, to + by + added) };
 }
 
 /** The signal, unless rows of the same list were loaded after it was sent. */

@@ -6,6 +6,7 @@ import { computed, watch } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import ListView from '../../../lists/ListView.vue';
+import { useAreas } from '../../../navigation/area';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiProgress from '../../../ui/UiProgress.vue';
@@ -37,7 +38,15 @@ const hasObjects = computed<boolean>((had) => {
   const seen = [...glances.known.value.values()];
   return had === true || seen.filter((each) => each?.preview.fact?.is === 'object').length > seen.length / 2;
 });
-const columns = useFolderColumns(look, () => hasObjects.value);
+const hasLeases = computed<boolean>(
+  (had) => had === true || [...glances.known.value.values()].some((each) => each?.lease),
+);
+const LeaseTime = useAreas().find((area) => area.leaseTime)?.leaseTime;
+const columns = useFolderColumns(
+  look,
+  () => hasObjects.value,
+  () => hasLeases.value,
+);
 const list = useFolderRows(connection, { tree, path }, () => sort.value, glances);
 watch(
   () => list.length.value > 0,
@@ -103,6 +112,11 @@ function open(index: number): void {
               v-if="column === 'name'"
               class="mr-1.5 inline size-3.5 text-ink-faint"
               aria-hidden="true"
+            /><component
+              :is="LeaseTime"
+              v-if="LeaseTime && column === 'lease' && entry.glance?.lease"
+              class="mr-2 font-sans"
+              :lease="entry.glance.lease"
             /><KeyText :text="folderCell(entry, column).text" one-line />
           </span>
         </div>

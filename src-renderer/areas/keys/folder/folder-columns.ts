@@ -35,6 +35,7 @@ export function useFolderLook(connection: ConnectionRef, path: Uint8Array) {
 export function useFolderColumns(
   { fields, sort }: ReturnType<typeof useFolderLook>,
   hasObjects: () => boolean,
+  hasLeases: () => boolean,
 ): ListColumns<string> {
   const columns = useColumns('folder', () => [
     column('name', { width: 110, grows: 3, names: true }),
@@ -43,7 +44,8 @@ export function useFolderColumns(
     ...(hasObjects() ? objectColumns() : []),
     column('size', { width: 56, figures: true }),
     column('revision', { width: 72, figures: true }),
-    column('lease', { width: 116 }),
+    // The time left stands before the ID.
+    column('lease', { width: 116, ...(hasLeases() && { grows: 9 }) }),
   ]);
   return {
     ...columns,
