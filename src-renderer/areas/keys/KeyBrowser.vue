@@ -167,7 +167,11 @@ registerCommands(() => {
     />
     <div
       class="grid min-w-0 flex-1 grid-cols-1"
-      :class="search.isOpen && selection ? 'grid-rows-[minmax(0,4fr)_minmax(0,5fr)]' : 'grid-rows-1'"
+      :class="
+        search.isOpen && selection
+          ? 'grid-rows-[minmax(min-content,4fr)_minmax(8rem,5fr)] overflow-y-auto'
+          : 'grid-rows-1'
+      "
     >
       <SearchPane
         v-if="search.isOpen"

@@ -3,7 +3,7 @@ export default {
   title: 'Keys',
   panes: { tree: 'All keys', width: 'Width of the tree', none: 'No key open' },
   tree: {
-    within: 'in {folder}',
+    within: 'In the folder {folder}',
     label: 'Keys by folder',
     menu: 'Actions for this key or folder',
     list: 'Keys as a list',
@@ -219,6 +219,7 @@ export default {
   unsaved: {
     title: 'Unsaved edits',
     count: '{n} unsaved edit | {n} unsaved edits',
+    folder: 'Folder as YAML',
     deleted: 'Deleted since',
     changed: 'Changed since',
     removed: 'Connection deleted: {name}',

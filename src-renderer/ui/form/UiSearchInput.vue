@@ -42,7 +42,8 @@ defineExpose({ focus: () => input.value?.focus(), select: () => input.value?.sel
     <UiTextInput
       ref="input"
       v-model="model"
-      class="pr-7 pl-7"
+      class="pl-7 text-ellipsis"
+      :class="model === '' ? 'pr-1' : 'pr-7'"
       :mono="mono"
       :label="label"
       :placeholder="placeholder"

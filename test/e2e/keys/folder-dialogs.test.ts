@@ -67,7 +67,7 @@ describe('by keyboard, a user', () => {
     await keyboard.fill(dialog().getByRole('textbox', { name: 'Keys end with' }), '/Tablet');
     await keyboard.press('Enter');
     await dialog().getByRole('listitem').getByText('topo.Tablet').waitFor();
-    await press('Done');
+    await keyboard.press('Escape');
 
     await keys.value.getByText('"host"').waitFor();
     await keyboard.tabTo(keys.value.and(app.page.locator(':not([aria-readonly="true"])')));
@@ -79,7 +79,7 @@ describe('by keyboard, a user', () => {
     await keyboard.command('Protobuf schemas…');
     await press('Remove the binding of tablets/100/*/Tablet');
     await dialog().getByText('no bindings yet').waitFor();
-    await press('Done');
+    await keyboard.press('Escape');
     await keys.value.filter({ hasNotText: '"host"' }).waitFor();
   });
 
@@ -91,14 +91,15 @@ describe('by keyboard, a user', () => {
     await replaceText('rule: Host(`b`)\nentryPoints: [web, 08]');
     await keyboard.press('Escape');
     await closed();
-    await keyboard.command('Edit the folder as YAML…');
+    for (const name of ['1 unsaved edit', 'router/ Folder as YAML'])
+      await keyboard.activate(app.page.getByRole('button', { name }));
     await editor.getByText('entryPoints').waitFor();
-    await press('Review changes');
+    await keyboard.press('Control+s');
     await dialog().getByText('2 to create, 1 to change, 1 to delete').waitFor();
 
     await etcdctl('put', 'router/rule', 'theirs');
     await etcdctl('put', 'router/service', 'app');
-    await press('Save');
+    await keyboard.press('Control+s');
     await dialog().getByText('Nothing was saved').waitFor();
     await dialog().getByText('theirs').waitFor();
     await press('Save');

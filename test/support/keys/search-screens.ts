@@ -23,7 +23,6 @@ export const searchScreens: readonly Screen[] = [
   {
     name: 'keys-search',
     show: async ({ page }) => {
-      await page.getByRole('button', { name: 'Filters' }).click();
       await page.getByRole('radio', { name: 'Both' }).click();
       await page.getByRole('textbox', { name: 'Search for' }).fill('r');
       await page.keyboard.press('Enter');

@@ -2,7 +2,7 @@
 import { fromText, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { CompiledSchema } from '@shared/contract/schemas';
-import { computed, ref, shallowRef, useId, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import KeyInput from '../../../connection/KeyInput.vue';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../rpc/attempt';
@@ -21,7 +21,6 @@ import SchemaFiles from './SchemaFiles.vue';
 const { connection, path } = defineProps<{ connection: ConnectionRef; path: Uint8Array }>();
 const open = defineModel<boolean>('open', { required: true });
 const SUGGESTED = 50;
-const form = useId();
 const { busy, error, attempt } = useAttempt(announceFailure);
 
 const schema = shallowRef<CompiledSchema | null>(null);
@@ -56,7 +55,7 @@ async function submit(): Promise<void> {
 
 <template>
   <UiDialog v-model:open="open" size="lg" :title="t('schemas.title')" :description="t('schemas.description')">
-    <form :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
+    <form class="flex flex-col gap-3" novalidate @submit.prevent="submit">
       <SchemaFiles v-model="schema" :missed="isSubmitted && !schema" />
       <UiField v-slot="field" :label="t('schemas.type.label')" :error="typeError">
         <UiCombobox
@@ -89,11 +88,10 @@ async function submit(): Promise<void> {
         </UiField>
       </div>
       <UiFailure v-if="error" :error="error" />
+      <UiButton class="self-end" variant="primary" type="submit" :busy="busy">{{
+        t('schemas.bind')
+      }}</UiButton>
     </form>
     <BindingList class="mt-4 border-t border-line pt-3" :connection="connection" />
-    <template #footer>
-      <UiButton @click="open = false">{{ t('schemas.done') }}</UiButton>
-      <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{ t('schemas.bind') }}</UiButton>
-    </template>
   </UiDialog>
 </template>

@@ -87,7 +87,7 @@ function close(): void {
     </div>
     <div
       v-if="search.state.id !== null && state && state.hits > 0"
-      class="relative min-h-24 flex-1 border-t border-line"
+      class="relative min-h-28 flex-1 border-t border-line"
     >
       <HitList
         ref="hits"

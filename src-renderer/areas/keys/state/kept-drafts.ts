@@ -8,6 +8,7 @@ import { showToast } from '../../../ui/overlays/toast';
 import { formatNumber } from '../../../words/format';
 import { type CreateInput, hasInput, isFormOf, useCreateForms } from './create-form';
 import type { Draft } from './drafts';
+import { useSubtreeDrafts } from './subtree-drafts';
 
 /** An unsaved edit, and where its key is. */
 export interface KeptDraft {
@@ -20,12 +21,15 @@ export interface KeptDraft {
    * opened any more. Null for an edit of a key.
    */
   readonly form: string | null;
+  /** Identifies the edit of a folder as YAML. The draft's key is then the folder's prefix. */
+  readonly folder?: string;
 }
 
 /** The unsaved edits of all connections, until they are saved or discarded. Says once when a connection that has some is removed. */
 export function useKeptDrafts() {
   const current = useConnection();
   const forms = useCreateForms();
+  const subtrees = useSubtreeDrafts().drafts;
   const kept = shallowReactive(new Map<string, Pick<KeptDraft, 'connection' | 'draft'>>());
   const idOf = (connection: ConnectionRef, key: Uint8Array) => `${nameOf(connection)} ${toText(key)}`;
 
@@ -75,9 +79,10 @@ export function useKeptDrafts() {
     saves.get(idOf(connection, key))?.abort();
     keepDraft(connection, key, null);
   }
-  /** Drops an edit, whether of a key that exists or of a new one. */
-  function discard({ connection, draft, form }: KeptDraft): void {
+  /** Drops an edit, whether of a key that exists, of a new one, or of a folder. */
+  function discard({ connection, draft, form, folder }: KeptDraft): void {
     if (form !== null) forms.clear(form);
+    else if (folder) subtrees.delete(folder);
     else discardDraft(connection, draft.key);
   }
 
@@ -100,7 +105,16 @@ export function useKeptDrafts() {
         }),
       ),
   );
-  const drafts = computed(() => [...edits.value, ...newKeys.value]);
+  const folders = computed<readonly KeptDraft[]>(() =>
+    [...subtrees].map(([folder, { connection, prefix, text }]) => ({
+      connection,
+      connectionName: lastName(connection),
+      draft: { key: prefix, base: null, mode: 'yaml', text, bytes: null, reformats: false },
+      form: null,
+      folder,
+    })),
+  );
+  const drafts = computed(() => [...edits.value, ...folders.value, ...newKeys.value]);
   /** The edits on removed connections, by connection. */
   const orphans = computed(() => {
     const found = new Map<string, KeptDraft[]>();

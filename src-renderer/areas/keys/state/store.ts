@@ -51,8 +51,8 @@ export const useKeys = defineStore('keys', () => {
   const view = computed(() => (id.value === null ? null : viewOf(id.value)));
 
   const { drafts, ...edits } = useKeptDrafts();
-  function isOpen({ connection: on, draft, form }: KeptDraft): boolean {
-    if (form !== null) return false;
+  function isOpen({ connection: on, draft, form, folder }: KeptDraft): boolean {
+    if (form !== null || folder) return false;
     const open = view.value?.selection.value;
     return open?.kind === 'key' && isSameConnection(on, connection.value) && bytesEqual(open.path, draft.key);
   }
@@ -67,6 +67,11 @@ export const useKeys = defineStore('keys', () => {
   const asking = shallowRef<Question | null>(null);
   // A question is about a key of the connection that was shown when it was asked.
   watch(id, () => (asking.value = null), { flush: 'sync' });
+  /** Opens a folder as YAML, and shows its connection. */
+  function openSubtree(on: ConnectionRef, prefix: Uint8Array): void {
+    if (!isSameConnection(on, connection.value)) current.select(on);
+    asking.value = { about: 'subtree', prefix };
+  }
 
   providePlaceParts('keys', {
     now() {
@@ -96,5 +101,5 @@ export const useKeys = defineStore('keys', () => {
   const created = useCreateForms();
   askBeforeLeaving(() => drafts.value.length > 0 || created.some(hasInput));
 
-  return { connection, id, view, ...edits, unopened, openKey, asking };
+  return { connection, id, view, ...edits, unopened, openKey, openSubtree, asking };
 });

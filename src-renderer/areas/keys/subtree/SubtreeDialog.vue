@@ -4,6 +4,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { endingOf } from '@shared/delimiters';
 import { maskSecrets } from '@shared/values/secrets';
 import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
+import { isShortcut, shortcutText } from '../../../actions/shortcut';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
@@ -49,7 +50,19 @@ const hasSecrets = computed(() =>
   [...(base.value?.texts.values() ?? [])].some((each) => maskSecrets(each) !== each),
 );
 
-async function goOn(event: MouseEvent): Promise<void> {
+const canGoOn = computed(() => isEdited.value && review.value?.changes.size !== 0);
+
+/** Commands rest while a dialog is open. A key that is held down must not skip the review. */
+function onKeydown(event: KeyboardEvent): void {
+  if (!isShortcut('Mod+S', event)) return;
+  event.preventDefault();
+  if (!event.repeat) void goOn(event);
+}
+window.addEventListener('keydown', onKeydown);
+onUnmounted(() => window.removeEventListener('keydown', onKeydown));
+
+async function goOn(event: UIEvent): Promise<void> {
+  if (!canGoOn.value || busy.value) return;
   const reviewed = review.value;
   if (!reviewed) startReview();
   // The second half of a double click on "Review changes" must not save.
@@ -103,7 +116,8 @@ async function goOn(event: MouseEvent): Promise<void> {
         v-if="base"
         :variant="review?.counts.deleted ? 'danger' : 'primary'"
         :busy="busy"
-        :disabled="!isEdited || review?.changes.size === 0"
+        :disabled="!canGoOn"
+        :data-hint="shortcutText('Mod+S')"
         @click="goOn"
         >{{ t(review ? 'subtree.save' : 'subtree.review') }}</UiButton
       >

@@ -6,7 +6,7 @@ import { engine } from '../../../rpc/engine';
 import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
 import { wordToOverwrite } from '../state/kubernetes';
-import { type Subtree, useSubtreeDrafts } from './subtree-drafts';
+import { type Subtree, useSubtreeDrafts } from '../state/subtree-drafts';
 import { changesOf, fromYaml, type Texts, toYaml, withChanges } from './subtree-yaml';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -36,9 +36,10 @@ function reviewOf(base: Subtree, after: Texts, delimiter: string) {
 }
 
 /** An edit of a folder as YAML: it is read, typed, reviewed and saved. */
-export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, delimiter: string) {
+export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, treeDelimiter: string) {
   const { drafts } = useSubtreeDrafts();
-  const id = JSON.stringify([connection, [...prefix], delimiter]);
+  const id = JSON.stringify([connection, [...prefix]]);
+  const delimiter = drafts.get(id)?.delimiter ?? treeDelimiter;
   const base = shallowRef(drafts.get(id)?.base ?? null);
   const review = shallowRef<ReturnType<typeof reviewOf> | null>(null);
   /** Why the last step did not go on, as a sentence. */
@@ -46,7 +47,8 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, de
   const text = computed({
     get: () => drafts.get(id)?.text ?? base.value?.yaml ?? '',
     set(typed) {
-      if (base.value && typed !== base.value.yaml) drafts.set(id, { base: base.value, text: typed });
+      if (base.value && typed !== base.value.yaml)
+        drafts.set(id, { connection, prefix, delimiter, base: base.value, text: typed });
       else drafts.delete(id);
     },
   });

@@ -91,9 +91,14 @@ const icon = computed(() => {
         >
       </span>
       <span v-if="label && ending" class="font-mono text-xs text-ink-faint">{{ ending }}</span>
-      <span v-if="row.within" class="ml-2 max-w-40 truncate text-2xs text-ink-faint">{{
-        t('keys.tree.within', { folder: toText(row.within) })
-      }}</span>
+      <span
+        v-if="row.within"
+        class="ml-2 flex items-center gap-1 rounded-sm border border-line px-1 text-2xs text-ink-muted"
+        :data-hint="t('keys.tree.within', { folder: toText(row.within) })"
+      >
+        <Folder class="size-2.5 shrink-0" aria-hidden="true" />
+        <span class="max-w-40 truncate">{{ toText(row.within) }}</span>
+      </span>
       <span v-if="row.kind !== 'key'" class="ml-2 text-2xs text-ink-faint">{{
         formatNumber(row.count)
       }}</span>

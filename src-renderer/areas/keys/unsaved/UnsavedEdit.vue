@@ -67,6 +67,7 @@ void compare();
       @click="listed && emit('open')"
     >
       <span class="line-clamp-3 font-mono text-xs break-all"><KeyText :text="key" /></span>
+      <span v-if="edit.folder" class="text-xs text-ink-muted">{{ t('keys.unsaved.folder') }}</span>
       <span v-if="note" class="w-full truncate text-xs text-ink-muted">{{ note }}</span>
     </component>
     <div v-if="!listed" class="px-3 pb-2">

@@ -15,6 +15,7 @@ import { dismissToast, toasts } from '../../../ui/overlays/toast';
 import KeysArea from '../KeysArea.vue';
 import { formNameOf, useCreateForms, valueTyped } from '../state/create-form';
 import { useKeys } from '../state/store';
+import { useSubtreeDrafts } from '../state/subtree-drafts';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
@@ -279,4 +280,20 @@ it('an edit is shown while its key cannot be read', async () => {
   fakeEngine.keys.get.mockRejectedValue(failure);
   await open('a');
   expect(shownText()).toBe('mine');
+});
+
+it('the edit of a folder opens on its connection, and can be copied and discarded when that is deleted', async () => {
+  await show();
+  const [prefix, base] = [bytes('app/'), { keys: new Map(), texts: new Map(), yaml: '' }];
+  useSubtreeDrafts().drafts.set('app', { connection: PROD, prefix, delimiter: '/', base, text: 'a: 1' });
+  await flushPromises();
+  expect(asksToLeave()).toBe(true);
+  await press(/^1 unsaved edit$/);
+  await press(/^app.Folder as YAML/);
+  expect(useConnection().ref).toEqual(PROD);
+  expect(useKeys().asking).toEqual({ about: 'subtree', prefix });
+  await tell(['c1'], []);
+  for (const name of [/^1 unsaved edit$/, /^Show the edit$/, /^Copy value$/, /^Discard$/]) await press(name);
+  expect(copyText).toHaveBeenCalledWith('a: 1');
+  expect(asksToLeave()).toBe(false);
 });

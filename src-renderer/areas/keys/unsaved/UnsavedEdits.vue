@@ -14,7 +14,8 @@ import UnsavedEdit from './UnsavedEdit.vue';
 /** How many edits are unsaved besides the open one, with a list of them. Not there while there are none. */
 const keys = useKeys();
 const open = ref(false);
-const idOf = ({ connection, draft, form }: KeptDraft) => form ?? `${nameOf(connection)} ${toText(draft.key)}`;
+const idOf = ({ connection, draft, form, folder }: KeptDraft) =>
+  form ?? folder ?? `${nameOf(connection)} ${toText(draft.key)}`;
 
 // The next edit must not open the list by itself.
 watch(
@@ -30,9 +31,14 @@ function choose(edit: KeptDraft): void {
 }
 async function onClosed(event: Event): Promise<void> {
   if (!chosen) return;
-  event.preventDefault();
-  keys.openKey(chosen.connection, chosen.draft.key);
+  const { connection, draft, folder } = chosen;
   chosen = null;
+  if (folder) {
+    keys.openSubtree(connection, draft.key);
+    return;
+  }
+  event.preventDefault();
+  keys.openKey(connection, draft.key);
   await nextTick();
   runCommand('keys.value');
 }

@@ -29,5 +29,4 @@ export default {
   suffixHint: 'Optional, such as /Tablet for Vitess.',
   badEscape: 'A backslash must start an escape, such as \\x00. Type two for a backslash.',
   bind: 'Bind',
-  done: 'Done',
 };

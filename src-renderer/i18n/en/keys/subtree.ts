@@ -21,7 +21,7 @@ export default {
   conflict:
     'Nothing was saved, because keys changed meanwhile. Your edit is now compared with what they hold.',
   kept: 'Your edit of {prefix} is not saved',
-  keptText: 'Choose “Edit as YAML…” again to save or discard it.',
+  keptText: 'It is kept with the unsaved edits, below the tree of keys.',
   secrets: 'This folder holds private keys or passwords, and the editor shows them.',
   stored: 'In the cluster',
   edited: 'After saving',
