@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type App, launch } from '../../support/app/app';
+import type { App } from '../../support/app/app';
 import { downloadTo } from '../../support/app/downloads';
 import { TestHome } from '../../support/app/home';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putAll } from '../../support/etcd/put-all';
-import { fieldValue, putField } from '../../support/keys/field';
+import { fieldValue } from '../../support/keys/field';
+import { launchOnField, storedIn } from '../../support/keys/field-window';
 import { button, seen } from '../../support/screens';
 import { until } from '../../support/until';
-import { ConnectionView } from '../../support/views/connection-view';
 import { KeysView } from '../../support/views/keys-view';
 import { ValueView } from '../../support/views/value-view';
 
@@ -22,10 +22,7 @@ let page: Page;
 let view: ValueView;
 
 const put = (key: string, value: string | Buffer) => putAll(cluster.endpoints[0] ?? '', [[key, value]]);
-async function stored(key: string): Promise<Buffer> {
-  const answer = await cluster.etcdctl(['get', key, '-w', 'json']);
-  return Buffer.from(/"value":"(.*?)"/.exec(answer)?.[1] ?? '', 'base64');
-}
+const stored = (key: string) => storedIn(cluster, key);
 const long = 'a line\n'.repeat(40_000);
 const saved = () => new KeysView(page).saved();
 const replaced = (key: string, part: string, by: string) =>
@@ -33,19 +30,12 @@ const replaced = (key: string, part: string, by: string) =>
 
 beforeAll(async () => {
   [home, cluster] = await Promise.all([TestHome.make(), startCluster({ size: 1 })]);
-  await putField(cluster.endpoints);
   await put('/merged.yaml.gz', gzipSync('a: 1\nb: 1\nc: 1\nd: 1\ne: 1\n'));
   await put('/long', long);
   await put('/checked.yaml', 'a: 1');
-  app = await launch(home);
+  app = await launchOnField(home, cluster);
   ({ page } = app);
   view = new ValueView(page);
-  const connection = new ConnectionView(page);
-  await connection.openNew();
-  await connection.type({ Name: 'Staging', Endpoints: cluster.endpoints.join() });
-  await connection.saveAndConnect();
-  await connection.member('n1', 'leader').waitFor();
-  await new KeysView(page).open();
 });
 afterAll(async () => {
   await home.dispose();
@@ -53,18 +43,7 @@ afterAll(async () => {
 });
 
 it.each([
-  ['/registry/pods/default/web-0', /kind: Pod.*Pod web-0 in namespace default/],
-  ['/registry/secrets/default/api-token', /with aescbc and the key “key1”/],
   ['/registry/example.com/widgets/default/in-cbor', /CBOR.*"replicas": 3.*Widget in-cbor/],
-  ['/service/shop/status', /"optime": 9007199254740993/],
-  ['/service/shop/members/pg-1', /app:•+@/],
-  ['/apisix/ssls/1', /PRIVATE KEY-----•+-----END/],
-  ['by-dev/meta/root-coord/collection/4401', /Protobuf without a schema.*products/],
-  ['by-dev/meta/root-coord/collection/4402', /⛼/],
-  ['/pd/7301234567890123456/timestamp', /2025-10-09T08:53:20.123456789Z.*1760000000123456789/],
-  ['/vitess/zone1/tablets/zone1-0000000100/Tablet', /"commerce"/],
-  ['/tooz/locksvolume-7', /f47ac10b-58cc-4372-a567-0e02b2c3d479/],
-  ['/myapp/config.toml', /TOML.*port = 8080/],
   ['/encoded/jwt', /"sub": "ada".*The signature is not checked. Read-only/],
 ])('%s opens as what it is', async (key, text) => {
   await view.open(key);

@@ -41,6 +41,18 @@ export class ContentsView {
     return rows.map((row) => row.split('\n').slice(0, cells).join('|'));
   }
 
+  /** Clicks these buttons, one after the other. */
+  async click(...names: readonly string[]): Promise<void> {
+    for (const name of names) await this.button(name).last().click();
+  }
+
+  /** Chooses by mouse from the menu behind a button. */
+  async pick(menu: string | RegExp, name: string): Promise<void> {
+    await this.page.getByRole('button', { name: menu, exact: true }).click();
+    await this.page.getByRole('menu').getByText(name, { exact: true }).click();
+    await this.page.getByRole('menu').waitFor({ state: 'detached' });
+  }
+
   /** Chooses from the menu of the open key. */
   async choose(name: string): Promise<void> {
     await this.button('Actions for this key').click();
