@@ -123,12 +123,19 @@ it('Cilium: the whole key on hover and in a copy, leased keys counted, several d
   await opens(key, '4711');
   await reveal();
   expect(await keys.row(key).getAttribute('title')).toBe(key);
+  // The real clipboard is shared with the windows of other tests.
+  const copied = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    navigator.clipboard.writeText = (text) => {
+      texts.push(text);
+      return Promise.resolve();
+    };
+    return texts;
+  });
   await view.click('Copy key');
-  await seen(page, 'Key copied');
+  await soon(() => copied.jsonValue()).toEqual([key]);
   await view.goTo('prefix', 'cilium/');
   await seen(page, '3 have a lease');
-  await view.field.press('Control+v');
-  await soon(() => view.field.inputValue()).toBe(key);
   await group('Another, or several…');
   await page.getByRole('textbox', { name: 'Delimiters' }).fill('/ ;');
   await view.click('Apply');

@@ -14,7 +14,11 @@ export const contentsScreens: readonly Screen[] = [
   screen('folder-objects', async (view, { page, etcdctl }) => {
     await new KeysView(page).open();
     await new Keyboard(page).command('Put sample keyspaces');
-    await until('the last sample is put', async () => (await etcdctl('get', '/tooz/', '--prefix')) !== '');
+    // They are put one by one, which takes a busy machine long.
+    await until('the last sample is put', async () => (await etcdctl('get', '/tooz/', '--prefix')) !== '', {
+      deadlineMs: 60_000,
+      everyMs: 250,
+    });
     await view.button('Got it').waitFor();
     await view.goTo('prefix', '/registry/pods/kube-system/');
     await new Keyboard(page).command('Show the open key in the tree');
