@@ -65,7 +65,7 @@ it("shows etcd's own order when asked to, and the folder of keys that have one n
   await entry('Sort list indices by number').click();
   await soon(paths).toEqual(['a/b/c/', 'a/b/c/10/', 'a/b/c/9/', 'own/', 'shop||cart:ada']);
   await keys.row('a/b/c/9/, folder, 1 key').click();
-  await keys.row('a/b/c/9/Shard').getByText('9', { exact: true }).waitFor();
+  await keys.row('a/b/c/9/Shard').getByText('9/', { exact: true }).waitFor();
   await chooseByKeys('Sort list indices by number');
   await soon(async () => (await paths())[1]).toBe('a/b/c/9/');
 });

@@ -45,7 +45,7 @@ export function useFolderColumns(
     column('size', { width: 56, figures: true }),
     column('revision', { width: 72, figures: true }),
     // The time left stands before the ID.
-    column('lease', { width: 116, ...(hasLeases() && { grows: 9 }) }),
+    column('lease', { width: 116, ...(hasLeases() && { grows: 6 }) }),
   ]);
   return {
     ...columns,

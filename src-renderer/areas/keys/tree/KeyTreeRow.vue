@@ -2,6 +2,7 @@
 import { ChevronRight, Folder, FolderKey, FolderOpen, KeyRound } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
+import { endingOf } from '@shared/delimiters';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
@@ -39,6 +40,12 @@ const DEEPEST = 40;
 
 const label = computed(() => (row ? labelOf(row) : ''));
 const ending = computed(() => (row ? shownEnding(row, delimiters) : ''));
+/** With its delimiter, so that a folder named 4 does not read as a count. */
+const parent = computed(() => {
+  if (!row?.within) return null;
+  const end = endingOf(row.path.subarray(0, row.path.length - row.label.length), delimiters);
+  return toText(row.within) + (end ? toText(end) : '');
+});
 const indent = computed(() => (row ? Math.min(row.depth, DEEPEST) * INDENT_PX : 0));
 const icon = computed(() => {
   if (row?.kind === 'both') return FolderKey;
@@ -92,12 +99,12 @@ const icon = computed(() => {
       </span>
       <span v-if="label && ending" class="font-mono text-xs text-ink-faint">{{ ending }}</span>
       <span
-        v-if="row.within"
+        v-if="parent"
         class="ml-2 flex items-center gap-1 rounded-sm border border-line px-1 text-2xs text-ink-muted"
-        :data-hint="t('keys.tree.within', { folder: toText(row.within) })"
+        :data-hint="t('keys.tree.within', { folder: parent })"
       >
         <Folder class="size-2.5 shrink-0" aria-hidden="true" />
-        <span class="max-w-40 truncate">{{ toText(row.within) }}</span>
+        <span class="max-w-40 truncate">{{ parent }}</span>
       </span>
       <span v-if="row.kind !== 'key'" class="ml-2 text-2xs text-ink-faint">{{
         formatNumber(row.count)
