@@ -28,6 +28,8 @@ const says = (text: string | RegExp) => page.getByRole('dialog').getByText(text)
 const closed = () => page.getByRole('dialog').waitFor({ state: 'detached' });
 const field = (name: string) => page.getByRole('combobox', { name, exact: true });
 const WARNING = 'This is a Kubernetes store';
+/** Each sample key is a write of its own, which takes a busy machine long. */
+const ONE_BY_ONE = { timeout: 50_000 };
 
 beforeAll(async () => {
   home = await TestHome.make();
@@ -51,7 +53,7 @@ afterAll(() => Promise.all([home.dispose(), other.dispose()]));
 it('the sample keyspaces overwrite nothing, and are recognised as a Kubernetes store', async () => {
   await etcdctl('put', '/myapp/config.yaml', 'mine');
   await keyboard.command('Put sample keyspaces');
-  await page.getByText('You put 91 sample keys').waitFor();
+  await page.getByText('You put 91 sample keys').waitFor(ONE_BY_ONE);
   expect(await etcdctl('get', '/myapp/config.yaml')).toContain('mine');
   await page.getByRole('note').getByText(WARNING).waitFor();
   await keyboard.activate(view.button('Got it'));
@@ -170,7 +172,7 @@ it('removing the samples keeps what was changed, and what was there before', asy
   await etcdctl('put', 'compact_rev_key', '2');
   await etcdctl('put', '/apisix/routes/', 'init_dir');
   await view.button('Remove them').click();
-  await page.getByText('4 sample keys were changed since').first().waitFor();
+  await page.getByText('4 sample keys were changed since').first().waitFor(ONE_BY_ONE);
   expect((await keyNames(etcdctl)).filter((key) => !key.startsWith('/copy/'))).toEqual([
     '/apisix/plugins',
     '/apisix/routes/',
