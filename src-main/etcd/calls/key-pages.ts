@@ -23,7 +23,7 @@ export interface KeyPage {
  * larger ones block the event loop while they are put together, and the last one is indexed while the server is idle.
  */
 const FIRST_PAGE = 1000;
-const PAGE = 250_000;
+const PAGE = 150_000;
 /** A page whose end was guessed is worth its call with this share of the keys that were asked for. */
 const ENOUGH = 1 / 16;
 /** A page that is too large for what is accepted, or for the time limit, is asked for with so many times fewer keys. */

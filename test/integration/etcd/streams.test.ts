@@ -4,6 +4,7 @@ import { Server, ServerCredentials, type ServerWritableStream } from '@grpc/grpc
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
+import { keysIn } from '../../../src-main/base/memory/key-run';
 import { rangeStream } from '../../../src-main/etcd/calls/range-stream';
 import { snapshot } from '../../../src-main/etcd/calls/snapshot';
 import { SnapshotResponseSchema } from '../../../src-main/etcd/gen/maintenance_pb';
@@ -94,7 +95,7 @@ describe.each(etcdFolders())('etcd $version', ({ folder, version }) => {
       const whole = await range(client, everything);
       const parts = await streamed();
       expect(parts.length).toBeGreaterThan(1);
-      expect(Buffer.concat(parts.flatMap((part) => [...part.keys()])).toString()).toBe(
+      expect(Buffer.concat(parts.flatMap((part) => [...keysIn(part.runs())])).toString()).toBe(
         Buffer.concat(whole.kvs.map((kv) => kv.key)).toString(),
       );
     });
