@@ -1,4 +1,5 @@
-import { checkSize, Misfit } from '../format/format';
+import { Misfit } from '../format/format';
+import { JsonBytes } from './json-bytes';
 
 /*
  * The data of MessagePack and CBOR as JSON. Integers keep all digits, 2.0 stays a float, and bytes are `{"$bytes": "<hex>"}`.
@@ -18,29 +19,41 @@ export class Float {
 
 /** Writes data on one line. `replace` is asked about each part that is an object, keys included. */
 export function toJson(data: unknown, replace: (part: unknown) => unknown): Buffer {
-  function textOf(given: unknown, depth: number): string {
+  const out = new JsonBytes();
+  function write(given: unknown, depth: number): void {
     if (depth > DEEPEST) throw new Misfit();
     const part = typeof given === 'object' ? replace(given) : given;
-    if (typeof part !== 'object' || part === null) return scalarText(part);
-    if (part instanceof Float) return floatText(part.value);
-    const isList = Array.isArray(part);
-    const items = isList
-      ? part.map((item) => textOf(item, depth + 1))
-      : entriesOf(part).map(([key, item]) => `${nameOf(key, depth)}:${textOf(item, depth + 1)}`);
-    const text = items.join();
-    checkSize(text.length);
-    return isList ? `[${text}]` : `{${text}}`;
+    if (typeof part === 'string') out.string(part);
+    else if (typeof part !== 'object' || part === null) out.ascii(scalarText(part));
+    else if (Array.isArray(part)) writeList(part, depth + 1);
+    else if (part instanceof Float) out.ascii(floatText(part.value));
+    else if (part instanceof Uint8Array) write({ [BYTES]: Buffer.from(part).toString('hex') }, depth);
+    else writeMap(part, depth + 1);
   }
-  function nameOf(key: unknown, depth: number): string {
-    const text = textOf(key, depth + 1);
-    return text.startsWith('"') ? text : JSON.stringify(text);
+  function writeList(items: readonly unknown[], depth: number): void {
+    out.ascii('[');
+    for (const item of items) {
+      write(item, depth);
+      out.ascii(',');
+    }
+    out.close(']');
   }
-  return Buffer.from(textOf(data, 0));
-}
-
-function entriesOf(part: object): (readonly [unknown, unknown])[] {
-  if (part instanceof Uint8Array) return [[BYTES, Buffer.from(part).toString('hex')]];
-  return part instanceof Map ? [...part] : Object.entries(part);
+  function writeMap(map: object, depth: number): void {
+    out.ascii('{');
+    if (map instanceof Map) for (const [key, item] of map) writeEntry(key, item, depth);
+    else for (const key of Object.keys(map)) writeEntry(key, Reflect.get(map, key), depth);
+    out.close('}');
+  }
+  function writeEntry(key: unknown, item: unknown, depth: number): void {
+    const start = out.length;
+    write(key, depth);
+    out.quoteFrom(start);
+    out.ascii(':');
+    write(item, depth);
+    out.ascii(',');
+  }
+  write(data, 0);
+  return out.end();
 }
 
 function floatText(value: number): string {
@@ -48,7 +61,6 @@ function floatText(value: number): string {
 }
 
 function scalarText(part: unknown): string {
-  if (typeof part === 'string') return /[^\w ./:-]/.test(part) ? JSON.stringify(part) : `"${part}"`;
   const isBare = typeof part === 'bigint' || typeof part === 'boolean' || Number.isFinite(part);
   const text = String(part);
   return isBare || part === null ? text : JSON.stringify(text);
