@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { defineAsyncComponent, onMounted, useTemplateRef, watch } from 'vue';
+import { onMounted, useTemplateRef, watch } from 'vue';
 import { t } from '../i18n/text';
 import type { Assistant } from './editor/assistant';
+import { CodeEditor } from './editor/lazy';
 import type { EditorLanguage } from './editor/setup';
 
 /**
@@ -34,7 +35,6 @@ const {
 }>();
 const text = defineModel<string>({ required: true });
 
-const CodeEditor = defineAsyncComponent(() => import('./editor/CodeEditor.vue'));
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 /** Whether focus was requested before the code had loaded. */
 let wanted = false;

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue';
+import { computed, ref } from 'vue';
 import { t } from '../i18n/text';
 import UiButton from './buttons/UiButton.vue';
+import { DiffView } from './editor/lazy';
 
 /**
  * A read-only diff of two texts: `inline` one above the other (for narrow places), `sides` side by side. Long
@@ -23,7 +24,6 @@ const {
   layout?: 'inline' | 'sides' | undefined;
   language?: 'text' | 'json' | undefined;
 }>();
-const DiffView = defineAsyncComponent(() => import('./editor/DiffView.vue'));
 
 const names = computed(() => ({
   before: beforeLabel ?? t('ui.diff.before'),

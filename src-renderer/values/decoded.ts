@@ -1,10 +1,9 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { DecodedValue, FormatName } from '@shared/contract/values';
-import { isPlainText } from '@shared/values/plain';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { engine, link } from '../rpc/engine';
 import { onBindingsChange } from './bindings';
-import { textIn } from './value-mode';
+import { isPlain } from './value-mode';
 
 interface Pair {
   readonly key: Uint8Array;
@@ -26,12 +25,6 @@ export interface Decoding<P extends Pair> extends DecodedValue {
 
 /** Plain text up to this size goes to the engine all the same, for the formats that it may offer. Bytes. */
 const SMALL = 64 * 1024;
-
-/** Whether a value can be shown without waiting for what the engine says about it. */
-function isPlain(value: Uint8Array): boolean {
-  const text = textIn(value);
-  return text !== null && isPlainText(text);
-}
 
 /** What the engine has sent along with a value. It is used once, and saves sending the value back. */
 export const decodedAhead = new WeakMap<Uint8Array, DecodedValue>();

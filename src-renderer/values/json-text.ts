@@ -8,11 +8,27 @@ const DEEPEST = 100;
 const MOST_ADDED = 8 * 2 ** 20;
 
 /** The characters of JSON as bytes. END is what is read past the end of a text; no JSON contains it. */
-const [QUOTE, BACKSLASH, COMMA, COLON] = [0x22, 0x5c, 0x2c, 0x3a];
-const [OPEN_LIST, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
-const [LINE_END, RETURN, TAB, BLANK, END] = [0x0a, 0x0d, 0x09, 0x20, 0];
-const [ZERO, NINE, MINUS, PLUS, DOT] = [0x30, 0x39, 0x2d, 0x2b, 0x2e];
-const [SMALL_A, SMALL_E, SMALL_F] = [0x61, 0x65, 0x66];
+const QUOTE = 0x22;
+const BACKSLASH = 0x5c;
+const COMMA = 0x2c;
+const COLON = 0x3a;
+const OPEN_LIST = 0x5b;
+const CLOSE_LIST = 0x5d;
+const OPEN_OBJECT = 0x7b;
+const CLOSE_OBJECT = 0x7d;
+const LINE_END = 0x0a;
+const RETURN = 0x0d;
+const TAB = 0x09;
+const BLANK = 0x20;
+const END = 0;
+const ZERO = 0x30;
+const NINE = 0x39;
+const MINUS = 0x2d;
+const PLUS = 0x2b;
+const DOT = 0x2e;
+const SMALL_A = 0x61;
+const SMALL_E = 0x65;
+const SMALL_F = 0x66;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -54,7 +70,7 @@ export function formatJson(of: string | Uint8Array): FormattedJson {
     const first: boolean = expected === 'firstValue' || expected === 'firstName';
     if (sign === closing && sign !== END && (first || expected === 'after')) {
       closings.pop();
-      closing = closings[closings.length - 1] ?? END;
+      closing = closings.at(-1) ?? END;
       if (!first) out.newLine(at, closings.length);
       expected = 'after';
       at++;
@@ -94,13 +110,14 @@ class Copy {
 
   constructor(from: Uint8Array) {
     this.#from = from;
-    this.#bytes = new Uint8Array(2 * from.length + 1);
+    this.#bytes = new Uint8Array(3 * from.length);
   }
 
   /** Copies up to `until`. */
   take(until: number): void {
     this.#reserve(until - this.#at);
-    const [from, bytes] = [this.#from, this.#bytes];
+    const from = this.#from;
+    const bytes = this.#bytes;
     let filled = this.#filled;
     // Faster than `set` for the few bytes between two changes.
     for (let at = this.#at; at < until; at++) bytes[filled++] = from[at] ?? 0;
@@ -158,7 +175,8 @@ export function jsonMistake(text: string): number | null {
 function blanksEnd(json: Uint8Array, at: number): number {
   let end = at;
   for (;;) {
-    const sign = json[end];
+    const sign = json[end] ?? END;
+    if (sign > BLANK) return end;
     if (sign !== BLANK && sign !== LINE_END && sign !== RETURN && sign !== TAB) return end;
     end++;
   }

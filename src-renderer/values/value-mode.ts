@@ -1,6 +1,6 @@
 import { toText } from '@shared/bytes';
 import type { Language } from '@shared/contract/values';
-import { CONTROLS } from '@shared/values/plain';
+import { CONTROLS, isPlainText } from '@shared/values/plain';
 import { fromHex, toHex } from './hex-text';
 import { type FormattedJson, formatJson } from './json-text';
 
@@ -76,6 +76,12 @@ export function isText(value: Uint8Array): boolean {
   return textIn(value) !== null;
 }
 
+/** Whether a value can be shown without waiting for what the engine says about it. */
+export const isPlain = once((value) => {
+  const text = textIn(value);
+  return text !== null && isPlainText(text);
+});
+
 const extensions = new Map<string | undefined, Language>([
   ['json', 'json'],
   ['yaml', 'yaml'],
@@ -91,7 +97,7 @@ const extensions = new Map<string | undefined, Language>([
  */
 export function autoMode(value: Uint8Array, key?: Uint8Array): ValueMode {
   const text = textIn(value);
-  if (text === null || CONTROLS.test(text)) return 'hex';
+  if (text === null || (!isPlain(value) && CONTROLS.test(text))) return 'hex';
   const named = key && extensions.get(/\.(\w+)(\.gz|\.zst)?$/.exec(toText(key).toLowerCase())?.[1]);
   if (named) return named;
   if (text.startsWith('<?xml ')) return 'xml';

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import {
-  type Annotation,
   Compartment,
   EditorState,
   type Extension,
   StateEffect,
   Transaction,
+  type TransactionSpec,
 } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
@@ -33,6 +33,7 @@ const languagePart = new Compartment();
 const accessPart = new Compartment();
 const attributesPart = new Compartment();
 
+const setLanguage = () => languagePart.reconfigure(languageOf(language, text.value.length));
 function access(): Extension {
   return readonly ? [EditorState.readOnly.of(true), reading] : editing;
 }
@@ -68,7 +69,7 @@ onMounted(() => {
       extensions: [
         basics(phrases),
         accessPart.of(access()),
-        languagePart.of(languageOf(language, text.value.length)),
+        languagePart.of([]),
         attributesPart.of(attributes()),
         EditorView.updateListener.of((update) => {
           if (!update.docChanged || update.transactions.every((each) => each.annotation(Transaction.remote)))
@@ -79,7 +80,11 @@ onMounted(() => {
     }),
   });
   // Not with the state: CodeMirror would first draw the whole of a long line, for which a browser may need minutes.
-  show(text.value, Transaction.addToHistory.of(false));
+  // The language comes with the text, so that only its start is parsed at once.
+  view.dispatch(replaceWith(text.value), {
+    effects: setLanguage(),
+    annotations: Transaction.addToHistory.of(false),
+  });
 });
 onMounted(async () => {
   if (!assistant) return;
@@ -92,24 +97,24 @@ onBeforeUnmount(() => {
 });
 
 /** Marks the change as remote, so that it is not read back: to join the lines of a large value takes long. */
-function show(next: string, ...annotations: readonly Annotation<unknown>[]): void {
-  if (!view || next === known) return;
+function replaceWith(next: string): TransactionSpec {
   known = next;
-  view.dispatch({
-    changes: { from: 0, to: view.state.doc.length, insert: next },
-    annotations: [Transaction.remote.of(true), ...annotations],
-  });
+  return {
+    changes: { from: 0, to: view?.state.doc.length ?? 0, insert: next },
+    annotations: Transaction.remote.of(true),
+  };
 }
 watch([text, () => origin], ([next, from], [, fromBefore]) => {
-  const isForeign = from !== fromBefore && next !== known;
+  if (next === known) return;
+  const isForeign = from !== fromBefore;
   // CodeMirror forgets its history when that extension is taken out.
   if (isForeign) view?.dispatch({ effects: accessPart.reconfigure([]) });
-  show(next);
+  view?.dispatch(replaceWith(next));
   if (isForeign) view?.dispatch({ effects: accessPart.reconfigure(access()) });
 });
 watch(
   () => language,
-  () => view?.dispatch({ effects: languagePart.reconfigure(languageOf(language, text.value.length)) }),
+  () => view?.dispatch({ effects: setLanguage() }),
 );
 watch(
   () => readonly,

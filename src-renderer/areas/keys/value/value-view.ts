@@ -2,6 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import type { Obstacle } from '@shared/contract/values';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { useFrameLater } from '../../../rpc/batch';
 import { engine } from '../../../rpc/engine';
 import { AUTOMATIC, type Route, useDecoded } from '../../../values/decoded';
 import { maskedText } from '../../../values/masked';
@@ -50,18 +51,22 @@ export function useValueView(
 
   /** The last verdict holds for the next value of the same steps until its own arrives: a save checks again. */
   const verdict = shallowRef<{ readonly steps: string; readonly obstacle: Obstacle | null } | null>(null);
-  watch(now, async (decoding, _, onCleanup) => {
-    if (!decoding?.steps.length) return;
-    const abort = new AbortController();
-    onCleanup(() => abort.abort());
-    const asked = { connection, key: decoding.of.key, value: decoding.of.value, steps: decoding.steps };
-    try {
-      const found = await engine.values.obstacle(asked, { signal: abort.signal });
-      verdict.value = { steps: asked.steps.join(), obstacle: found };
-    } catch (error) {
-      if (!abort.signal.aborted) decoded.error.value = error;
-    }
-  });
+  // Asked after the value is drawn: the question carries all its bytes.
+  watch(
+    useFrameLater(() => now.value),
+    async (decoding, _, onCleanup) => {
+      if (!decoding?.steps.length) return;
+      const abort = new AbortController();
+      onCleanup(() => abort.abort());
+      const asked = { connection, key: decoding.of.key, value: decoding.of.value, steps: decoding.steps };
+      try {
+        const found = await engine.values.obstacle(asked, { signal: abort.signal });
+        verdict.value = { steps: asked.steps.join(), obstacle: found };
+      } catch (error) {
+        if (!abort.signal.aborted) decoded.error.value = error;
+      }
+    },
+  );
   const obstacle = computed<Obstacle | 'unknown' | null>(() => {
     if (steps.value.length === 0) return null;
     return verdict.value?.steps === steps.value.join() ? verdict.value.obstacle : 'unknown';
