@@ -12,11 +12,12 @@ import {
   type ValuePreview,
 } from '@shared/contract/values';
 import { isPlainText } from '@shared/values/plain';
+import { asBuffer } from '../base/memory/buffer';
 import { Failure, isFailure } from '../base/failure';
 import { Breather } from '../base/pace/slices';
 import type { Subject, TaskInput } from './decoding/tasks';
 import type { BoundMessage } from './format/format';
-import { asBuffer, fieldsAt, hexLine, objectInJson, previewOf } from './format/preview';
+import { fieldsAt, hexLine, objectInJson, previewOf } from './format/preview';
 import { TaskThread } from './task-thread';
 
 interface Pair {

@@ -2,8 +2,8 @@ import { isUtf8 } from 'node:buffer';
 import { fromText } from '@shared/bytes';
 import type { SearchPattern } from '@shared/contract/search';
 import { errorText, Failure } from '../../base/failure';
+import { asBuffer } from '../../base/memory/buffer';
 import {
-  bufferOn,
   caselessNeedle,
   caselessSource,
   exactNeedle,
@@ -55,7 +55,7 @@ export function finderOf({ text, mode, matchCase }: SearchPattern): Finder {
     needle,
     // A glob matches the whole, so its longest part says best where to look.
     find: (bytes) =>
-      shape.test(bufferOn(bytes).toString('latin1'))
+      shape.test(asBuffer(bytes).toString('latin1'))
         ? (needle?.search(bytes)(0) ?? { from: 0, to: 0 })
         : null,
   };
@@ -94,7 +94,7 @@ function regexFinder(regex: RegExp): Finder {
     regex,
     find(bytes) {
       const encoding = isUtf8(bytes) ? 'utf8' : 'latin1';
-      const found = regex.exec(bufferOn(bytes).toString(encoding));
+      const found = regex.exec(asBuffer(bytes).toString(encoding));
       if (!found) return null;
       const from = Buffer.byteLength(found.input.slice(0, found.index), encoding);
       return { from, to: from + Buffer.byteLength(found[0], encoding) };

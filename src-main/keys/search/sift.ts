@@ -2,7 +2,8 @@ import { isAscii } from 'node:buffer';
 import { createContext, Script } from 'node:vm';
 import type { SearchPattern, Snippet } from '@shared/contract/search';
 import { maskSecrets } from '@shared/values/secrets';
-import { bufferOn, type Found } from '../tree/needle';
+import { asBuffer } from '../../base/memory/buffer';
+import type { Found } from '../tree/needle';
 import { canBeSlow, finderOf } from './pattern';
 
 /** Keys or values to search, end to end: one buffer reaches a thread much faster than thousands. */
@@ -36,7 +37,7 @@ export function sift(batch: Batch): Sifted[] | null {
   const finder = finderOf(batch.pattern);
   const limited = canBeSlow(batch.pattern) ? inTime : <T>(work: () => T) => work();
   // Making a string of each key costs more than matching it.
-  const text = finder.regex && isAscii(batch.bytes) ? bufferOn(batch.bytes).toString('latin1') : null;
+  const text = finder.regex && isAscii(batch.bytes) ? asBuffer(batch.bytes).toString('latin1') : null;
   const matches = limited(() => {
     const all: Sifted[] = [];
     for (let at = 0; at < batch.ends.length; at++) {
@@ -60,14 +61,14 @@ export function sift(batch: Batch): Sifted[] | null {
 
 /** A value without its secrets; null when it has none. */
 function maskedOf(value: Uint8Array): Uint8Array | null {
-  const text = bufferOn(value).toString();
+  const text = asBuffer(value).toString();
   const masked = maskSecrets(text);
   return masked === text ? null : Buffer.from(masked);
 }
 
 function snippetOf(value: Uint8Array, { from, to }: Found): Snippet {
   const line = (start: number, end: number) =>
-    bufferOn(value)
+    asBuffer(value)
       .toString('utf8', Math.max(start, 0), end)
       .replace(/[\s\p{Cc}]+/gu, ' ');
   const end = Math.min(to, from + MATCH);

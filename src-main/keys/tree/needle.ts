@@ -1,5 +1,6 @@
 import { Buffer, isAscii } from 'node:buffer';
 import { readPoint } from '@shared/bytes';
+import { asBuffer } from '../../base/memory/buffer';
 
 /** Where sought bytes are: `[from, to)`. */
 export interface Found {
@@ -18,7 +19,7 @@ export function exactNeedle(sought: Uint8Array): Needle {
   const needle = Buffer.from(sought);
   return {
     search(bytes) {
-      const buffer = bufferOn(bytes);
+      const buffer = asBuffer(bytes);
       return (start) => {
         const from = buffer.indexOf(needle, start);
         return from < 0 ? null : { from, to: from + needle.length };
@@ -41,7 +42,7 @@ export function caselessNeedle(sought: Uint8Array): Needle {
   return {
     search(bytes) {
       if (!mayBeIn(bytes)) return () => null;
-      const text = bufferOn(bytes).toString('latin1');
+      const text = asBuffer(bytes).toString('latin1');
       return (start) => {
         pattern.lastIndex = start;
         const found = pattern.exec(text);
@@ -115,9 +116,4 @@ function patternOf(ways: readonly Buffer[]): string {
   if (written.length === 1) return written[0] ?? '';
   // A class of characters is faster than a choice.
   return ways.every(({ length }) => length === 1) ? `[${written.join('')}]` : `(?:${written.join('|')})`;
-}
-
-/** The same bytes as a Buffer, which can search. */
-export function bufferOn(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

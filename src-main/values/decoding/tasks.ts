@@ -6,8 +6,9 @@ import {
   type Obstacle,
   type ValuePreview,
 } from '@shared/contract/values';
+import { asBuffer } from '../../base/memory/buffer';
 import type { Context } from '../format/format';
-import { asBuffer, fieldsAt, previewOf } from '../format/preview';
+import { fieldsAt, previewOf } from '../format/preview';
 import { check } from '../languages/languages';
 import { compile } from '../schemas/compile';
 import { obstacleOf, wrap } from './saving';

@@ -11,10 +11,6 @@ const [LINE, HEX_BYTES] = [200, 32];
 /** The longest name in Kubernetes. */
 const LONGEST_NAME = 253;
 
-/** The same bytes, not a copy. */
-export const asBuffer = (bytes: Uint8Array): Buffer =>
-  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-
 /** The text that some bytes are; null when they are not UTF-8, or have control characters. */
 export function textOf(bytes: Buffer): string | null {
   const text = isUtf8(bytes) ? bytes.toString() : null;

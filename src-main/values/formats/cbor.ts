@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { decode, encode, encodedNumber, getEncoded, Simple, Tag } from 'cbor2';
+import { asBuffer } from '../../base/memory/buffer';
 import type { Format } from '../format/format';
-import { asBuffer } from '../format/preview';
 import { Float, fromJson, toJson } from './data-json';
 
 /** The tag that says "this is CBOR". */

@@ -1,6 +1,6 @@
 import { decode, encode, ExtData } from '@msgpack/msgpack';
+import { asBuffer } from '../../base/memory/buffer';
 import type { Format } from '../format/format';
-import { asBuffer } from '../format/preview';
 import { Float, fromJson, toJson } from './data-json';
 
 /** A map whose first key is a word, or a list of such maps. Other bytes hardly begin like this and also end in time. */

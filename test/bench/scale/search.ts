@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { SearchQuery } from '@shared/contract/search';
+import { asBuffer } from '../../../src-main/base/memory/buffer';
 import { fuzzyKeys } from '../../../src-main/keys/search/fuzzy';
-import { bufferOn } from '../../../src-main/keys/tree/needle';
 import { openSearches, outcomeOf } from '../../support/keys/searches';
 import { median, print, until } from '../measure';
 import { KEYS, withFilled } from './filled';
@@ -37,7 +37,7 @@ export function search(): Promise<void> {
     const { keyspace, start } = openSearches(client, parts, resolve('out/preload'));
     await until(() => keyspace.status.value.phase.kind === 'live' || null, WITHIN_MS);
     const { index } = keyspace.keys;
-    const floor = await timed(() => index.chunks.some(({ bytes }) => bufferOn(bytes).includes(0xff)));
+    const floor = await timed(() => index.chunks.some(({ bytes }) => asBuffer(bytes).includes(0xff)));
     const report = (name: string, value: number) =>
       print({ name: `search.${name}.${KEYS}`, value, unit: 'ms', floor });
     const lag = monitorEventLoopDelay({ resolution: 1 });
