@@ -9,7 +9,7 @@ export const CHUNK_BYTES = 64 * 1024;
 const LONG = 100;
 
 /** A chunk of more than `SMALL` bytes reserves this share for further keys. */
-const SPARE = 0.02;
+const SPARE = 0.03;
 const SMALL = 1024;
 
 /** How many edits a chunk remembers. Whoever missed more reads all its keys again. */

@@ -100,6 +100,11 @@ describe('the index of keys', () => {
     expect(index.footprint / before).toBeLessThan(1.05);
   });
 
+  it('orders keys that differ only after a long start', () => {
+    const keys = Array.from({ length: 1000 }, (_, n) => Buffer.from(`${'é'.repeat(50)}${(n * 37) % 1000}`));
+    expect(all(indexOf(keys)).map(String)).toEqual(sorted(keys).map(String));
+  });
+
   it('takes keys of hundreds of kilobytes among short ones', () => {
     const long = (first: number) => new Uint8Array(300_000).fill(first);
     const keys = [

@@ -1,5 +1,13 @@
+import { asBuffer } from '../../base/memory/buffer';
 import { type KeyRun, RUN_KEYS } from '../../base/memory/key-run';
 import { Chunk, CHUNK_BYTES, type ChunkEdit } from './chunk';
+
+const HEAD_BYTES = 64;
+
+/** The start of a key as a string that sorts like it. Strings compare faster than bytes that lie all over the memory. */
+function headOf(key: Uint8Array): string {
+  return asBuffer(key).toString('latin1', 0, HEAD_BYTES);
+}
 
 /**
  * A sorted set for millions of keys, packed in chunks of up to 256, with about 4 bytes a key of overhead. Keys are
@@ -11,6 +19,8 @@ export class KeyIndex {
   /** Of each chunk, side by side: going through these is many times faster than visiting the chunks. */
   readonly #stamps: number[] = [];
   readonly #counts: number[] = [];
+  /** See `headOf`; of each chunk's first key, filled on demand. */
+  readonly #heads: (string | undefined)[] = [];
   #size = 0;
   #version = 0;
   /** The ordinal of each chunk's first key; valid up to and including chunk `#summed`. */
@@ -155,11 +165,15 @@ export class KeyIndex {
 
   /** The chunk that contains `key` or would contain it: the last one whose first key is `key` or comes before it. */
   #placeOf(key: Uint8Array): number {
+    const head = headOf(key);
     let low = 0;
     let high = this.#chunks.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >>> 1;
-      if ((this.#chunks[middle]?.compare(0, key) ?? 1) <= 0) low = middle;
+      const chunk = this.#chunks[middle];
+      if (!chunk) break;
+      const first = (this.#heads[middle] ??= headOf(chunk.view(0)));
+      if (first === head ? chunk.compare(0, key) <= 0 : first < head) low = middle;
       else high = middle - 1;
     }
     return low;
@@ -167,6 +181,7 @@ export class KeyIndex {
 
   #add(place: number, chunk: Chunk): void {
     this.#chunks.splice(place, 0, chunk);
+    this.#heads.splice(place, 0, undefined);
     for (const list of [this.#stamps, this.#counts]) list.splice(place, 0, 0);
     if (this.#chunks.length + 1 >= this.#starts.length) {
       const grown = new Uint32Array(this.#starts.length * 2);
@@ -177,13 +192,14 @@ export class KeyIndex {
   }
 
   #remove(place: number): void {
-    for (const list of [this.#chunks, this.#stamps, this.#counts]) list.splice(place, 1);
+    for (const list of [this.#chunks, this.#heads, this.#stamps, this.#counts]) list.splice(place, 1);
     this.#summed = Math.min(this.#summed, place);
   }
 
   /** The keys of the chunk at `place` changed. If its last one did, the next chunk has another key before its first. */
   #changed(place: number, chunk: Chunk, edit?: ChunkEdit): void {
     this.#counts[place] = chunk.count;
+    if (!edit || edit.at === 0) this.#heads[place] = undefined;
     chunk.restamp((this.#stamps[place] = ++this.#version), edit);
     const next = this.#chunks[place + 1];
     if (next && (!edit || edit.at >= chunk.count - 1))
