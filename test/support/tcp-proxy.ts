@@ -98,10 +98,19 @@ export class TcpProxy {
 
 /** Bytes under way on a slow link before its sender has to wait. */
 const UNDER_WAY = 65_536;
+/** Data arrives bit by bit, as packets do. */
+const PIECE_SECONDS = 0.1;
 
 /** Passes data on; over a slow link after the delay, and no faster than the link. */
 function passing(from: Socket, to: Socket, slowness: () => Slowness | null): (data: Buffer) => void {
   let [freeAt, underWay] = [0, 0];
+  const pieces: Buffer[] = [];
+  const deliver = () => {
+    const piece = pieces.shift() ?? Buffer.alloc(0);
+    underWay -= piece.length;
+    if (underWay <= UNDER_WAY) from.resume();
+    if (!to.destroyed) to.write(piece);
+  };
   return (data) => {
     const slow = slowness();
     if (!slow) {
@@ -110,16 +119,14 @@ function passing(from: Socket, to: Socket, slowness: () => Slowness | null): (da
     }
     const { delayMs, bytesPerSecond } = slow;
     const now = performance.now();
-    freeAt = Math.max(freeAt, now) + (data.length / bytesPerSecond) * 1000;
     underWay += data.length;
     if (underWay > UNDER_WAY) from.pause();
-    setTimeout(
-      () => {
-        underWay -= data.length;
-        if (underWay <= UNDER_WAY) from.resume();
-        if (!to.destroyed) to.write(data);
-      },
-      freeAt - now + delayMs,
-    );
+    const size = Math.ceil(bytesPerSecond * PIECE_SECONDS);
+    for (let at = 0; at < data.length; at += size) {
+      const piece = data.subarray(at, at + size);
+      pieces.push(piece);
+      freeAt = Math.max(freeAt, now) + (piece.length / bytesPerSecond) * 1000;
+      setTimeout(deliver, freeAt - now + delayMs);
+    }
   };
 }

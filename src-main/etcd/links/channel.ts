@@ -222,6 +222,11 @@ export class EtcdChannel implements Disposable {
     return this.#wire.onLost(listener);
   }
 
+  /** See `Wire.silentMs`. */
+  get silentMs(): number {
+    return this.#wire.silentMs;
+  }
+
   /** Cancels all calls and closes the connection. */
   dispose(): void {
     if (this.#closed) return;

@@ -45,11 +45,13 @@ async function gaveUp(link: EndpointLink, signal: AbortSignal, options: GuardOpt
     await pause(waitMs, signal);
     if (isAborted(signal)) return never();
     waitMs = LOOK_AGAIN_MS;
-    const state = await lookAfter(link, patience.answerMs(options.hungAfterMs));
+    const limitMs = patience.answerMs(options.hungAfterMs);
+    const state = await lookAfter(link, limitMs);
     if (isAborted(signal)) return never();
     if (state === 'leaderless' && options.needsLeader)
       throw new Failure('NO_LEADER', { endpoint: link.endpoint });
-    if (state !== 'hangs') continue;
+    // On a narrow link the probe waits behind an answer that is still arriving.
+    if (state !== 'hangs' || link.channel.silentMs < limitMs) continue;
     const afterMs = Math.round(performance.now() - startedAt);
     const failure = new Failure('DEADLINE_EXCEEDED', { endpoint: link.endpoint, afterMs });
     link.learn(failure);

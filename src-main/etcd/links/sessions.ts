@@ -1,6 +1,9 @@
 import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session } from 'node:http2';
 
+/** The option of a channel that holds a function to call whenever a part of an answer arrives. */
+export const ON_DATA = 'quorate.on_data';
+
 /** Prepares each HTTP/2 session that gRPC opens, before its first call. */
 export function prepareSessions(): void {
   const connector = Http2SubchannelConnector.prototype;
@@ -9,7 +12,9 @@ export function prepareSessions(): void {
     const transport = await connect.apply(this, to);
     const session = Reflect.get(transport, 'session') as ClientHttp2Session;
     refuseUnasked(session);
-    widenWindow(session);
+    onData(session, windowWidener(session));
+    const [, , options] = to;
+    if (ON_DATA in options) onData(session, options[ON_DATA] as () => void);
     return transport;
   };
 }
@@ -40,10 +45,10 @@ const QUEUE_MS = 1000;
  * Doubles the flow-control window of a connection whenever the link proves fast enough. gRPC for Node stays at 64 kB, which is
  * 1.3 MB a second at a round trip of 50 ms, and which stops the server whenever the event loop is busy.
  */
-function widenWindow(session: ClientHttp2Session): void {
+function windowWidener(session: ClientHttp2Session): (data: Buffer) => void {
   let window = FIRST_WINDOW;
   let [since, received] = [-Infinity, 0];
-  const count = ({ length }: Buffer) => {
+  return ({ length }) => {
     if (window === WIDEST_WINDOW || session.destroyed) return;
     const now = performance.now();
     if (now - since > QUEUE_MS) [since, received] = [now, 0];
@@ -53,6 +58,9 @@ function widenWindow(session: ClientHttp2Session): void {
     session.settings({ initialWindowSize: window });
     session.setLocalWindowSize(window);
   };
+}
+
+function onData(session: ClientHttp2Session, listener: (data: Buffer) => void): void {
   const request = session.request.bind(session);
-  session.request = (...asked) => request(...asked).on('data', count);
+  session.request = (...asked) => request(...asked).on('data', listener);
 }

@@ -16,6 +16,7 @@ import type {
   ServiceError,
 } from '@grpc/grpc-js';
 import { Client, connectivityState, credentials, Metadata, status } from '@grpc/grpc-js';
+import { asBuffer } from '../../base/memory/buffer';
 import { Backoff } from '../../base/pace/backoff';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
@@ -31,7 +32,7 @@ import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
 import { DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
-import { prepareSessions } from './sessions';
+import { ON_DATA, prepareSessions } from './sessions';
 
 const { READY, TRANSIENT_FAILURE } = connectivityState;
 joinSmallFrames();
@@ -77,6 +78,7 @@ export class Wire implements Disposable {
   /** Of the last dial; null when it has not failed. */
   #failure: ServiceError | null = null;
   #failedAt = -Infinity;
+  #receivedAt = -Infinity;
   #restMs = 0;
   #closed = false;
 
@@ -84,6 +86,11 @@ export class Wire implements Disposable {
     this.#dial = dialTarget(endpoint);
     this.#options = options;
     this.#client = this.#open();
+  }
+
+  /** The time since a part of any answer arrived. Milliseconds. */
+  get silentMs(): number {
+    return performance.now() - this.#receivedAt;
   }
 
   /** Fails with READ_ONLY unless the call may be sent. `request` is null for a client stream. */
@@ -153,7 +160,13 @@ export class Wire implements Disposable {
     const { dialMs, route, security } = this.#options;
     const way = wayTo(this.#dial, route);
     const tls = tlsTo(this.#dial, security);
-    const options = { ...grpcOptions, [DIAL_MS]: dialMs, ...way.options, ...tls.options };
+    const options = {
+      ...grpcOptions,
+      [DIAL_MS]: dialMs,
+      [ON_DATA]: () => (this.#receivedAt = performance.now()),
+      ...way.options,
+      ...tls.options,
+    };
     const client = new Client(way.target, tls.credentials, options);
     this.#watch(client);
     return client;
@@ -231,9 +244,4 @@ function metadata({ token, needsLeader }: CallFields): Metadata {
 /** The same bytes as a plain Uint8Array: `slice` on it copies, which a Buffer's `slice` does not. */
 function plain(bytes: Buffer): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-}
-
-/** The same bytes as a Buffer, which gRPC wants. */
-function asBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -124,3 +124,19 @@ it('a link that gets slow stays usable, and keeps its lease', { timeout: 60_000 
     await cluster.dispose();
   }
 });
+
+it('a member whose answer is still arriving does not count as hung, though probes wait behind it', async () => {
+  const cluster = await startCluster({ size: 1 });
+  const proxy = await TcpProxy.open(cluster.node('n1').clientPort);
+  const client = new EtcdClient({ endpoints: [proxy.url], log: silentLog });
+  try {
+    await put(client, { key: text('large'), value: new Uint8Array(30_000) });
+    proxy.slow({ delayMs: 25, bytesPerSecond: 10_000 });
+    const replaced = await put(client, { key: text('large'), prevKv: true }, WITHIN);
+    expect(replaced.prevKv?.value).toHaveLength(30_000);
+  } finally {
+    client.dispose();
+    await proxy.dispose();
+    await cluster.dispose();
+  }
+});
