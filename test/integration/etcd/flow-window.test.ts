@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http2';
+import { createServer, type Settings } from 'node:http2';
 import * as v from 'valibot';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
@@ -15,7 +15,9 @@ async function windowAfterAnswer(stepMs: number): Promise<number | undefined> {
   vi.spyOn(performance, 'now').mockImplementation(() => (now += stepMs));
   let window: number | undefined;
   const server = createServer().listen(0, '127.0.0.1');
-  server.on('session', (session) => session.on('remoteSettings', (set) => (window = set.initialWindowSize)));
+  server.on('session', (session) =>
+    session.on('remoteSettings', (set: Settings) => (window = set.initialWindowSize)),
+  );
   server.on('stream', (stream) => {
     const message = Buffer.alloc(5 + 8e6);
     message.writeUInt32BE(8e6, 1);
