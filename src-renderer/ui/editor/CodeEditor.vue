@@ -69,7 +69,8 @@ onMounted(() => {
       extensions: [
         basics(phrases),
         accessPart.of(access()),
-        languagePart.of([]),
+        // CodeMirror must know from the start whether lines wrap.
+        languagePart.of(languageOf(language === 'hex' ? 'hex' : 'text', 0)),
         attributesPart.of(attributes()),
         EditorView.updateListener.of((update) => {
           if (!update.docChanged || update.transactions.every((each) => each.annotation(Transaction.remote)))
@@ -80,7 +81,7 @@ onMounted(() => {
     }),
   });
   // Not with the state: CodeMirror would first draw the whole of a long line, for which a browser may need minutes.
-  // The language comes with the text, so that only its start is parsed at once.
+  // The grammar comes with the text, so that only its start is parsed at once.
   view.dispatch(replaceWith(text.value), {
     effects: setLanguage(),
     annotations: Transaction.addToHistory.of(false),
