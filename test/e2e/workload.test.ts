@@ -34,8 +34,12 @@ it('a workload tells the room how long nothing was acknowledged when the leader 
   await workload.getByText(/^[1-9]\d* operations?\/s$/).waitFor();
   expect(await keysLeft(before.leader)).toContain('quorate-workload/');
 
+  // An election can be over before a busy window shows it. This one lasts until the follower is back.
+  const follower = before.leader === 'n1' ? 'n2' : 'n1';
+  await view.act('Kill', follower);
   await page.getByRole('button', { name: 'Kill leader' }).click();
   await workload.getByText(/^Nothing acknowledged for /).waitFor();
+  await view.act('Start', follower);
   const { leader } = await view.untilLedAfter(before);
   await workload.getByText(/^[1-9]\d* operations?\/s$/).waitFor();
   await workload.getByText(/^[1-9][\d,]* failed: /).waitFor();
