@@ -4,6 +4,7 @@ import { Listeners } from '../base/listeners';
 import type { Live } from '../base/live';
 import { LiveValue } from '../base/live';
 import type { KeyEvent } from './source/source';
+import { asBuffer } from '../base/memory/buffer';
 
 /** The keys that are open in a window, and their latest change. */
 export class KeyChanges {
@@ -39,5 +40,5 @@ export class KeyChanges {
 }
 
 function nameOf(key: Uint8Array): string {
-  return Buffer.from(key.buffer, key.byteOffset, key.byteLength).toString('latin1');
+  return asBuffer(key).toString('latin1');
 }

@@ -1,9 +1,10 @@
 import type { Base64 } from '@shared/base64';
 import { wireWith } from '@shared/contract/base/bytes';
+import { asBuffer } from '../base/memory/buffer';
 
 /** Node's own base64, which by itself would skip over anything that is none. */
 export const nodeBase64: Base64 = {
-  toBase64: (bytes) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64'),
+  toBase64: (bytes) => asBuffer(bytes).toString('base64'),
   fromBase64: (text) => (isBase64(text) ? new Uint8Array(Buffer.from(text, 'base64')) : null),
 };
 
