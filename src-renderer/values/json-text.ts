@@ -176,7 +176,6 @@ function blanksEnd(json: Uint8Array, at: number): number {
   let end = at;
   for (;;) {
     const sign = json[end] ?? END;
-    if (sign > BLANK) return end;
     if (sign !== BLANK && sign !== LINE_END && sign !== RETURN && sign !== TAB) return end;
     end++;
   }
