@@ -1,7 +1,7 @@
 import { LazyThread } from '../base/pace/lazy-thread';
 import type { TaskInput, TaskName, TaskOutput } from './decoding/tasks';
 
-/** Tasks that start by a mere look at what others have stored get less time than an edit. Milliseconds. */
+/** Viewing a value gets less time than saving one, since anybody may have stored it. Milliseconds. */
 const LIMITS: Partial<Record<TaskName, number>> = {
   decode: 10_000,
   contents: 5000,

@@ -1,11 +1,11 @@
 /** The keys of a full run. */
 export const RUN_KEYS = 240;
-/** A run with so many bytes takes no further key, so that it is read in a moment. */
+/** A run is also full at this size, so that long keys do not block the event loop. */
 const RUN_BYTES = 32 * 1024;
 
 /**
- * Neighbouring keys of a listing, as places in the bytes that they arrived in. A listing goes from run to run, because an
- * object for each of a million keys costs more than etcd takes to send them.
+ * Neighbouring keys of a listing, as offsets into etcd's answer. The index copies a whole run at once, without a view
+ * for each key.
  */
 export class KeyRun implements Iterable<Uint8Array> {
   /** Bytes of its keys. */

@@ -4,7 +4,7 @@ import { Chunk, CHUNK_BYTES, type ChunkEdit } from './chunk';
 
 const HEAD_BYTES = 64;
 
-/** The start of a key as a string that sorts like it. Strings compare faster than bytes that lie all over the memory. */
+/** The start of a key as a string that sorts like it. Strings compare faster than bytes scattered across chunks. */
 function headOf(key: Uint8Array): string {
   return asBuffer(key).toString('latin1', 0, HEAD_BYTES);
 }
@@ -19,7 +19,7 @@ export class KeyIndex {
   /** Of each chunk, side by side: going through these is many times faster than visiting the chunks. */
   readonly #stamps: number[] = [];
   readonly #counts: number[] = [];
-  /** See `headOf`; of each chunk's first key, filled on demand. */
+  /** The head of each chunk's first key, filled on demand. */
   readonly #heads: (string | undefined)[] = [];
   #size = 0;
   #version = 0;

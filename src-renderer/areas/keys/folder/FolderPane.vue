@@ -38,7 +38,7 @@ const { state: status } = useLiveOf(
   () => connection,
   (to, signal) => engine.keys.status({ connection: to }, { signal }),
 );
-// After a restore or a change of roles, the count says nothing any more.
+// After a restore or a change of roles, the count is out of date.
 watch(status, (now, before) => {
   if (!now || !before || now.relisted?.at === before.relisted?.at) return;
   counted.value = null;

@@ -52,7 +52,7 @@ const hasSecrets = computed(() =>
 
 const canGoOn = computed(() => isEdited.value && review.value?.changes.size !== 0);
 
-/** Commands rest while a dialog is open. A key that is held down must not skip the review. */
+/** Shortcuts are off while a dialog is open. A key that is held down must not skip the review. */
 function onKeydown(event: KeyboardEvent): void {
   if (!isShortcut('Mod+S', event)) return;
   event.preventDefault();
