@@ -50,6 +50,17 @@ describe('the links of a local cluster', () => {
     await clusters.heal(id, null);
   });
 
+  it('become direct also for a node that is still without a leader when its cut is healed', async () => {
+    const { clusters, id } = await cluster(3);
+    await clusters.disturb(id, { kind: 'cut-off', node: 'n2' });
+    await nodeState(clusters, id, 'n2', 'unhealthy');
+    const pids = () => clusterOf(clusters, id).nodes.map(pidOf);
+    const before = pids();
+    await clusters.setKeepRunning(id, true);
+    expect(pids().filter((pid) => before.includes(pid))).toEqual([]);
+    await clusters.stop(id);
+  });
+
   it('become direct when the app closes, for a kept node that was alone before', async () => {
     const { clusters, id } = await cluster(1);
     const pid = pidOf(nodeOf(clusters, id, 'n1'));

@@ -25,7 +25,7 @@ import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
 import { joinedCluster, restartable } from './lost-data';
 import { startNodes } from './start-nodes';
-import { untilServing } from '../node/until-serving';
+import { allServe, untilServing } from '../node/until-serving';
 import { stateOf } from './state';
 import { stopNodes } from './stop-nodes';
 import type { ClusterSurroundings } from './surroundings';
@@ -272,7 +272,7 @@ export class LocalCluster implements Disposable {
     await this.change({ keepRunning });
     await this.links.heal(null);
     for (const node of this.nodes) {
-      if (this.nodes.some(({ serves }) => !serves)) return;
+      if (!(await allServe(this.nodes))) return;
       if (this.#linkedNodes().includes(node) !== this.#hasDirectLinks) continue;
       await this.restartNode(node.name);
       await untilServing(node);
