@@ -1,7 +1,8 @@
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { h, nextTick } from 'vue';
 import NodeRing from './MemberRing.vue';
-import { viewNodes } from '../../members/nodes';
+import { viewNodes, type MemberView } from '../../members/nodes';
 import { viewRemoteMembers } from '../../members/remote-members';
 import {
   killed,
@@ -99,6 +100,24 @@ describe('the ring', () => {
     const wrapper = ring(from);
     await wrapper.get('[role=listbox]').trigger('keydown', { key });
     expect(wrapper.emitted('choose')).toEqual([[to]]);
+  });
+
+  it('shows the toolbar where the keyboard or the pointer was used last', async () => {
+    const wrapper = ring();
+    const toolbar = ({ view }: { view: MemberView }) => h('div', { role: 'toolbar' }, view.name);
+    await wrapper.setProps({ toolbar });
+    const shown = () => wrapper.get('[role=toolbar]').text();
+    const [list, third] = [wrapper.get<HTMLElement>('[role=listbox]'), wrapper.get('[data-index="2"]')];
+    await third.trigger('pointerenter');
+    expect(shown()).toBe('n3');
+    list.element.focus();
+    await nextTick();
+    expect(shown()).toBe('n1');
+    await third.trigger('pointermove');
+    expect(shown()).toBe('n3');
+    await list.trigger('keydown', { key: 'ArrowRight' });
+    await wrapper.setProps({ chosen: 'n2' });
+    expect(shown()).toBe('n2');
   });
 
   it('chooses by click', async () => {

@@ -114,6 +114,12 @@ onScopeDispose(() => clearTimeout(leaving));
 const focused = ref(false);
 function onFocus({ target }: FocusEvent): void {
   focused.value = target instanceof Element && target.matches(':focus-visible');
+  if (focused.value && target === list.value) followKeyboard();
+}
+/** A pointer that rests on a card gives way to the keyboard until it moves again. */
+function followKeyboard(): void {
+  focused.value = true;
+  hovered.value = null;
 }
 function onBlur({ relatedTarget: to }: FocusEvent): void {
   const stays = to instanceof Element && frame.value?.contains(to);
@@ -138,6 +144,7 @@ function onKey(event: KeyboardEvent): void {
   if (!next) return;
   event.preventDefault();
   list.value?.focus();
+  followKeyboard();
   emit('choose', next.id);
 }
 
@@ -219,6 +226,7 @@ function nameOf({ name, node, role, term }: MemberView): string {
               @click="emit('choose', view.id)"
               @keydown.enter="emit('choose', view.id)"
               @pointerenter="enter(view.id)"
+              @pointermove="enter(view.id)"
               @pointerleave="leave"
             >
               <RingCard
