@@ -21,6 +21,9 @@ const PAGE_ALONE = [
   'test/e2e/auth-switched-on.test.ts',
 ];
 
+/** These only end a test that hangs, so they leave room for a busy machine. The benches hold speed. Milliseconds. */
+const DEADLINES = { testTimeout: 120_000, hookTimeout: 120_000, expect: { poll: { timeout: 30_000 } } };
+
 /** Projects by what they need: nothing, a DOM, a real etcd, both transports, a real window. */
 export default defineConfig({
   test: {
@@ -32,7 +35,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['src-{main,shared}/**/*.test.ts', 'scripts/**/*.test.ts', 'test/bench/**/*.test.ts'],
-          testTimeout: 60_000,
+          ...DEADLINES,
         },
       },
       {
@@ -42,7 +45,7 @@ export default defineConfig({
           name: 'renderer',
           include: ['src-renderer/**/*.test.ts'],
           environment: 'happy-dom',
-          testTimeout: 60_000,
+          ...DEADLINES,
         },
       },
       {
@@ -50,8 +53,7 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: ['test/integration/**/*.test.ts'],
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
+          ...DEADLINES,
         },
       },
       {
@@ -59,8 +61,7 @@ export default defineConfig({
         test: {
           name: 'contract',
           include: ['test/contract/**/*.test.ts'],
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
+          ...DEADLINES,
         },
       },
       {
@@ -69,8 +70,8 @@ export default defineConfig({
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
           exclude: process.env['QUORATE_E2E_HOST'] === 'desktop' ? PAGE_ALONE : ['test/e2e/desktop.test.ts'],
-          testTimeout: 180_000,
-          hookTimeout: 120_000,
+          ...DEADLINES,
+          testTimeout: 240_000,
         },
       },
     ],

@@ -49,5 +49,5 @@ it('keeps its thread while there is work, and ends it afterwards', async () => {
   const run = await threadWith({ task: NEVER, abandoned: NEVER, idle: 0 });
   const [first, second] = await Promise.all([run('threadId'), run('threadId')]);
   expect(second).toBe(first);
-  await expect.poll(() => run('threadId'), { timeout: 10_000 }).not.toBe(first);
+  await expect.poll(() => run('threadId')).not.toBe(first);
 });

@@ -156,7 +156,7 @@ describe('a day with a cluster', () => {
     await etcdctl('del', KEY);
     await terminal.shows('green');
     await app.page.keyboard.press('Enter');
-    await expect.poll(() => etcdctl('get', KEY, '--print-value-only'), { timeout: 20_000 }).toBe('green\n');
+    await expect.poll(() => etcdctl('get', KEY, '--print-value-only')).toBe('green\n');
 
     await commands.open();
     await commands.press('Copy command', 'green');
@@ -165,6 +165,6 @@ describe('a day with a cluster', () => {
     await terminal.openPanel();
     await terminal.paste();
     await app.page.keyboard.press('Enter');
-    await expect.poll(() => etcdctl('get', KEY, '--print-value-only'), { timeout: 20_000 }).toBe('green\n');
+    await expect.poll(() => etcdctl('get', KEY, '--print-value-only')).toBe('green\n');
   });
 });

@@ -63,5 +63,5 @@ it('a value of which all lines have changed shows them at once', async () => {
   await putAll(endpoint, [['many lines', lines('b')]]);
   await watch.event('PUT', 'many lines').click();
   const diff = watch.page.getByRole('textbox', { name: 'After' });
-  await expect.poll(() => diff.innerText(), { timeout: 10_000 }).toContain('b0');
+  await expect.poll(() => diff.innerText()).toContain('b0');
 });

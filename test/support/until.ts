@@ -5,7 +5,7 @@
 export async function until<T>(
   what: string | (() => string),
   condition: () => T | Promise<T>,
-  { deadlineMs = 20_000, everyMs = 20 }: { deadlineMs?: number; everyMs?: number } = {},
+  { deadlineMs = 30_000, everyMs = 20 }: { deadlineMs?: number; everyMs?: number } = {},
 ): Promise<Exclude<T, null | undefined | false>> {
   const deadline = performance.now() + deadlineMs;
   let last: unknown = null;

@@ -23,7 +23,6 @@ const etcdctl = (...args: string[]) =>
     args,
     nodesIn(home).map(({ clientPort }) => `127.0.0.1:${clientPort}`),
   );
-const soon = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 });
 const says = (text: string | RegExp) => page.getByRole('dialog').getByText(text).waitFor();
 const closed = () => page.getByRole('dialog').waitFor({ state: 'detached' });
 const field = (name: string) => page.getByRole('combobox', { name, exact: true });
@@ -68,35 +67,35 @@ it('a table has columns for JSON fields, is sorted by keyboard, and stays sorted
   await keyboard.press('ArrowRight');
   await view.title('.xlog_location').and(page.locator(':focus')).waitFor();
   await keyboard.press('Enter');
-  await soon(() => view.rows(2)).toEqual([
-    'pg-3|983886240',
-    'pg-2|9007199254740992',
-    'pg-1|9007199254740993',
-  ]);
+  await expect
+    .poll(() => view.rows(2))
+    .toEqual(['pg-3|983886240', 'pg-2|9007199254740992', 'pg-1|9007199254740993']);
   expect(await view.table.innerText()).toContain('postgres://app:••••••••@');
   await etcdctl('put', '/service/shop/members/pg-1', '{"xlog_location":7}');
-  await soon(() => view.rows(2)).toEqual(['pg-1|7', 'pg-3|983886240', 'pg-2|9007199254740992']);
+  await expect.poll(() => view.rows(2)).toEqual(['pg-1|7', 'pg-3|983886240', 'pg-2|9007199254740992']);
   await view.title('.xlog_location').click();
-  await soon(() => view.rows(1)).toEqual(['pg-2', 'pg-3', 'pg-1']);
+  await expect.poll(() => view.rows(1)).toEqual(['pg-2', 'pg-3', 'pg-1']);
   await view.button('Remove the column .xlog_location').click();
-  await soon(() => view.rows(1)).toEqual(['pg-1', 'pg-2', 'pg-3']);
+  await expect.poll(() => view.rows(1)).toEqual(['pg-1', 'pg-2', 'pg-3']);
 });
 
 it('table and tree say what Kubernetes objects are, and the tree shows sizes or nothing instead', async () => {
   await view.goTo('prefix', '/registry/example.com/widgets/default/');
-  await soon(() => view.rows(5)).toContainEqual(
-    expect.stringMatching(/^in-json\|Widget \(example.com\/v1\)\|default\|in-json\|[\da-f-]{36}$/),
-  );
+  await expect
+    .poll(() => view.rows(5))
+    .toContainEqual(
+      expect.stringMatching(/^in-json\|Widget \(example.com\/v1\)\|default\|in-json\|[\da-f-]{36}$/),
+    );
   const key = '/registry/example.com/widgets/default/in-json';
   await view.goTo('key', key);
   await keyboard.command('Show the open key in the tree');
   const preview = new KeysView(page).row(key).locator('[data-preview]');
-  await soon(() => preview.getAttribute('data-preview')).toBe('Widget, default');
+  await expect.poll(() => preview.getAttribute('data-preview')).toBe('Widget, default');
   await keyboard.tabTo(view.button('More'), 'Shift+Tab');
   await keyboard.press('Enter');
   await keyboard.downTo(page.getByRole('menuitemcheckbox', { name: 'Sizes beside keys' }));
   await keyboard.press('Enter');
-  await soon(() => preview.getAttribute('data-preview')).toBe(`${fieldValue(key).length} B`);
+  await expect.poll(() => preview.getAttribute('data-preview')).toBe(`${fieldValue(key).length} B`);
   await view.button('More').click();
   await page.getByRole('menuitemcheckbox', { name: 'Nothing beside keys' }).click();
   await preview.waitFor({ state: 'detached' });
@@ -163,9 +162,9 @@ it('a key is copied as a command, and can be pasted', async () => {
   await page.getByText('Copied as etcdctl put').first().waitFor();
   await view.goTo('prefix', '/myapp/');
   await view.field.press('Control+v');
-  await soon(() => view.field.inputValue()).toBe(
-    "etcdctl put traefik/http/routers/app/rule 'Host(`app.example.com`)'",
-  );
+  await expect
+    .poll(() => view.field.inputValue())
+    .toBe("etcdctl put traefik/http/routers/app/rule 'Host(`app.example.com`)'");
 });
 
 it('removing the samples keeps what was changed, and what was there before', async () => {

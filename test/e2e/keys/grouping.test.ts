@@ -34,7 +34,6 @@ afterAll(() => Promise.all([home.dispose(), cluster.dispose()]));
 
 const menu = () => page.getByRole('button', { name: /^Folder delimiter/ });
 const entry = (name: string) => page.getByRole('menuitemcheckbox', { name });
-const soon = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 });
 /** What each row shows on hover. */
 const paths = () =>
   page.getByRole('treeitem').evaluateAll((rows) => rows.map((row) => row.getAttribute('title')));
@@ -48,26 +47,26 @@ async function chooseByKeys(name: string): Promise<void> {
 }
 
 it('joins chains of folders, but none that has a value, and the arrows walk through them', async () => {
-  await soon(paths).toEqual(['a/', 'own/', 'shop||cart:ada']);
+  await expect.poll(paths).toEqual(['a/', 'own/', 'shop||cart:ada']);
   await chooseByKeys('Join chains of folders');
-  await soon(paths).toEqual(['a/b/c/', 'own/', 'shop||cart:ada']);
+  await expect.poll(paths).toEqual(['a/b/c/', 'own/', 'shop||cart:ada']);
   await keyboard.tabTo(page.getByRole('tree'));
   await keyboard.press('Home', 'ArrowRight');
-  await soon(paths).toEqual(['a/b/c/', 'a/b/c/9/', 'a/b/c/10/', 'own/', 'shop||cart:ada']);
+  await expect.poll(paths).toEqual(['a/b/c/', 'a/b/c/9/', 'a/b/c/10/', 'own/', 'shop||cart:ada']);
   await keyboard.press('ArrowDown', 'ArrowDown');
-  await soon(chosen).toBe('a/b/c/10/');
+  await expect.poll(chosen).toBe('a/b/c/10/');
   await keyboard.press('ArrowLeft');
-  await soon(chosen).toBe('a/b/c/');
+  await expect.poll(chosen).toBe('a/b/c/');
 });
 
 it("shows etcd's own order when asked to, and the folder of keys that have one name", async () => {
   await menu().click();
   await entry('Sort list indices by number').click();
-  await soon(paths).toEqual(['a/b/c/', 'a/b/c/10/', 'a/b/c/9/', 'own/', 'shop||cart:ada']);
+  await expect.poll(paths).toEqual(['a/b/c/', 'a/b/c/10/', 'a/b/c/9/', 'own/', 'shop||cart:ada']);
   await keys.row('a/b/c/9/, folder, 1 key').click();
   await keys.row('a/b/c/9/Shard').getByText('9/', { exact: true }).waitFor();
   await chooseByKeys('Sort list indices by number');
-  await soon(async () => (await paths())[1]).toBe('a/b/c/9/');
+  await expect.poll(async () => (await paths())[1]).toBe('a/b/c/9/');
 });
 
 it('splits at several delimiters, refuses one that contains another, and remembers them', async () => {
@@ -77,7 +76,7 @@ it('splits at several delimiters, refuses one that contains another, and remembe
   await keyboard.press('Enter');
   await page.getByText('|| contains |, so it would never be found.').waitFor();
   await keyboard.press('Backspace', ':', 'Enter');
-  await soon(paths).toContain('shop||cart:');
+  await expect.poll(paths).toContain('shop||cart:');
   await page.reload();
-  await soon(paths).toContain('shop||cart:');
+  await expect.poll(paths).toContain('shop||cart:');
 });

@@ -34,9 +34,8 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([home.dispose(), cluster.dispose()]));
 
-const soon = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 });
-const stored = (key: string) => soon(() => storedIn(cluster, key));
-const table = () => soon(async () => (await view.rows(9)).join('\n'));
+const stored = (key: string) => expect.poll(() => storedIn(cluster, key));
+const table = () => expect.poll(async () => (await view.rows(9)).join('\n'));
 const group = (how: string) => view.pick(/^Folder delimiter/, how);
 const reveal = () => view.pick('More', 'Show the open key in the tree');
 async function opens(key: string, text: string | RegExp): Promise<void> {
@@ -133,7 +132,7 @@ it('Cilium: the whole key on hover and in a copy, leased keys counted, several d
     return texts;
   });
   await view.click('Copy key');
-  await soon(() => copied.jsonValue()).toEqual([key]);
+  await expect.poll(() => copied.jsonValue()).toEqual([key]);
   await view.goTo('prefix', 'cilium/');
   await seen(page, '3 have a lease');
   await group('Another, or several…');

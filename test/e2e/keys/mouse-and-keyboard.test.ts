@@ -25,8 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([home.dispose(), cluster.dispose()]));
 
-const soon = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 });
-const stored = (key: string) => soon(() => storedIn(cluster, key));
+const stored = (key: string) => expect.poll(() => storedIn(cluster, key));
 const box = (name: string) => page.getByRole('combobox', { name, exact: true });
 const closed = () => page.getByRole('dialog').waitFor({ state: 'detached' });
 const fieldsOf = (key: string) => cluster.etcdctl(['get', key, '--write-out=fields']);
@@ -37,7 +36,7 @@ it('by mouse, a Kubernetes object is saved', async () => {
   await view.click('Save');
   await page.getByRole('textbox', { name: 'Type “default” to confirm' }).fill('default');
   await view.click('Write to etcd');
-  await soon(() => fieldsOf('/registry/namespaces/default')).toContain('Asleep');
+  await expect.poll(() => fieldsOf('/registry/namespaces/default')).toContain('Asleep');
 });
 
 it('by mouse, an edit is formatted and merged', async () => {
@@ -83,12 +82,12 @@ it('by mouse, a folder gets a schema and a column, and is duplicated', async () 
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), view.click('Add files…')]);
   const buffer = Buffer.from('syntax = "proto3"; message Tablet { string host = 2; }');
   await chooser.setFiles({ name: 'tablet.proto', mimeType: 'text/plain', buffer });
-  await soon(() => box('Message type').inputValue()).toBe('Tablet');
+  await expect.poll(() => box('Message type').inputValue()).toBe('Tablet');
   await view.click('Bind');
   await close();
   await view.field.fill('.host');
   await view.click('Add the column');
-  await soon(() => view.rows(2)).toEqual(['Tablet|db-0']);
+  await expect.poll(() => view.rows(2)).toEqual(['Tablet|db-0']);
   await view.click('Duplicate folder…');
   await box('New prefix').fill('twin/');
   await view.click('Duplicate');

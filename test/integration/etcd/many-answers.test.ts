@@ -26,7 +26,7 @@ describe('a server that sends many large answers at once', () => {
         expect(error).toMatchObject({ code: 'ANSWER_UNREADABLE', data: { reason: { kind: 'too-large' } } });
       }),
     );
-    await expect.poll(() => refused, { timeout: 5000 }).toBe(6);
+    await expect.poll(() => refused).toBe(6);
     await expect(client.call(Maintenance.method.status, {})).resolves.toMatchObject({ leader: 1n });
     cancel.abort();
     await Promise.all(calls);

@@ -13,7 +13,6 @@ import { connection, readOnly, serveKeys } from '../../support/keys/served-keys'
 import { until } from '../../support/until';
 
 const bytes = (text: string) => Buffer.from(text);
-const patiently = { timeout: 20_000 };
 /** More than one batch of the sort. Each `n` occurs once. */
 const many = Array.from({ length: 2300 }, (_, at) => ({ name: `k${at}`, n: (at * 7919) % 2300 }));
 
@@ -118,7 +117,7 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder, version
     const rows = await served.sort(await served.openTree(), '/many/', { field: '.n' });
     const all = async () => (await Promise.all([0, 500, 1000, 1500, 2000].map((from) => rows(from)))).flat();
     const sorted = many.toSorted((a, b) => a.n - b.n).map(({ name }) => name);
-    await expect.poll(all, patiently).toEqual(sorted);
+    await expect.poll(all).toEqual(sorted);
 
     await write(
       ['/many/k0', '{"n":1e9}'],
@@ -128,9 +127,9 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder, version
     );
     await cluster.etcdctl(['del', '/many/k1', '--prefix']);
     const left = sorted.filter((name) => !/^k[01]/.test(name));
-    await expect.poll(all, patiently).toEqual(['sub', 'new', ...left, 'k0']);
+    await expect.poll(all).toEqual(['sub', 'new', ...left, 'k0']);
     await cluster.etcdctl(['del', '/many/sub/', '--prefix']);
-    await expect.poll(() => rows(0, 1), patiently).toEqual(['new']);
+    await expect.poll(() => rows(0, 1)).toEqual(['new']);
   });
 
   it('are duplicated byte for byte, also into the folder itself, and with values that fill a request', async () => {

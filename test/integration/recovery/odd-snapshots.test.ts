@@ -40,9 +40,7 @@ describe.each(etcdFolders())('a snapshot of a cluster in an odd state, with etcd
       expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ hasAuth: true });
       await expect(clusters.restore(id, file)).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
       // The new cluster has one member; that of before had three voters.
-      await expect
-        .poll(() => clusters.observer(id).state.value.voters ?? ['n1'], { timeout: 10_000 })
-        .toEqual(['n1']);
+      await expect.poll(() => clusters.observer(id).state.value.voters ?? ['n1']).toEqual(['n1']);
       await fixture.etcdctl(one(), '--user=root:secret', 'auth', 'disable');
       await clusters.stop(id);
       await clusters.start(id);

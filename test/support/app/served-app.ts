@@ -11,7 +11,7 @@ import { until } from '../until';
 export const WINDOW = { width: 1280, height: 800 };
 
 /** A button that does not appear within this time is missing. */
-export const ACTION_LIMIT_MS = 15_000;
+export const ACTION_LIMIT_MS = 30_000;
 
 /** A host ends its clusters within 5 s; one that still runs after this time hangs. */
 const END_LIMIT_MS = 30_000;
