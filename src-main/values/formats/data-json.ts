@@ -1,3 +1,4 @@
+import { asBuffer } from '../../base/memory/buffer';
 import { Misfit } from '../format/format';
 import { JsonBytes } from './json-bytes';
 
@@ -6,7 +7,8 @@ import { JsonBytes } from './json-bytes';
  * What else JSON cannot say is written so that it can be read; the rule for saving then makes the value read-only.
  */
 
-const DEEPEST = 100;
+/** Data with more levels is refused. */
+export const DEEPEST = 100;
 const BYTES = '$bytes';
 /** Marks an integer on its way through `JSON.parse`, which would round it. */
 const INTEGER = '\u0000integer';
@@ -27,7 +29,7 @@ export function toJson(data: unknown, replace: (part: unknown) => unknown): Buff
     else if (typeof part !== 'object' || part === null) out.ascii(scalarText(part));
     else if (Array.isArray(part)) writeList(part, depth + 1);
     else if (part instanceof Float) out.ascii(floatText(part.value));
-    else if (part instanceof Uint8Array) write({ [BYTES]: Buffer.from(part).toString('hex') }, depth);
+    else if (part instanceof Uint8Array) out.ascii(bytesText(part));
     else writeMap(part, depth + 1);
   }
   function writeList(items: readonly unknown[], depth: number): void {
@@ -56,7 +58,14 @@ export function toJson(data: unknown, replace: (part: unknown) => unknown): Buff
   return out.end();
 }
 
-function floatText(value: number): string {
+/** Bytes as JSON. */
+export function bytesText(bytes: Uint8Array): string {
+  return `{"${BYTES}":"${asBuffer(bytes).toString('hex')}"}`;
+}
+
+/** A float as JSON that does not look like an integer. */
+export function floatText(value: number): string {
+  if (!Number.isInteger(value)) return scalarText(value);
   return Object.is(value, -0) ? '-0.0' : scalarText(value).replace(/^-?\d+$/, '$&.0');
 }
 

@@ -6,6 +6,8 @@ const COMMA = 0x2c;
 const BACKSLASH = 0x5c;
 const TILDE = 0x7e;
 
+const isPlain = (code: number) => code >= BLANK && code <= TILDE && code !== QUOTE && code !== BACKSLASH;
+
 /** Writes JSON as UTF-8, without a string for each part. Throws TooLarge rather than grow beyond what a step may make. */
 export class JsonBytes {
   length = 0;
@@ -23,7 +25,7 @@ export class JsonBytes {
     bytes[end++] = QUOTE;
     for (let at = 0; at < text.length; at++) {
       const code = text.charCodeAt(at);
-      if (code < BLANK || code > TILDE || code === QUOTE || code === BACKSLASH) {
+      if (!isPlain(code)) {
         const escaped = JSON.stringify(text);
         this.length += this.#roomFor(Buffer.byteLength(escaped)).write(escaped, this.length);
         return;
@@ -32,6 +34,17 @@ export class JsonBytes {
     }
     bytes[end++] = QUOTE;
     this.length = end;
+  }
+
+  /** The same for the UTF-8 in `[from, to)`. */
+  utf8(source: Buffer, from: number, to: number): void {
+    const bytes = this.#roomFor(to - from + 2);
+    let [at, end] = [from, this.length];
+    bytes[end++] = QUOTE;
+    while (at < to && isPlain(source[at] ?? 0)) bytes[end++] = source[at++] ?? 0;
+    bytes[end++] = QUOTE;
+    if (at === to) this.length = end;
+    else this.string(source.toString('utf8', from, to));
   }
 
   /** Turns what was written from `start` on into a string, unless it is one. */

@@ -1,7 +1,8 @@
-import { decode, encode, ExtData } from '@msgpack/msgpack';
+import { encode, ExtData } from '@msgpack/msgpack';
 import { asBuffer } from '../../base/memory/buffer';
 import type { Format } from '../format/format';
-import { Float, fromJson, toJson } from './data-json';
+import { Float, fromJson } from './data-json';
+import { Head, msgpackToJson } from './msgpack-json';
 
 /** A map whose first key is a word, or a list of such maps. Other bytes hardly begin like this and also end in time. */
 const NAMED_FIELDS = /^([\x91-\x9f]|\xdc..|\xdd....)?([\x81-\x8f]|\xde..|\xdf....)(\xa1\w|[\xa2-\xbf]\w\w)/s;
@@ -17,22 +18,21 @@ export const msgpack: Format = {
     if ((value[0] ?? 0) < 0x80 || !isOneItem(value)) return null;
     return NAMED_FIELDS.test(value.toString('latin1', 0, 16)) ? 'likely' : 'possible';
   },
-  decode: (value) =>
-    toJson(decode(swapFloatHeads(value, FLOAT64, FLOAT_EXTENSION), { useBigInt64: true }), readable),
+  decode: msgpackToJson,
   encode(content) {
     const encoded = encode(fromJson(content, writable), { useBigInt64: true });
-    return swapFloatHeads(asBuffer(encoded), FLOAT_EXTENSION, FLOAT64);
+    return withFloatHeads(asBuffer(encoded));
   },
 };
 
-/** Gives another head to each float that has no fraction. */
-function swapFloatHeads(value: Buffer, from: Buffer, to: Buffer): Buffer {
+/** Turns those extensions back into floats. */
+function withFloatHeads(value: Buffer): Buffer {
   const parts: Buffer[] = [];
   let taken = 0;
   isOneItem(value, (at) => {
-    if (value[at] !== from[0] || !Number.isInteger(value.readDoubleBE(at + from.length))) return;
-    parts.push(value.subarray(taken, at), to);
-    taken = at + from.length;
+    if (value[at] !== FLOAT_EXTENSION[0]) return;
+    parts.push(value.subarray(taken, at), FLOAT64);
+    taken = at + FLOAT_EXTENSION.length;
   });
   return Buffer.concat([...parts, value.subarray(taken)]);
 }
@@ -44,36 +44,28 @@ function writable(part: unknown): unknown {
   return new ExtData(FLOAT_TYPE, data);
 }
 
-function readable(part: unknown): unknown {
-  if (part instanceof ExtData && part.type === FLOAT_TYPE && part.data instanceof Uint8Array)
-    return new Float(asBuffer(part.data).readDoubleBE());
-  if (part instanceof Date) return { $time: part.toISOString() };
-  return part instanceof ExtData ? { $extension: part.type, data: part.data } : part;
-}
-
 /** For the heads from 0xc0 to 0xdf: the bytes of the length that follows, and the bytes that follow in any case. */
 const LENGTH_BYTES = [
   0, 0, 0, 0, 1, 2, 4, 1, 2, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 4, 2, 4, 2, 4,
 ];
 const FIXED_BYTES = [0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17];
-const [FIXMAP, FIXARRAY, FIXSTR, NIL, ARRAY16, MAP16] = [0x80, 0x90, 0xa0, 0xc0, 0xdc, 0xde];
 
-/** Whether all lengths add up. The library allocates each array at its claimed length, which 30 kB can make gigabytes. */
+/** Whether all lengths add up. */
 function isOneItem(value: Buffer, onHead: (at: number) => void = () => undefined): boolean {
   let at = 0;
   for (let items = 1; items > 0; items--) {
     onHead(at);
     const head = value[at++] ?? 0;
-    const lengthBytes = head < NIL ? 0 : (LENGTH_BYTES[head - NIL] ?? 0);
+    const lengthBytes = head < Head.nil ? 0 : (LENGTH_BYTES[head - Head.nil] ?? 0);
     if (at + lengthBytes > value.length) return false;
-    if (head >= NIL) {
+    if (head >= Head.nil) {
       const length = lengthBytes && value.readUIntBE(at, lengthBytes);
-      at += lengthBytes + (FIXED_BYTES[head - NIL] ?? 0);
-      if (head < ARRAY16) at += length;
-      else items += head < MAP16 ? length : 2 * length;
-    } else if (head >= FIXSTR) at += head - FIXSTR;
-    else if (head >= FIXARRAY) items += head - FIXARRAY;
-    else if (head >= FIXMAP) items += 2 * (head - FIXMAP);
+      at += lengthBytes + (FIXED_BYTES[head - Head.nil] ?? 0);
+      if (head < Head.array16) at += length;
+      else items += head < Head.map16 ? length : 2 * length;
+    } else if (head >= Head.fixstr) at += head - Head.fixstr;
+    else if (head >= Head.fixarray) items += head - Head.fixarray;
+    else if (head >= Head.fixmap) items += 2 * (head - Head.fixmap);
   }
   return at === value.length;
 }
