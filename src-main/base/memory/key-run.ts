@@ -1,5 +1,5 @@
 /** The keys of a full run. */
-export const RUN_KEYS = 240;
+export const RUN_KEYS = 480;
 /** A run is also full at this size, so that long keys do not block the event loop. */
 const RUN_BYTES = 32 * 1024;
 

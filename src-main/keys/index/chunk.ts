@@ -1,7 +1,9 @@
 import { type KeyRun, RUN_KEYS } from '../../base/memory/key-run';
 
-/** Maximum keys of a chunk, which one insert may move. More than a listing puts in, or the first new key would split it. */
-export const CHUNK_KEYS = RUN_KEYS + 16;
+/** Maximum keys of a chunk, which one insert may move. Twice what a listing puts in, so that chunks rarely split or join. */
+export const CHUNK_KEYS = 2 * RUN_KEYS;
+/** What is kept for each key of a chunk has room for so many further keys. */
+export const SPARE_KEYS = 16;
 /** A chunk with more bytes takes no further key; a single longer key still gets a chunk of its own. */
 export const CHUNK_BYTES = 64 * 1024;
 
@@ -32,15 +34,16 @@ export class Chunk {
   #edits: ChunkEdit[] | null = null;
   #count = 0;
   #bytes: Uint8Array;
-  #ends: Uint16Array | Uint32Array = new Uint16Array(CHUNK_KEYS);
+  #ends: Uint16Array | Uint32Array;
 
-  constructor(bytes: Uint8Array) {
+  /** An empty chunk with room for these bytes and so many keys. */
+  constructor(bytes: Uint8Array, keys: number) {
     this.#bytes = bytes;
-    this.#fitEnds();
+    this.#ends = endsFor(bytes.length, keys);
   }
 
   static of(run: KeyRun): Chunk {
-    const chunk = new Chunk(new Uint8Array(run.size));
+    const chunk = new Chunk(new Uint8Array(run.size), run.count);
     run.pack(chunk.#bytes, chunk.#ends);
     chunk.#count = run.count;
     return chunk;
@@ -143,7 +146,7 @@ export class Chunk {
   insert(at: number, key: Uint8Array): void {
     const { size } = this;
     const start = this.start(at);
-    this.#reserve(size + key.length);
+    this.#reserve(size + key.length, this.#count + 1);
     if (start < size) this.#bytes.copyWithin(start + key.length, start, size);
     this.#bytes.set(key, start);
     const ends = this.#ends;
@@ -164,7 +167,7 @@ export class Chunk {
   /** Keeps `[0, at)` and returns the rest as a chunk of its own. */
   split(at: number): Chunk {
     const [cut, size] = [this.start(at), this.size];
-    const right = new Chunk(this.#bytes.slice(cut, size));
+    const right = new Chunk(this.#bytes.slice(cut, size), this.#count - at);
     for (let i = at; i < this.#count; i++) right.#ends[i - at] = this.end(i) - cut;
     right.#count = this.#count - at;
     this.#count = at;
@@ -175,7 +178,7 @@ export class Chunk {
   /** Takes over the keys of the next chunk. */
   append(next: Chunk): void {
     const size = this.size;
-    this.#reserve(size + next.size);
+    this.#reserve(size + next.size, this.#count + next.#count);
     this.#bytes.set(next.#bytes.subarray(0, next.size), size);
     for (let i = 0; i < next.#count; i++) this.#ends[this.#count + i] = size + next.end(i);
     this.#count += next.#count;
@@ -185,19 +188,29 @@ export class Chunk {
   /** Frees the memory reserved for further keys. */
   trim(): void {
     if (this.size < this.#bytes.length) this.#bytes = this.#bytes.slice(0, this.size);
+    if (this.#count + SPARE_KEYS < this.#ends.length) this.#fitEnds(this.#count);
   }
 
   /** Doubles while it is small. Later it adds little, because after scattered changes every chunk holds that much. */
-  #reserve(size: number): void {
+  #reserve(size: number, keys: number): void {
+    if (keys > this.#ends.length) this.#fitEnds(keys);
     if (size <= this.#bytes.length) return;
     const grown = new Uint8Array(Math.ceil(size * (size < SMALL ? 2 : 1 + SPARE)));
     grown.set(this.#bytes.subarray(0, this.size));
     this.#bytes = grown;
-    this.#fitEnds();
+    if (grown.length > MOST_IN_16_BITS) this.#fitEnds(keys);
   }
 
-  /** Two bytes tell where a key ends, except among very long keys. */
-  #fitEnds(): void {
-    if (this.#bytes.length > 0xffff) this.#ends = Uint32Array.from(this.#ends);
+  #fitEnds(keys: number): void {
+    const ends = endsFor(this.#bytes.length, keys);
+    ends.set(this.#ends.subarray(0, this.#count));
+    this.#ends = ends;
   }
+}
+
+const MOST_IN_16_BITS = 0xffff;
+
+/** Two bytes tell where a key ends, except among very long keys. */
+function endsFor(bytes: number, keys: number): Uint16Array | Uint32Array {
+  return new (bytes > MOST_IN_16_BITS ? Uint32Array : Uint16Array)(keys + SPARE_KEYS);
 }

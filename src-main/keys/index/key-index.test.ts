@@ -48,9 +48,9 @@ describe('the index of keys', () => {
   });
 
   it('stays exact through inserts and deletes over many chunks', () => {
-    const edits = fc.array(fc.tuple(fc.boolean(), fc.nat(1500)), { minLength: 500, maxLength: 3000 });
+    const edits = fc.array(fc.tuple(fc.boolean(), fc.nat(3000)), { minLength: 500, maxLength: 3000 });
     fc.assert(
-      fc.property(fc.nat(1500), edits, (start, changes) => {
+      fc.property(fc.nat(3000), edits, (start, changes) => {
         const index = indexOf(Array.from({ length: start }, (_, n) => numbered(n)));
         const model = new Set(Array.from({ length: start }, (_, n) => n));
         for (const [insert, n] of changes) {
@@ -77,7 +77,10 @@ describe('the index of keys', () => {
   });
 
   it('takes the runs of a listing whole, whatever the lengths of their keys', () => {
-    const some = fc.array(fc.uint8Array({ minLength: 1, maxLength: 10 }), { minLength: 300, maxLength: 700 });
+    const some = fc.array(fc.uint8Array({ minLength: 1, maxLength: 10 }), {
+      minLength: 600,
+      maxLength: 1400,
+    });
     const hex = (one: Uint8Array) => Buffer.from(one).toString('hex');
     fc.assert(
       fc.property(some, (short) => {
@@ -91,11 +94,12 @@ describe('the index of keys', () => {
     );
   });
 
-  it('gives back the memory of keys that came and went all over it', () => {
+  it('gives back the memory of keys that came and went all over it, and splits no chunk for them', () => {
     const index = indexOf(Array.from({ length: 24_000 }, (_, n) => numbered(2 * n)));
-    const before = index.footprint;
+    const [before, chunks] = [index.footprint, index.chunks.length];
     const passing = Array.from({ length: 2400 }, (_, n) => numbered(20 * n + 1));
     for (const one of passing) index.insert(one);
+    expect(index.chunks).toHaveLength(chunks);
     for (const one of passing) index.delete(one);
     expect(index.footprint / before).toBeLessThan(1.05);
   });

@@ -10,7 +10,7 @@ function headOf(key: Uint8Array): string {
 }
 
 /**
- * A sorted set for millions of keys, packed in chunks of up to 256, with about 4 bytes a key of overhead. Keys are
+ * A sorted set for millions of keys, packed in chunks of a few hundred, with about 4 bytes a key of overhead. Keys are
  * addressed by their ordinal in etcd's byte order. A search, insert or delete costs a binary search and a move
  * within one chunk. Ordinals after a change are summed up again when next needed (one addition a chunk).
  */
@@ -49,7 +49,7 @@ export class KeyIndex {
     return this.#stamps;
   }
 
-  /** Bytes held in memory, without the chunk objects (about 200 bytes for 256 keys). */
+  /** Bytes held in memory, without the chunk objects. */
   get footprint(): number {
     return this.#chunks.reduce((sum, chunk) => sum + chunk.footprint, this.#starts.byteLength);
   }
@@ -155,7 +155,7 @@ export class KeyIndex {
     if (!last || last.count >= RUN_KEYS || last.isFullFor(key.length)) {
       last?.trim();
       // Neighbours are of similar size.
-      last = new Chunk(new Uint8Array(Math.min(last?.size ?? 0, CHUNK_BYTES)));
+      last = new Chunk(new Uint8Array(Math.min(last?.size ?? 0, CHUNK_BYTES)), last?.count ?? 0);
       this.#add(this.#chunks.length, last);
     }
     last.insert(last.count, key);

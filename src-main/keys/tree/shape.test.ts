@@ -94,7 +94,7 @@ const fewKeys = fc.array(
 );
 /** Lists of lists, which span several chunks. */
 const manyKeys = fc
-  .tuple(anyFolder, fc.constantFrom(1, 3, 12, 900), anyFolder, fc.nat(900), fewKeys)
+  .tuple(anyFolder, fc.constantFrom(1, 3, 12, 900), anyFolder, fc.nat(1800), fewKeys)
   .map(([top, width, middle, length, few]) => [
     ...Array.from({ length }, (_, n) => `${top}${8 + (n % width)}/${middle}${n}`),
     ...few.slice(0, 4).map((key) => top + key),
@@ -104,48 +104,44 @@ describe('the rows of a tree', () => {
   it.each([
     ['a few keys', fewKeys, 300],
     ['many keys', manyKeys, 20],
-  ] as const)(
-    'are those of a plain model, for %s that come and go',
-    async (_, anyKeys, numRuns) => {
-      const anyChance = fc.infiniteStream(fc.noBias(fc.nat(999)));
-      await fc.assert(
-        fc.asyncProperty(
-          anyKeys,
-          anyOptions,
-          fc.boolean(),
-          anyChance,
-          async (all, options, allOpen, chance) => {
-            const sometimes = (share: number) => Number(chance.next().value) < 1000 * share;
-            const keys = new Set(all);
-            const folders = foldersOf(rootOf(keys), options);
-            const open = new Set(folders.filter(() => sometimes(0.85)));
-            const others = folders.filter((path) => open.has(path) !== allOpen);
-            const { live, tree, rows } = await treeOf(keys, options, allOpen, others);
-            for (const flipped of [
-              [],
-              all.slice(-4),
-              all.filter(() => sometimes(0.5)),
-              all.slice(-2),
-              all.filter(() => sometimes(0.01)),
-            ]) {
-              for (const key of flipped) {
-                if (!keys.delete(key)) keys.add(key);
-                live[keys.has(key) ? 'insert' : 'delete'](bytes(key));
-              }
-              expect(rows().map(line)).toEqual(model(rootOf(keys), options, (path) => open.has(path)));
+  ] as const)('are those of a plain model, for %s that come and go', async (_, anyKeys, numRuns) => {
+    const anyChance = fc.infiniteStream(fc.noBias(fc.nat(999)));
+    await fc.assert(
+      fc.asyncProperty(
+        anyKeys,
+        anyOptions,
+        fc.boolean(),
+        anyChance,
+        async (all, options, allOpen, chance) => {
+          const sometimes = (share: number) => Number(chance.next().value) < 1000 * share;
+          const keys = new Set(all);
+          const folders = foldersOf(rootOf(keys), options);
+          const open = new Set(folders.filter(() => sometimes(0.85)));
+          const others = folders.filter((path) => open.has(path) !== allOpen);
+          const { live, tree, rows } = await treeOf(keys, options, allOpen, others);
+          for (const flipped of [
+            [],
+            all.slice(-4),
+            all.filter(() => sometimes(0.5)),
+            all.slice(-2),
+            all.filter(() => sometimes(0.01)),
+          ]) {
+            for (const key of flipped) {
+              if (!keys.delete(key)) keys.add(key);
+              live[keys.has(key) ? 'insert' : 'delete'](bytes(key));
             }
-            for (const path of [...keys].filter(() => sometimes(3 / keys.size))) {
-              const row = (await tree.reveal(bytes(path))) ?? -1;
-              expect(tree.rows(row, row + 1).map((one) => text(one.path))).toEqual([path]);
-            }
-            await tree.dispose();
-          },
-        ),
-        { numRuns },
-      );
-    },
-    60_000,
-  );
+            expect(rows().map(line)).toEqual(model(rootOf(keys), options, (path) => open.has(path)));
+          }
+          for (const path of [...keys].filter(() => sometimes(3 / keys.size))) {
+            const row = (await tree.reveal(bytes(path))) ?? -1;
+            expect(tree.rows(row, row + 1).map((one) => text(one.path))).toEqual([path]);
+          }
+          await tree.dispose();
+        },
+      ),
+      { numRuns },
+    );
+  });
 
   const usual: Options = { delimiters: ['/'], joinChains: true, byNumber: true };
   const labels = (rows: readonly TreeRow[]) => rows.map(({ label }) => text(label));
@@ -157,6 +153,24 @@ describe('the rows of a tree', () => {
     expect(await tree.reveal(bytes('a/b/'))).toBe(0);
     live.insert(bytes('a/new'));
     expect(labels(rows())).toEqual(['a', 'b/c', 'key', 'new']);
+  });
+
+  it('stay right while chunks grow, split, shrink and join', async () => {
+    const keys = new Set(['z']);
+    const { live, tree, rows } = await treeOf(keys, usual);
+    const passing = Array.from({ length: 2400 }, (_, n) => `a/${(n * 7) % 30}/${n}`);
+    const chunks = [];
+    for (const edit of ['insert', 'delete'] as const) {
+      for (const [at, key] of passing.entries()) {
+        live[edit](bytes(key));
+        if (!keys.delete(key)) keys.add(key);
+        // The tree catches up after every few edits, and is compared now and then.
+        if (at % 3 === 0) tree.rows(0, 1);
+        if (at % 400 === 399) expect(rows().map(line)).toEqual(model(rootOf(keys), usual, () => true));
+      }
+      chunks.push(live.index.chunks.length);
+    }
+    expect(chunks).toEqual([4, 1]);
   });
 
   it('join 30 folders at most', async () => {

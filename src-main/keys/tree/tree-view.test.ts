@@ -136,7 +136,7 @@ describe('the tree of keys', () => {
   });
 
   it('is as exact over many chunks of keys', async () => {
-    const shape = fc.tuple(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 30 }), fc.nat(900));
+    const shape = fc.tuple(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 30 }), fc.nat(1800));
     await fc.assert(
       fc.asyncProperty(shape, fc.infiniteStream(fc.boolean()), async ([outer, inner, flat], chance) => {
         const deep = Array.from({ length: outer * inner }, (_, n) => text(`/deep/${n % outer}/x/${n}`));

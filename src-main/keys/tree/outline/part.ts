@@ -1,4 +1,4 @@
-import { type Chunk, CHUNK_KEYS } from '../../index/chunk';
+import { type Chunk, SPARE_KEYS } from '../../index/chunk';
 import type { Cut } from './cut';
 
 /** The bytes of a key's record: see the methods of the same names. NAME also has the bit LEAF. */
@@ -10,6 +10,8 @@ const RECORD = 4;
 const LEAF = 0x80;
 /** In place of SHARED while a key has to be read again; more than any depth. */
 const UNREAD = 0xff;
+
+const NO_RECORDS = new Uint8Array();
 
 /** Folders from this level on are never joined, so that a bit for each level fits into a small integer. */
 export const JOINED_LEVELS = 30;
@@ -31,16 +33,16 @@ export class Part {
   forksBefore: Forks = null;
   #forksAfter: Forks | undefined;
   #ownForks: Forks = null;
-  readonly #records = new Uint8Array(RECORD * CHUNK_KEYS);
+  #records = NO_RECORDS;
   #leastShared = 0;
   /** By level; filled on demand. */
   #children: number[] = [];
 
   /** Catches up with its chunk. After a few edits it reads only the keys beside them. */
   update(chunk: Chunk, before: Chunk | undefined, cut: Cut): void {
+    this.#markChanges(chunk);
     const records = this.#records;
     const { count } = chunk;
-    this.#markChanges(chunk);
     let [folders, least, next] = [0, UNREAD, -1];
     for (let at = 0; at < count; at++) {
       const record = RECORD * at;
@@ -130,12 +132,22 @@ export class Part {
   /** Moves the records as the keys moved, and marks those that are new or have another key before them. */
   #markChanges(chunk: Chunk): void {
     const edits = chunk.editsSince(this.stamp);
+    this.#fit(edits ? this.count + edits.length : chunk.count);
     if (!edits) this.#records.fill(UNREAD);
     for (const { at, isInsert } of edits ?? []) {
       const [own, next] = [RECORD * at, RECORD * (at + 1)];
       if (isInsert) this.#records.copyWithin(next, own).fill(UNREAD, own, next + RECORD);
       else this.#records.copyWithin(own, next).fill(UNREAD, own, next);
     }
+  }
+
+  /** Makes room for so many keys, and frees what is far beyond that. */
+  #fit(keys: number): void {
+    const spare = this.#records.length / RECORD - keys;
+    if (spare >= 0 && spare <= 2 * SPARE_KEYS) return;
+    const records = new Uint8Array(RECORD * (keys + SPARE_KEYS));
+    records.set(this.#records.subarray(0, records.length));
+    this.#records = records;
   }
 
   #folderRows(at: number, deepest: number, forks: Forks): number {
