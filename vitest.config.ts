@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { vueWithVisibleText } from './visible-templates';
 
+const isDesktop = process.env['QUORATE_E2E_HOST'] === 'desktop';
 const alias = { '@shared': resolve('src-shared') };
 
 /**
@@ -69,7 +70,8 @@ export default defineConfig({
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
-          exclude: process.env['QUORATE_E2E_HOST'] === 'desktop' ? PAGE_ALONE : ['test/e2e/desktop.test.ts'],
+          setupFiles: isDesktop ? ['test/support/app/own-display.ts'] : [],
+          exclude: isDesktop ? PAGE_ALONE : ['test/e2e/desktop.test.ts'],
           ...DEADLINES,
           testTimeout: 240_000,
         },

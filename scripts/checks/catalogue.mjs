@@ -5,7 +5,7 @@ import { installedElectron } from '../steps/electron.mjs';
 import { alone } from '../steps/lock.mjs';
 import { run } from '../steps/process.mjs';
 import { houseProblems } from './house.mjs';
-import { displayWrapper, provide } from './needs.mjs';
+import { provide } from './needs.mjs';
 import { vitest } from './vitest.mjs';
 
 /**
@@ -84,8 +84,7 @@ export const steps = [
       if ('problem' in runtime)
         return `left out: ${runtime.problem} (npm start downloads it, or set ELECTRON_OVERRIDE_DIST_PATH)`;
       await provide(['etcd', 'display']);
-      const wrapper = await displayWrapper();
-      return vitest(root, ['e2e'], { ...env, QUORATE_E2E_HOST: 'desktop' }, { wrapper });
+      return vitest(root, ['e2e'], { ...env, QUORATE_E2E_HOST: 'desktop' });
     },
   },
 ];
@@ -121,7 +120,7 @@ function tests(name, projects, needs = [], workers) {
     tests: true,
     run: async (root, env) => {
       await provide(needs);
-      return vitest(root, projects, env, { ...(workers !== undefined && { workers }) });
+      return vitest(root, projects, env, workers);
     },
   };
 }

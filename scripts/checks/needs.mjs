@@ -48,11 +48,17 @@ export async function provide(names) {
 
 /**
  * The command that gives a program a display; empty when there already is one.
+ * @param {number} [first] the first display number to try; two that start at once need different ones
  * @returns {Promise<string[]>}
  */
-export async function displayWrapper() {
+export async function displayWrapper(first = 99) {
   if ((await displayProblem()) === null) return [];
-  return ['xvfb-run', '--auto-servernum', '--server-args=-screen 0 1600x1200x24'];
+  return [
+    'xvfb-run',
+    `--server-num=${first}`,
+    '--auto-servernum',
+    '--server-args=-noreset -screen 0 1600x1200x24',
+  ];
 }
 
 function has(/** @type {string} */ name) {

@@ -11,16 +11,13 @@ const QUIET = { VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true' };
 /**
  * Runs some of the projects of vitest.config.ts, shown as they go.
  * @param {string} root @param {string[]} projects @param {NodeJS.ProcessEnv} env
- * @param {{ wrapper?: string[], workers?: number }} [options] a command that runs it, such as xvfb-run; and how many
- * files run at a time, when not as many as vitest.config.ts says
+ * @param {number} [workers] how many files run at a time, when not as many as vitest.config.ts says
  * @returns {Promise<Counts>}
  */
-export async function vitest(root, projects, env, { wrapper = [], workers } = {}) {
+export async function vitest(root, projects, env, workers) {
   const file = join(root, '.cache', `counts-${process.pid}.json`);
   mkdirSync(dirname(file), { recursive: true });
-  const command = [
-    ...wrapper,
-    process.execPath,
+  const args = [
     join(root, 'node_modules', 'vitest', 'vitest.mjs'),
     'run',
     ...projects.flatMap((name) => ['--project', name]),
@@ -28,7 +25,7 @@ export async function vitest(root, projects, env, { wrapper = [], workers } = {}
     '--reporter=default',
     `--reporter=${join(root, 'scripts', 'checks', 'reporter.mjs')}`,
   ];
-  const { code } = await show(command[0] ?? '', command.slice(1), {
+  const { code } = await show(process.execPath, args, {
     cwd: root,
     env: { ...env, ...QUIET, [COUNTS_FILE]: file },
     group: true,

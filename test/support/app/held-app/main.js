@@ -9,7 +9,7 @@ app.whenReady = () => held;
 // Playwright calls this by name once it is connected.
 globalThis.__playwright_run = () => ready.then(letGo);
 
-// The display has a pointer of its own, which enters and leaves a window whenever another test opens one above it.
+// The display has a pointer of its own, which would hover over whatever is drawn under it.
 // Playwright's pointer does not go through the display.
 app.on('browser-window-created', (_, window) => window.setIgnoreMouseEvents(true));
 
