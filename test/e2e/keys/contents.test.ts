@@ -154,6 +154,21 @@ it('a key gets a new TTL in one step, a lease by its decimal ID, and none', asyn
   }
 });
 
+it.each([
+  ['mouse', '/apisix/plugins', () => view.choose('Copy as JSON')],
+  ['keyboard', '/myapp/config.toml', () => keyboard.command('Copy the open key as JSON')],
+])('a key is copied as JSON by %s', async (_, key, copy) => {
+  await view.goTo('key', key);
+  await copy();
+  await view.goTo('prefix', '/myapp/');
+  const pasted = async (): Promise<unknown> => {
+    await view.field.clear();
+    await view.field.press('Control+v');
+    return JSON.parse(await view.field.inputValue());
+  };
+  await expect.poll(pasted).toMatchObject({ key, value: String(fieldValue(key)) });
+});
+
 it('a key is copied as a command, and can be pasted', async () => {
   await view.goTo('key', 'traefik/http/routers/app/rule');
   await view.choose('Copy as curl');

@@ -122,7 +122,7 @@ it('Cilium: the whole key on hover and in a copy, leased keys counted, several d
   await opens(key, '4711');
   await reveal();
   expect(await keys.row(key).getAttribute('title')).toBe(key);
-  // The real clipboard is shared with the windows of other tests.
+  // The real clipboard may be shared with the windows of other tests.
   const copied = await page.evaluateHandle(() => {
     const texts: string[] = [];
     navigator.clipboard.writeText = (text) => {

@@ -17,6 +17,7 @@ let app: App;
 let page: Page;
 let keys: KeysView;
 let keyboard: Keyboard;
+let endpoint: string;
 let etcdctl: (...args: string[]) => Promise<string>;
 
 const pane = () => page.getByRole('region', { name: 'Advanced search' });
@@ -38,7 +39,8 @@ beforeAll(async () => {
   await cluster.untilLed(3);
   const endpoints = await cluster.endpoints();
   etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', endpoints);
-  await putAll(endpoints[0] ?? '', [
+  endpoint = endpoints[0] ?? '';
+  await putAll(endpoint, [
     ['/app/packed', gzipSync('{"database":"Postgres 16"}')],
     ['/app/url', 'postgres://ann:hunter2@db'],
     [LEADER, 'postgres0'],
@@ -158,4 +160,35 @@ it('counts down the lease that a bookmarked key has now, in every window', async
   await row.getByText('does not exist').waitFor();
   await row.getByRole('button', { name: 'Remove bookmark' }).click();
   await bookmarks().getByText(LEADER).waitFor({ state: 'detached' });
+});
+
+it('goes to a key from the palette, by mouse', async () => {
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: /command/i })
+    .click();
+  await option('Go to key…').click();
+  await option('/app/packed').click();
+  await opened('/app/packed');
+});
+
+it('stops a long search by mouse and by keyboard, and runs the next', async () => {
+  // Together they inflate to 30 GB, which takes minutes.
+  const value = gzipSync(gzipSync('a b '.repeat(3_750_000)));
+  await putAll(
+    endpoint,
+    Array.from({ length: 2000 }, (_, n) => [`/large/${n}`, value] as const),
+  );
+  await bookmarks().getByRole('button', { name: 'postgres', exact: true }).click();
+  const prefix = pane().getByRole('combobox', { name: 'Under the prefix' });
+  const stop = pane().getByRole('button', { name: 'Stop' });
+  for (const press of [() => stop.click(), () => keyboard.activate(stop)]) {
+    await says('2 hits in 2 keys.');
+    await keyboard.fill(prefix, '/large/\n');
+    await press();
+    await says('Stopped with');
+    await focused(sought());
+    await keyboard.fill(prefix, '/app/\n');
+  }
+  await says('2 hits in 2 keys.');
 });
