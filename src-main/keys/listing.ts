@@ -3,8 +3,6 @@ import type { LiveKeys } from './index/live-keys';
 import { endOf } from '../etcd/ranges';
 import { Reconcile } from './reconcile';
 import { Breather } from '../base/pace/slices';
-import { pause } from '../base/live';
-import { linkedAbort } from '../etcd/signals';
 import type { KeyPage } from '../etcd/calls/key-pages';
 import { allKeys, type KeySource } from './source/source';
 
@@ -65,10 +63,14 @@ export async function list(
   for (const [at, range] of ranges.entries()) {
     await clearRest(new Reconcile(keys, gapBefore(ranges[at - 1], range)));
     const reconcile = new Reconcile(keys, range);
-    for await (const page of ahead(pagesWithStart(keys, source, { range, revision, signal }))) {
+    for await (const page of ahead(source.pages(range, revision, signal))) {
       signal.throwIfAborted();
       revision ??= page.revision;
-      await take(page, reconcile, at === ranges.length - 1 ? loaded + page.count : null);
+      await take(
+        page,
+        reconcile,
+        at === ranges.length - 1 && page.count !== null ? loaded + page.count : null,
+      );
     }
     await clearRest(reconcile);
   }
@@ -76,40 +78,6 @@ export async function list(
   if (end) await clearRest(new Reconcile(keys, { key: end, rangeEnd: allKeys.rangeEnd }));
   keys.tell();
   return revision ?? 0n;
-}
-
-/** How long an empty list waits for its first page. Milliseconds. */
-const PATIENCE_MS = 500;
-
-/**
- * The pages of a range. For the first one etcd counts all keys, which takes seconds for ten million. An empty list gets a few
- * keys meanwhile, which the listing corrects like any others.
- */
-async function* pagesWithStart(
-  keys: LiveKeys,
-  source: KeySource,
-  { range, revision, signal }: { range: KeyRange; revision: bigint | null; signal: AbortSignal },
-): AsyncGenerator<KeyPage, void, void> {
-  const waiting = linkedAbort(signal);
-  const showStart = async () => {
-    await pause(PATIENCE_MS, waiting.signal);
-    waiting.signal.throwIfAborted();
-    const first = await source.firstKeys(range, waiting.signal);
-    waiting.signal.throwIfAborted();
-    for (const key of first) keys.insert(key);
-    keys.tell();
-  };
-  // The pages report whatever is wrong with the cluster.
-  if (keys.index.size === 0) showStart().catch(() => undefined);
-  try {
-    for await (const page of source.pages(range, revision, signal)) {
-      waiting.abort();
-      yield page;
-    }
-  } finally {
-    waiting.abort();
-    await waiting.dispose();
-  }
 }
 
 /** The range of no keys. */

@@ -5,6 +5,7 @@ import { Failure, isFailure } from '../../base/failure';
 import { type KeyRun, keysIn } from '../../base/memory/key-run';
 import { Damaged } from '../fields';
 import { endOf, nextKey } from '../ranges';
+import { linkedAbort } from '../signals';
 import { type PageEnds, pageEnds } from './page-ends';
 import { rangeStream } from './range-stream';
 
@@ -12,8 +13,8 @@ import { rangeStream } from './range-stream';
 export interface KeyPage {
   /** The revision of the whole listing. */
   readonly revision: bigint;
-  /** Keys of the range from the first of this page on. */
-  readonly count: number;
+  /** Keys of the range from the first of this page on; null while they are not counted. */
+  readonly count: number | null;
   /** Its keys; each run is valid until the next. */
   runs(): Iterable<KeyRun>;
 }
@@ -34,9 +35,12 @@ const PAGE_DEADLINE_MS = 60_000;
 const SLOW_MS = 3000;
 const PACE_MS = 20_000;
 
+/** A stream that takes longer has its keys counted, so that it can show its progress. Milliseconds. */
+const COUNT_AFTER_MS = 2000;
+
 /**
- * The keys of a range, without their values, at one revision: the present one when that is null. The first page tells the
- * revision and the count. The rest comes by RangeStream where the server has it, and in pages of up to `pageKeys` elsewhere.
+ * The keys of a range, without their values, at one revision: the present one when that is null. They come by RangeStream where
+ * the server has it. Pages of up to `pageKeys` bring the rest, or confirm that there is none.
  */
 export async function* keyPages(
   client: EtcdClient,
@@ -45,33 +49,26 @@ export async function* keyPages(
   signal: AbortSignal,
   pageKeys = PAGE,
 ): AsyncGenerator<KeyPage, void, void> {
-  const startedAt = performance.now();
   const rest: Rest = { ...range, revision: revision ?? 0n, count: Infinity };
-  const first = await onePage(client, rest, FIRST_PAGE, signal);
-  const limit = nextLimit(FIRST_PAGE, performance.now() - startedAt);
-  // A page read at a given revision reports the store's current one, which may be later.
-  rest.revision ||= first.revision;
-  rest.count = first.count;
-  const take = (page: RawPage): KeyPage => {
-    const { count } = rest;
+  // A stream tells its revision only at its end, which is too late when it breaks.
+  rest.revision ||= (
+    await onePage(client, { ...rest, rangeEnd: new Uint8Array() }, FIRST_PAGE, signal)
+  ).revision;
+  const take = (page: RawPage, count: number | null): KeyPage => {
     rest.count -= page.length;
     if (page.lastKey) rest.key = nextKey(page.lastKey);
     return { revision: rest.revision, count, runs: () => page.runs((error) => unreadable(error, client)) };
   };
-  yield take(first);
-  if (rest.count > 0) for await (const page of streamed(client, rest, signal)) yield take(page);
-  for await (const page of paged(client, rest, { limit, most: pageKeys }, signal)) yield take(page);
-}
-
-/** The first part of a stream, for which etcd counts nothing. No keys before etcd 3.7. */
-export async function firstKeys(
-  client: EtcdClient,
-  range: KeyRange,
-  signal: AbortSignal,
-): Promise<Uint8Array[]> {
-  for await (const page of streamed(client, { ...range, revision: 0n, count: FIRST_PAGE }, signal))
-    return [...keysIn(page.runs((error) => unreadable(error, client)))];
-  return [];
+  for await (const { page, count } of streamed(client, { ...rest }, signal)) yield take(page, count);
+  // A range of one key has no rest.
+  if (rest.key !== range.key && !endsBefore(rest.key, range)) return;
+  const startedAt = performance.now();
+  const first = await onePage(client, rest, FIRST_PAGE, signal);
+  const limit = nextLimit(FIRST_PAGE, performance.now() - startedAt);
+  rest.count = first.count;
+  yield take(first, rest.count);
+  for await (const page of paged(client, rest, { limit, most: pageKeys }, signal))
+    yield take(page, rest.count);
 }
 
 /** What a listing still has to read; it shrinks with each page. At one revision the count is fixed. */
@@ -80,19 +77,34 @@ interface Rest extends KeyRange {
   count: number;
 }
 
-/** As much as a stream brings. When it fails, pages go on from there: they try other members, and report a failure that lasts. */
+/**
+ * As much as a stream brings. When it fails, pages go on from there: they try other members, and report a failure that lasts.
+ * A short stream is not counted, because etcd walks all keys for that.
+ */
 async function* streamed(
   client: EtcdClient,
-  rest: Readonly<Rest>,
+  range: Readonly<Rest>,
   signal: AbortSignal,
-): AsyncGenerator<RawPage> {
+): AsyncGenerator<{ page: RawPage; count: number | null }> {
+  const counting = linkedAbort(signal);
+  let [total, taken] = [0, 0];
+  const timer = setTimeout(() => {
+    onePage(client, range, 1, counting.signal).then(
+      ({ count }) => (total = count),
+      () => undefined,
+    );
+  }, COUNT_AFTER_MS);
   try {
-    for await (const page of rangeStream(client, rest, { signal, deadlineMs: PAGE_DEADLINE_MS })) {
-      if (page.length > rest.count) return;
-      yield page;
+    for await (const page of rangeStream(client, range, { signal, deadlineMs: PAGE_DEADLINE_MS })) {
+      yield { page, count: total >= taken + page.length ? total - taken : null };
+      taken += page.length;
     }
   } catch (error) {
     if (!isFailure(error) && !(error instanceof Damaged)) throw error;
+  } finally {
+    clearTimeout(timer);
+    counting.abort();
+    await counting.dispose();
   }
 }
 

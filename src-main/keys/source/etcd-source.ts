@@ -7,7 +7,7 @@ import { Event_EventType } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import { GrantsWatch } from './grants-watch';
 import { WatchSession } from '../../etcd/watch/watch';
-import { firstKeys, keyPages } from '../../etcd/calls/key-pages';
+import { keyPages } from '../../etcd/calls/key-pages';
 import type { KeyEvent, KeyListener, KeySource, Missed } from './source';
 
 /** The keys of a cluster, read through any endpoint that answers. Does not own the client. */
@@ -15,7 +15,6 @@ export function etcdSource(client: EtcdClient, log: Log): KeySource {
   const grants = new GrantsWatch(client);
   return {
     pages: (range, revision, signal) => keyPages(client, range, revision, signal),
-    firstKeys: (range, signal) => firstKeys(client, range, signal),
     watch: (range, from, listener) => watchKeys(client, range, from, listener, log),
     onReconnect: (listener) => client.onReconnect(listener),
     clusterId: () => (client.lineage.clusterId === 0n ? undefined : hexId(client.lineage.clusterId)),

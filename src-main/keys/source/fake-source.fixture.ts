@@ -93,10 +93,6 @@ export class FakeSource implements KeySource {
     }
   }
 
-  firstKeys(): Promise<Uint8Array[]> {
-    return Promise.resolve([]);
-  }
-
   watch(range: KeyRange, from: bigint, listener: KeyListener) {
     const watcher = { range, listener };
     const refusal = this.watchRefusal;

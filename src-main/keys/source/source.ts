@@ -35,8 +35,6 @@ export interface KeyListener {
 export interface KeySource {
   /** Pages at the given revision, or at the newest. REVISION_COMPACTED when it is compacted meanwhile. */
   pages(range: KeyRange, revision: bigint | null, signal: AbortSignal): AsyncIterable<KeyPage>;
-  /** A few keys from the start of a range, if the server can tell them without counting all; else none. */
-  firstKeys(range: KeyRange, signal: AbortSignal): Promise<readonly Uint8Array[]>;
   /** Delivers the events of a range from a revision on, until disposed of. */
   watch(range: KeyRange, from: bigint, listener: KeyListener): Disposable;
   /**

@@ -65,6 +65,7 @@ export default {
   },
   status: {
     loading: 'Loading keys…',
+    loadedSoFar: '{n} key loaded… | {n} keys loaded…',
     loaded: '{loaded} of {total} keys loaded…',
     unread: 'No keys were read yet',
     failed: 'The keys could not be read. {reason}',

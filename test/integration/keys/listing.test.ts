@@ -40,17 +40,17 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     const found: string[] = [];
     const totals = new Set<number>();
     for await (const page of keyPages(client, range, null, never, pageKeys)) {
-      totals.add(found.length + page.count);
+      if (page.count !== null) totals.add(found.length + page.count);
       for (const key of keysIn(page.runs())) found.push(Buffer.from(key).toString('latin1'));
     }
     expect([...totals]).toEqual([found.length]);
     return found;
   }
 
-  it('takes a stream after the first page where the server has one', async () => {
+  it('takes a stream where the server has one', async () => {
     const calls = vi.spyOn(client, 'call');
     expect(await listed(slash)).toEqual(names);
-    expect(calls).toHaveBeenCalledTimes(hasStream ? 1 : 2);
+    expect(calls).toHaveBeenCalledTimes(hasStream ? 2 : 3);
   });
 
   it.each([70, 400])(
@@ -70,19 +70,29 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     },
   );
 
+  it('of a single key has that key alone', async () => {
+    const [key, after] = [bytes('single'), bytes('single\0')];
+    await txn(client, { success: [putOperation({ key }), putOperation({ key: after })] });
+    onTestFinished(async () => void (await deleteRange(client, { key, rangeEnd: prefixEnd(key) })));
+    for (const rangeEnd of [bytes(''), after]) {
+      const found = [];
+      for await (const page of keyPages(client, { key, rangeEnd }, null, never))
+        found.push(...keysIn(page.runs()));
+      expect(found.map((one) => Buffer.from(one))).toEqual([key]);
+    }
+  });
+
   if (hasStream)
-    it('shows some keys while the first page takes long, and corrects them', async () => {
-      await put(client, { key: bytes('!gone') });
-      const source = etcdSource(client, silentLog);
-      const pages: KeySource['pages'] = async function* (...asked) {
-        await until('the first keys are shown', () => keyspace.keys.index.has(bytes('!gone')));
-        await deleteRange(client, { key: bytes('!gone') });
-        yield* source.pages(...asked);
-      };
-      const keyspace = new Keyspace({ ...source, pages }, silentLog);
-      onTestFinished(() => keyspace.dispose());
-      await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
-      expect(keyspace.keys.index.size).toBe(names.length);
+    it('counts the keys of a stream that takes long', async () => {
+      const calls = vi.spyOn(client, 'call');
+      const totals: (number | null)[] = [];
+      let taken = 0;
+      for await (const page of keyPages(client, slash, null, never)) {
+        totals.push(page.count === null ? null : taken + page.count);
+        taken += [...keysIn(page.runs())].length;
+        await until('the keys are counted', () => calls.mock.settledResults[1]?.type === 'fulfilled');
+      }
+      expect(totals.slice(1, 3)).toEqual([names.length, names.length]);
     });
 
   it('starts again by itself when its revision is compacted, and shows no failure', async () => {

@@ -57,7 +57,7 @@ const lostQuorum = useLostQuorum();
 const broken = computed(() => {
   const phase = status.value?.phase;
   if (phase?.kind === 'failed') return phase.failure;
-  const isUnread = phase?.kind === 'loading' && phase.total === null;
+  const isUnread = phase?.kind === 'loading' && phase.total === null && phase.loaded === 0;
   return error.value ?? tree.error.value ?? (isUnread ? lostQuorum.value : null);
 });
 const stopped = useStoppedCluster();

@@ -16,6 +16,8 @@ export function statusWords(
   const { phase, keys } = status;
   const n = keys;
   if (phase.kind === 'loading') {
+    if (phase.total === null && phase.loaded > 0)
+      return { key: 'keys.status.loadedSoFar', named: { n: formatNumber(phase.loaded) }, n: phase.loaded };
     if (phase.total === null && held) return { key: 'keys.status.unread', named: {}, n };
     if (phase.total === null) return { key: 'keys.status.loading', named: {}, n };
     const named = { loaded: formatNumber(phase.loaded), total: formatNumber(phase.total) };
