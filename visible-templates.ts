@@ -1,10 +1,10 @@
-import vue, { type Options } from '@vitejs/plugin-vue';
-
-type Compiler = NonNullable<NonNullable<Options['template']>['compilerOptions']>;
-type Transform = NonNullable<Compiler['nodeTransforms']>[number];
-type Node = Parameters<Transform>[0];
-type Element = Extract<Node, { tag: string }>;
-type Expression = NonNullable<Extract<Element['props'][number], { arg: unknown }>['exp']>;
+import vue from '@vitejs/plugin-vue';
+import {
+  createCompoundExpression,
+  type ElementNode,
+  type ExpressionNode,
+  type NodeTransform,
+} from '@vue/compiler-core';
 
 /** Attributes that are read, by the eye or by a screen reader. */
 export const READ = [
@@ -31,34 +31,33 @@ export function vueWithVisibleText(): ReturnType<typeof vue> {
 const keeping = new WeakMap<object, number>();
 
 /** Exported for its test. Runs after Vue's own transforms have resolved the names in expressions. */
-export const visible: Transform = (node, context) => {
+export const visible: NodeTransform = (node, context) => {
   const keeps = keeping.get(context) ?? 0;
   if ('content' in node && typeof node.content === 'object' && !('codegenNode' in node)) {
-    show(node.content, keeps > 0);
+    node.content = shown(node.content, keeps > 0);
   }
   if (!('tag' in node)) return;
   for (const prop of node.props) {
     if (!('arg' in prop) || prop.name !== 'bind' || !prop.exp || !prop.arg || !('content' in prop.arg))
       continue;
-    if (READ.includes(prop.arg.content)) show(prop.exp, true);
+    if (READ.includes(prop.arg.content)) prop.exp = shown(prop.exp, true);
   }
   if (!keepsLines(node)) return;
   keeping.set(context, keeps + 1);
   return () => keeping.set(context, keeps);
 
-  function show(expression: Expression, inLines: boolean): void {
+  /** The expression stays whole: Vue updates a slot only when it finds a variable of `v-for` or `v-slot` in it. */
+  function shown(expression: ExpressionNode, inLines: boolean): ExpressionNode {
     if (context.imports.every(({ path }) => path !== FROM)) {
       context.imports.push({ exp: '{ shown as _shown }', path: FROM });
     }
-    const end = inLines ? ', true)' : ')';
-    if ('content' in expression) expression.content = `_shown(${expression.content}${end}`;
-    else expression.children = ['_shown(', ...expression.children, end];
+    return createCompoundExpression(['_shown(', expression, inLines ? ', true)' : ')'], expression.loc);
   }
 };
 
 const FROM = '@shared/visible-text';
 
-function keepsLines(element: Element): boolean {
+function keepsLines(element: ElementNode): boolean {
   return (
     element.tag === 'pre' ||
     element.props.some(({ loc }) => /\bwhitespace-pre-(?:wrap|line)\b/.test(loc.source))

@@ -43,6 +43,11 @@ it('line ends stay where the place keeps them, and in its inner parts', () => {
   expect(sample('<pre>a</pre>{{ text }}')).not.toContain(inLines);
 });
 
+it.each(['{{ item }}', '<i :title="item" />'])('a slot with %s follows its variable', (content) => {
+  expect(sample(`<p v-for="item in text"><Inner>${content}</Inner></p>`)).toContain('DYNAMIC_SLOTS');
+  expect(sample(`<Outer v-slot="{ item }"><Inner>${content}</Inner></Outer>`)).toContain('DYNAMIC_SLOTS');
+});
+
 it.each(['electron.vite.config.ts', 'vitest.config.ts'])('%s compiles templates that way', (file) => {
   const source = readFileSync(file, 'utf8');
   expect(source).toContain('vueWithVisibleText()');
