@@ -84,7 +84,7 @@ export class EndpointLink implements Disposable {
   /**
    * Asks whether the endpoint answers and knows a leader; concurrent callers share one call. `false` means a
    * member without a leader. Costs a member almost nothing and needs no quorum. Fails within a second, over a slow
-   * link within a few round trips.
+   * link within a few round trips, and behind a long answer within `Patience.measuringMs` more.
    */
   probe(): Promise<boolean> {
     this.#probe ??= this.#ask().finally(() => (this.#probe = null));
@@ -127,10 +127,7 @@ export class EndpointLink implements Disposable {
 
   async #ask(): Promise<boolean> {
     try {
-      const deadlineMs = this.patience.answerMs(PROBE_MS);
-      const { version, isLearner } = await this.call((channel) =>
-        channel.unary(Maintenance.method.status, {}, { ...probeOptions, deadlineMs }),
-      );
+      const { version, isLearner } = await this.call(statusOf);
       this.#version = shown(version);
       this.#isLearner = isLearner;
       return true;
@@ -156,5 +153,19 @@ export class EndpointLink implements Disposable {
   #set(health: EndpointHealth): void {
     this.#health = health;
     this.#changed();
+  }
+}
+
+/** On a narrow link a probe waits behind the answer that is arriving, so it then gets a second and longer try. */
+async function statusOf(channel: EtcdChannel) {
+  const ask = (deadlineMs: number) =>
+    channel.unary(Maintenance.method.status, {}, { ...probeOptions, deadlineMs });
+  const limitMs = channel.patience.answerMs(PROBE_MS);
+  try {
+    return await ask(limitMs);
+  } catch (error) {
+    const isLate = isFailure(error) && error.code === 'DEADLINE_EXCEEDED';
+    if (!isLate || channel.silentMs > limitMs / 2) throw error;
+    return ask(channel.patience.measuringMs);
   }
 }

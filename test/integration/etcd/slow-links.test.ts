@@ -132,8 +132,11 @@ it('a member whose answer is still arriving does not count as hung, though probe
   try {
     await put(client, { key: text('large'), value: new Uint8Array(30_000) });
     proxy.slow({ delayMs: 25, bytesPerSecond: 10_000 });
+    const states: string[] = [];
+    client.health.onChange(() => states.push(...client.health.value.map(({ state }) => state)));
     const replaced = await put(client, { key: text('large'), prevKv: true }, WITHIN);
     expect(replaced.prevKv?.value).toHaveLength(30_000);
+    expect(states).not.toContain('fails');
   } finally {
     client.dispose();
     await proxy.dispose();
