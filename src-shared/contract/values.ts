@@ -44,6 +44,9 @@ export const MAX_VALUE = 8 * 2 ** 20;
 /** The most bytes that a step may make. */
 export const MAX_DECODED = 16 * 2 ** 20;
 
+/** A larger content is shown only on request: 16 MiB of JSON block a window for 3 to 6 s. Bytes. */
+export const MAX_UNASKED = 4_000_000;
+
 /** What a value says about itself. A part that it lacks is empty, and each has 253 characters at most. */
 export const valueFact = v.variant('is', [
   v.object({
@@ -91,8 +94,10 @@ export const decodedValue = v.object({
   choices: v.array(v.array(formatName)),
   /** What a content of 8 or 16 bytes could be. */
   readings: v.array(v.object({ format: formatName, text: v.string() })),
-  /** The step that should have come next, and why it did not. */
-  stopped: v.nullable(v.object({ format: formatName, why: v.picklist(['malformed', 'too-large']) })),
+  /** The step that should have come next, and why it did not. `unasked`: it works when it is asked for, see `MAX_UNASKED`. */
+  stopped: v.nullable(
+    v.object({ format: formatName, why: v.picklist(['malformed', 'too-large', 'unasked']) }),
+  ),
 });
 export type DecodedValue = v.InferOutput<typeof decodedValue>;
 

@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
@@ -64,4 +65,22 @@ it('a value of which all lines have changed shows them at once', async () => {
   await watch.event('PUT', 'many lines').click();
   const diff = watch.page.getByRole('textbox', { name: 'After' });
   await expect.poll(() => diff.innerText()).toContain('b0');
+});
+
+it('a small value that inflates to many megabytes waits for a click, in the log and in the editor', async () => {
+  const { page } = keys;
+  const packed = (word: string) =>
+    ['packed', gzipSync(`${word}\n${`${'x'.repeat(99)}\n`.repeat(41_000)}`)] as const;
+  const show = () => page.getByRole('button', { name: 'Show anyway' }).click();
+  for (const word of ['first', 'second']) await putAll(endpoint, [packed(word)]);
+  await page.getByRole('option').filter({ hasText: 'packed' }).nth(1).click();
+  await page.getByRole('heading', { name: 'packed' }).waitFor();
+  await show();
+  const diff = page.getByRole('textbox', { name: 'After' });
+  await expect.poll(() => diff.innerText()).toMatch(/first\s+second/);
+  await keys.open();
+  await keys.show('packed');
+  await page.getByText('these bytes need more than 4').waitFor();
+  await show();
+  await keys.value.getByText('second').waitFor();
 });

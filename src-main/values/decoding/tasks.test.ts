@@ -1,6 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { encode as toMsgpack } from '@msgpack/msgpack';
-import { type FormatName, MAX_DECODED } from '@shared/contract/values';
+import { type FormatName, MAX_DECODED, MAX_UNASKED } from '@shared/contract/values';
 import { encode as toCbor } from 'cbor2';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -51,6 +51,16 @@ describe('a value', () => {
       { format: 'number', text: '1700000000123456789' },
     ]);
     expect(decode(samples.uuid).readings[0]?.text).toBe('123e4567-e89b-12d3-a456-426614174000');
+  });
+
+  it('that decodes to many megabytes is decoded only on request', () => {
+    const value = gzipSync(gzipSync(Buffer.alloc(MAX_UNASKED + 1)));
+    expect(decode(value)).toMatchObject({
+      steps: [],
+      content: null,
+      stopped: { format: 'gzip', why: 'unasked' },
+    });
+    expect(tasks.decode({ ...of(value, ['gzip']), further: true }).content?.length).toBe(MAX_UNASKED + 1);
   });
 
   it.each([

@@ -3,6 +3,7 @@ import {
   type Encoded,
   type FormatName,
   formatName,
+  MAX_UNASKED,
   type Obstacle,
   type ValuePreview,
 } from '@shared/contract/values';
@@ -12,7 +13,7 @@ import { fieldsAt, previewOf } from '../format/preview';
 import { check } from '../languages/languages';
 import { compile } from '../schemas/compile';
 import { obstacleOf, wrap } from './saving';
-import { factOf, stepBy, unwrap } from './steps';
+import { factOf, stepBy, unwrap, type Unwrapped } from './steps';
 import { formats } from './table';
 
 /** A value with what is known about its key. */
@@ -31,15 +32,22 @@ const found = (subject: Subject) => unwrap(asBuffer(subject.value), [], true, su
 const asked = (subject: Stepped, further = false) =>
   unwrap(asBuffer(subject.value), subject.steps, further, subject);
 
+/** The stored bytes in place of a content that is too large to show without a request. */
+function heldBack(unwrapped: Unwrapped): Unwrapped {
+  const [first] = unwrapped.steps;
+  if (!first || unwrapped.content.length <= MAX_UNASKED) return unwrapped;
+  return { steps: [], content: first.from, stopped: { format: first.name, why: 'unasked' } };
+}
+
 function decode(subject: Stepped & { readonly further: boolean }): DecodedValue {
+  const isAsFound = subject.further && subject.steps.length === 0;
   const unwrapped = asked(subject, subject.further);
-  const { steps, content, stopped } = unwrapped;
+  const { steps, content, stopped } = isAsFound ? heldBack(unwrapped) : unwrapped;
   const language = steps.at(-1)?.format.language ?? null;
   const choicesFor = (layer: Buffer) =>
     formatName.options.filter((name) =>
       layer.length > TRIED ? formats[name].detect(layer, subject) : 'to' in stepBy(name, layer, subject),
     );
-  const isAsFound = subject.further && subject.steps.length === 0;
   return {
     steps: steps.map(({ name }) => name),
     content: steps.length > 0 ? content : null,

@@ -8,10 +8,12 @@ import { copyText } from '../../ui/clipboard';
 import { showToast } from '../../ui/overlays/toast';
 import UiCodeEditor from '../../ui/UiCodeEditor.vue';
 import UiDiff from '../../ui/UiDiff.vue';
+import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiSegmented from '../../ui/form/UiSegmented.vue';
 import { autoMode, showValue, type ValueMode } from '../../values/value-mode';
-import { useDecoded } from '../../values/decoded';
+import { AUTOMATIC, type Route, useDecoded } from '../../values/decoded';
+import { stoppedText } from '../../values/stopped-text';
 import { maskedText } from '../../values/masked';
 import { copiedKey } from '../../values/key-text';
 
@@ -32,12 +34,28 @@ function decoded(bytes: () => Uint8Array | null | undefined) {
     const stored = bytes();
     return stored ? { key: event.key, value: stored } : null;
   });
-  const { now } = useDecoded(connection, () => pair.value);
+  /** What the user has asked for holds for that value alone. */
+  const asked = shallowRef<{ readonly of: unknown; readonly route: Route } | null>(null);
+  const route = () => (asked.value?.of === pair.value ? asked.value.route : AUTOMATIC);
+  const { now } = useDecoded(connection, () => pair.value, route);
   // The value before may be that of another key.
-  return computed(() => (now.value?.of === pair.value ? now.value : null));
+  const side = computed(() => (now.value?.of === pair.value ? now.value : null));
+  const ask = () => {
+    const stopped = side.value?.stopped;
+    if (stopped?.why === 'unasked')
+      asked.value = { of: pair.value, route: { steps: [stopped.format], further: true } };
+  };
+  return [side, ask] as const;
 }
-const latest = decoded(() => value.value);
-const previous = decoded(() => event.previous?.value);
+const [latest, askLatest] = decoded(() => value.value);
+const [previous, askPrevious] = decoded(() => event.previous?.value);
+const unasked = computed(() =>
+  [latest.value?.stopped, previous.value?.stopped].find((each) => each?.why === 'unasked'),
+);
+function showAnyway(): void {
+  askLatest();
+  askPrevious();
+}
 const best = computed(
   () => latest.value?.language ?? autoMode(latest.value?.content ?? new Uint8Array(0), event.key),
 );
@@ -122,6 +140,10 @@ async function copyAs(copied: string, title: string): Promise<void> {
     <p v-if="event.change !== 'created' && event.previous === null" class="px-3 py-1 text-sm text-ink-muted">
       {{ t(withPrevious ? 'watch.details.noPrevious' : 'watch.details.notAsked') }}
     </p>
+    <div v-if="unasked" class="flex shrink-0 items-center gap-2 px-3 pb-1">
+      <p class="min-w-0 text-xs text-ink-muted">{{ stoppedText(unasked) }}</p>
+      <UiButton size="sm" @click="showAnyway">{{ t('values.showAnyway') }}</UiButton>
+    </div>
     <div v-if="value && latest && (previous || !event.previous)" class="min-h-0 flex-1 px-1.5 pb-1.5">
       <UiDiff
         v-if="view === 'diff'"

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { Eye, EyeOff } from '@lucide/vue';
-import { MAX_DECODED, type ValueFact } from '@shared/contract/values';
+import type { ValueFact } from '@shared/contract/values';
 import { computed } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import { formatBytes } from '../../../words/format';
+import { stoppedText } from '../../../values/stopped-text';
 import { dnsNameOf } from './dns-name';
 import SecretData from './SecretData.vue';
 import type { ValueView } from './value-view';
@@ -25,10 +25,7 @@ const notes = computed(() => {
   const all: string[] = [];
   if (error.value) all.push(failureSentence(error.value));
   if (fact && (fact.is !== 'message' || steps.value.includes('message'))) all.push(factText(fact));
-  if (stopped) {
-    const named = { format: t(`values.formats.${stopped.format}`), cap: formatBytes(MAX_DECODED) };
-    all.push(t(`values.stopped.${stopped.why}`, named));
-  }
+  if (stopped) all.push(stoppedText(stopped));
   if (steps.value.includes('jwt')) all.push(t('values.unsigned'));
   if (found === 'unknown') all.push(t('values.obstacle.unknown'));
   else if (found?.format === 'protobuf') all.push(t('values.needsSchema'));
@@ -43,6 +40,10 @@ const offers = computed(() => {
   const choices = isEdited || view.mode.value !== 'hex' ? [] : (now.value?.choices.at(-1) ?? []);
   return choices.filter((name) => name === 'protobuf' || name === 'msgpack');
 });
+/** The first format of a value that is decoded only on request. */
+const unasked = computed(() =>
+  !isEdited && now.value?.stopped?.why === 'unasked' ? now.value.stopped.format : null,
+);
 const dnsName = computed(() => now.value && dnsNameOf(now.value.of.key));
 const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
 </script>
@@ -56,6 +57,9 @@ const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
     <p v-if="notes" class="min-w-0 wrap-anywhere" role="status">{{ notes }}</p>
     <UiButton v-if="hasSecrets" size="sm" :icon="isMasked ? Eye : EyeOff" @click="view.toggleSecrets">
       {{ t(isMasked ? 'values.reveal' : 'values.hide') }}
+    </UiButton>
+    <UiButton v-if="unasked" size="sm" @click="view.showBy({ steps: [unasked], further: true })">
+      {{ t('values.showAnyway') }}
     </UiButton>
     <UiButton
       v-for="name in offers"

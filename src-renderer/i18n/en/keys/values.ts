@@ -34,7 +34,9 @@ export default {
     malformed: 'These bytes cannot be read as {format}.',
     'too-large':
       'As {format}, these bytes need more than {cap}, so they are not decoded. Save them to a file.',
+    unasked: 'As {format}, these bytes need more than {cap}, which can take a few seconds to show.',
   },
+  showAnyway: 'Show anyway',
   unsigned: 'The signature is not checked.',
   obstacle: {
     unknown: 'Checking whether this can be edited…',
