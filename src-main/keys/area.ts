@@ -109,7 +109,9 @@ function contentsRouter(os: Implementer['keys']['contents'], contents: Contents)
     store: os.store.handler(({ input, signal }) => contents.store(input.connection, signal)),
     samples: os.samples.handler(async () => (await import('./sample/field')).fieldKeys),
     countLeased: os.countLeased.handler(({ input, signal }) => contents.countLeased(input, signal)),
-    duplicate: os.duplicate.handler(({ input }) => ({ job: contents.duplicate(input.from, input.to) })),
+    duplicate: os.duplicate.handler(({ input }) => ({
+      job: contents.duplicate(input.from, input.to, input.within),
+    })),
   };
 }
 

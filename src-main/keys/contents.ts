@@ -1,7 +1,9 @@
-import { startsWith, toText } from '@shared/bytes';
+import { prefixEnd, startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { GlancedKey, KeyPlace, SortColumn } from '@shared/contract/contents';
+import type { KeyFolder } from '@shared/contract/keys';
 import type { Connections } from '../connections/connections';
+import { namingPermitted } from '../etcd/calls/grants';
 import { within } from '../etcd/ranges';
 import type { Jobs } from '../jobs/jobs';
 import { type Decoding, eachCell } from './contents/cells';
@@ -54,7 +56,7 @@ export class Contents {
   }
 
   /** Starts the job and returns its ID. */
-  duplicate(from: KeyPlace, to: KeyPlace): string {
+  duplicate(from: KeyPlace, to: KeyPlace, parts?: KeyFolder['within']): string {
     const { connections, jobs } = this.#needs;
     const [source, target] = [connections.client(from.connection), connections.client(to.connection)];
     const isInside = source === target && startsWith(to.path, from.path);
@@ -65,10 +67,14 @@ export class Contents {
       work: async ({ signal, step, progress }) => {
         step('copying', {});
         progress({ done: 0, total: null, unit: 'keys' });
-        const countOf = async (prefix: Uint8Array) =>
-          (await countPrefix(source, { prefix }, { signal })).count;
+        const countOf = (prefix: Uint8Array) =>
+          namingPermitted(
+            source,
+            { key: prefix, rangeEnd: prefixEnd(prefix) },
+            async () => (await countPrefix(source, { prefix, within: parts }, { signal })).count,
+          );
         const count = (await countOf(from.path)) - (isInside ? await countOf(to.path) : 0);
-        const { copied, skipped } = await duplicate(this.#pagesOf(from, signal), target, {
+        const { copied, skipped } = await duplicate(this.#pagesOf(from, signal, parts), target, {
           from: from.path,
           to: to.path,
           isInside,
@@ -99,11 +105,14 @@ export class Contents {
     });
   }
 
-  async *#pagesOf({ connection, path }: KeyPlace, signal: AbortSignal) {
+  async *#pagesOf({ connection, path }: KeyPlace, signal: AbortSignal, parts?: KeyFolder['within']) {
     const lent = this.#keys.use(connection);
     try {
       const { index } = lent.value.keys;
-      yield* scan(this.#needs.connections.client(connection), rangesOf({ prefix: path }), { signal, index });
+      yield* scan(this.#needs.connections.client(connection), rangesOf({ prefix: path, within: parts }), {
+        signal,
+        index,
+      });
     } finally {
       await lent.dispose();
     }

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
+import { folderParts } from './base/key-range';
 import { procedure } from './base/procedures';
 import { valuePreview } from './values';
 
@@ -94,8 +95,9 @@ export const contents = {
   /**
    * Starts the job that copies all keys with one prefix, as they are now, to another prefix. It overwrites no key, and
    * the copies have no lease. A new prefix inside the folder, on the same connection, is itself left out. KEY_EMPTY.
+   * With `within` it copies only those ranges; a job that may not read the whole folder fails with the permitted ones.
    */
   duplicate: procedure
-    .input(v.object({ from: keyPlace, to: keyPlace }))
+    .input(v.object({ from: keyPlace, to: keyPlace, within: folderParts }))
     .output(v.object({ job: v.string() })),
 };

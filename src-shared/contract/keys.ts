@@ -4,6 +4,7 @@ import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
+import { folderParts, keyRange } from './base/key-range';
 import { search } from './search';
 import { contents, sortColumn, sorting } from './contents';
 import { decodedValue } from './values';
@@ -34,11 +35,6 @@ export const keyValue = v.object({
 });
 export type KeyValue = v.InferOutput<typeof keyValue>;
 
-/**
- * Keys from `key` up to but without `rangeEnd`. An empty `rangeEnd` means just the one key, a single 0x00 means to
- * the last key.
- */
-export const keyRange = v.object({ key: bytes, rangeEnd: bytes });
 export type KeyRange = v.InferOutput<typeof keyRange>;
 
 /** The state of a connection's list of keys. */
@@ -238,10 +234,7 @@ export type PrefixRemovalScope = v.InferOutput<typeof prefixRemovalScope>;
  * The keys that begin with `prefix`; with `within`, only those in these ranges, for a user who may not use the others
  * (see PERMISSION_DENIED). A range has no effect outside of the prefix.
  */
-const keyFolder = v.object({
-  prefix: bytes,
-  within: v.optional(v.pipe(v.array(keyRange), v.minLength(1), v.maxLength(100))),
-});
+const keyFolder = v.object({ prefix: bytes, within: folderParts });
 export type KeyFolder = v.InferOutput<typeof keyFolder>;
 
 /** What a folder may have to be edited as a whole. `changes` is etcd's default for --max-txn-ops. */

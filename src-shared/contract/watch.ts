@@ -3,7 +3,7 @@ import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
-import { keyRange } from './keys';
+import { keyRange } from './base/key-range';
 import { alertInfo, alertRule, condition, keyChange } from './watch-rules';
 
 /** A 64-bit revision, version or count, decimal. */

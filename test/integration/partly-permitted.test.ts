@@ -12,11 +12,13 @@ import { EtcdClient } from '../../src-main/etcd/links/client';
 import { plainSecurity } from '../../src-main/etcd/tls/security';
 import { UserTokens } from '../../src-main/etcd/links/token';
 import { Jobs } from '../../src-main/jobs/jobs';
+import { Contents } from '../../src-main/keys/contents';
 import { Keys } from '../../src-main/keys/keys';
 import { sessionSource } from '../../src-main/watch/session-feed';
 import { Watches } from '../../src-main/watch/watches';
 import { shellLine } from '../../src-main/etcdctl/shell-line';
 import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
+import { contentsNeeds } from '../support/keys/needs';
 import { until } from '../support/until';
 
 const connection: ConnectionRef = { kind: 'local', cluster: 'test' };
@@ -29,6 +31,7 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
   let cluster: TestCluster;
   let root: EtcdClient;
   let keys: Keys;
+  let contents: Contents;
   let watches: Watches;
   let jobs: Jobs;
   const told: RecordedAction[] = [];
@@ -75,6 +78,10 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
     const client = clientOf(user);
     const recorder = { record: (action: RecordedAction) => void told.push(action) };
     keys = store.add(new Keys({ client: () => client, recorder, jobs, log: silentLog }));
+    contents = new Contents(
+      keys,
+      contentsNeeds(() => client, jobs),
+    );
     watches = store.add(new Watches({ source: () => sessionSource(client, silentLog), recorder }));
   }
   async function refusalOf(action: Promise<unknown>) {
@@ -178,5 +185,21 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
     await until('the change is there', () => watches.get(id).info.received === 1);
     const { line } = shellLine(told.at(-1)?.command ?? { words: [] });
     expect(line).toBe('etcdctl watch --prev-kv dir/d dir/e');
+  });
+
+  it('is duplicated in the ranges that may be read, which the refusal names', async () => {
+    as('ann');
+    const duplicated = async (within?: KeyRange[]) => {
+      const id = contents.duplicate(
+        { connection, path: prefix },
+        { connection, path: bytes('other/') },
+        within,
+      );
+      await until('the job has ended', () => !jobs.isRunning(id));
+      return jobs.state.value.jobs.find((job) => job.id === id)?.status;
+    };
+    expect(await duplicated()).toMatchObject({ trouble: { failure: { data: { permitted: parts } } } });
+    expect(await duplicated(parts.slice(0, 3))).toMatchObject({ result: { copied: 4 } });
+    expect((await left()).slice(-4)).toEqual(['other/a1', 'other/a2', 'other/d1', 'other/g1']);
   });
 });

@@ -188,7 +188,7 @@ watch(
       <ul
         v-if="within"
         class="max-h-32 list-disc overflow-y-auto pl-5 font-mono text-xs break-all select-text"
-        :aria-label="t('keys.removeFolder.onlyParts', { n: formatNumber(within.length) }, within.length)"
+        :aria-label="t('keys.range.onlyPermitted', { n: formatNumber(within.length) }, within.length)"
       >
         <li v-for="range in within" :key="rangeText(range)"><KeyText :text="rangeText(range)" /></li>
       </ul>
@@ -236,7 +236,7 @@ watch(
       <UiFailure v-if="refusal" :error="refusal">
         <template #actions>
           <UiButton v-if="parts.length > 0" size="sm" @click="limit">
-            {{ t('keys.removeFolder.onlyParts', { n: formatNumber(parts.length) }, parts.length) }}
+            {{ t('keys.range.onlyPermitted', { n: formatNumber(parts.length) }, parts.length) }}
           </UiButton>
           <UiButton v-else size="sm" @click="countAgain">{{ t('keys.removeFolder.retry') }}</UiButton>
         </template>

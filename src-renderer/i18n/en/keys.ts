@@ -92,7 +92,13 @@ export default {
       'The address of this connection now leads to another cluster, with another cluster ID. These keys are those of the cluster that answers now.',
     retry: 'Retry',
   },
-  range: { prefix: '{key}…', from: 'from {key} on', all: 'everything', between: 'from {key} up to {end}' },
+  range: {
+    prefix: '{key}…',
+    from: 'from {key} on',
+    all: 'everything',
+    between: 'from {key} up to {end}',
+    onlyPermitted: 'Only the permitted range | Only the {n} permitted ranges',
+  },
   empty: {
     noCluster: 'No cluster, no keys',
     noClusterText: 'Create a cluster or connect to one to see its keys here, live.',
@@ -298,7 +304,6 @@ export default {
     textParts: 'This deletes the keys that start with this, in the ranges that you are permitted to change:',
     countParts: 'One key is in these ranges. | {n} keys are in these ranges.',
     noneInParts: 'No keys are in these ranges.',
-    onlyParts: 'Only the permitted range | Only the {n} permitted ranges',
     ownKey: 'The folder is also a key with a value of its own. That key is deleted, too.',
     filtered: 'Your search does not limit this: the keys that it hides are deleted, too.',
     everywhere: 'Counted by the cluster at revision {revision}.',

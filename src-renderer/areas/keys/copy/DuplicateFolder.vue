@@ -1,18 +1,23 @@
 <script setup lang="ts">
 import { startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { KeyRange } from '@shared/contract/keys';
 import { computed, ref, useId, useTemplateRef, watch } from 'vue';
 import { isSameConnection } from '../../../connection/choice';
+import { partsFor } from '../../../i18n/range-text';
 import { t } from '../../../i18n/text';
 import JobProgress from '../../../jobs/JobProgress.vue';
 import { useJobs } from '../../../jobs/jobs';
+import { troubleOf } from '../../../jobs/words';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../rpc/attempt';
 import { engine } from '../../../rpc/engine';
+import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { announceFailure } from '../../../words/announce';
+import { formatNumber } from '../../../words/format';
 import { useTarget } from './target';
 import TargetFields from './TargetFields.vue';
 
@@ -35,11 +40,22 @@ const jobs = useJobs();
 const started = ref<string | null>(null);
 const job = computed(() => jobs.find(started.value));
 
-function submit(): Promise<void> {
+function submit(within?: KeyRange[]): Promise<void> {
   return attempt(async () => {
     const target = started.value === null && (await confirm());
-    if (target) started.value = (await engine.keys.contents.duplicate({ from, to: target })).job;
+    if (target) started.value = (await engine.keys.contents.duplicate({ from, to: target, within })).job;
   });
+}
+
+/** What can be copied of a folder that the user may read only in part. */
+const parts = computed(() => {
+  const status = job.value?.status;
+  return status?.state === 'failed' ? partsFor(failureOf(troubleOf(status.trouble)), 'read') : [];
+});
+function submitParts(): Promise<void> {
+  const within = parts.value;
+  started.value = null;
+  return submit(within);
 }
 
 const footer = useTemplateRef<HTMLElement>('footer');
@@ -64,6 +80,9 @@ watch(
     <div v-if="job" class="flex flex-col gap-3">
       <JobProgress :job="job">
         <template #again>
+          <UiButton v-if="parts.length > 0" size="sm" @click="submitParts">
+            {{ t('keys.range.onlyPermitted', { n: formatNumber(parts.length) }, parts.length) }}
+          </UiButton>
           <UiButton size="sm" @click="started = null">{{ t('contents.duplicate.again') }}</UiButton>
         </template>
       </JobProgress>
@@ -71,7 +90,7 @@ watch(
         {{ t('contents.duplicate.background') }}
       </p>
     </div>
-    <form v-else :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
+    <form v-else :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit()">
       <TargetFields
         v-model:connection="to"
         v-model:text="text"

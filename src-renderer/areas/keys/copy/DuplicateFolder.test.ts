@@ -1,0 +1,58 @@
+import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
+import { createPinia } from 'pinia';
+import { afterEach, expect, it, vi } from 'vitest';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../../rpc/fake-live.fixture';
+import DuplicateFolder from './DuplicateFolder.vue';
+import TargetFields from './TargetFields.vue';
+
+vi.mock('../../../members/held-writes', () => ({ useHeldWrites: () => ({ count: 0 }) }));
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+enableAutoUnmount(afterEach);
+
+const bytes = (text: string) => new TextEncoder().encode(text);
+const connection = { kind: 'local', cluster: 'c1' } as const;
+const jobs = fakeLive(fakeEngine.jobs.watch);
+
+it('a folder that may be read only in part is duplicated in those ranges, when that is chosen', async () => {
+  const { duplicate } = fakeEngine.keys.contents;
+  duplicate.mockResolvedValue({ job: 'j1' });
+  const stubs = { UiDialog: { template: '<div><slot /></div>' }, TargetFields: true };
+  const wrapper = mount(DuplicateFolder, {
+    props: { open: true, connection, prefix: bytes('/app/') },
+    global: { plugins: [createPinia()], stubs },
+  });
+  await wrapper.getComponent(TargetFields).setValue('/copy/', 'text');
+  await wrapper.get('form').trigger('submit');
+  await flushPromises();
+  const readable = { key: bytes('/app/a'), rangeEnd: bytes('/app/b') };
+  const permitted = [
+    { ...readable, access: 'read' as const },
+    { key: bytes('/app/d'), rangeEnd: bytes('/app/e'), access: 'write' as const },
+  ];
+  const failure = {
+    code: 'PERMISSION_DENIED',
+    data: { user: 'ann', action: 'Range', key: '/app/', permitted },
+  } as const;
+  jobs.state.value = {
+    jobs: [
+      {
+        id: 'j1',
+        kind: 'duplicateFolder',
+        about: { prefix: '/app/', target: '/copy/' },
+        connection,
+        startedAt: '2026-11-27T12:00:00.000Z',
+        progress: null,
+        step: null,
+        status: { state: 'failed', trouble: { kind: 'failure', failure } },
+      },
+    ],
+  };
+  await flushPromises();
+  await wrapper
+    .findAll('button')
+    .find((each) => each.text() === 'Only the permitted range')
+    ?.trigger('click');
+  await flushPromises();
+  expect(duplicate.mock.lastCall?.[0]).toMatchObject({ to: { path: bytes('/copy/') }, within: [readable] });
+});
