@@ -32,6 +32,8 @@ export interface FeedListener {
 export interface Feed extends Disposable {
   /** Everything up to this revision arrived, or does not concern the range. */
   readonly revision: bigint;
+  /** Leaves all further events at etcd. From now on it tells only of another history, and its `revision` follows that. */
+  rest(): void;
 }
 
 /** Opens a feed of `range` from `revision` on, until it is disposed of; no call follows after that. */

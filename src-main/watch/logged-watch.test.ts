@@ -29,6 +29,7 @@ function playedFeed() {
         get revision() {
           return covered;
         },
+        rest: () => void (heard = null),
         dispose: () => {
           if (heard === listener) heard = null;
         },

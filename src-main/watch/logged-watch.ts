@@ -255,13 +255,14 @@ export class LoggedWatch implements Disposable {
   /** Fetches what was left at etcd, once nothing holds it back. */
   #goOn(): void {
     if (this.#phase.kind !== 'held' || this.#mustWait || this.#store.disposed) return;
+    void this.#close();
     this.#lost(null);
     this.#follow();
   }
 
   /** Leaves further events at etcd, which has room for them. */
   #hold(): void {
-    void this.#close();
+    this.#feed?.rest();
     this.#set({ kind: 'held' });
   }
 

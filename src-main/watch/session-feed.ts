@@ -1,6 +1,6 @@
 import type { KeyRange } from '@shared/contract/keys';
 import type { WatchOptions } from '@shared/contract/watch';
-import { DisposableStore } from '../base/lifecycle';
+import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { Failure } from '../base/failure';
 import type { Log } from '../base/log';
 import { WatchCreateRequest_FilterType as Filter } from '../etcd/gen/watch_pb';
@@ -64,11 +64,23 @@ function openSession(
       else listener.lost(state.failure);
     }),
   );
+  let resting: { readonly revision: bigint; readonly histories: Disposable } | null = null;
   return {
     get revision() {
-      return covered();
+      return resting?.revision ?? covered();
     },
-    dispose: () => store.dispose(),
+    rest() {
+      const histories = client.lineage.onWentBack((told) => {
+        resting = { revision: told.to, histories };
+        listener.otherHistory(told);
+      });
+      resting = { revision: covered(), histories };
+      void store.dispose();
+    },
+    dispose() {
+      void resting?.histories.dispose();
+      return store.dispose();
+    },
   };
 }
 

@@ -32,7 +32,7 @@ function testWatches() {
     const dispose = () => {
       open--;
     };
-    return { revision: revision - 1n, dispose };
+    return { revision: revision - 1n, rest: () => undefined, dispose };
   };
   const watches = new Watches({
     source: () => {

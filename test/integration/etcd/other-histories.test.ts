@@ -188,6 +188,29 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     expect(markers().filter(({ kind }) => kind.startsWith('other'))).toHaveLength(1);
   });
 
+  it('a watch that has left events at etcd is told of another cluster, too', async () => {
+    const [first, second] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
+    const direct = clientOf([second.node.clientUrl]);
+    for (let n = 0; n < 3; n++) await put(direct, { key: bytes(`b${n}`), value: bytes('') });
+    const proxy = store.add(await TcpProxy.open(first.node.clientPort));
+    const client = clientOf([proxy.url]);
+    const keyspace = keysOf(client);
+    const { watch, markers, keys } = await logOf(client, 2n);
+    const hold = watch.holdBack();
+    await put(client, { key: bytes('a'), value: bytes('') });
+    await until('it is held', () => watch.info.phase.kind === 'held');
+
+    proxy.redirect(second.node.clientPort);
+    await until('the keys are those of the other cluster', () => textsOf(keyspace).join() === 'b0,b1,b2');
+    await hold.dispose();
+    await put(client, { key: bytes('after'), value: bytes('') });
+    await until('the watch shows what comes', () => keys().includes('after'));
+    expect({ keys: keys(), markers: markers() }).toMatchObject({
+      keys: ['a', 'after'],
+      markers: [{ kind: 'started' }, { kind: 'other-cluster', revision: '4' }, { complete: false }],
+    });
+  });
+
   it('an edit or a new key that began in one cluster is not written to another one behind the same address', async () => {
     const [first, second] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
     for (const { node } of [first, second])
