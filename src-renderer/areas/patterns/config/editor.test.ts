@@ -1,6 +1,7 @@
 import type { SiteEntry, SiteState } from '@shared/contract/patterns';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
+import { shallowRef } from 'vue';
 import { useConfigEditor } from './editor';
 
 vi.mock('../../../rpc/engine', () => ({
@@ -41,3 +42,17 @@ it.each(['old', 'other'])(
     expect(editor.drafts).toMatchObject([{ value, modRevision: '9' }]);
   },
 );
+
+it('an edit is not saved over another value with the same mod revision, as after a restore', async () => {
+  setActivePinia(createPinia());
+  const now = shallowRef(state);
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => now.value);
+  editor.set('a', 'mine');
+  now.value = { ...state, entries: [{ ...entry, value: 'theirs' }] };
+  await editor.send(editor.drafts);
+  expect(editor.refusal).toEqual({ kind: 'conflict' });
+  expect(editor.drafts.map(editor.isOvertaken)).toEqual([true]);
+  editor.drafts.forEach(editor.keepMine);
+  await editor.send(editor.drafts);
+  expect(editor.drafts).toEqual([]);
+});

@@ -10,8 +10,8 @@ import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
 
-/** An edit, and the cluster that its key was read from. */
-type Draft = Edit & { readonly clusterId: string };
+/** An edit, the cluster that its key was read from, and the value that it had there. */
+type Draft = Edit & { readonly clusterId: string; readonly read: string | null };
 
 /** The edits of each configuration, which stay while the user looks at something else. */
 const useDrafts = defineStore('patterns.drafts', () => {
@@ -42,7 +42,11 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     value,
     modRevision: entries.value.get(name)?.modRevision ?? '0',
     clusterId: state().clusterId,
+    read: saved(name),
   });
+  /** After a restore the same mod revision can stand for another value, and etcd's guard would hold. */
+  const isReplaced = ({ name, modRevision, read }: Draft) =>
+    modRevision === editOf(name, null).modRevision && read !== saved(name);
 
   function undo(name?: string): void {
     drafts.value = drafts.value.filter((each) => name !== undefined && each.name !== name);
@@ -59,6 +63,8 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   const send = (edits: readonly (Edit | Draft)[], canary?: string[]) =>
     attempt(async () => {
       refusal.value = null;
+      if (edits.some((each) => 'read' in each && isReplaced(each)))
+        return void (refusal.value = { kind: 'conflict' });
       const { clusterId } =
         edits.find((each): each is Draft => 'clusterId' in each && each.clusterId !== state().clusterId) ??
         state();
@@ -74,7 +80,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
         const sent = canary ? undefined : edits.find(({ name }) => name === draft.name);
         if (edits.includes(draft) || sent?.value === draft.value) return [];
         return sent?.modRevision === draft.modRevision
-          ? { ...draft, modRevision: sent.value === null ? '0' : result.revision }
+          ? { ...draft, modRevision: sent.value === null ? '0' : result.revision, read: sent.value }
           : draft;
       });
       showToast({ tone: 'ok', title: t('patterns.config.saved', result) });
@@ -97,8 +103,11 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     /** Stays guarded by the revision that the first edit began with. */
     set: (name: string, value: string | null) => keep({ ...(draftOf(name) ?? editOf(name, value)), value }),
     /** Whether somebody else has changed the key since the edit began. */
-    isOvertaken: ({ name, modRevision, clusterId }: Draft) =>
-      !busy.value && (modRevision !== editOf(name, null).modRevision || clusterId !== state().clusterId),
+    isOvertaken: (draft: Draft) =>
+      !busy.value &&
+      (draft.modRevision !== editOf(draft.name, null).modRevision ||
+        draft.clusterId !== state().clusterId ||
+        isReplaced(draft)),
     keepMine: ({ name, value }: Draft) => keep(editOf(name, value)),
     /** The edits that undo a change; null once one of its keys has another value. */
     reversalOf: ({ keys }: SiteChange) =>
