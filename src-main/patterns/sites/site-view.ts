@@ -23,7 +23,10 @@ export class SiteView implements Disposable {
   readonly #site: Site;
   readonly #prefixBytes: number;
   readonly #state: LiveValue<SiteState>;
+  readonly #histories: Disposable;
   #history = new History();
+  /** Whether the cluster has another history than at the last listing. */
+  #wentBack = false;
   #entries = new Map<string, SiteEntry>();
   #listed = { at: 0, clusterId: '0' };
   #held: { readonly by: string; readonly since: number | null } = { by: '', since: null };
@@ -34,6 +37,7 @@ export class SiteView implements Disposable {
     this.#client = client;
     this.#site = site;
     this.#prefixBytes = range.key.length;
+    this.#histories = client.lineage.onWentBack(() => (this.#wentBack = true));
     this.mirror = new Mirror(client, range, log, {
       listed: (keys) => this.#list(keys),
       changed: (key, kv, revision) => this.#change(key, kv, revision),
@@ -48,16 +52,18 @@ export class SiteView implements Disposable {
 
   dispose(): void {
     this.mirror.dispose();
+    void this.#histories.dispose();
     clearTimeout(this.#publishing);
   }
 
   #list(keys: Keys): void {
     const [before, clusterId] = [this.#entries, hexId(this.#client.lineage.clusterId)];
-    const isSameCluster = this.#listed.clusterId === clusterId;
+    const isSameHistory = this.#listed.clusterId === clusterId && !this.#wentBack;
+    this.#wentBack = false;
     this.#listed = { at: Date.now(), clusterId };
     this.#entries = this.#entriesOf(keys);
     this.#held = { by: this.#holderOf(this.#inOrder()), since: null };
-    if (isSameCluster) {
+    if (isSameHistory) {
       this.#noteAll(String(this.mirror.revision), before, this.#entries);
       return;
     }

@@ -1,3 +1,4 @@
+import { cpSync, rmSync } from 'node:fs';
 import type { Edit, Site, SiteState } from '@shared/contract/patterns';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
@@ -111,6 +112,29 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     expect((await shows(({ clusterId }) => clusterId !== before.clusterId)).entries).toMatchObject([
       { name: 'there' },
     ]);
+  });
+
+  it('the history of a site begins anew when the cluster goes back to an earlier state', async () => {
+    const other = await startCluster({ folder, size: 1 });
+    onTestFinished(() => other.dispose());
+    const node = other.node('n1');
+    await other.etcdctl(['put', 'back/a', 'one']);
+    await node.kill('SIGTERM');
+    cpSync(node.dataFolder, `${node.dataFolder}.copy`, { recursive: true });
+    node.start();
+    await node.healthy();
+    const { own, shows } = look({ pattern: 'config', prefix: 'back/' });
+    own.reconnect({ endpoints: other.endpoints });
+    await shows(({ entries }) => entries[0]?.value === 'one');
+    for (const value of ['two', 'three']) await other.etcdctl(['put', 'back/a', value]);
+    await shows(({ entries }) => entries[0]?.value === 'three');
+
+    await node.kill();
+    rmSync(node.dataFolder, { recursive: true });
+    cpSync(`${node.dataFolder}.copy`, node.dataFolder, { recursive: true });
+    node.start();
+    const state = await shows(({ entries, history }) => entries[0]?.value === 'one' && history.length > 0);
+    expect(state.history).toMatchObject([{ revision: '2', keys: [{ before: null, after: 'one' }] }]);
   });
 
   it('a prefix that outgrows the view says so', async () => {
