@@ -223,6 +223,18 @@ it('a lease that runs out in sight is remembered with its keys, and a revoked on
   expect(book.status.ranOut).toMatchObject([{ id: '1', keys: 2, firstKey: { key: Uint8Array.of(97) } }]);
 });
 
+it('a lease that is gone after an outage is not said to have run out', async () => {
+  source.add(1n, 10, ['a']);
+  open().look({}, [1n]);
+  await pass(2000);
+  source.failure = new Failure('NO_LEADER', { endpoint: 'x' });
+  await pass(20_000);
+  source.leases.clear();
+  source.failure = null;
+  await pass(5000);
+  expect(book.status).toMatchObject({ count: 0, ranOut: [] });
+});
+
 it('a lease that the leader stops listing just after its last answer is remembered too', async () => {
   source.isByEnd = true;
   source.add(1n, 1, ['a']);

@@ -20,6 +20,8 @@ const LAG_MS = 500;
 /** Above so many leases, changes out of sight are told together, after so many milliseconds. */
 const GATHERED = { above: 1000, ms: 1000 } as const;
 const KEPT_RAN_OUT = 3;
+/** A lease is said to have run out only when etcd told of it so lately. Milliseconds. */
+const WITNESSED_MS = 5000;
 
 export interface LeaseBookOptions {
   readonly source: LeaseSource;
@@ -232,9 +234,9 @@ export class LeaseBook implements Disposable {
     this.#leases.delete(id);
     this.#asks.delete(lease);
     if (lease.grantedTtl === null) this.#withoutTtl--;
-    // Out of sight it may have been renewed and then revoked.
-    if (!this.#inSight.has(id) || !expiry || expiry.earliest > this.#clock() || typeof keys !== 'number')
-      return;
+    // Out of sight, or while nobody answered, it may have been renewed and then revoked, or lost in a restore.
+    const isWitnessed = this.#inSight.has(id) && this.#clock() - lease.heardAt <= WITNESSED_MS;
+    if (!isWitnessed || !expiry || expiry.earliest > this.#clock() || typeof keys !== 'number') return;
     const ranOut = { id: hexId(id), at: new Date().toISOString(), keys, firstKey };
     this.#ranOut = [ranOut, ...this.#ranOut].slice(0, KEPT_RAN_OUT);
   }
