@@ -82,6 +82,21 @@ describe('a change of etcd', () => {
     await expect(clusters.setEtcd(id, binaryOf(from))).rejects.toMatchObject({ code: 'ETCD_DOWNGRADE' });
   });
 
+  it.for(of('stepwise'))('from %s to %s works by way of the versions between', async ([, , from, to]) => {
+    const id = await made(from, 3);
+    const steps = folders
+      .filter(
+        ({ version }) => compareMinors(version, from.version) > 0 && compareMinors(version, to.version) <= 0,
+      )
+      .sort((a, b) => compareMinors(a.version, b.version));
+    for (const step of steps) {
+      await clusters.stop(id);
+      await clusters.setEtcd(id, binaryOf(step));
+      await servesAgain(id);
+      await dataOf(id, step.version);
+    }
+  });
+
   it.for(of('stepwise'))(
     'from %s to %s is refused, and undone where an earlier app allowed it',
     async ([, , from, to]) => {

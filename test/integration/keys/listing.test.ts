@@ -73,7 +73,9 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
   it('of a single key has that key alone', async () => {
     const [key, after] = [bytes('single'), bytes('single\0')];
     await txn(client, { success: [putOperation({ key }), putOperation({ key: after })] });
-    onTestFinished(async () => void (await deleteRange(client, { key, rangeEnd: prefixEnd(key) })));
+    onTestFinished(async () => {
+      await deleteRange(client, { key, rangeEnd: prefixEnd(key) });
+    });
     for (const rangeEnd of [bytes(''), after]) {
       const found = [];
       for await (const page of keyPages(client, { key, rangeEnd }, null, never))
