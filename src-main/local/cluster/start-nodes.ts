@@ -1,3 +1,4 @@
+import { needsSnapshot } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import { folderHolder } from '../process/folder-holder';
 import type { OpenLog } from '../node/log-file';
@@ -9,6 +10,7 @@ import { portHolder } from '../process/port-holder';
 import { takenPort } from '../process/ports';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord, ListensAt } from '../record/record';
+import { databaseOf, minorIn } from '../data/data-says';
 import { peerUrlsIn } from '../data/whose-data';
 import { joinedCluster } from './lost-data';
 
@@ -121,10 +123,11 @@ async function checkNode(node: LocalNode, { all, reserved, table }: StartOptions
 function launchOf(record: ClusterRecord, node: LocalNode, start: Pick<NodeStart, 'joins' | 'alone'>) {
   const { path, executable, version } = record.etcd;
   const { dataFolder } = node;
+  const snapshots = needsSnapshot(minorIn(databaseOf(dataFolder)) ?? record.dataVersion ?? null, version);
   return {
     identity: { name: node.name, dataFolder, path, executable, runs: null },
     version,
-    arguments: nodeArguments(record, node.record, { dataFolder, ...start }),
+    arguments: nodeArguments(record, node.record, { dataFolder, snapshots, ...start }),
     environment: nodeEnvironment(process.env, version),
   };
 }

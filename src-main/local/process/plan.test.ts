@@ -27,7 +27,12 @@ function record(tuning: Partial<ClusterTuning> = {}): ClusterRecord {
 function argumentsOf(cluster: ClusterRecord, joins: string | null = null): string[] {
   const [first] = cluster.nodes;
   return first
-    ? nodeArguments(cluster, first, { dataFolder: '/data/abcd/n1/data', joins, alone: false })
+    ? nodeArguments(cluster, first, {
+        dataFolder: '/data/abcd/n1/data',
+        joins,
+        alone: false,
+        snapshots: false,
+      })
     : [];
 }
 

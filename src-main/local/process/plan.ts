@@ -51,15 +51,18 @@ export interface NodeStart {
   readonly joins: string | null;
   /** Whether it forgets all other members, and goes on as the only one. */
   readonly alone: boolean;
+  /** Whether it takes a Raft snapshot at once, and so all through this run: etcd has no call for a single one. */
+  readonly snapshots: boolean;
 }
 
 /** The arguments of a node's process. The extra flags come last, so that none takes an argument of ours as its value. */
 export function nodeArguments(
   cluster: ClusterRecord,
   node: NodeRecord,
-  { dataFolder, joins, alone }: NodeStart,
+  { dataFolder, joins, alone, snapshots }: NodeStart,
 ): string[] {
   const { tuning } = cluster;
+  const snapshotCount = snapshots ? 1 : tuning.snapshotCount;
   return [
     ...identityArguments(node.name, dataFolder),
     `--listen-client-urls=${clientUrl(node)}`,
@@ -73,7 +76,7 @@ export function nodeArguments(
     `--heartbeat-interval=${tuning.heartbeatMs}`,
     `--election-timeout=${tuning.electionMs}`,
     ...(tuning.quotaBytes > 0 ? [`--quota-backend-bytes=${tuning.quotaBytes}`] : []),
-    ...(tuning.snapshotCount === null ? [] : [`--snapshot-count=${tuning.snapshotCount}`]),
+    ...(snapshotCount === null ? [] : [`--snapshot-count=${snapshotCount}`]),
     ...compactionArguments(tuning.autoCompaction),
     ...pageArguments(tuning.extraFlags),
     // JSON is the default only since 3.5, and without an explicit output 3.4 may log to the system's journal.

@@ -142,6 +142,13 @@ describe('the dialog that changes the etcd of a cluster', () => {
     expect(wrapper.get('button[type=submit]').attributes('disabled')).toBeUndefined();
   });
 
+  it('says that the first run of 3.6 with older data takes snapshots', () => {
+    const textFor = (dataVersion: string) =>
+      dialogOf({ dataVersion, etcdPath: '/gone' }, own.path, own).text();
+    expect(textFor('3.5.30')).toContain('The first run takes Raft snapshots');
+    expect(textFor('3.6.10')).not.toContain('snapshots');
+  });
+
   it('names the flags that the new version dropped, with their successors', async () => {
     const extraFlags = ['--experimental-compaction-batch-limit=500', '--enable-v2=false'];
     const tuning = { ...defaultTuning, extraFlags };

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, useId, watch } from 'vue';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { Cluster } from '@shared/contract/local';
 import { flagsFor } from '@shared/etcd/flags';
-import { updateOf } from '@shared/etcd/versions';
+import { needsSnapshot, updateOf } from '@shared/etcd/versions';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
@@ -98,6 +98,9 @@ async function confirm(): Promise<void> {
         :title="t('local.etcd.advised', { first: formatList(update.first) })"
         :text="t('local.etcd.advisedWhy', { written: cluster.dataVersion ?? '', version })"
       />
+      <p v-if="isNew && needsSnapshot(cluster.dataVersion, version)" class="text-xs text-ink-muted">
+        {{ t('local.etcd.snapshots') }}
+      </p>
       <UiBanner v-if="flagChanges.length > 0" tone="info" :title="t('local.etcd.flags', { version })">
         <ul class="mt-1 flex flex-col gap-1 break-words select-text">
           <li v-for="{ from, to } in flagChanges" :key="from">
