@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { os } from '@orpc/server';
 import { keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { until } from '../../test/support/until';
 import type { ServedRouter } from '../areas';
@@ -50,6 +50,22 @@ it('a large request of the audience is not read', async () => {
   socket.send(request(1, 'large', '9'.repeat(2 ** 20)));
   await Promise.race([once(socket, 'close'), once(socket, 'message')]);
   expect(seen.calls).toBe(0);
+});
+
+it.each([
+  ['an event, which would wait in memory for a reader', '{"i":"1","t":3,"p":{"e":"message","d":[{},{}]}}'],
+  ['what is not JSON, which would be printed on the terminal', '\x1b[2J'],
+  ['a request without a procedure', '{"i":"1","p":{}}'],
+  ['a request with headers', '{"i":"1","p":{"u":"/large","h":{"content-type":"multipart/form-data"}}}'],
+])('somebody in the audience is dropped for %s', async (_, message) => {
+  const printed = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+  onTestFinished(() => printed.mockRestore());
+  const socket = await (await talk()).watch();
+  socket.send(message);
+  socket.send(request(2, 'large'));
+  await Promise.race([once(socket, 'close'), once(socket, 'message')]);
+  expect(socket.readyState).toBe(WebSocket.CLOSED);
+  expect(printed).not.toHaveBeenCalled();
 });
 
 it('answers do not pile up for somebody in the audience who reads none', async () => {

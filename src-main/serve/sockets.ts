@@ -8,6 +8,7 @@ import { type Disposable, DisposableStore } from '../base/lifecycle';
 import type { Log } from '../base/log';
 import type { ServedRouter } from '../areas';
 import type { Access } from './access';
+import { isCallOrAbort } from './audience-message';
 import type { Refusals } from './refusals';
 import { heldBack } from './unanswered';
 import { callContext } from '../rpc/open-streams';
@@ -52,7 +53,7 @@ export function serveSockets(
     socket.on('error', (error) => log.warn('a connection failed', { reason: error.message }));
     socket.on('pong', () => silent.delete(socket));
     const isAudience = access.isAudience(request);
-    const served = heldBack(socket);
+    const served = heldBack(socket, isAudience ? isCallOrAbort : () => true);
     const dropIfDeaf = () => {
       if (isAudience && socket.bufferedAmount > AUDIENCE_UNREAD) socket.terminate();
     };

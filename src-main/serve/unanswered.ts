@@ -36,14 +36,15 @@ type Served = Pick<WebSocket, 'send' | 'addEventListener'>;
 /** The library's promise settles when the message was answered. */
 type Take = (event: MessageEvent) => Promise<unknown>;
 
-/** The socket for the RPC library, held back by `Unanswered`. */
-export function heldBack(socket: WebSocket): Served {
+/** The socket for the RPC library, held back by `Unanswered`. A message that is not allowed ends it. */
+export function heldBack(socket: WebSocket, isAllowed: (data: unknown) => boolean): Served {
   const unanswered = new Unanswered(socket);
   const listen = (type: 'message' | 'close', listener: Take & (() => void)) => {
     if (type === 'close') socket.on(type, () => listener());
     else
       socket.addEventListener(type, (event) => {
-        void unanswered.during(sizeOf(event.data), () => listener(event));
+        if (!isAllowed(event.data)) socket.terminate();
+        else void unanswered.during(sizeOf(event.data), () => listener(event));
       });
   };
   return { send: socket.send.bind(socket), addEventListener: listen as Served['addEventListener'] };
