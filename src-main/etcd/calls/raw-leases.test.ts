@@ -43,6 +43,14 @@ describe('the answer of a raw listing of leases', () => {
     await expect(read(Uint8Array.of(0x10, 1))).rejects.toThrow('no-message');
   });
 
+  it.each([
+    ['a header', '0a'],
+    ['a lease', '12'],
+  ])('is refused with %s without an end', async (_, tag) => {
+    const bytes = Buffer.from(`${tag}cc01${'1805'.repeat(101)}0801`, 'hex');
+    await expect(read(bytes)).rejects.toThrow('too-many-fields');
+  });
+
   it('is read no further once nobody wants it', async () => {
     const abort = new AbortController();
     const reading = read(answer(Array.from({ length: 300_000 }, (_, at) => BigInt(at + 1))), abort.signal);

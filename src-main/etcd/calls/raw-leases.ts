@@ -3,11 +3,11 @@ import type { BytesValue, BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { MAX_LEASES } from '@shared/contract/leases';
 import { inSlices } from '../../base/pace/slices';
 import { Damaged, Fields } from '../fields';
-import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
+import type { ResponseHeader } from '../gen/header_pb';
 import type { LeaseLeasesRequestSchema } from '../gen/lease_pb';
 import { Lease } from '../gen/lease_pb';
 import { MOST_OTHER_FIELDS } from '../limits';
-import { decoded, rawInSlices } from '../links/answer';
+import { decodedHeader, rawInSlices } from '../links/answer';
 
 /**
  * LeaseLeases with an undecoded answer, which `firstLeases` reads: the messages of a million leases would block the
@@ -109,12 +109,15 @@ function isRead({ no, start, end }: Fields, bytes: Uint8Array): void {
 }
 
 function headerIn(bytes: Uint8Array, start: number, end: number): ResponseHeader {
-  return decoded(ResponseHeaderSchema, bytes.subarray(start, end));
+  return decodedHeader(bytes.subarray(start, end));
 }
 
 /** The field with the ID; 0 is none. */
 function idIn(bytes: Uint8Array, start: number, end: number): Fields {
   const fields = new Fields(bytes, start, end);
-  while (fields.next()) if (fields.no === ID && !fields.hasLength && fields.value !== 0) return fields;
+  for (let count = 0; fields.next(); count++) {
+    if (count === MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+    if (fields.no === ID && !fields.hasLength && fields.value !== 0) return fields;
+  }
   throw new Damaged('no-id');
 }

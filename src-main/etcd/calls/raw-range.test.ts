@@ -59,6 +59,7 @@ describe('the answer of a raw range', () => {
     ['the same key twice', answer(['a', 'a']), 'order'],
     ['keys out of order', answer(['b', 'a']), 'order'],
     ['headers without an end', Buffer.from('0a00'.repeat(101), 'hex'), 'too-many-fields'],
+    ['a header without an end', Buffer.from(`0aca01${'1805'.repeat(101)}`, 'hex'), 'too-many-fields'],
   ])('is refused with %s', (_, bytes, why) => {
     expect(() => [...keysIn(page(bytes).runs())]).toThrow(why);
   });

@@ -2,11 +2,11 @@ import type { DescMethodUnary } from '@bufbuild/protobuf';
 import type { BytesValue, BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { KeyRun } from '../../base/memory/key-run';
 import { Damaged, Fields } from '../fields';
-import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
+import type { ResponseHeader } from '../gen/header_pb';
 import type { RangeRequest, RangeRequestSchema } from '../gen/kv_pb';
 import { KV } from '../gen/kv_pb';
 import { MOST_OTHER_FIELDS } from '../limits';
-import { decoded, rawOutput } from '../links/answer';
+import { decodedHeader, rawOutput } from '../links/answer';
 import { checkHeader } from './kv-answers';
 
 /**
@@ -52,7 +52,7 @@ export function rawPage({ value: bytes }: BytesValue, first: Uint8Array): RawPag
       last = fields.start;
       end = fields.end;
     } else if (fields.no === HEADER)
-      revision = decoded(ResponseHeaderSchema, bytes.subarray(fields.start, fields.end)).revision;
+      revision = decodedHeader(bytes.subarray(fields.start, fields.end)).revision;
     else if (fields.no === MORE) more = fields.value !== 0;
     else if (fields.no === COUNT) count = fields.value;
   }
@@ -119,7 +119,7 @@ export function checkPage(bytes: Uint8Array, { limit }: Pick<RangeRequest, 'limi
     if (no !== HEADER && no !== KVS) continue;
     if (!hasLength) throw new Damaged('no-message');
     if (no === KVS) length++;
-    else header = decoded(ResponseHeaderSchema, bytes.subarray(start, end));
+    else header = decodedHeader(bytes.subarray(start, end));
   }
   if (header) checkHeader(header);
   if (more && length < limit) throw new Damaged('more');

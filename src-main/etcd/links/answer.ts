@@ -2,7 +2,8 @@ import type { DescMessage, Message, MessageShape } from '@bufbuild/protobuf';
 import { create, fromBinary, isMessage, ScalarType } from '@bufbuild/protobuf';
 import { BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { Damaged, Fields } from '../fields';
-import { MOST_FIELDS, MOST_TEXT_MIB } from '../limits';
+import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
+import { MOST_FIELDS, MOST_OTHER_FIELDS, MOST_TEXT_MIB } from '../limits';
 
 /** `request` is null for a client stream. */
 type Decode = (bytes: Uint8Array, request: Message | null) => Message;
@@ -98,6 +99,14 @@ export function answerOf<O extends DescMessage>(
 export function decoded<O extends DescMessage>(schema: O, bytes: Uint8Array): MessageShape<O> {
   count(schema, new Fields(bytes, 0, bytes.length), { fields: 0, text: 0 });
   return fromBinary(schema, bytes, { readUnknownFields: false });
+}
+
+/** As `decoded`, for the header of an answer that is read by hand. Few fields are taken, because an answer can repeat it. */
+export function decodedHeader(bytes: Uint8Array): ResponseHeader {
+  const fields = new Fields(bytes, 0, bytes.length);
+  for (let read = 0; fields.next(); read++)
+    if (read === MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+  return fromBinary(ResponseHeaderSchema, bytes, { readUnknownFields: false });
 }
 
 /** What was counted so far: fields, and bytes of text. */

@@ -99,7 +99,8 @@ function decodeEvent(at: Fields): Event {
   let kv: KeyValue | undefined;
   let prevKv: KeyValue | undefined;
   for (let count = 0; fields.next(); count++) {
-    if (count === MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+    const isRepeated = (fields.no === 2 && kv !== undefined) || (fields.no === 3 && prevKv !== undefined);
+    if (count === MOST_OTHER_FIELDS || isRepeated) throw new Damaged('too-many-fields');
     if (fields.no === 1) type = fields.flag ? Event_EventType.DELETE : Event_EventType.PUT;
     else if (fields.no === 2) kv = decodeKeyValue(fields);
     else if (fields.no === 3) prevKv = decodeKeyValue(fields);

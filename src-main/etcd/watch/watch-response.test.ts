@@ -1,6 +1,6 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Event_EventType, type Event } from '../gen/mvcc_pb';
 import { type WatchResponse, WatchResponseSchema } from '../gen/watch_pb';
 import { COUNT_LIMIT } from '../limits';
@@ -57,6 +57,8 @@ describe('a response of a watch, decoded by hand', () => {
   });
 
   it.each([
+    ['a header without an end', [...Buffer.from(`0aca01${'1805'.repeat(101)}`, 'hex')], 'too-many-fields'],
+    ['an event with two keys', [...Buffer.from(`5a0a${'12030a0161'.repeat(2)}`, 'hex')], 'too-many-fields'],
     ['an event that is a number', [0x58, 1], 'no-message'],
     ['a key that is a number', [0x5a, 4, 0x12, 2, 0x08, 1], 'no-message'],
     ['a revision that is text', [0x5a, 5, 0x12, 3, 0x1a, 1, 0x61], 'field-type'],
@@ -72,6 +74,17 @@ describe('a response of a watch, decoded by hand', () => {
     ['headers without an end', Array<number[]>(101).fill([0x0a, 0]).flat(), 'too-many-fields'],
   ])('is refused with %s', (_, bytes, why) => {
     expect(() => read(Uint8Array.from(bytes))).toThrow(why);
+  });
+
+  it('has only the start of a long reason decoded', () => {
+    const bytes = toBinary(
+      WatchResponseSchema,
+      create(WatchResponseSchema, { cancelReason: '€'.repeat(2 ** 20) }),
+    );
+    const decode = vi.spyOn(TextDecoder.prototype, 'decode');
+    onTestFinished(() => decode.mockRestore());
+    expect(read(bytes).cancelReason).toBe(`${'€'.repeat(500)}…`);
+    expect(decode.mock.lastCall?.[0]?.byteLength).toBeLessThan(4096);
   });
 
   it.each([

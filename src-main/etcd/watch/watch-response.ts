@@ -1,9 +1,8 @@
 import { shown } from '../../base/large-parts';
 import { Damaged, Fields } from '../fields';
-import { ResponseHeaderSchema } from '../gen/header_pb';
 import { Watch } from '../gen/watch_pb';
 import { MOST_OTHER_FIELDS } from '../limits';
-import { decoded, undecoded } from '../links/answer';
+import { decodedHeader, undecoded } from '../links/answer';
 import { EventRun, EVENTS } from './event-run';
 
 /**
@@ -30,6 +29,8 @@ export interface WatchAnswer {
 }
 
 const text = new TextDecoder();
+/** More than is shown of a reason. Decoding all of 200 MB would block the event loop for seconds. */
+const REASON_BYTES = 2048;
 
 /** Reads a response, field by field; the work may rest after each. Throws Damaged, and what the decoder of a header does. */
 export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
@@ -47,7 +48,7 @@ export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
     if (fields.no !== EVENTS && ++others > MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
     switch (fields.no) {
       case 1:
-        ({ revision, clusterId } = decoded(ResponseHeaderSchema, fields.view()));
+        ({ revision, clusterId } = decodedHeader(fields.view()));
         break;
       case 3:
         created = fields.flag;
@@ -59,7 +60,7 @@ export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
         compactRevision = fields.int64;
         break;
       case 6:
-        cancelReason = shown(text.decode(fields.view()));
+        cancelReason = shown(text.decode(fields.view().subarray(0, REASON_BYTES)));
         break;
       case 7:
         fragment = fields.flag;

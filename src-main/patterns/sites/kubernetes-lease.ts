@@ -1,5 +1,6 @@
 import type { Meaning } from '@shared/contract/patterns';
 import { Damaged, Fields } from '../../etcd/fields';
+import { MOST_OTHER_FIELDS } from '../../etcd/limits';
 
 const MAGIC = Buffer.from('k8s\0');
 /** The year 2255. Seconds. */
@@ -29,7 +30,7 @@ export function kubernetesLease(value: Uint8Array): Pick<Meaning, 'who' | 'term'
 
 function fieldAt(message: Uint8Array, ...[no, ...inner]: number[]): Fields | null {
   const fields = new Fields(message, 0, message.length);
-  while (fields.next())
+  for (let count = 0; count < MOST_OTHER_FIELDS && fields.next(); count++)
     if (fields.no === no) return inner.length === 0 ? fields : fieldAt(fields.view(), ...inner);
   return null;
 }

@@ -32,6 +32,16 @@ it('a Kubernetes Lease tells its holder and its term', () => {
   });
 });
 
+it('a value with more fields than a Lease has is not read to its end', () => {
+  const lease = storedLease('node-1');
+  const value = Buffer.concat([
+    lease.subarray(0, 4),
+    Buffer.from('7800'.repeat(101), 'hex'),
+    lease.subarray(4),
+  ]);
+  expect(meaningOf('election', 'k', value).term).toBeNull();
+});
+
 it('a damaged Lease has no term, or one that is a date', () => {
   const whole = storedLease('node-1');
   const damage = fc.array(fc.tuple(fc.nat(whole.length - 1), fc.nat(255)), { maxLength: 4 });
