@@ -70,6 +70,14 @@ describe('the answer of a raw range', () => {
     expect(() => page(answer([], true), 1)).toThrow('more');
   });
 
+  it.each([
+    ['were asked for', 2, 3],
+    ['a part of a stream has', 0, 500_001],
+  ])('is read no further than one key more than %s', (_, limit, keys) => {
+    const damagedAtItsEnd = Buffer.from(`${'12030a0161'.repeat(keys)}0b`, 'hex');
+    expect(() => page(damagedAtItsEnd, limit)).toThrow('too-many-fields');
+  });
+
   it(
     'is read or refused, whatever its bytes: a million random and mutated ones each end',
     { timeout: 120_000 },

@@ -25,6 +25,9 @@ const MORE = 3;
 const COUNT = 4;
 const KEY = 1;
 
+/** Keys in an answer without a limit, at most. That is a part of a stream, which etcd keeps at about 1.5 MiB. */
+const MOST_UNASKED = 500_000;
+
 type Explain = (error: Damaged) => Error;
 
 /** The answer of a `rawRange`. */
@@ -109,6 +112,7 @@ function keyField(fields: Fields): Fields {
  */
 export function checkPage(bytes: Uint8Array, { limit }: Pick<RangeRequest, 'limit'>): void {
   const fields = new Fields(bytes, 0, bytes.length);
+  const most = limit > 0n ? Number(limit) : MOST_UNASKED;
   let [length, others, more] = [0, 0, false];
   let header: ResponseHeader | undefined;
   while (fields.next()) {
@@ -118,10 +122,9 @@ export function checkPage(bytes: Uint8Array, { limit }: Pick<RangeRequest, 'limi
     if (no === COUNT && !Number.isSafeInteger(value)) throw new Damaged('count');
     if (no !== HEADER && no !== KVS) continue;
     if (!hasLength) throw new Damaged('no-message');
-    if (no === KVS) length++;
-    else header = decodedHeader(bytes.subarray(start, end));
+    if (no === HEADER) header = decodedHeader(bytes.subarray(start, end));
+    else if (++length > most) throw new Damaged('too-many-fields');
   }
   if (header) checkHeader(header);
   if (more && length < limit) throw new Damaged('more');
-  if (limit > 0n && length > limit) throw new Damaged('too-many-fields');
 }
