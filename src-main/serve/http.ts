@@ -30,16 +30,30 @@ export function requestListener(
   refusals: Refusals,
   log: Log,
 ): RequestListener {
+  const read = readingOnce();
   return (request, response) => {
     response.once('finish', () => {
       if (response.statusCode === 401 || response.statusCode === 421)
         refusals.add(String(response.statusCode));
     });
-    answer(request, response, site, access).catch((error: unknown) => {
+    answer(request, response, site, access, read).catch((error: unknown) => {
       log.error('a request failed', { url: request.url, reason: errorText(error) });
       if (!response.headersSent) send(response, 500, TEXT, `${texts.answers.fileNotRead}\n`);
       else response.destroy();
     });
+  };
+}
+
+type ReadFile = (file: string) => Promise<Buffer>;
+
+/** Answers share the bytes of a file, because one connection can ask for it hundreds of times without reading any. */
+function readingOnce(): ReadFile {
+  const bodies = new Map<string, Promise<Buffer>>();
+  return (file) => {
+    const body = bodies.get(file) ?? readFile(file);
+    bodies.set(file, body);
+    body.catch(() => bodies.delete(file));
+    return body;
   };
 }
 
@@ -48,6 +62,7 @@ async function answer(
   response: ServerResponse,
   site: ReadonlyMap<string, SiteFile>,
   access: Access,
+  read: ReadFile,
 ): Promise<void> {
   if (access.isAmbiguous(request)) {
     send(response, 307, TEXT, '', { location: `${access.origin}${request.url ?? '/'}` });
@@ -90,7 +105,7 @@ async function answer(
   }
   const found = site.get(path);
   if (found) {
-    const body = await readFile(found.file);
+    const body = await read(found.file);
     send(
       response,
       200,

@@ -1,5 +1,9 @@
+import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
-import { expect, it } from 'vitest';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import { until } from '../../test/support/until';
 import type { ServedRouter } from '../areas';
 import { silentLog } from '../base/log';
@@ -26,4 +30,25 @@ it('whoever opens connections without end keeps so many, and keeps no page out',
     for (const socket of sockets) socket.destroy();
     await server.dispose();
   }
+});
+
+it('whoever asks for a file again and again, and reads no answer, takes no memory for each', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-site-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const file = join(folder, 'large.js');
+  await writeFile(file, Buffer.alloc(2 ** 20));
+  const site = new Map([['/large.js', { file, type: 'text/javascript', hashed: true }]]);
+  const router = {} as unknown as ServedRouter;
+  const server = await startServer({ router, site, host: '127.0.0.1', port: 0, log: silentLog });
+  onTestFinished(() => server.dispose());
+  const { host, origin } = new URL(server.url);
+  const [cookie = ''] = (await fetch(server.url)).headers.get('set-cookie')?.split(';') ?? [];
+  const before = process.memoryUsage().arrayBuffers;
+  const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
+  onTestFinished(() => void socket.destroy());
+  socket.write(`GET /large.js HTTP/1.1\r\nHost: ${host}\r\nCookie: ${cookie}\r\n\r\n`.repeat(200));
+  await once(socket, 'readable');
+  // It is answered after those before it.
+  await (await fetch(`${origin}/large.js`, { headers: { cookie } })).arrayBuffer();
+  expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(50 * 2 ** 20);
 });
