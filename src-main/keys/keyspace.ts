@@ -13,7 +13,7 @@ import { list } from './listing';
 import { LiveKeys } from './index/live-keys';
 import { MOST_KEYS_MIB, MOST_TOLD_RANGES_KIB } from '../etcd/limits';
 import { kibOf, mergeRanges } from '../etcd/ranges';
-import { allKeys, type KeySource, type Missed } from './source/source';
+import { allKeys, type KeySource, type Missed, type OtherHistory } from './source/source';
 
 type Scope = KeysStatus['scope'];
 
@@ -115,7 +115,7 @@ export class Keyspace implements Disposable {
         const ranges = scope.kind === 'all' ? [allKeys] : scope.ranges;
         const revision = await this.#list(scope, ranges, signal, failures > 0);
         // Keys that can be listed and not watched have failed as well.
-        await this.#follow(ranges, revision, signal, () => (failures = 0));
+        if (revision !== null) await this.#follow(ranges, revision, signal, () => (failures = 0));
         this.#tell({ phase: { kind: 'loading', loaded: 0, total: null } });
         await pause(backoff.next(), signal);
       } catch (error) {
@@ -129,21 +129,39 @@ export class Keyspace implements Disposable {
   }
 
   /**
-   * Lists the ranges into the present keys; returns the revision of the listing. When tried `again`, the reason of the
-   * failure stays until the first page has arrived.
+   * Lists the ranges into the present keys; returns the revision of the listing, or null when the cluster has left that
+   * history meanwhile. When tried `again`, the reason of the failure stays until the first page has arrived.
    */
   async #list(
     scope: Scope,
     ranges: readonly KeyRange[],
     signal: AbortSignal,
     again: boolean,
-  ): Promise<bigint> {
+  ): Promise<bigint | null> {
     this.#tell({ scope, ...(!again && { phase: { kind: 'loading', loaded: 0, total: null } }) });
-    return list(this.keys, this.#source, ranges, {
-      signal,
-      progress: ({ loaded, total, revision }) =>
-        this.#tell({ phase: { kind: 'loading', loaded, total }, revision: String(revision) }),
-    });
+    const others: OtherHistory[] = [];
+    const listening = this.#source.onOtherHistory((other) => others.push(other));
+    try {
+      const listed = await list(this.keys, this.#source, ranges, {
+        signal,
+        progress: ({ loaded, total, revision }) =>
+          this.#tell({ phase: { kind: 'loading', loaded, total }, revision: String(revision) }),
+      });
+      // The listing's first answer may be the one that reveals a change from before it.
+      const other = others.at(-1);
+      if (!other || other.to === listed) return listed;
+      this.#missed(other);
+      return null;
+    } finally {
+      void listening.dispose();
+    }
+  }
+
+  #missed(missed: Missed): void {
+    const relisted = relistedAfter(missed);
+    this.#log.warn('events of the keys were missed', relisted);
+    this.#tell({ relisted });
+    this.#changes.tellUnknown(missed.kind === 'compacted' ? missed.revision : missed.to);
   }
 
   /**
@@ -176,11 +194,7 @@ export class Keyspace implements Disposable {
       },
     });
     try {
-      const missed = await untilAborted(following.missed, signal);
-      const relisted = relistedAfter(missed);
-      this.#log.warn('events of the keys were missed', relisted);
-      this.#tell({ relisted });
-      this.#changes.tellUnknown(missed.kind === 'compacted' ? missed.revision : missed.to);
+      this.#missed(await untilAborted(following.missed, signal));
     } finally {
       await following.dispose();
     }

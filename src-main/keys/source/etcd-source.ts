@@ -2,13 +2,14 @@ import type { KeyRange } from '@shared/contract/keys';
 import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import type { Log } from '../../base/log';
 import type { EtcdClient } from '../../etcd/links/client';
+import type { WentBack } from '../../etcd/links/lineage';
 import type { Event } from '../../etcd/gen/mvcc_pb';
 import { Event_EventType } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import { GrantsWatch } from './grants-watch';
 import { WatchSession } from '../../etcd/watch/watch';
 import { keyPages } from '../../etcd/calls/key-pages';
-import type { KeyEvent, KeyListener, KeySource, Missed } from './source';
+import type { KeyEvent, KeyListener, KeySource, Missed, OtherHistory } from './source';
 
 /** The keys of a cluster, read through any endpoint that answers. Does not own the client. */
 export function etcdSource(client: EtcdClient, log: Log): KeySource {
@@ -17,6 +18,7 @@ export function etcdSource(client: EtcdClient, log: Log): KeySource {
     pages: (range, revision, signal) => keyPages(client, range, revision, signal),
     watch: (range, from, listener) => watchKeys(client, range, from, listener, log),
     onReconnect: (listener) => client.onReconnect(listener),
+    onOtherHistory: (listener) => client.lineage.onWentBack((told) => listener(otherHistory(told))),
     clusterId: () => (client.lineage.clusterId === 0n ? undefined : hexId(client.lineage.clusterId)),
     onRegranted: (listener) => grants.follow(listener),
     certificateUser: () => client.certificateUser,
@@ -45,8 +47,7 @@ function watchKeys(
         events: (events) => listener.events(events.flatMap(keyEvent)),
         gap: ({ compactRevision }) => missed({ kind: 'compacted', revision: compactRevision }),
         uncertain: (revision) => missed({ kind: 'compacted', revision }),
-        wentBack: ({ kind, ...told }) =>
-          missed({ kind: kind === 'earlier' ? 'other-history' : kind, ...told }),
+        wentBack: (told) => missed(otherHistory(told)),
       },
       log,
     ),
@@ -60,6 +61,10 @@ function watchKeys(
     }),
   );
   return store;
+}
+
+function otherHistory({ kind, ...told }: WentBack): OtherHistory {
+  return { kind: kind === 'earlier' ? 'other-history' : kind, ...told };
 }
 
 function keyEvent({ type, kv }: Event): KeyEvent[] {

@@ -112,6 +112,10 @@ export class FakeSource implements KeySource {
     return this.#reconnects.add(listener);
   }
 
+  onOtherHistory() {
+    return toDisposable(() => undefined);
+  }
+
   onRegranted() {
     return toDisposable(() => undefined);
   }

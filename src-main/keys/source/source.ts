@@ -11,9 +11,14 @@ export interface KeyEvent {
 }
 
 /** Why events are missed: they were compacted before they arrived, or another history, or another cluster, answers now. */
-export type Missed =
-  | { readonly kind: 'compacted'; readonly revision: bigint }
-  | { readonly kind: 'other-history' | 'other-cluster'; readonly from: bigint; readonly to: bigint };
+export type Missed = { readonly kind: 'compacted'; readonly revision: bigint } | OtherHistory;
+
+/** The cluster was known to be at revision `from`, and what answers now is at `to`. */
+export interface OtherHistory {
+  readonly kind: 'other-history' | 'other-cluster';
+  readonly from: bigint;
+  readonly to: bigint;
+}
 
 /** Receives the events of a watch of a range, in order. */
 export interface KeyListener {
@@ -42,6 +47,8 @@ export interface KeySource {
    * more.
    */
   onReconnect(listener: () => void): Disposable;
+  /** Calls `listener` when another history or another cluster answers. A watch tells its own listener. */
+  onOtherHistory(listener: (other: OtherHistory) => void): Disposable;
   /** The ID of the cluster that answers, in hex; undefined while it is not known. */
   clusterId(): string | undefined;
   /** Calls `listener` a few seconds after the user's roles let them read other keys than before. */
