@@ -62,7 +62,10 @@ function puts(first: number, last: number) {
 }
 
 function lines(watch: LoggedWatch): string[] {
+  // With the clock stopped, a view filters all entries in its first slice.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
   const view = new EventView(watch.log, { search: new Uint8Array(0), within: 'any', changes: [] });
+  clock.mockRestore();
   return view.rows(0, 100).map((row) => (row.kind === 'event' ? `event ${row.revision}` : row.marker.kind));
 }
 

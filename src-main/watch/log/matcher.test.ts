@@ -1,7 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-rules';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { EventSchema } from '../../etcd/gen/mvcc_pb';
 import { EventLog } from './event-log';
 import { EventView } from './event-view';
@@ -60,6 +60,9 @@ it('a pattern agrees with its regular expression, and ends where that would not'
 });
 
 it('a transaction is one row, even when it comes in parts and the log drops its start', async () => {
+  // With the clock stopped, the view takes each change in one slice.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
   const log = new EventLog({ events: 3, bytes: 1e9 });
   const view = new EventView(log, {
     search: new Uint8Array(0),
