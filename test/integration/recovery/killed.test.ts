@@ -140,7 +140,12 @@ it.each([
   { timeout: 2 * WHOLE_WITHIN_MS },
   async (task, isLike, left) => {
     const { clusters, id } = await killedWhile(task, isLike);
-    await whole(clusters, id, left, () => localTasks[task](clusters, id));
+    // Once it has worked, another "replace" would take out the node that is joining.
+    let isRepeated = false;
+    await whole(clusters, id, left, async () => {
+      if (!isRepeated) await localTasks[task](clusters, id);
+      isRepeated = true;
+    });
     await closed(clusters, id);
   },
 );
