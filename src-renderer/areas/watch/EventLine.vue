@@ -92,8 +92,9 @@ function replaces(index: number): boolean {
             t('watch.group.more', { n: formatNumber(event.group.count - 1) })
           }}</span>
         </span>
-        <span v-else-if="column === 'key'" class="cell font-mono text-xs"
-          ><KeyText :text="shortText(event.key)" one-line
+        <!-- Cut at its start, because keys that share a prefix differ at their end. -->
+        <span v-else-if="column === 'key'" class="cell text-left font-mono text-xs" dir="rtl"
+          ><KeyText dir="ltr" :text="shortText(event.key)" one-line
         /></span>
         <span v-else-if="column === 'value'" class="cell font-mono text-xs text-ink-muted"
           ><component
