@@ -148,6 +148,13 @@ export const playground = v.object({
   clients: v.array(playClient),
   resource,
   /** The newest first. `at` is in milliseconds since 1970. */
-  journal: v.array(v.object({ at: v.number(), what: v.union([clientEvent, testimony]) })),
+  journal: v.array(
+    v.object({
+      at: v.number(),
+      what: v.union([clientEvent, testimony]),
+      /** The turns at a lock that are left out before this one. */
+      skipped: v.optional(v.number()),
+    }),
+  ),
 });
 export type PlaygroundState = v.InferOutput<typeof playground>;

@@ -23,11 +23,11 @@ import type { Timeline } from '../../timeline/timeline';
 import type { ClientOrder, FromClient } from '../client/protocol';
 import type { Sites } from '../sites/sites';
 import { ClientProcess } from './client-process';
+import { isHandover, withLine } from './journal';
 import type { Plot } from './plot';
 import { Resource } from './resource';
 import { witness } from './witness';
 
-const JOURNAL_LINES = 60;
 /** Long enough for a process to start, or for a dead holder's lease to run out. Milliseconds. */
 const [PATIENCE_MS, LOOK_MS] = [15_000, 20];
 
@@ -194,16 +194,15 @@ export class Playground {
     this.#told.set(topic, token);
   }
 
-  /** Reports only the first of several lock handovers in a row, and keeps applied revisions out of the timeline. */
+  /** The timeline gets only the first of several lock handovers in a row, and no applied revisions. */
   #report(event: ClientEvent): void {
-    const last = this.#journal[0]?.what;
-    if (event.kind === 'locks' && last && 'kind' in last && last.kind === 'locks') return;
-    this.#note(event, event.kind === 'applies' ? null : { kind: 'client', event });
+    const isRoutine = event.kind === 'applies' || (isHandover(event) && isHandover(this.#journal[0]?.what));
+    this.#note(event, isRoutine ? null : { kind: 'client', event });
   }
 
   #note(line: ClientEvent | Testimony, what: Happening | null): void {
     const at = Date.now();
-    this.#journal = [{ at, what: line }, ...this.#journal.slice(0, JOURNAL_LINES - 1)];
+    this.#journal = withLine(this.#journal, { at, what: line });
     if (what) this.#needs.timeline.add({ at: at * 1000, node: CLUSTER, what, line: null });
     this.#needs.changed();
   }

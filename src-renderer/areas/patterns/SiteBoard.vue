@@ -3,6 +3,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Site, SiteState } from '@shared/contract/patterns';
 import type { ClientEvent, PlaygroundState } from '@shared/contract/playground';
 import { computed, ref, watch } from 'vue';
+import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiBadge from '../../ui/UiBadge.vue';
 import UiTabs from '../../ui/UiTabs.vue';
@@ -51,9 +52,9 @@ const tones: Partial<Record<ClientEvent['kind'], string>> = {
   expires: 'text-warn',
 };
 const journal = computed(() =>
-  (playground?.journal ?? []).map(({ at, what }) => ({
+  (playground?.journal ?? []).map(({ at, what, skipped }) => ({
     at,
-    text: playgroundText(what),
+    text: inTurn([playgroundText(what), ...(skipped ? [t('playground.skipped', {}, skipped)] : [])]),
     tone: 'kind' in what ? tones[what.kind] : 'font-medium',
   })),
 );

@@ -22,7 +22,7 @@ export default {
   find: {
     again: 'Search the cluster again',
     busy: 'Searching the cluster…',
-    done: 'None found in this cluster | {n} found in this cluster | {n} found in this cluster',
+    done: 'No other patterns found | {n} found in this cluster | {n} found in this cluster',
     partly: '{n} found; not all keys were checked',
     failed: 'The search failed',
   },
@@ -63,7 +63,7 @@ export default {
     who: 'Who',
     token: 'Token',
     left: 'Lease left',
-    since: 'Since',
+    since: 'Joined',
     key: 'Key',
   },
   columnHint: {

@@ -94,13 +94,15 @@ export default {
   resource: {
     title: 'Shared counter',
     hint: 'It stands for a database outside etcd. The holder reads it, works, and writes it back plus one.',
-    right: 'It reads {counter} after {accepted} writes: none is lost.',
-    wrong: 'It reads {counter} after {accepted} writes: {lost} lost.',
+    right:
+      'It reads {counter} after {n} write: none is lost. | It reads {counter} after {n} writes: none is lost.',
+    wrong: 'It reads {counter} after {n} writes: {lost} lost.',
     refused: '{n} late write refused. | {n} late writes refused.',
     stale: '{n} late write accepted. | {n} late writes accepted.',
     checks: 'Check fencing tokens',
   },
   journal: 'What happened',
+  skipped: 'The turn before it is not listed. | The {n} turns before it are not listed.',
   event: {
     start: '{client} was started again.',
     resume: '{client} was resumed.',
@@ -162,7 +164,7 @@ export default {
     },
     campaign: {
       title: 'How it works',
-      text: 'Each candidate creates a key with a lease: a 5-second timer that it resets every second. The oldest key leads, and only that candidate raises the counter below, which stands for a database outside etcd. When it resigns, the next one takes over at once.',
+      text: 'Each candidate creates a key with a lease: a 5-second timer that it resets every second. etcd numbers the keys, and that number is a candidate’s token. The oldest key leads, and only that candidate raises the counter below, which stands for a database outside etcd. When it resigns, the next one takes over at once.',
       button: 'Let the leader resign',
     },
     deadLeader: {
@@ -172,12 +174,12 @@ export default {
     },
     twoLeaders: {
       title: 'Two leaders',
-      text: 'A leader that cannot reach etcd does not hear that its lease ran out, so two candidates think they lead. etcd numbers keys as they are created, so each new leader has a higher number: its fencing token. The counter refuses older ones. Turn that check off to see the damage.',
+      text: 'A leader that cannot reach etcd does not hear that its lease ran out, so two candidates think they lead. But each new leader has a higher token, and the counter refuses older ones: that is called fencing. Turn that check off to see the damage.',
       button: 'Cut off the leading candidate',
     },
     turns: {
       title: 'How it works',
-      text: 'Each worker creates a key with a lease: a 5-second timer that it resets every second. The oldest key holds the lock. That worker reads a counter outside etcd, works for 2 seconds, writes it back plus one, and deletes its key.',
+      text: 'Each worker creates a key with a lease: a 5-second timer that it resets every second. etcd numbers the keys, and that number is a worker’s token. The oldest key holds the lock. That worker reads a counter outside etcd, works for 2 seconds, writes it back plus one, and deletes its key.',
     },
     deadHolder: {
       title: 'A crash',
@@ -186,7 +188,7 @@ export default {
     },
     fenced: {
       title: 'A pause',
-      text: 'Pause the holder, wait until another worker has the lock, then resume it. It wakes up and writes as if nothing had happened. But each holder has a higher number than the last, its fencing token, and the counter refuses older ones.',
+      text: 'Pause the holder, wait until another worker has the lock, then resume it. It wakes up and writes as if nothing had happened. But each holder has a higher token than the last, and the counter refuses older ones: that is called fencing.',
       button: 'Pause the holder',
     },
     unfenced: {

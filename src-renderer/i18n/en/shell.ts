@@ -148,7 +148,7 @@ export default {
   /** One line that says what to try next. */
   tour: {
     label: 'What to try next',
-    kill: 'Try next: kill the leader, and watch the others elect a new one.',
+    kill: 'Try next: kill etcd’s leader, and watch the others elect a new one.',
     start: 'Try next: start what is down again, and see it catch up with the others.',
     heal: 'Try next: heal the links, and see the nodes agree again.',
     put: 'Try next: put three sample keys, and see them on every member.',

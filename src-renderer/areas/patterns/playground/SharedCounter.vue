@@ -22,7 +22,13 @@ const lost = computed(() => resource.accepted - resource.counter);
       <Database class="size-4 text-ink-muted" aria-hidden="true" />{{ t('playground.resource.title') }}
     </h3>
     <p :class="lost > 0 ? 'font-medium text-danger' : ''">
-      {{ t(lost > 0 ? 'playground.resource.wrong' : 'playground.resource.right', { ...resource, lost }) }}
+      {{
+        t(
+          lost > 0 ? 'playground.resource.wrong' : 'playground.resource.right',
+          { ...resource, lost },
+          resource.accepted,
+        )
+      }}
     </p>
     <p v-if="resource.refused > 0" class="text-ok">
       {{ t('playground.resource.refused', {}, resource.refused) }}
