@@ -352,9 +352,9 @@ export class Membership {
     }
   }
 
-  /** What a node was when it answered last. */
+  /** What a node is to become, since each joins as a learner; else what it was when it answered last. */
   roleOf(node: LocalNode): 'voter' | 'learner' {
-    return this.#row(node)?.status?.isLearner === true ? 'learner' : 'voter';
+    return node.record.joins ?? (this.#row(node)?.status?.isLearner === true ? 'learner' : 'voter');
   }
 
   #row(node: LocalNode): MemberRow | undefined {

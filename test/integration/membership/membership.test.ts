@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { findPorts, firstPort } from '../../../src-main/local/process/ports';
-import { etcdFolders } from '../../support/etcd/etcd';
+import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
@@ -80,6 +80,16 @@ describe.each(etcdFolders())('the members of a local cluster with etcd $version'
     clusters.promoteNode(id, 'n4');
     await votes('n4');
   });
+
+  if (isLast(etcd))
+    it('give a vote to one that is replaced while it waits for its vote', async () => {
+      await clusters.addNode(id, false);
+      await nodeState(clusters, id, 'n4', 'up');
+      await clusters.killNode(id, 'n4');
+      clusters.promoteNode(id, 'n4');
+      await clusters.replaceNode(id, 'n4');
+      await votes('n4');
+    });
 
   it('replace one that was killed, and refuse to lose another', async () => {
     await put('kept');
