@@ -44,7 +44,11 @@ it('a folder that may be read only in part is duplicated in those ranges, when t
         startedAt: '2026-11-27T12:00:00.000Z',
         progress: null,
         step: null,
-        status: { state: 'failed', trouble: { kind: 'failure', failure } },
+        status: {
+          state: 'failed',
+          endedAt: '2026-11-27T12:00:01.000Z',
+          trouble: { kind: 'failure', failure },
+        },
       },
     ],
   };
