@@ -64,7 +64,10 @@ describe('the etcd of a cluster', () => {
     await clusters.setEtcd(id, newer);
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
-    await until('the data is its own', () => clusterOf(clusters, id).dataVersion === newerBy(1));
+    await until(
+      () => `the data is its own: ${JSON.stringify(clusterOf(clusters, id))}`,
+      () => clusterOf(clusters, id).dataVersion === newerBy(1),
+    );
     await fixture.close();
     clusters = await fixture.open();
     await expect(clusters.setEtcd(id, fixture.binary)).rejects.toMatchObject({
