@@ -132,7 +132,14 @@ export function openBrowser(): Promise<Browser> {
   const sandbox = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   return chromium.launch({
     executablePath,
-    args: [...sandbox, '--disable-gpu', '--disable-background-networking', '--disable-component-update'],
+    args: [
+      ...sandbox,
+      '--disable-gpu',
+      // Without it, the first sound makes PulseAudio leave a folder among the temporary files.
+      '--disable-audio-output',
+      '--disable-background-networking',
+      '--disable-component-update',
+    ],
   });
 }
 
