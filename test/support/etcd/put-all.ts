@@ -2,6 +2,10 @@ import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 
+/** Calls under way at a time, and how long each may take on a busy machine, in milliseconds. */
+const AT_ONCE = 100;
+const LIMIT = { deadlineMs: 60_000 };
+
 /** Puts keys over gRPC, many at once; a `Uint8Array` may have any bytes. */
 export async function putAll(
   endpoint: string,
@@ -9,9 +13,9 @@ export async function putAll(
 ): Promise<void> {
   const client = new EtcdClient({ endpoints: [endpoint], log: silentLog });
   try {
-    await Promise.all(
-      [...pairs].map(([key, value]) => put(client, { key: bytes(key), value: bytes(value) })),
-    );
+    const all = [...pairs].map(([key, value]) => ({ key: bytes(key), value: bytes(value) }));
+    for (let from = 0; from < all.length; from += AT_ONCE)
+      await Promise.all(all.slice(from, from + AT_ONCE).map((pair) => put(client, pair, LIMIT)));
   } finally {
     client.dispose();
   }
