@@ -147,7 +147,7 @@ export class Keyspace implements Disposable {
         progress: ({ loaded, total, revision }) =>
           this.#tell({ phase: { kind: 'loading', loaded, total }, revision: String(revision) }),
       });
-      // The listing's first answer may be the one that reveals a change from before it.
+      // A change that the listing's own first answer reveals happened before it, so the keys are right.
       const other = others.at(-1);
       if (!other || other.to === listed) return listed;
       this.#missed(other);

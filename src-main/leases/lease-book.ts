@@ -20,7 +20,7 @@ const LAG_MS = 500;
 /** Above so many leases, changes out of sight are told together, after so many milliseconds. */
 const GATHERED = { above: 1000, ms: 1000 } as const;
 const KEPT_RAN_OUT = 3;
-/** A lease is said to have run out only when etcd told of it so lately. Milliseconds. */
+/** A lease is reported as expired only if etcd answered about it within this time. Milliseconds. */
 const WITNESSED_MS = 5000;
 
 export interface LeaseBookOptions {

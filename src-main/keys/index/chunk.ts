@@ -2,7 +2,7 @@ import { type KeyRun, RUN_KEYS } from '../../base/memory/key-run';
 
 /** Maximum keys of a chunk, which one insert may move. Twice what a listing puts in, so that chunks rarely split or join. */
 export const CHUNK_KEYS = 2 * RUN_KEYS;
-/** What is kept for each key of a chunk has room for so many further keys. */
+/** The per-key arrays of a chunk have room for this many more keys. */
 export const SPARE_KEYS = 16;
 /** A chunk with more bytes takes no further key; a single longer key still gets a chunk of its own. */
 export const CHUNK_BYTES = 64 * 1024;

@@ -352,7 +352,7 @@ export class Membership {
     }
   }
 
-  /** What a node is to become, since each joins as a learner; else what it was when it answered last. */
+  /** The role in its last answer. A joining node is a learner for now, so its intended role counts. */
   roleOf(node: LocalNode): 'voter' | 'learner' {
     return node.record.joins ?? (this.#row(node)?.status?.isLearner === true ? 'learner' : 'voter');
   }

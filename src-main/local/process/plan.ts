@@ -51,7 +51,7 @@ export interface NodeStart {
   readonly joins: string | null;
   /** Whether it forgets all other members, and goes on as the only one. */
   readonly alone: boolean;
-  /** Whether it takes a Raft snapshot at once, and so all through this run: etcd has no call for a single one. */
+  /** Whether it takes Raft snapshots throughout this run. One would do, but etcd has no call for that. */
   readonly snapshots: boolean;
 }
 

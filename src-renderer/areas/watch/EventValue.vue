@@ -34,7 +34,7 @@ function decoded(bytes: () => Uint8Array | null | undefined) {
     const stored = bytes();
     return stored ? { key: event.key, value: stored } : null;
   });
-  /** What the user has asked for holds for that value alone. */
+  /** "Show anyway" applies only to the value that it was clicked for. */
   const asked = shallowRef<{ readonly of: unknown; readonly route: Route } | null>(null);
   const route = () => (asked.value?.of === pair.value ? asked.value.route : AUTOMATIC);
   const { now } = useDecoded(connection, () => pair.value, route);
