@@ -36,9 +36,12 @@ export const steps = [
   check('lint', ['eslint/bin/eslint.js', '.', '--max-warnings', '0']),
   check(
     'types',
-    ['typescript/bin/tsc', '-p', 'tsconfig.shared.json'],
-    ['typescript/bin/tsc', '-p', 'tsconfig.main.json'],
-    ['typescript/bin/tsc', '-p', 'tsconfig.test.json'],
+    // TypeScript 7 is five times as fast. ESLint and vue-tsc still need the API of TypeScript 6.
+    ...['shared', 'main', 'test'].map((name) => [
+      '@typescript/native/bin/tsc',
+      '-p',
+      `tsconfig.${name}.json`,
+    ]),
     ['vue-tsc/bin/vue-tsc.js', '-p', 'tsconfig.renderer.json'],
   ),
   check('format', ['prettier/bin/prettier.cjs', '--check', '--log-level', 'warn', '.']),
