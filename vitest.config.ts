@@ -46,6 +46,8 @@ export default defineConfig({
           name: 'renderer',
           include: ['src-renderer/**/*.test.ts'],
           environment: 'happy-dom',
+          isolate: false,
+          setupFiles: ['src-renderer/fresh-page.fixture.ts'],
           ...DEADLINES,
         },
       },
