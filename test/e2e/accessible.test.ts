@@ -19,11 +19,29 @@ import { openArea } from '../support/views/area';
 /** The criteria of WCAG 2.2, levels A and AA. */
 const criteria = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22a', 'wcag22aa'];
 
+const everything: axe.RunOptions = {
+  runOnly: { type: 'tag', values: criteria },
+  // Axe leaves this one out unless it is asked for.
+  rules: { 'target-size': { enabled: true } },
+};
+const colours: axe.RunOptions = {
+  runOnly: { type: 'rule', values: ['color-contrast', 'link-in-text-block'] },
+};
+
+/** A theme changes only colours, and both hosts show the same page. So each host checks everything in one theme. */
+const checks = {
+  serve: [
+    { theme: 'light', rules: everything },
+    { theme: 'dark', rules: colours },
+  ],
+  desktop: [{ theme: 'dark', rules: everything }],
+} as const;
+
 /** What breaks a rule in the page as it is now: the rule, the element, and why. */
-async function violations(page: Page): Promise<readonly string[]> {
+async function violations(page: Page, rules: axe.RunOptions): Promise<readonly string[]> {
   // By the debugger, which the page's content security policy does not hold back.
-  await page.evaluate(axe.source);
-  return page.evaluate(async (tags) => {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
+  return page.evaluate(async (options) => {
     const { axe: here } = window as unknown as { axe: typeof axe };
     here.configure({
       rules: [
@@ -35,23 +53,18 @@ async function violations(page: Page): Promise<readonly string[]> {
         },
       ],
     });
-    const { violations: found } = await here.run(document, {
-      runOnly: { type: 'tag', values: tags },
-      // Axe leaves this one out unless it is asked for.
-      rules: { 'target-size': { enabled: true } },
-      resultTypes: ['violations'],
-    });
+    const { violations: found } = await here.run(document, { ...options, resultTypes: ['violations'] });
     return found.flatMap(({ id, nodes }) =>
       nodes.map(({ target, failureSummary }) => `${id}: ${target.join(' ')}\n${failureSummary ?? ''}`),
     );
-  }, criteria);
+  }, rules);
 }
 
 /** An element that is replaced while axe looks at it has no colours, so only what is found twice is wrong. */
-async function lastingViolations(page: Page): Promise<readonly string[]> {
-  const first = await violations(page);
+async function lastingViolations(page: Page, rules: axe.RunOptions): Promise<readonly string[]> {
+  const first = await violations(page, rules);
   if (first.length === 0) return [];
-  const again = await violations(page);
+  const again = await violations(page, rules);
   return again.filter((each) => first.includes(each));
 }
 
@@ -93,12 +106,12 @@ describe('a user of assistive technology', () => {
     ...valueScreens,
     ...drillScreens,
     ...largeClusterScreens,
-  ])('can use the screen "$name", in light and dark', async ({ show }) => {
+  ])('can use the screen "$name"', async ({ show }) => {
     const { page } = app;
     await show({ page, etcdctl });
-    for (const theme of ['light', 'dark'] as const) {
+    for (const { theme, rules } of checks[app.host]) {
       await showTheme(page, theme);
-      expect(await lastingViolations(page), theme).toEqual([]);
+      expect(await lastingViolations(page, rules), theme).toEqual([]);
     }
   });
 

@@ -16,6 +16,20 @@ export const ACTION_LIMIT_MS = 30_000;
 /** A host ends its clusters within 5 s; one that still runs after this time hangs. */
 const END_LIMIT_MS = 30_000;
 
+const DISABLED_FEATURES = [
+  // Each window would load these pages of the address bar, which costs more than loading the app.
+  ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup'],
+  // This list replaces Playwright's. These get in its way,
+  ...[
+    'AvoidUnnecessaryBeforeUnloadCheckSync',
+    'DestroyProfileOnBrowserClose',
+    'HttpsUpgrades',
+    'PaintHolding',
+  ],
+  // and these use the network.
+  ...['AimEnabled', 'MediaRouter', 'NetworkTimeServiceQuerying', 'OptimizationHints', 'PreconnectToSearch'],
+];
+
 /** The headless host, without a window. */
 export interface Server {
   readonly child: ChildProcess;
@@ -139,6 +153,7 @@ export function openBrowser(): Promise<Browser> {
       '--disable-audio-output',
       '--disable-background-networking',
       '--disable-component-update',
+      `--disable-features=${DISABLED_FEATURES.join(',')}`,
     ],
   });
 }
