@@ -1,3 +1,4 @@
+import { CLUSTER } from '@shared/contract/moments';
 import type { Story } from '@shared/contract/stories';
 import { expect, it } from 'vitest';
 import { cutOff, healed, killed, momentsOf, type Scene, stands, wins } from './moments.fixture';
@@ -145,4 +146,19 @@ it.each<[what: string, scene: Scene, outlines: readonly string[]]>([
   ],
 ])('%s', (_what, scene, outlines) => {
   expect(storiesOf(scene).map(outline)).toEqual(outlines);
+});
+
+it('an election has one testimony of each pattern, however many a recording tells', () => {
+  const config = { pattern: 'config', watching: 1, of: 1 } as const;
+  const discovery = { pattern: 'discovery', answered: 1, failed: 0 } as const;
+  const told: Scene = [config, config, discovery, config].map((testimony) => [
+    5000,
+    CLUSTER,
+    { kind: 'testimony', testimony, term: '3' },
+  ]);
+  const [story] = storiesOf([[1000, 'a', killed], ...wins(2000, 'b', 'c', 3), ...told]);
+  expect(story?.parts.flatMap(({ fact }) => (fact.kind === 'testimony' ? fact.testimony : []))).toEqual([
+    config,
+    discovery,
+  ]);
 });

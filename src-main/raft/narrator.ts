@@ -70,14 +70,15 @@ export class Narrator {
     this.#apart(news);
   }
 
-  /** A playground tells what it saw a few seconds after the election, when that story has ended. */
+  /** A playground tells what it saw a few seconds after the election, when that story has ended. Each pattern tells once. */
   #testify(
     { at, node, index }: Evidence,
     { testimony, term }: Extract<Moment['what'], { kind: 'testimony' }>,
   ): void {
-    const latest = this.stories.findLast(({ kind }) => kind !== 'cut-off');
-    if (latest && this.#reign?.term === term && !this.#vacancy)
-      latest.parts.push({ at, node, evidence: index, fact: { kind: 'testimony', testimony } });
+    if (this.#reign?.term !== term || this.#vacancy) return;
+    const { parts } = this.#reign.account.story;
+    if (!parts.some(({ fact }) => fact.kind === 'testimony' && fact.testimony.pattern === testimony.pattern))
+      parts.push({ at, node, evidence: index, fact: { kind: 'testimony', testimony } });
   }
 
   /** Whether the winner of a term has not told of it itself, perhaps because its log is missing. */
