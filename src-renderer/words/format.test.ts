@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
+  compareTexts,
   formatBytes,
   formatClock,
   formatClockMs,
@@ -72,4 +73,10 @@ describe('figures', () => {
     expect(formatClockMs('2026-11-23T10:00:00.123456Z')).toMatch(/^\d\d:\d\d:00\.123$/);
     expect(formatClockMs(null)).toBe('');
   });
+});
+
+it('long texts are sorted by the language only at their start, and by their codes after it', () => {
+  const start = 'x'.repeat(300);
+  expect(['a10', 'B', 'a9'].sort(compareTexts)).toEqual(['a9', 'a10', 'B']);
+  expect([`${start}9`, `${start}10`].sort(compareTexts)).toEqual([`${start}10`, `${start}9`]);
 });

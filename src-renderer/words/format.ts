@@ -100,5 +100,22 @@ export function formatClockMs(at: string | null): string {
   return `${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}.${ms}`;
 }
 
+const collator = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' });
+/** Characters that are compared by the language. Its time grows with the square of a letter's accents: 40,000 take 3 s. */
+const COLLATED = 300;
+
 /** Compares two texts for sorting: figures in them by their value, capitals and small letters alike. */
-export const compareTexts = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' }).compare;
+export function compareTexts(one: string, other: string): number {
+  const order = collator.compare(one.slice(0, COLLATED), other.slice(0, COLLATED));
+  if (order !== 0) return order;
+  const [rest, otherRest] = [one.slice(COLLATED), other.slice(COLLATED)];
+  return Number(rest > otherRest) - Number(rest < otherRest);
+}
+
+/**
+ * A text, or its start with an ellipsis. For texts of others, which a browser lays out whole even where it shows only a part:
+ * 4,000 letters of both directions take 0.1 s, and 20,000 more than a second.
+ */
+export function shortened(text: string, longest = 200): string {
+  return text.length > longest ? `${text.slice(0, longest)}…` : text;
+}
