@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CANARY, canaryOf, isSetting, propertiesOf, SCHEMA } from '@shared/patterns/config';
-import { escapedOf } from '@shared/patterns/text';
+import { escapedOf, plainOf } from '@shared/patterns/text';
 import { computed, ref } from 'vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
@@ -10,8 +10,8 @@ import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { compareTexts } from '../../../words/format';
-import { briefly, type ConfigEditor } from './editor';
+import { compareTexts, shortened } from '../../../words/format';
+import { briefly, type ConfigEditor, LONGEST_VALUE } from './editor';
 import SettingRow from './SettingRow.vue';
 
 /** The keys of a configuration as a form. `apps` are those of its playground, which can try a change first. */
@@ -19,6 +19,8 @@ const { editor, apps } = defineProps<{ editor: ConfigEditor; apps: readonly stri
 
 /** Settings that are shown at once, and how many deserve a filter. */
 const [MOST, FEW] = [100, 10];
+/** One choice of a select takes as long to draw as so many characters that are not ASCII: about a millisecond. */
+const CHOICE = 40;
 
 const schema = computed(() => editor.shown(SCHEMA) ?? '');
 const properties = computed(
@@ -32,11 +34,26 @@ const filter = ref('');
 const matching = computed(() =>
   names.value.filter((name) => name.toLowerCase().includes(filter.value.toLowerCase())),
 );
-/** Nothing is saved unseen: edits show whatever the filter says. */
-const shown = computed(() => {
-  const first = new Set(matching.value.slice(0, MOST));
-  return names.value.filter((name) => first.has(name) || editor.draftOf(name));
+/** How slow a setting is to draw, in characters: see `shortened`. ASCII is quick, and a value that is too long is not drawn. */
+function weightOf(name: string): number {
+  const text = plainOf(editor.saved(name) ?? '') ?? '';
+  const characters = text.length <= LONGEST_VALUE && /\P{ASCII}/u.test(text) ? text.length : 0;
+  return Math.max(characters, CHOICE * (properties.value.get(name)?.enum?.length ?? 0));
+}
+/** Together they are no slower to draw than the slowest setting can be. */
+const first = computed(() => {
+  const taken = new Set<string>();
+  let left = LONGEST_VALUE;
+  for (const name of matching.value.slice(0, MOST)) {
+    const weight = weightOf(name);
+    if (weight > left) continue;
+    left -= weight;
+    taken.add(name);
+  }
+  return taken;
 });
+/** Nothing is saved unseen: edits show whatever the filter says. */
+const shown = computed(() => names.value.filter((name) => first.value.has(name) || editor.draftOf(name)));
 const otherProblems = computed(() =>
   editor.refusal?.kind === 'invalid'
     ? editor.refusal.problems.filter(({ name }) => !shown.value.includes(name))
@@ -72,8 +89,10 @@ const stages = computed(() =>
         v-if="canary"
         class="mx-3 my-1"
         tone="info"
-        :title="t('patterns.config.canary', { apps: formatList(canary.apps) })"
-        :text="canary.edits.map(({ name, value }) => `${name}: ${briefly(value)}`).join(', ')"
+        :title="t('patterns.config.canary', { apps: shortened(formatList(canary.apps)) })"
+        :text="
+          shortened(canary.edits.map(({ name, value }) => `${name}: ${briefly(value)}`).join(', '), 4000)
+        "
       >
         <template #actions>
           <UiButton
@@ -105,8 +124,8 @@ const stages = computed(() =>
           />
         </ul>
       </form>
-      <p v-if="matching.length > MOST" class="px-3 text-sm text-ink-muted">
-        {{ t('patterns.config.hidden', { n: matching.length - MOST }) }}
+      <p v-if="matching.length > first.size" class="px-3 text-sm text-ink-muted">
+        {{ t('patterns.config.hidden', { n: matching.length - first.size }) }}
       </p>
       <form class="flex max-w-72 gap-2 px-3 py-1" @submit.prevent="add">
         <UiTextInput
@@ -125,7 +144,9 @@ const stages = computed(() =>
       <UiFailure v-if="editor.error" :error="editor.error" />
       <div v-else-if="editor.refusal" class="text-sm text-danger" role="alert">
         {{ t(`patterns.config.${editor.refusal.kind}`) }}
-        <p v-for="({ name, detail }, index) in otherProblems" :key="index">{{ name }} {{ detail }}</p>
+        <p v-for="({ name, detail }, index) in otherProblems" :key="index">
+          {{ shortened(name) }} {{ detail }}
+        </p>
       </div>
       <div v-if="editor.drafts.length > 0" class="flex flex-wrap gap-2">
         <UiButton

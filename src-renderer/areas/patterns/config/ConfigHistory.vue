@@ -5,6 +5,7 @@ import { CANARY, SCHEMA } from '@shared/patterns/config';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
+import { shortened } from '../../../words/format';
 import { clockOf } from '../site/words';
 import { briefly, type ConfigEditor } from './editor';
 
@@ -56,7 +57,7 @@ const changes = computed(() =>
         }}</template>
         <template v-else-if="name === SCHEMA">{{ t('patterns.history.schema') }}</template>
         <template v-else
-          >{{ name }}: {{ briefly(before, 16) }} →
+          >{{ shortened(name, 60) }}: {{ briefly(before, 16) }} →
           <span class="text-ink">{{ briefly(after) }}</span></template
         >
       </p>

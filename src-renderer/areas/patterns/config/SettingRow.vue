@@ -11,7 +11,8 @@ import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
-import { briefly, type ConfigEditor } from './editor';
+import { shortened } from '../../../words/format';
+import { briefly, type ConfigEditor, LONGEST_VALUE } from './editor';
 
 /** One setting, with the control that suits its type. A type that was only guessed warns and forbids nothing. */
 const { editor, name, property } = defineProps<{
@@ -20,11 +21,8 @@ const { editor, name, property } = defineProps<{
   property?: Property | undefined;
 }>();
 
-/** A longer value needs a real editor. Characters. */
-const LONGEST = 20_000;
-
 const id = useId();
-const label = computed(() => name || editor.prefix);
+const label = computed(() => shortened(name || editor.prefix));
 const draft = computed(() => editor.draftOf(name));
 const plain = computed(() => plainOf(editor.shown(name) ?? ''));
 const text = computed({ get: () => plain.value ?? '', set: (typed) => editor.set(name, escapedOf(typed)) });
@@ -32,7 +30,7 @@ const savedText = computed(() => plainOf(editor.saved(name) ?? '') ?? '');
 const type = computed(() => typeOf(savedText.value, property));
 /** A browser's fields change carriage returns. */
 const isEditable = computed(
-  () => plain.value !== null && savedText.value.length <= LONGEST && !/[\r\0]/.test(plain.value),
+  () => plain.value !== null && savedText.value.length <= LONGEST_VALUE && !/[\r\0]/.test(plain.value),
 );
 const options = computed(() => {
   const choices = type.value === 'boolean' ? ['false', 'true'] : property?.enum?.map(String);
@@ -40,7 +38,7 @@ const options = computed(() => {
     choices &&
     [...new Set([...choices, ...(text.value === '' ? [] : [text.value])])].map((value) => ({
       value,
-      label: value,
+      label: shortened(value),
     }))
   );
 });
@@ -62,7 +60,9 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
   >
     <label :for="id" class="min-w-0">
       <span class="block truncate font-mono text-sm" :data-hint="label">{{ label }}</span>
-      <span class="block truncate text-xs text-ink-muted">{{ property?.description ?? typeText }}</span>
+      <span class="block truncate text-xs text-ink-muted">{{
+        shortened(property?.description ?? typeText)
+      }}</span>
     </label>
     <p v-if="draft?.value === null" class="text-sm text-danger">{{ t('patterns.config.removed') }}</p>
     <PlaceLink

@@ -9,6 +9,10 @@ import { engine } from '../../../rpc/engine';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
+import { shortened } from '../../../words/format';
+
+/** A longer value needs a real editor. Characters. */
+export const LONGEST_VALUE = 20_000;
 
 /** An edit, the cluster that its key was read from, and the value that it had there. */
 type Draft = Edit & { readonly clusterId: string; readonly read: string | null };
@@ -120,5 +124,5 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
 /** A value in a few words. */
 export function briefly(value: string | null, longest = 60): string {
   if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
-  return value.length > longest ? `${value.slice(0, longest)}…` : value;
+  return shortened(value, longest);
 }

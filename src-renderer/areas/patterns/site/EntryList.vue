@@ -9,6 +9,7 @@ import { useHeldList } from '../../../lists/held-list';
 import ListView from '../../../lists/ListView.vue';
 import { openPlace } from '../../../navigation/open-place';
 import { copyAnnounced } from '../../../words/announce';
+import { shortened } from '../../../words/format';
 import LeaseLeft from './LeaseLeft.vue';
 import { clockOf } from './words';
 
@@ -98,7 +99,7 @@ const actions = useActions<SiteEntry>('patterns', [
           :data-hint="id === 'metadata' || id === 'address' ? texts[id](row) : undefined"
         >
           <LeaseLeft v-if="id === 'left'" :lease="row.lease" :term="row.term" />
-          <template v-else>{{ texts[id](row) }}</template>
+          <template v-else>{{ shortened(texts[id](row), 400) }}</template>
         </span>
       </div>
     </template>

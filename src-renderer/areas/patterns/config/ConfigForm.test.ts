@@ -1,0 +1,58 @@
+import type { SiteEntry, SiteState } from '@shared/contract/patterns';
+import { mount } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
+import { expect, it, vi } from 'vitest';
+import ConfigForm from './ConfigForm.vue';
+import { useConfigEditor } from './editor';
+
+vi.mock('../../../rpc/engine', () => ({ engine: {} }));
+
+const LONG = 'x'.repeat(50_000);
+const rest = { service: '', who: '', metadata: '', term: null, lease: null, since: null };
+
+function formOf(values: Readonly<Record<string, string>>) {
+  setActivePinia(createPinia());
+  const entries = Object.entries(values).map(([name, value]): SiteEntry => ({
+    ...rest,
+    name,
+    value,
+    createRevision: '2',
+    modRevision: '2',
+  }));
+  const state: SiteState = {
+    status: 'live',
+    failure: null,
+    clusterId: '1',
+    listedAt: 0,
+    heldSince: null,
+    history: [],
+    entries,
+  };
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
+  return mount(ConfigForm, { props: { editor, apps: ['app-1'] } });
+}
+const schemaOf = (properties: object) => ({ $schema: JSON.stringify({ properties }) });
+const many = <T>(count: number, each: T) =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [`k${index}`, each]));
+
+it.each([
+  ['name', { [LONG]: '1' }],
+  ['description', schemaOf({ a: { description: LONG } })],
+  ['choice', { a: LONG.slice(0, 9000), ...schemaOf({ a: { enum: [LONG, 'b'] } }) }],
+  ['list of apps in a trial', { $canary: JSON.stringify({ apps: [LONG], edits: [] }) }],
+])('only the start of a long %s is drawn', (_what, values) => {
+  expect(formOf(values).text().length).toBeLessThan(2000);
+});
+
+it.each([
+  ['long values that are slow to lay out', many(5, 'a\u0628'.repeat(9000)), 1],
+  ['many choices', schemaOf(many(7, { enum: Array.from({ length: 100 }, (_, index) => index) })), 5],
+])('of settings with %s the first are shown, and the filter finds the rest', (_what, values, rows) => {
+  const form = formOf(values);
+  expect(form.findAll('li')).toHaveLength(rows);
+  expect(form.text()).toContain('more. Filter to find them.');
+});
+
+it('long values in ASCII are all shown', () => {
+  expect(formOf(many(5, 'ab'.repeat(9000))).findAll('li')).toHaveLength(5);
+});
