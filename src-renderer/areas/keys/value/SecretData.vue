@@ -5,28 +5,30 @@ import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { textIn } from '../../../values/value-mode';
-import { formatBytes, formatNumber } from '../../../words/format';
+import { formatBytes, formatNumber, shortened } from '../../../words/format';
 import { copyValue } from '../state/copy';
 
 /** What the base64 in a Kubernetes Secret says. It stands beside the editor's text, so it never becomes part of a save. */
 const { text } = defineProps<{ text: string }>();
 const MOST_ENTRIES = 100;
-/** Characters that are shown of an entry. A copy has all. */
-const LONGEST = 4000;
+/** Characters that are shown of an entry, and of all entries together. A copy has all. */
+const [LONGEST, TOGETHER] = [4000, 16_000];
 
-function decoded(base64: string): { readonly bytes?: Uint8Array; readonly shown: string } {
+function decoded(base64: string, longest: number): { readonly bytes?: Uint8Array; readonly shown: string } {
   try {
     const bytes = Uint8Array.from(atob(base64), (sign) => sign.charCodeAt(0));
     const whole = textIn(bytes) ?? t('values.secret.binary', { size: formatBytes(bytes.length) });
-    return { bytes, shown: whole.length > LONGEST ? `${whole.slice(0, LONGEST)}…` : whole };
+    return { bytes, shown: shortened(whole, longest) };
   } catch {
     return { shown: t('values.secret.invalid') };
   }
 }
 const all = computed(() => secretData(text));
-const entries = computed(() =>
-  all.value.slice(0, MOST_ENTRIES).map(({ name, base64 }) => ({ name, ...decoded(base64) })),
-);
+const entries = computed(() => {
+  const first = all.value.slice(0, MOST_ENTRIES);
+  const longest = Math.min(LONGEST, Math.floor(TOGETHER / first.length));
+  return first.map(({ name, base64 }) => ({ name: shortened(name), ...decoded(base64, longest) }));
+});
 </script>
 
 <template>
