@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { linkFault } from './links';
+import { MOST_NODES } from './local';
 import { clientEvent, testimony } from './playground';
 import { workloadCheck } from './workload';
 
@@ -18,6 +19,16 @@ export const LONGEST_NAME = 100;
 export const node = v.pipe(v.string(), v.maxLength(LONGEST_NAME));
 /** In place of a node, for what happens to the whole cluster. */
 export const CLUSTER = '';
+
+const names = v.pipe(v.array(node), v.maxLength(MOST_NODES));
+/** A fault that a local cluster can have. A recording may name anything, and the window writes each name out. */
+const fault = v.pipe(
+  linkFault,
+  v.check((told) => {
+    if (told.kind === 'split') return v.is(names, told.groups.flat());
+    return v.is(names, told.kind === 'link' ? [told.from, told.to] : [told.node]);
+  }),
+);
 
 export const raftRole = v.picklist(['follower', 'pre-candidate', 'candidate', 'leader']);
 export type RaftRole = v.InferOutput<typeof raftRole>;
@@ -72,7 +83,7 @@ const happening = v.variant('kind', [
   v.object({ kind: v.literal('resumes') }),
   /** It is at least so many entries behind the leader; 0 when it has caught up. */
   v.object({ kind: v.literal('lags'), entries: count }),
-  v.object({ kind: v.literal('fault'), fault: linkFault, isOver: v.boolean() }),
+  v.object({ kind: v.literal('fault'), fault, isOver: v.boolean() }),
   /** Faults that happen once: the app closes its connections to the peer, or damages its data. */
   v.object({ kind: v.literal('dropped'), peer: node }),
   v.object({ kind: v.literal('damaged'), how: v.picklist(['lose', 'useCopy', 'failDisk']) }),

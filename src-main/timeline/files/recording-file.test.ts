@@ -3,6 +3,11 @@ import { parseRecording } from './recording-file';
 
 const HEAD = '{"version":1,"recording":"demo-1","origin":{"kind":"local"},"from":1,"to":9}';
 const moment = (at: number) => `["moments",{"at":${at},"node":"n1","what":{"kind":"pauses"},"line":null}]`;
+const split = (groups: readonly (readonly string[])[]) =>
+  JSON.stringify([
+    'moments',
+    { at: 2, node: '', what: { kind: 'fault', isOver: false, fault: { kind: 'split', groups } }, line: null },
+  ]);
 const END = '["end"]';
 const parse = (...lines: readonly string[]) => parseRecording([Buffer.from(lines.join('\n'))], 'file');
 
@@ -17,6 +22,8 @@ it.each([
   ['is cut short', [HEAD, moment(2)], 2],
   ['goes back in time', [HEAD, moment(2), moment(1), END], 3],
   ['has an impossible time', [HEAD, moment(1e300), END], 2],
+  ['has a fault of a name that no node has', [HEAD, split([['n1'], ['n'.repeat(101)]]), END], 2],
+  ['has a fault of more nodes than a cluster has', [HEAD, split(Array<string[]>(100).fill(['n1'])), END], 2],
   ['has a line that is no JSON', [HEAD, '[', END], 2],
 ])('a file that %s is damaged', async (_what, lines, line) => {
   await expect(parse(...lines)).rejects.toMatchObject({ code: 'RECORDING_DAMAGED', data: { line } });
@@ -24,4 +31,9 @@ it.each([
 
 it('a file of a later format says so', async () => {
   await expect(parse('{"version":99,"recording":7}')).rejects.toMatchObject({ code: 'FILE_NEWER' });
+});
+
+it('a fault of the largest cluster is read', async () => {
+  const groups = Array.from({ length: 9 }, (_, index) => [`n${index + 1}`]);
+  expect((await parse(HEAD, split(groups), END)).moments).toHaveLength(1);
 });

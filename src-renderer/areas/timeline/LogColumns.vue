@@ -9,7 +9,7 @@ import ListView from '../../lists/ListView.vue';
 import { engine } from '../../rpc/engine';
 import { useList } from '../../rpc/list';
 import { copyAnnounced } from '../../words/announce';
-import { formatClockMs } from '../../words/format';
+import { formatClockMs, shortened } from '../../words/format';
 import { useLatest } from './chart/latest';
 import type { TimelineState } from './use-timeline';
 
@@ -75,7 +75,7 @@ watch(found, (now) => now && rows.value?.reveal(now.index), { flush: 'post' });
       </template>
     </ListView>
     <p class="h-9 shrink-0 overflow-hidden border-t border-line px-3 py-0.5 font-mono text-xs text-ink-muted">
-      {{ active === null ? t('timeline.chooseLine') : list.peek(active)?.text }}
+      {{ active === null ? t('timeline.chooseLine') : shortened(list.peek(active)?.text ?? '', 2000) }}
     </p>
   </div>
 </template>

@@ -3,6 +3,7 @@ import { computed, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import ListView from '../../lists/ListView.vue';
 import { copyAnnounced } from '../../words/announce';
+import { shortened } from '../../words/format';
 import { momentCell, useMomentColumns } from './columns';
 import type { TimelineState } from './use-timeline';
 
@@ -45,13 +46,13 @@ const chosen = computed(() => (active.value === null ? undefined : list.peek(act
               'text-right text-xs text-ink-muted': column === 'after',
               'font-mono text-xs text-ink-muted': column === 'node',
             }"
-            >{{ momentCell(row, column).text }}</span
+            >{{ shortened(momentCell(row, column).text, 300) }}</span
           >
         </div>
       </template>
     </ListView>
     <p class="h-9 shrink-0 overflow-hidden border-t border-line px-3 py-0.5 font-mono text-xs text-ink-muted">
-      {{ chosen ? (chosen.line ?? t('timeline.noLine')) : t('timeline.chooseEvent') }}
+      {{ chosen ? shortened(chosen.line ?? t('timeline.noLine'), 2000) : t('timeline.chooseEvent') }}
     </p>
   </div>
 </template>

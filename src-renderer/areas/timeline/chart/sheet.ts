@@ -45,6 +45,8 @@ export class Sheet {
   /** Writes the first of the texts that has room; returns its width, 0 when none has. */
   write(texts: readonly string[], token: string, x: number, y: number, room: number): number {
     for (const text of texts) {
+      // Measuring takes time, and a picture can have thousands of flags without any room.
+      if (text.length > room) continue;
       const { width } = this.context.measureText(text);
       if (width > room) continue;
       this.use(token).fillText(text, x, y);
