@@ -1,5 +1,6 @@
 import { type Alarm, alarmIn, type MemberRow, type MembersState } from '@shared/contract/members';
 import { t } from '../i18n/text';
+import { shortened } from '../words/format';
 
 /** An alarm, and the name of the member that raised it, or its ID where that is not known. */
 export interface NamedAlarm {
@@ -20,9 +21,14 @@ function nameOf(memberId: string, rows: readonly MemberRow[]): string {
 }
 
 /** An error of a member's status. An alarm has its member's ID in hex, as everywhere else. */
-export function errorWords(error: string): string {
+function errorWords(error: string): string {
   const alarm = alarmIn(error);
   return alarm
     ? t('members.alarm.named', { member: alarm.memberId, alarm: alarm.kind.toUpperCase() })
     : error.trim();
+}
+
+/** All errors of a member on one line. Only its start: a server may tell a hundred long ones, and others with each answer. */
+export function errorsText(errors: readonly string[]): string {
+  return shortened(errors.map(errorWords).join(', '), 500);
 }

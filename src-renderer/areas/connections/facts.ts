@@ -1,4 +1,4 @@
-import { errorWords } from '../../members/alarms';
+import { errorsText } from '../../members/alarms';
 import { t } from '../../i18n/text';
 import type { MemberFact } from '../../members/cluster-kind';
 import type { RemoteMember } from '../../members/remote-members';
@@ -25,7 +25,7 @@ export function useMemberFacts(): (member: RemoteMember) => readonly MemberFact[
       plain(t('members.detail.behind'), index && behind ? t('members.detail.behindBy', { index, n }) : index),
       plain(t('members.column.roundTrip'), row.roundTripMs !== null && formatMs(row.roundTripMs)),
       plain(t('members.detail.answered'), row.at !== null && formatClock(row.at)),
-      plain(t('members.column.errors'), status && status.errors.map(errorWords).join(', ')),
+      plain(t('members.column.errors'), status && errorsText(status.errors)),
     ].flatMap(({ value, ...fact }) => (value ? [{ ...fact, value }] : []));
   };
 }

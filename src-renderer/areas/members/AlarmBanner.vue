@@ -12,7 +12,7 @@ import { engine } from '../../rpc/engine';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { showToast } from '../../ui/overlays/toast';
-import { formatBytes, formatQuota } from '../../words/format';
+import { formatBytes, formatQuota, shortened } from '../../words/format';
 
 /** The alarms of a cluster: which members raised them, what to do in which order, and what of that is done already. */
 const { state } = defineProps<{ state: MembersState | null }>();
@@ -22,7 +22,8 @@ const { busy, run } = useUnderWay();
 const alarms = computed(() => alarmsOf(state));
 const noSpace = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'nospace'));
 const corrupt = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'corrupt'));
-const namesOf = (some: readonly { readonly name: string }[]) => formatList(some.map(({ name }) => name));
+const namesOf = (some: readonly { readonly name: string }[]) =>
+  shortened(formatList(some.map(({ name }) => name)), 500);
 
 /** Steps that were taken here since the alarm was raised. */
 const taken = reactive(new Set<string>());

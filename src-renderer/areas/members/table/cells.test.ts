@@ -107,6 +107,11 @@ describe('the cells of a member', () => {
       '1: NOSPACE, etcdserver: no leader',
     );
   });
+
+  it('have only the start of a hundred long errors', () => {
+    const errors = Array<string>(100).fill('x'.repeat(500));
+    expect(shown('errors', sampleRow(0, { status: sampleStatus(0, { errors }) }))).toHaveLength(501);
+  });
 });
 
 it('members are sorted by what a column means, and those of which it is not known come last', () => {

@@ -1,7 +1,7 @@
 import { keepsStatus, type MemberFigure, type MemberRow, type MemberStatus } from '@shared/contract/members';
 import { failureSentence } from '../../../i18n/failure-text';
 import { t, type Words } from '../../../i18n/text';
-import { errorWords } from '../../../members/alarms';
+import { errorsText } from '../../../members/alarms';
 import { doubtOf } from '../../../members/figures';
 import { type MemberView, stateWord } from '../../../members/nodes';
 import {
@@ -147,7 +147,7 @@ function statusCell(
     case 'appliedIndex':
       return count('raftAppliedIndex');
     case 'errors':
-      return status.errors.length > 0 ? text(status.errors.map(errorWords).join(', ')) : unknown;
+      return status.errors.length > 0 ? text(errorsText(status.errors)) : unknown;
     case 'downgradeTarget':
       return since(status.downgrade && (status.downgrade.target ? text(status.downgrade.target) : unknown));
     case 'downgradeEnabled':
