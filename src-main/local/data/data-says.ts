@@ -47,3 +47,12 @@ export function minorIn(file: string): string | null {
     return null;
   }
 }
+
+/** Whether a database has authentication on; false when it cannot be read. Nobody may write to it meanwhile. */
+export function hasAuthIn(file: string): boolean {
+  try {
+    return readBolt(file, 'auth', 'authEnabled')?.[0] === 1;
+  } catch {
+    return false;
+  }
+}

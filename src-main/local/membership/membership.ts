@@ -15,8 +15,10 @@ import {
   updateMember,
 } from '../../etcd/calls/cluster';
 import { EtcdChannel } from '../../etcd/links/channel';
+import { Auth } from '../../etcd/gen/auth_pb';
 import { hexId } from '../../etcd/ids';
 import type { MemberObserver } from '../../members/observer';
+import { databaseOf, hasAuthIn } from '../data/data-says';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
@@ -167,8 +169,8 @@ export class Membership {
 
   /**
    * Gives a node two other ports, the first for clients, and restarts it if it runs. `look` then tells the members where it is:
-   * until then it reaches them, but they do not reach it. Throws PORT_TAKEN, NODE_DATA_GONE and NODE_NOT_JOINED; then nothing
-   * has changed.
+   * until then it reaches them, but they do not reach it. Throws PORT_TAKEN, NODE_DATA_GONE, NODE_NOT_JOINED,
+   * NODE_STILL_MOVING and MEMBERS_NEED_USER; then nothing has changed.
    */
   async move(node: LocalNode, clientPort: number): Promise<void> {
     const { during, refuseLastCopy, reserved, start, stop } = this.#cluster;
@@ -180,6 +182,7 @@ export class Membership {
         { reserved: reserved() },
       );
       await refuseLastCopy(node);
+      if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);
       const ran = node.lives;
       if (ran) await stop(node);
       node.moveTo(clientPort);
@@ -199,6 +202,27 @@ export class Membership {
     }
   }
 
+  /**
+   * Throws when the members might never learn a node's new ports. Two nodes that both moved do not reach each other, and without
+   * a quorum nobody can be told. With authentication on, only root may tell them.
+   */
+  async #refuseUntellable(node: LocalNode): Promise<void> {
+    const others = this.#cluster.nodes.filter((each) => each !== node);
+    const [first] = others;
+    if (!first) return;
+    const moving = others.find(({ record }) => record.movedFrom !== undefined);
+    if (moving) throw new Failure('NODE_STILL_MOVING', { node: moving.name });
+    try {
+      // Only root may list the users, too.
+      await this.#ask(null, (channel) => channel.unary(Auth.method.userList, {}));
+    } catch (error) {
+      if (!isFailure(error) || error.code === 'MEMBERS_NEED_USER') throw error;
+      // No member answered, so the data must tell.
+      if (this.#cluster.nodes.some(({ lives, dataFolder }) => !lives && hasAuthIn(databaseOf(dataFolder))))
+        throw new Failure('MEMBERS_NEED_USER', { endpoint: clientUrl(first.record) });
+    }
+  }
+
   async #place(node: LocalNode, process: NodeProcess): Promise<void> {
     this.#placed.add(process);
     const url = peerUrl(node.record);
@@ -213,6 +237,7 @@ export class Membership {
           args: [hexId(member.ID)],
         });
       });
+      if (peerUrl(node.record) === url) node.notePlaced();
     } catch (error) {
       if (isFailure(error) && this.#mayPass(error, node)) this.#placed.delete(process);
       else

@@ -191,16 +191,29 @@ export class LocalNode {
 
   /** Its data is gone, so it joins the others as a new node. */
   joinAnew(role: NodeRecord['joins']): void {
-    this.#record = { ...this.#record, hasData: undefined, fate: { kind: 'stopped' } };
+    this.#record = { ...this.#record, hasData: undefined, movedFrom: undefined, fate: { kind: 'stopped' } };
     this.#ended = { kind: 'stopped' };
     this.joinAs(role ?? null);
   }
 
   /** From its next start on it listens at this port for clients, and at the next one for the other nodes. */
   moveTo(clientPort: number): void {
-    this.#record = { ...this.#record, clientPort, peerPort: clientPort + 1 };
+    const [known, peerPort] = [this.#record.movedFrom ?? this.#record.peerPort, clientPort + 1];
+    this.#record = {
+      ...this.#record,
+      clientPort,
+      peerPort,
+      movedFrom: known === peerPort ? undefined : known,
+    };
     this.#events.recordChanged();
     this.#events.changed();
+  }
+
+  /** The members know its peer port. */
+  notePlaced(): void {
+    if (this.#record.movedFrom === undefined) return;
+    this.#record = { ...this.#record, movedFrom: undefined };
+    this.#events.recordChanged();
   }
 
   /** There is a copy of its data from that moment; undefined for none that it could start with. */

@@ -73,6 +73,10 @@ export default {
     what: 'No other voting member is up, so the membership of {node} cannot be changed.',
     next: 'Start the other nodes first, then try again.',
   },
+  NODE_STILL_MOVING: {
+    what: 'The members do not know the new ports of {node} yet. If another node moved now, they might never find each other again.',
+    next: 'Start the cluster and wait until {node} is up. Then try again.',
+  },
   MEMBERS_NEED_USER: {
     what: 'The cluster has authentication on, so only its user root may change its members.',
     next: 'Open a terminal and type: etcdctl --user root auth disable. Then try again. To switch it on again, type: etcdctl auth enable.',

@@ -77,6 +77,8 @@ const single = {
   }),
   /** The node was added while the others ran, and has not joined them yet: a running member has to take it in. */
   NODE_NOT_JOINED: v.object({ node: v.string() }),
+  /** The members do not know the node's new ports yet, so no other node may get new ones. */
+  NODE_STILL_MOVING: v.object({ node: v.string() }),
   /** The cluster has authentication on, where only root may change its members; for its own clusters the app has no user. */
   MEMBERS_NEED_USER: v.object({ endpoint: v.string() }),
   /** Without the node, `left` voting members would be up, and `needed` have to be. */

@@ -173,6 +173,24 @@ describe.each(etcdFolders())('the members of a local cluster with etcd $version'
     expect(await names()).toEqual(['n1', 'n2', 'n3']);
   });
 
+  it('get other ports one at a time, or they would never find each other again', async () => {
+    await clusters.stop(id);
+    const { clientPort } = nodeOf(clusters, id, 'n1');
+    const move = (node: string, offset: number) => clusters.moveNode(id, node, clientPort + offset);
+    await move('n1', 6);
+    await expect(move('n2', 8)).rejects.toMatchObject({ code: 'NODE_STILL_MOVING', data: { node: 'n1' } });
+    await move('n1', 0);
+    await move('n2', 8);
+    await clusters.start(id);
+    await until('the members know where n2 is', () =>
+      move('n3', 6).then(
+        () => true,
+        () => false,
+      ),
+    );
+    await allNodes(clusters, id, 'up');
+  });
+
   it('survive a disk that fails, and take the node back when it works', async () => {
     await clusters.onData(id, 'n2', 'failDisk');
     await until('the cluster acknowledges a write', () =>

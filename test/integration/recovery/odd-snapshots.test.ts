@@ -36,7 +36,11 @@ describe.each(etcdFolders())('a snapshot of a cluster in an odd state, with etcd
       await etcdctl('put', 'kept', 'value');
       await enableAuth({ etcdctl: (args: readonly string[]) => etcdctl(...args) });
       await expect(clusters.replaceNode(id, 'n3')).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
+      const move = () => clusters.moveNode(id, 'n3', nodeOf(clusters, id, 'n3').clientPort + 2);
+      await expect(move()).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
       await fixture.etcdctl(one(), '--user=root:secret', 'snapshot', 'save', file);
+      await clusters.stop(id);
+      await expect(move()).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
       expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ hasAuth: true });
       await expect(clusters.restore(id, file)).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
       // The new cluster has one member; that of before had three voters.
