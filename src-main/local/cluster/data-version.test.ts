@@ -45,6 +45,12 @@ describe('the version of the data', () => {
     expect(writtenBy(record('3.6.16', { dataVersion: '3.5.30' }), says('3.6'))).toBe('3.6.16');
   });
 
+  it('is a lower one when etcd took the data down, although nobody saw that', () => {
+    const known = record('3.6.16', { dataVersion: '3.6.16' });
+    expect(writtenBy(known, says('3.5'))).toBe('3.6.16');
+    expect(writtenBy(known, { kind: 'downgraded', minor: '3.5' })).toBe('3.5');
+  });
+
   it('is none without data', () => {
     expect(writtenBy(record('3.7.1', { dataVersion: '3.5.30' }), { kind: 'empty' })).toBeNull();
   });

@@ -7,12 +7,14 @@ import type { ClusterRecord } from '../record/record';
 
 /**
  * The version that wrote the cluster's data: of the last etcd that served with it, or a newer one that the data itself
- * names; a minor version where only that is known. Null when there is no data.
+ * names, or the one that etcd took it down to; a minor version where only that is known. Null when there is no data.
  */
 export function writtenBy({ etcd, dataVersion }: ClusterRecord, says: DataSays): string | null {
   if (says.kind === 'empty') return null;
   if (says.kind === 'silent') return dataVersion ?? etcd.version;
-  if (dataVersion !== undefined && compareMinors(dataVersion, says.minor) >= 0) return dataVersion;
+  // With authentication on, members do not tell us of a downgrade.
+  const isKnown = dataVersion !== undefined && says.kind !== 'downgraded';
+  if (isKnown && compareMinors(dataVersion, says.minor) >= 0) return dataVersion;
   return compareMinors(etcd.version, says.minor) === 0 ? etcd.version : says.minor;
 }
 

@@ -15,9 +15,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** A file whose later transaction has the version 3.6.0, and whose earlier one has nothing. */
-function database(): Buffer {
-  const bucket = Buffer.concat([Buffer.alloc(16), leaf('clusterVersion', Buffer.from('3.6.0'))]);
+/** A file whose later transaction has one value about the cluster, and whose earlier one has nothing. */
+function database(key = 'clusterVersion', value = '3.6.0'): Buffer {
+  const bucket = Buffer.concat([Buffer.alloc(16), leaf(key, Buffer.from(value))]);
   const pages = [meta(7n, 3n), meta(8n, 2n), leaf('cluster', bucket), leaf('none', Buffer.alloc(16))];
   return Buffer.concat(pages.map((page) => Buffer.concat([page, Buffer.alloc(PAGE)]).subarray(0, PAGE)));
 }
@@ -28,6 +28,20 @@ it('a value is read as the latest transaction left it', () => {
   expect(readBolt(file, 'cluster', 'none')).toBeNull();
   expect(readBolt(file, 'meta', 'storageVersion')).toBeNull();
   expect(dataSays([folder, join(folder, 'none')])).toEqual({ kind: 'minor', minor: '3.6' });
+});
+
+it.each([
+  ['3.5.0', true, 'downgraded'],
+  ['3.5.0', false, 'minor'],
+  ['3.4.0', true, 'minor'],
+])('data of 3.5 with a downgrade to %s, enabled: %s, says %s', (target, enabled, kind) => {
+  const put = (to: string, key: string, value: string) => {
+    mkdirSync(join(to, 'member', 'snap'), { recursive: true });
+    writeFileSync(databaseOf(to), database(key, value));
+  };
+  put(folder, 'clusterVersion', '3.5.0');
+  put(join(folder, 'other'), 'downgrade', JSON.stringify({ 'target-version': target, enabled }));
+  expect(dataSays([folder, join(folder, 'other')])).toEqual({ kind, minor: '3.5' });
 });
 
 it('without a database there is no data, and a damaged one says nothing', () => {

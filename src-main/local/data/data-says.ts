@@ -9,6 +9,8 @@ export type DataSays =
   | { readonly kind: 'empty' }
   /** The newest minor version, such as `3.5`, that a node's data needs. */
   | { readonly kind: 'minor'; readonly minor: string }
+  /** As `minor`, and `etcdctl downgrade` took the data down to that version. */
+  | { readonly kind: 'downgraded'; readonly minor: string }
   /** The data is too young to say, or cannot be read. */
   | { readonly kind: 'silent' };
 
@@ -21,7 +23,19 @@ export function dataSays(folders: readonly string[]): DataSays {
   if (files.length === 0) return { kind: 'empty' };
   const minors = files.flatMap((file) => minorIn(file) ?? []);
   const [newest] = minors.sort((a, b) => compareMinors(b, a));
-  return newest === undefined ? { kind: 'silent' } : { kind: 'minor', minor: newest };
+  if (newest === undefined) return { kind: 'silent' };
+  return { kind: files.some((file) => goesDownTo(newest, file)) ? 'downgraded' : 'minor', minor: newest };
+}
+
+/** Whether a downgrade to that minor version is enabled in a database. */
+function goesDownTo(minor: string, file: string): boolean {
+  try {
+    const text = readBolt(file, 'cluster', 'downgrade')?.toString() ?? '{}';
+    const { enabled, 'target-version': target } = JSON.parse(text) as Readonly<Record<string, unknown>>;
+    return enabled === true && target === `${minor}.0`;
+  } catch {
+    return false;
+  }
 }
 
 /** etcd writes a lower version into new data, for its first seconds. */
