@@ -105,6 +105,11 @@ describe('a change of etcd', () => {
     });
   });
 
+  it('keeps the way back when nobody saw the change before it succeed', () => {
+    const unseen = { ...own, before: { etcd: etcd('3.5.30'), extraFlags: [] } };
+    expect(withEtcd(unseen, etcd('3.7.1'), '3.6.16').before).toEqual({ etcd: own.etcd, extraFlags: [flag] });
+  });
+
   it('has no way back to an etcd that never had the data', () => {
     expect(withEtcd(record('3.7.1'), etcd('3.6.16'), '3.5.30').before).toBeUndefined();
   });

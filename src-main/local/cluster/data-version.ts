@@ -66,7 +66,10 @@ export function withEtcd(
     return { etcd, dataVersion, tuning: { ...tuning, extraFlags: before.extraFlags }, before: undefined };
   }
   const ranWell = written !== null && updateOf(written, own.version).kind === 'free';
-  const kept = before ?? (ranWell ? { etcd: own, extraFlags: tuning.extraFlags } : undefined);
+  // With authentication on, nobody saw the last change succeed; the data shows it.
+  const canGoBack = before !== undefined && updateOf(written, before.etcd.version).kind !== 'older';
+  const kept =
+    (canGoBack ? before : undefined) ?? (ranWell ? { etcd: own, extraFlags: tuning.extraFlags } : undefined);
   const flags = flagsFor(kept?.extraFlags ?? tuning.extraFlags, etcd.version).flags;
   return { etcd, dataVersion, tuning: { ...tuning, extraFlags: [...flags] }, before: kept };
 }
