@@ -88,18 +88,25 @@ export class Patterns implements Live<PlaygroundState[]>, Disposable {
   async #start(pattern: Pattern): Promise<void> {
     const { connections, timelines, host, log } = this.#needs;
     if (host.threads === null) throw new Error('playgrounds need a build');
+    const client = connections.client(this.#connection);
+    // The client has only the local nodes that run. At the address of another one, some other etcd may answer.
+    const accessNow = async () => ({
+      ...(await connections.access(this.#connection)),
+      endpoints: client.endpoints,
+    });
     const needs = {
-      access: await connections.access(this.#connection),
+      access: await accessNow(),
+      accessNow,
+      client,
       members: connections.members(this.#connection),
       timeline: timelines.of(this.#connection),
       sites: this.sites,
       program: join(host.threads, 'playground.js'),
       log,
       changed: () => this.#listeners.tell(),
-      lineage: connections.client(this.#connection).lineage,
       outdated: () => void this.stop(pattern),
     };
-    const plot = await claimPlot(connections.client(this.#connection), pattern, this.#ended.signal);
+    const plot = await claimPlot(client, pattern, this.#ended.signal);
     this.#running.set(pattern, new Playground(plot, needs));
     this.#listeners.tell();
   }

@@ -68,6 +68,7 @@ export class EtcdClient implements Disposable {
   #credentials: Credentials | undefined;
   #current: EndpointLink | null = null;
   readonly #reconnected = new Listeners();
+  readonly #redirected = new Listeners();
   readonly #clusters: Disposable;
   #comparing: Promise<void> | null = null;
   #disposed = false;
@@ -116,6 +117,12 @@ export class EtcdClient implements Disposable {
     this.#endpoints = [...new Set(endpoints)];
     this.lineage.keep(this.#endpoints);
     this.#dial(this.lineage.clusters.value ? [] : this.#endpoints);
+    this.#redirected.tell();
+  }
+
+  /** Calls `listener` after each `setEndpoints` and each `reconnect`. */
+  onRedirect(listener: () => void): Disposable {
+    return this.#redirected.add(listener);
   }
 
   /**

@@ -7,6 +7,8 @@ export interface ClientOrder {
   readonly name: string;
   readonly role: ClientRole;
   readonly prefix: string;
+  /** The only cluster that it may write to; any when 0. */
+  readonly clusterId: bigint;
   readonly access: Access;
   /** The name of the key that it had before a restart: an instance comes back at the same address. */
   readonly formerKey: string | null;
@@ -15,8 +17,11 @@ export interface ClientOrder {
 /** What a client does when it is told to. A byte on its standard input ends a pause. */
 export type Told = Exclude<ClientAction, 'start' | 'kill' | 'remove' | 'resume'>;
 
-/** The first message is the order. `counter` answers a `read`. */
-export type ToClient = { readonly kind: Told } | { readonly kind: 'counter'; readonly counter: number };
+/** The first message is the order. `counter` answers a `read`. `access` replaces the one in the order. */
+export type ToClient =
+  | { readonly kind: Told }
+  | { readonly kind: 'counter'; readonly counter: number }
+  | { readonly kind: 'access'; readonly access: Access };
 
 export type FromClient =
   | { readonly kind: 'belief'; readonly belief: Partial<Belief> }

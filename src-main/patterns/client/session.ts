@@ -40,7 +40,9 @@ export async function inSessions(self: Self, round: (session: Session) => Promis
     self.report({ kind: 'learns', client: self.order.name });
   };
   for (;;) {
-    const granted = await self.insist(() => grantLease(self.etcd, { ttl: CLIENT_TTL }));
+    // Each key needs a lease, so this keeps all writes out of another cluster.
+    const { clusterId } = self.order;
+    const granted = await self.insist(() => grantLease(self.etcd, { ttl: CLIENT_TTL }, { clusterId }));
     if (!granted) continue;
     const ending = new AbortController();
     self.lease = granted.id;

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { CLUSTER, type Happening } from '@shared/contract/moments';
 import {
   allows,
@@ -15,8 +16,8 @@ import { Failure } from '../../base/failure';
 import { DisposableStore } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
+import type { EtcdClient } from '../../etcd/links/client';
 import type { Access } from '../../etcd/links/credentials';
-import type { Lineage } from '../../etcd/links/lineage';
 import type { Mirror } from '../../etcd/watch/mirror';
 import type { MembersSource } from '../../members/source';
 import type { Timeline } from '../../timeline/timeline';
@@ -35,11 +36,14 @@ export interface PlaygroundNeeds {
   readonly sites: Sites;
   readonly members: MembersSource;
   readonly timeline: Pick<Timeline, 'add'>;
+  /** How clients reach the cluster: at first, and whenever `client` has other endpoints or credentials. */
   readonly access: Access;
+  readonly accessNow: () => Promise<Access>;
   readonly program: string;
   readonly log: Log;
   readonly changed: () => void;
-  readonly lineage: Pick<Lineage, 'onWentBack'>;
+  /** The connection's own client. */
+  readonly client: Pick<EtcdClient, 'lineage' | 'onRedirect'>;
   /** Called when the cluster is another one, or has another history: no token or lease means anything then. */
   readonly outdated: () => void;
 }
@@ -54,6 +58,7 @@ export class Playground {
   /** The last token reported for each client and kind of event, so that nothing is reported twice. */
   readonly #told = new Map<string, string>();
   #journal: PlaygroundState['journal'] = [];
+  #access: Access;
 
   /** Owns the plot, and starts the first clients. */
   constructor(
@@ -61,10 +66,13 @@ export class Playground {
     needs: PlaygroundNeeds,
   ) {
     this.#needs = needs;
+    this.#access = needs.access;
     const site = this.#store.add(needs.sites.hold(plot.site)).value;
     this.#mirror = site.mirror;
     this.#store.add(this.#mirror.onChange(() => this.#findExpired()));
-    this.#store.add(needs.lineage.onWentBack(needs.outdated));
+    this.#store.add(needs.client.lineage.onWentBack(needs.outdated));
+    this.#store.add(needs.client.onRedirect(() => void this.#redirect()));
+    void this.#redirect();
     const tell = (testimony: Testimony, term: string) =>
       this.#note(testimony, { kind: 'testimony', testimony, term });
     const now = () => ({ ...this.state, holding: site.state.value.entries[0]?.lease });
@@ -84,7 +92,15 @@ export class Playground {
     if (this.#clients.size >= MOST_CLIENTS) throw new Failure('TOO_MANY_CLIENTS', { limit: MOST_CLIENTS });
     let number = 1;
     while (this.#clients.has(`${role}-${number}`)) number++;
-    this.#start({ name: `${role}-${number}`, role, prefix, access: this.#needs.access, formerKey: null });
+    const { clusterId } = this.plot;
+    this.#start({
+      name: `${role}-${number}`,
+      role,
+      prefix,
+      clusterId,
+      access: this.#access,
+      formerKey: null,
+    });
   }
 
   /** See `patterns.act` in the contract. */
@@ -93,7 +109,8 @@ export class Playground {
     if (!client || this.#store.disposed || !allows(this.#stateOf(client), action))
       throw new Failure('NO_CLIENT', {});
     const { order, belief } = client;
-    if (action === 'start') this.#start({ ...order, formerKey: belief.key?.name ?? null });
+    if (action === 'start')
+      this.#start({ ...order, access: this.#access, formerKey: belief.key?.name ?? null });
     else if (action === 'remove') this.#clients.delete(order.name);
     else client.act(action);
     this.#report({ kind: action, client: order.name });
@@ -122,6 +139,14 @@ export class Playground {
     for (const client of clients) client.act('kill');
     await Promise.all(clients.map(({ ended }) => ended));
     return this.plot.clear(limitMs);
+  }
+
+  /** Hands the connection's present access to all clients. They keep theirs while its password is missing. */
+  async #redirect(): Promise<void> {
+    const access = await this.#needs.accessNow().catch(() => this.#access);
+    if (this.#store.disposed || isDeepStrictEqual(access, this.#access)) return;
+    this.#access = access;
+    for (const client of this.#clients.values()) client.send({ kind: 'access', access });
   }
 
   #start(order: ClientOrder): void {

@@ -20,6 +20,7 @@ const folders: Readonly<Record<Pattern, string>> = {
 /** The part of a cluster that a playground has to itself. */
 export interface Plot {
   readonly site: Site;
+  readonly clusterId: bigint;
   /** For the keys that belong to no client. */
   readonly lease: bigint;
   /** Deletes all its keys, and returns whether that worked within `limitMs`. */
@@ -60,5 +61,5 @@ export async function claimPlot(client: EtcdClient, pattern: Pattern, signal: Ab
     ]);
     return deleted.status === 'fulfilled';
   };
-  return { site, lease, clear };
+  return { site, clusterId, lease, clear };
 }

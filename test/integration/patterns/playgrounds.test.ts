@@ -1,6 +1,14 @@
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { put } from '../../../src-main/etcd/calls/kv';
+import { systemTls } from '../../../src-main/etcd/tls/security';
+import type { Ground } from '../../../src-main/ground';
 import { changeConfig } from '../../../src-main/patterns/config/change';
 import { withPlayground } from '../../support/patterns/play';
+import { withGround } from '../../support/drills';
+import { etcdFolders, isLast, startCluster } from '../../support/etcd/etcd';
+import { enableAuth } from '../../support/etcd/secured';
+import { freePorts } from '../../support/ports';
+import { until } from '../../support/until';
 import { inTurn } from '../drills/built-in';
 
 // Each playground goes through a crashed, a paused and a cut-off client, and the loss of etcd's leader.
@@ -139,3 +147,48 @@ it.each(inTurn(3))('a lock loses an update only when tokens are not checked, on 
     await sees(({ resource: { counter, accepted } }) => counter < accepted);
   }),
 );
+
+describe.each(etcdFolders().filter(isLast))('the clients of a playground on etcd $version', (etcd) => {
+  it('follow a node to its new port, also when they were away', () =>
+    withPlayground(
+      etcd,
+      1,
+      'config',
+      async ({ clusters, connection, etcd: client, playground, sees, hit }) => {
+        const [killed, cutOff] = [await hit('kill'), await hit('cut-off')];
+        const [port = 0] = await freePorts(2);
+        await clusters.moveNode(connection.cluster, 'n1', port);
+        await playground.act(killed, 'start');
+        await playground.act(cutOff, 'reconnect');
+        await until('the node serves', () => client.pick().catch(() => null));
+        await put(client, {
+          key: Buffer.from(`${playground.state.prefix}greeting`),
+          value: Buffer.from('Hi'),
+        });
+        await sees(({ clients }) => clients.every(({ belief }) => belief.says === 'Hi'));
+      },
+    ));
+
+  it('sign in as the connection does now', async () => {
+    const cluster = await startCluster({ folder: etcd.folder, size: 1, flags: ['--bcrypt-cost=4'] });
+    onTestFinished(() => cluster.dispose());
+    const draft = {
+      name: 'a',
+      colour: 'teal' as const,
+      endpoints: [...cluster.endpoints],
+      tls: systemTls,
+      roundTripMs: 0,
+    };
+    const use = async ({ remotes, patterns }: Ground) => {
+      const id = await remotes.save(null, { ...draft, user: null, password: null });
+      const own = patterns.get({ kind: 'remote', id });
+      await own.start('lock');
+      const beliefs = () => own.playground('lock').state.clients.map(({ belief }) => belief);
+      await enableAuth(cluster);
+      await until('all are refused', () => beliefs().every(({ refusal }) => refusal !== null));
+      await remotes.save(id, { ...draft, user: 'root', password: 'secret' });
+      await until('none is refused', () => beliefs().every(({ refusal }) => refusal === null));
+    };
+    await withGround(etcd, use, { isBuilt: true });
+  });
+});

@@ -19,7 +19,7 @@ it('a client says that it is refused for as long as its role is revoked', async 
   };
   const belief: Partial<Belief> = {};
   const self = new Self(
-    { name: 'worker-1', role: 'worker', prefix: '/alice/', access, formerKey: null },
+    { name: 'worker-1', role: 'worker', prefix: '/alice/', clusterId: 0n, access, formerKey: null },
     (message) => message.kind === 'belief' && Object.assign(belief, message.belief),
   );
   onTestFinished(() => {

@@ -63,6 +63,7 @@ async function start({ clusters, connections, patterns, timelines }: Ground, siz
     clients.every(({ belief }) => belief.key !== null || belief.phase === 'watching'),
   );
   return {
+    clusters,
     connection,
     etcd: connections.client(connection),
     playground,
