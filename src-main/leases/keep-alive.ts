@@ -36,7 +36,8 @@ export interface KeepAliveOptions {
 
 /**
  * Keeps a lease alive from construction to `dispose`: renews it every third of its TTL, and keeps trying whatever
- * happens to members, until etcd says that the lease is gone, or refuses to renew it for as long as it lives.
+ * happens to members, until etcd says that the lease is gone, or refuses to renew it for as long as it lives. It also
+ * ends when another cluster answers, where the same ID is somebody else's lease.
  */
 export class KeepAlive implements Disposable {
   readonly #options: KeepAliveOptions;
@@ -63,12 +64,13 @@ export class KeepAlive implements Disposable {
     // By the time of day, because the monotonic clock stands still while the machine sleeps.
     let renewedOn = Date.now();
     let refused = 0;
+    const clusterId = this.#options.source.clusterId();
     await pause(renewalWait(ttl), signal);
     while (!signal.aborted) {
       const { source, id, clock, renewed, log } = this.#options;
       const askedAt = clock();
       try {
-        ttl = await source.keepAlive(id, signal);
+        ttl = await source.keepAlive(id, signal, clusterId);
         if (isAborted(signal)) return;
         renewed(ttl, { askedAt, answeredAt: clock() });
         [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
@@ -79,12 +81,13 @@ export class KeepAlive implements Disposable {
         const failure = failureOf(error);
         const isRefused = refusals.has(failure.code);
         const isOver = isRefused && clock() - renewedAt > ttl * 1000;
-        if (failure.code === 'LEASE_NOT_FOUND' || isOver) {
+        const isGone = failure.code === 'LEASE_NOT_FOUND';
+        if (isGone || isOver || failure.code === 'OTHER_CLUSTER') {
           const cause = error instanceof Error ? causeText(error) : null;
           log.info('a lease is no longer kept alive', { lease: hexId(id), ...failure, cause });
           const seconds = Math.floor((Date.now() - renewedOn) / 1000);
           const tooLate = { code: 'LEASE_RENEWED_TOO_LATE', data: { ttl, seconds } } as const;
-          this.#set({ kind: 'ended', at: now(), failure: !isRefused && seconds >= ttl ? tooLate : failure });
+          this.#set({ kind: 'ended', at: now(), failure: isGone && seconds >= ttl ? tooLate : failure });
           return;
         }
         const since = this.#state.kind === 'trying' ? this.#state.since : now();

@@ -19,8 +19,8 @@ export interface LeaseSource {
     lease: { ttl: number; id: bigint },
     signal?: AbortSignal,
   ): Promise<{ readonly id: bigint; readonly ttl: number }>;
-  /** Returns the new TTL in seconds. LEASE_NOT_FOUND. */
-  keepAlive(id: bigint, signal?: AbortSignal): Promise<number>;
+  /** Returns the new TTL in seconds. LEASE_NOT_FOUND, and OTHER_CLUSTER as for `revoke`. */
+  keepAlive(id: bigint, signal?: AbortSignal, clusterId?: bigint): Promise<number>;
   /** OTHER_CLUSTER when another cluster answers than `clusterId`, if that is given. */
   revoke(id: bigint, signal?: AbortSignal, clusterId?: bigint): Promise<void>;
   /** The cluster that answers; 0 while that is not known. */
@@ -50,7 +50,8 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
       return { id, grantedTtl, ttl: Math.max(ttl, 0), keys: answer.keys };
     },
     grant: (lease, unsent) => grantLease(client(), lease, { unsent }),
-    keepAlive: (id, signal) => keepAliveOnce(client(), id, signal ? { signal } : {}),
+    keepAlive: (id, signal, clusterId = 0n) =>
+      keepAliveOnce(client(), id, { clusterId, ...(signal && { signal }) }),
     revoke: (id, unsent, clusterId) =>
       revokeLease(client(), id, { unsent, ...(clusterId ? { clusterId } : {}) }),
     clusterId: () => client().lineage.clusterId,

@@ -407,3 +407,16 @@ describe.each(etcdFolders())('a lease that is kept alive on etcd $version', ({ f
     }
   });
 });
+
+it('a lease is not kept alive in another cluster that has a lease of the same ID', async () => {
+  const [first, second] = await Promise.all([startCluster({ size: 1 }), startCluster({ size: 1 })]);
+  open.push(first, second);
+  const { client, leases } = leasesOf(first);
+  await leasesOf(second).leases.grant(connection, { ttl: 600, id: '7b' });
+  await leases.grant(connection, { ttl: 3, id: '7b' });
+  await leases.keepAlive(connection, '7b');
+  client.reconnect({ endpoints: second.endpoints });
+  await expect
+    .poll(() => leases.status(connection).value.keepAlives[0]?.state)
+    .toMatchObject({ kind: 'ended', failure: { code: 'OTHER_CLUSTER' } });
+});

@@ -197,14 +197,16 @@ export class EtcdClient implements Disposable {
   async exchange<I extends DescMessage, O extends DescMessage>(
     method: DescMethodBiDiStreaming<I, O>,
     request: MessageInitShape<I>,
-    { signal, deadlineMs = this.#deadlineMs(), subject = {} }: ExchangeOptions = {},
+    { signal, deadlineMs = this.#deadlineMs(), subject = {}, clusterId = 0n }: ExchangeOptions = {},
   ): Promise<MessageShape<O>> {
     this.#admit(method, null);
     const task = { action: method.name, read: mayRepeat(method), deadlineMs, signal };
     return attempts(this.#attempting, task, (link, attempt, leftMs) =>
-      link.call((channel) =>
-        exchange(channel, method, request, { signal: attempt, deadlineMs: leftMs, subject }),
-      ),
+      link.call(async (channel) => {
+        if (this.lineage.isOther(clusterId))
+          throw new Failure('OTHER_CLUSTER', { endpoint: link.endpoint, action: method.name });
+        return exchange(channel, method, request, { signal: attempt, deadlineMs: leftMs, subject });
+      }),
     );
   }
 
