@@ -258,3 +258,16 @@ it('a listing that waited for an election does not delay the next one', async ()
   await pass(4000);
   expect(source.listed).toBe(3);
 });
+
+it('the term of another cluster tells of no election, and hides none', async () => {
+  source.add(1n, 600);
+  open();
+  const see = async (cluster: bigint, term: bigint) => {
+    source.clusterId = () => cluster;
+    source.term = term;
+    await pass(2000);
+    return book.status.newLeaderAt;
+  };
+  expect([await see(1n, 2n), await see(2n, 9n), await see(1n, 2n)]).toEqual([null, null, null]);
+  expect(await see(1n, 3n)).not.toBeNull();
+});

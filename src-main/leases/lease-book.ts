@@ -49,7 +49,9 @@ export class LeaseBook implements Disposable {
   #inSight: ReadonlySet<bigint> = new Set();
   readonly #listeners = new Listeners();
   readonly #end = new AbortController();
+  /** The highest term that was seen, and its cluster. */
   #term = 0n;
+  #clusterId = 0n;
   #untracked = 0;
   #byEnd: readonly TrackedLease[] | null = null;
   #arrangement = 0;
@@ -198,6 +200,11 @@ export class LeaseBook implements Disposable {
       lease.listedAt = askedAt;
       listed.push(lease);
     });
+    const clusterId = this.#source.clusterId();
+    if (clusterId !== this.#clusterId) {
+      [this.#clusterId, this.#term, this.#newLeaderAt] = [clusterId, 0n, null];
+      isChanged = true;
+    }
     // A new leader extends all leases.
     const isNewLeader = term > this.#term && this.#term > 0n;
     await eachInSlices(signal, this.#leases.values(), (lease) => {
