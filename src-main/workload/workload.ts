@@ -82,7 +82,7 @@ export class Workload implements Disposable {
     const id = randomBytes(4).toString('hex');
     const history = placeForHistory(folder, id);
     const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS });
-    this.#run({ id, plan, isAudited, access, lease, history });
+    this.#run({ id, plan, isAudited, access, lease, history }, client().lineage.clusterId);
   }
 
   async #accessOf({ endpoints }: WorkloadPlan): Promise<Access> {
@@ -92,7 +92,7 @@ export class Workload implements Disposable {
     return { ...access, endpoints: endpoints ?? access.endpoints };
   }
 
-  #run(order: Order): void {
+  #run(order: Order, clusterId: bigint): void {
     const { id, plan, history } = order;
     const { thread, log, timeline } = this.#needs;
     const startedAt = new Date().toISOString();
@@ -106,24 +106,24 @@ export class Workload implements Disposable {
     this.#mark({ kind: 'load-starts' });
     const loading = startLoad(order, { thread, log, tell });
     this.#loading = loading;
-    this.#ended = this.#afterwards(order.lease, loading);
+    this.#ended = this.#afterwards(order.lease, clusterId, loading);
     if (this.#isDisposed) loading.kill();
   }
 
-  async #afterwards(lease: bigint, { ended }: Loading): Promise<void> {
+  async #afterwards(lease: bigint, clusterId: bigint, { ended }: Loading): Promise<void> {
     const { why, check } = await ended;
     this.#mark({ kind: 'load-ends', check });
     this.#tell({ phase: { kind: 'ending' } });
-    const removed = await this.#remove(lease);
+    const removed = await this.#remove(lease, clusterId);
     this.#loading = null;
     this.#tell({ phase: { kind: 'ended', why, check, removed } });
   }
 
-  /** Whether the keys are gone. */
-  async #remove(lease: bigint): Promise<boolean> {
+  /** Whether the keys are gone. The connection may lead to another cluster by now, which cannot tell. */
+  async #remove(lease: bigint, clusterId: bigint): Promise<boolean> {
     const signal = AbortSignal.timeout(this.#isDisposed ? HASTY_REMOVAL_MS : REMOVAL_MS);
     try {
-      await revokeLease(this.#needs.client(), lease, { signal });
+      await revokeLease(this.#needs.client(), lease, { signal, clusterId });
       return true;
     } catch (error) {
       return isFailure(error) && error.code === 'LEASE_NOT_FOUND';

@@ -244,3 +244,14 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     expect(await ended()).toMatchObject({ why: { kind: 'failed', failure: { code: 'PERMISSION_DENIED' } } });
   });
 });
+
+it('a workload does not say that its keys are removed when the connection leads to another cluster by then', async () => {
+  const [first, second] = await Promise.all([startCluster({ size: 1 }), startCluster({ size: 1 })]);
+  for (const cluster of [first, second]) store.add(cluster);
+  const { client, workload, acknowledged, ended } = await workloadOn(first);
+  await workload.start(plan);
+  await acknowledged(20);
+  client.reconnect({ endpoints: second.endpoints });
+  await workload.stop();
+  expect(await ended()).toMatchObject({ removed: false });
+});
