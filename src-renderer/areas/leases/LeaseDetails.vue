@@ -42,6 +42,8 @@ const row = computed<LeaseRow | null>(() => (state.value?.kind === 'here' ? stat
 watch(row, (now) => now && clock.heard([now]), { flush: 'sync' });
 const remaining = computed(() => row.value && clock.remaining(row.value));
 
+const end = computed(() => (leases.state?.ranOut.some(({ id }) => id === lease) ? 'ranOut' : 'gone'));
+
 const keepAlive = computed(() => row.value?.keepAlive ?? null);
 const subject = computed<LeaseSubject>(() => ({ id: lease, keepAlive: keepAlive.value }));
 const kept = computed(() => isKept(subject.value));
@@ -128,8 +130,8 @@ const keepAliveWords = computed(() => {
       v-else-if="state?.kind === 'gone'"
       class="m-3"
       tone="info"
-      :title="t('leases.details.gone')"
-      :text="t('leases.details.goneText')"
+      :title="t(`leases.details.${end}`)"
+      :text="t(`leases.details.${end}Text`)"
     />
     <UiFailure v-else-if="followed.error.value !== null" class="m-3" :error="followed.error.value" />
     <p v-else class="p-3 text-ink-muted" role="status">{{ t('leases.details.loading') }}</p>

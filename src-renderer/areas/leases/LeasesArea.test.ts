@@ -246,12 +246,17 @@ describe('a lease', () => {
     expect(view.findAll('[role=option]')[1]?.attributes('aria-selected')).toBe('true');
   });
 
-  it('is shown as ended when it has', async () => {
+  it('is said to have run out only when that was seen', async () => {
     const view = area();
     await choose(view);
     followed.value = { kind: 'gone' };
     await nextTick();
-    expect(view.text()).toContain('This lease has ended');
+    expect(view.text()).toContain('or never existed in this cluster');
+    const ranOut = [{ id: '7b', at: '2026-11-23T10:00:00.000Z', keys: 0, firstKey: null }];
+    status.value = { ...noNews, phase: { kind: 'live' }, count: 0, keepAlives: [], ranOut };
+    await nextTick();
+    expect(view.text()).toContain('This lease ran out');
+    expect(view.text()).not.toContain('was revoked');
   });
 
   it('can have its ID copied by keyboard', async () => {

@@ -72,8 +72,10 @@ export default {
     keptAt: 'last at {at}',
     trying: 'since {since}: {reason}',
     ended: 'until {since}: {reason}',
-    gone: 'This lease has ended',
-    goneText: 'It expired or was revoked, and its keys were deleted with it.',
+    gone: 'There is no such lease',
+    goneText: 'It expired, was revoked, or never existed in this cluster.',
+    ranOut: 'This lease ran out',
+    ranOutText: 'etcd deleted the keys that were attached to it.',
   },
   keys: {
     label: 'Keys attached to the lease',
