@@ -126,6 +126,7 @@ export default {
     damages: '{client} overwrote the counter with token {token}, although a later holder has {newest}.',
   },
   lessons: 'Things to try',
+  bringsBack: 'The lesson first brings back {names}.',
   etcd: {
     led: 'etcd’s leader is {name}',
     weakened: '{name} leads now. Start the stopped node before you kill another.',

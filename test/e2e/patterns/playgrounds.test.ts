@@ -98,6 +98,7 @@ it('a cut-off leader thinks it leads, and the counter refuses it', async () => {
   await view.act('Kill', 'candidate-3');
   await view.page.getByRole('button', { name: 'Start candidate-3' }).waitFor();
   await view.tab('Two leaders');
+  await view.reads('The lesson first brings back candidate-2, candidate-3.');
   await view.click('Cut off the leading candidate');
   await view.reads('Thinks it leads');
   await view.reads('The counter refused');

@@ -5,6 +5,7 @@ import { computed } from 'vue';
 import { commands, runCommand } from '../../../actions/commands';
 import { isSameConnection } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
+import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { useMembers } from '../../../members/members';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
@@ -46,6 +47,9 @@ const waysBack = computed(() =>
     return action ? { name: client.name, action } : [];
   }),
 );
+const away = computed(() => formatList(waysBack.value.map(({ name }) => name)));
+const hasButton = (lesson: Lesson) =>
+  'action' in lesson || (lesson.id === 'failover' && !!connection.cluster);
 const leader = computed(() => members.state?.leader);
 const hasStoppedNodes = computed(() => commands.value.some(({ id }) => id === 'local.startRest'));
 const etcdText = computed(() => {
@@ -91,6 +95,9 @@ const etcdText = computed(() => {
             @click="playgrounds.act(pattern, name, action)"
             >{{ t(`playground.action.${action}`, { name }) }}</UiButton
           >
+          <span v-if="away && hasButton(lesson)" class="text-sm text-ink-muted">{{
+            t('playground.bringsBack', { names: away })
+          }}</span>
           <template v-if="lesson.id === 'failover'">
             <span class="flex-1 text-sm text-ink-muted" role="status">{{ etcdText }}</span>
             <PlaceLink class="text-sm leading-6" area="members" :parts="{}" :title="t('members.title')">{{
