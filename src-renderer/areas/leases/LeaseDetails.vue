@@ -42,6 +42,8 @@ const row = computed<LeaseRow | null>(() => (state.value?.kind === 'here' ? stat
 watch(row, (now) => now && clock.heard([now]), { flush: 'sync' });
 const remaining = computed(() => row.value && clock.remaining(row.value));
 
+/** An open list keeps its keys when etcd refuses them, so a change of the permission opens another one. */
+const keysName = computed(() => JSON.stringify([lease, row.value?.keys === 'denied']));
 const end = computed(() => (leases.state?.ranOut.some(({ id }) => id === lease) ? 'ranOut' : 'gone'));
 
 const keepAlive = computed(() => row.value?.keepAlive ?? null);
@@ -124,7 +126,7 @@ const keepAliveWords = computed(() => {
           >{{ t('leases.action.revoke') }}</UiButton
         >
       </div>
-      <AttachedKeys :key="lease" :connection="connection" :lease="lease" />
+      <AttachedKeys :key="keysName" :connection="connection" :lease="lease" />
     </template>
     <UiBanner
       v-else-if="state?.kind === 'gone'"

@@ -246,6 +246,16 @@ describe('a lease', () => {
     expect(view.findAll('[role=option]')[1]?.attributes('aria-selected')).toBe('true');
   });
 
+  it('has its keys asked for again when the user may no longer read them, or may again', async () => {
+    await choose(area());
+    calls.attached.open.mockClear();
+    for (const keys of [4, 'denied', 4] as const) {
+      followed.value = { kind: 'here', row: lease('7b', 42_300, { keys }) };
+      await flushPromises();
+    }
+    expect(calls.attached.open).toHaveBeenCalledTimes(2);
+  });
+
   it('is said to have run out only when that was seen', async () => {
     const view = area();
     await choose(view);
