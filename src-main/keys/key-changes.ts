@@ -11,6 +11,7 @@ export class KeyChanges {
   /** Hears of every key that changes; null when any may have. */
   readonly all = new Listeners<[key: Uint8Array | null]>();
   readonly #followed = new Map<string, Set<LiveValue<KeyChange>>>();
+  #unknowns = 0;
 
   /** The latest change of `key` from now on; null until it changes. */
   follow(key: Uint8Array): Live<KeyChange> & Disposable {
@@ -34,8 +35,8 @@ export class KeyChanges {
 
   /** Events were missed up to that revision, so any key may have changed. */
   tellUnknown(revision: bigint): void {
-    for (const those of this.#followed.values())
-      for (const one of those) one.value = { kind: 'unknown', revision: String(revision) };
+    const change = { kind: 'unknown', revision: String(revision), serial: ++this.#unknowns } as const;
+    for (const those of this.#followed.values()) for (const one of those) one.value = change;
   }
 }
 

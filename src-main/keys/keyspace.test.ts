@@ -198,6 +198,10 @@ describe('the keys of a cluster', () => {
     source.reconnect([text('a')]);
     expect(change.value?.kind).toBe('unknown');
     expect(keyspace.status.value.relisted?.kind).toBe('reloaded');
+    // A window ignores a state that equals the last one, and a change of roles makes no revision.
+    const first = change.value;
+    keyspace.reload();
+    expect(change.value).not.toEqual(first);
   });
 
   it('keep the reason why they could not be read while that is tried again, but not when they are reloaded', async () => {

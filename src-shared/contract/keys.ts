@@ -270,8 +270,8 @@ export const keyChange = v.nullable(
   v.variant('kind', [
     v.object({ kind: v.literal('put'), revision: decimal }),
     v.object({ kind: v.literal('deleted'), revision: decimal }),
-    /** Events were missed: read the key again. */
-    v.object({ kind: v.literal('unknown'), revision: decimal }),
+    /** Events were missed: read the key again. `serial` tells two of these apart that have the same revision. */
+    v.object({ kind: v.literal('unknown'), revision: decimal, serial: v.number() }),
   ]),
 );
 export type KeyChange = v.InferOutput<typeof keyChange>;

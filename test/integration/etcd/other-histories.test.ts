@@ -148,7 +148,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
       revision: '21',
       relisted: { kind: 'other-history', from: '41', to: '21' },
     });
-    expect(draft.value).toEqual({ kind: 'unknown', revision: '21' });
+    expect(draft.value).toMatchObject({ kind: 'unknown', revision: '21' });
     await until('the watch says so', () => markers().some(({ kind }) => kind === 'other-history'));
     await until('the watch is live', () => watch.info.phase.kind === 'live');
 
@@ -179,7 +179,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     await until('the keys are those of the other cluster', () => textsOf(keyspace).join() === 'b0,b1,b2');
     await until('the keys are live again', () => keyspace.status.value.phase.kind === 'live');
     expect(keyspace.status.value).toMatchObject({ revision: '4', relisted: { kind: 'other-cluster' } });
-    expect(draft.value).toEqual({ kind: 'unknown', revision: '4' });
+    expect(draft.value).toMatchObject({ kind: 'unknown', revision: '4' });
     await until('the watch is live', () => watch.info.phase.kind === 'live');
     expect(markers()).toContainEqual({ kind: 'other-cluster', last: '4', revision: '4' });
     await put(client, { key: bytes('after'), value: bytes('') });

@@ -134,7 +134,7 @@ it('a change by somebody else during a save is read after it, and so is one that
   expect(asked()).toEqual([true, false]);
 
   const failed = await saves(open, 'mine again', async () => {
-    await hears({ kind: 'unknown', revision: '5' });
+    await hears({ kind: 'unknown', revision: '5', serial: 1 });
     expect(asked()).toEqual([true, false]);
     throw new Error('outcome unknown');
   });
