@@ -142,8 +142,9 @@ export class KeyIndex {
 
   /** Joins a chunk with the next one when that leaves room for new keys. */
   #join(place: number): boolean {
+    if ((this.#counts[place] ?? 0) + (this.#counts[place + 1] ?? 0) > RUN_KEYS) return false;
     const [chunk, next] = [this.#chunks[place], this.#chunks[place + 1]];
-    if (!chunk || !next || chunk.count + next.count > RUN_KEYS || chunk.isFullFor(next.size)) return false;
+    if (!chunk || !next || chunk.isFullFor(next.size)) return false;
     chunk.append(next);
     this.#remove(place + 1);
     this.#changed(place, chunk);

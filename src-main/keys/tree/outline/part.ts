@@ -1,4 +1,5 @@
-import { type Chunk, SPARE_KEYS } from '../../index/chunk';
+import { type Chunk, type ChunkEdit, SPARE_KEYS } from '../../index/chunk';
+import { MAX_DEPTH } from '../../index/segments';
 import type { Cut } from './cut';
 
 /** The bytes of a key's record: see the methods of the same names. NAME also has the bit LEAF. */
@@ -8,8 +9,6 @@ const NAME = 2;
 const ROWS = 3;
 const RECORD = 4;
 const LEAF = 0x80;
-/** In place of SHARED while a key has to be read again; more than any depth. */
-const UNREAD = 0xff;
 
 const NO_RECORDS = new Uint8Array();
 
@@ -34,36 +33,29 @@ export class Part {
   #forksAfter: Forks | undefined;
   #ownForks: Forks = null;
   #records = NO_RECORDS;
+  /** No key shares fewer folders. After a deletion, all may share more. */
   #leastShared = 0;
   /** By level; filled on demand. */
   #children: number[] = [];
 
-  /** Catches up with its chunk. After a few edits it reads only the keys beside them. */
+  /** Catches up with its chunk. After a few edits it visits only the keys beside them. */
   update(chunk: Chunk, before: Chunk | undefined, cut: Cut): void {
-    this.#markChanges(chunk);
-    const records = this.#records;
-    const { count } = chunk;
-    let [folders, least, next] = [0, UNREAD, -1];
-    for (let at = 0; at < count; at++) {
-      const record = RECORD * at;
-      if (records[record + SHARED] === UNREAD) {
-        if (at === 0) cut.startAfter(before, (before?.count ?? 0) - 1);
-        else if (at !== next) cut.startAfter(chunk, at - 1);
+    const edits = chunk.editsSince(this.stamp);
+    this.#fit(edits ? this.count + edits.length : chunk.count);
+    const read = (from: number, to: number) => {
+      if (from === 0) cut.startAfter(before, (before?.count ?? 0) - 1);
+      else cut.startAfter(chunk, from - 1);
+      for (let at = from; at < to; at++) {
         cut.next(chunk, at);
-        next = at + 1;
-        records[record + SHARED] = cut.shared;
-        records[record + DEPTH] = cut.depth;
-        records[record + NAME] = cut.nameClass | (cut.isLeaf ? LEAF : 0);
+        this.#note(at, cut);
       }
-      const shared = records[record + SHARED] ?? 0;
-      folders += (records[record + DEPTH] ?? 0) - shared;
-      if (shared < least) least = shared;
+    };
+    if (edits) for (const at of this.#follow(edits)) read(at, at + 1);
+    else {
+      [this.count, this.folderCount, this.#leastShared, this.#children] = [chunk.count, 0, MAX_DEPTH, []];
+      read(0, chunk.count);
     }
     this.stamp = chunk.stamp;
-    this.count = count;
-    this.folderCount = folders;
-    this.#leastShared = least;
-    this.#children = [];
     this.#forksAfter = undefined;
   }
 
@@ -129,15 +121,40 @@ export class Part {
     return this.#folderRows(at, level, forks);
   }
 
-  /** Moves the records as the keys moved, and marks those that are new or have another key before them. */
-  #markChanges(chunk: Chunk): void {
-    const edits = chunk.editsSince(this.stamp);
-    this.#fit(edits ? this.count + edits.length : chunk.count);
-    if (!edits) this.#records.fill(UNREAD);
-    for (const { at, isInsert } of edits ?? []) {
-      const [own, next] = [RECORD * at, RECORD * (at + 1)];
-      if (isInsert) this.#records.copyWithin(next, own).fill(UNREAD, own, next + RECORD);
-      else this.#records.copyWithin(own, next).fill(UNREAD, own, next);
+  /** Moves the records as the keys moved. Returns the keys that are new or have another key before them. */
+  #follow(edits: readonly ChunkEdit[]): readonly number[] {
+    let unread: number[] = [];
+    for (const { at, isInsert } of edits) {
+      const [own, next, end] = [RECORD * at, RECORD * (at + 1), RECORD * this.count];
+      // These are gone, or get another key before them.
+      const lost = [at, ...(isInsert ? [] : [at + 1])].filter((key) => key < this.count);
+      for (const key of lost) if (!unread.includes(key)) this.#tally(key, -1);
+      if (isInsert) this.#records.copyWithin(next, own, end);
+      else this.#records.copyWithin(own, next, end);
+      const by = isInsert ? 1 : -1;
+      this.count += by;
+      const moved = unread.filter((key) => !lost.includes(key)).map((key) => (key > at ? key + by : key));
+      unread = [...moved, ...[at, ...(isInsert ? [at + 1] : [])].filter((key) => key < this.count)];
+    }
+    return unread;
+  }
+
+  #note(at: number, { shared, depth, nameClass, isLeaf }: Cut): void {
+    const record = RECORD * at;
+    this.#records[record + SHARED] = shared;
+    this.#records[record + DEPTH] = depth;
+    this.#records[record + NAME] = nameClass | (isLeaf ? LEAF : 0);
+    if (shared < this.#leastShared) this.#leastShared = shared;
+    this.#tally(at, 1);
+  }
+
+  /** Adds a key's record to the sums, or takes it out of them. */
+  #tally(at: number, sign: 1 | -1): void {
+    const [shared, children] = [this.shared(at), this.#children];
+    this.folderCount += sign * (this.depth(at) - shared);
+    for (let level = shared; level < children.length; level++) {
+      const known = children[level];
+      if (known !== undefined) children[level] = known + sign;
     }
   }
 
