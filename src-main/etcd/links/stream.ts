@@ -16,12 +16,13 @@ export interface StreamListener<Answer, Reason> {
 let slice: Breather | null = null;
 
 /** Small messages without a pause between them would hold the event loop for as long as they come. */
-function rest(): Promise<void> | null {
+function inSlice(take: () => void | Promise<void>): Promise<void> | null {
   if (!slice) {
     slice = new Breather();
     setImmediate(() => (slice = null));
   }
-  return slice.isDue ? slice.breathe() : null;
+  const own = slice;
+  return take() ?? (own.isDue ? own.breathe() : null);
 }
 
 /** A bidirectional call. `dispose`, the server or a lost connection ends it. */
@@ -42,7 +43,7 @@ export class EtcdStream<I extends DescMessage> implements Disposable {
     this.#call = call;
     this.#listener = listener;
     call.on('data', (answer: unknown) => {
-      this.#taking = this.#ended ? null : (listener.message(answer) ?? rest());
+      this.#taking = this.#ended ? null : inSlice(() => listener.message(answer));
       if (!this.#taking) return;
       // gRPC reads ahead by at most 16 messages.
       call.pause();
