@@ -4,7 +4,7 @@ import type { ValuePreview } from '@shared/contract/values';
 import { inject, type InjectionKey, provide, ref } from 'vue';
 import { t } from '../../../i18n/text';
 import type { MenuItem } from '../../../ui/overlays/menu';
-import { formatBytes } from '../../../words/format';
+import { formatBytes, shortened } from '../../../words/format';
 import { useGlances } from './glances';
 
 /** A value in a few words: what it says that it is, else its start. */
@@ -45,7 +45,7 @@ export function providePreviews(connection: ConnectionRef): void {
     if (!glance) return '';
     if (chosen.value === 'size') return formatBytes(glance.size);
     const text = previewText(glance.preview);
-    return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
+    return shortened(text, LONGEST);
   });
 }
 

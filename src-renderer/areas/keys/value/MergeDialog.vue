@@ -7,7 +7,7 @@ import { merge, type MergePart } from '../../../ui/editor/merge';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDiff from '../../../ui/UiDiff.vue';
-import { formatNumber } from '../../../words/format';
+import { formatNumber, shortened } from '../../../words/format';
 
 /** Merges two edits of one text. Asks about each place that both have changed, and writes nothing. */
 const { base, mine, theirs } = defineProps<{ base: string; mine: string; theirs: string }>();
@@ -34,7 +34,7 @@ const result = computed(() => parts.flatMap(linesOf).join('\n'));
 
 function excerpt(lines: readonly string[]): string {
   const text = lines.length > 0 ? lines.join('\n') : t('values.merge.deleted');
-  return withBrokenWords(text.length > SHOWN ? `${text.slice(0, SHOWN)}…` : text);
+  return withBrokenWords(shortened(text, SHOWN));
 }
 </script>
 
