@@ -1,6 +1,7 @@
 import { e2eHost } from '../support/app/app';
 import { bootstrap } from './bootstrap';
 import { failover } from './failover';
+import { idle } from './idle';
 import { kills } from './kills';
 import { lag } from './lag';
 import { leases } from './leases';
@@ -21,6 +22,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   start,
   bootstrap,
   failover,
+  idle,
   kills,
   lag,
   leases,
@@ -39,6 +41,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
 
 /** They look into the engine's process, through its socket or a script that Node preloads. Electron has neither. */
 const SERVED_ONLY: ReadonlySet<string> = new Set([
+  'idle',
   'kills',
   'lag',
   'leases',

@@ -37,3 +37,14 @@ export function nextClick(page: Page): Promise<number> {
 export async function armed(page: Page): Promise<void> {
   await page.evaluate(() => undefined);
 }
+
+/** CPU time used by the page's process since it began, on all its threads, milliseconds. */
+export async function pageCpuMs(page: Page): Promise<number> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable');
+  const { metrics } = await session.send('Performance.getMetrics');
+  await session.detach();
+  const seconds = metrics.find(({ name }) => name === 'ProcessTime')?.value;
+  if (seconds === undefined) throw new Error('The browser does not tell the CPU time of a page.');
+  return seconds * 1000;
+}

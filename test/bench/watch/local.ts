@@ -24,7 +24,7 @@ import {
   WITHIN_MS,
 } from '../load';
 import { print, until } from '../measure';
-import { statusBarSays } from '../window';
+import { pageCpuMs, statusBarSays } from '../window';
 import { BareWriter } from '../writer';
 
 /**
@@ -123,17 +123,6 @@ async function pageHeap(page: Page): Promise<number> {
   const { usedSize } = await session.send('Runtime.getHeapUsage');
   await session.detach();
   return usedSize;
-}
-
-/** CPU time used by the page's process since it began, on all its threads, milliseconds. */
-async function pageCpuMs(page: Page): Promise<number> {
-  const session = await page.context().newCDPSession(page);
-  await session.send('Performance.enable');
-  const { metrics } = await session.send('Performance.getMetrics');
-  await session.detach();
-  const seconds = metrics.find(({ name }) => name === 'ProcessTime')?.value;
-  if (seconds === undefined) throw new Error('The browser does not tell the CPU time of a page.');
-  return seconds * 1000;
 }
 
 /** Resolves when the window's log shows exactly this many rows; fails when it shows that some were dropped. */
