@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { vueWithVisibleText } from './visible-templates';
 
 const isDesktop = process.env['QUORATE_E2E_HOST'] === 'desktop';
@@ -25,11 +26,24 @@ const PAGE_ALONE = [
 /** These only end a test that hangs, so they leave room for a busy machine. The benches hold speed. Milliseconds. */
 const DEADLINES = { testTimeout: 120_000, hookTimeout: 120_000, expect: { poll: { timeout: 30_000 } } };
 
+/** These take minutes. Vitest starts with the largest files, so one of these could end long after all others. */
+const SLOW =
+  /\/(five-nodes|three-nodes|decoders|killed|many-kills|accessible|names|life|new-area)\.test\.ts$/;
+
+class SlowFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files);
+    const isSlow = ({ moduleId }: TestSpecification) => SLOW.test(moduleId);
+    return [...sorted.filter(isSlow), ...sorted.filter((file) => !isSlow(file))];
+  }
+}
+
 /** Projects by what they need: nothing, a DOM, a real etcd, both transports, a real window. */
 export default defineConfig({
   test: {
     // Vitest leaves one core to itself, which on a machine of two means one file at a time; ours mostly wait.
     maxWorkers: Math.max(2, Math.ceil(availableParallelism() / 2)),
+    sequence: { sequencer: SlowFirst },
     projects: [
       {
         resolve: { alias },
