@@ -14,10 +14,11 @@ const request = (id: number, name: string, json = '') =>
 
 /** A server with its presenter, and a way to join each side. A socket that was turned away is closed. */
 async function talk() {
-  const seen = { link: '', calls: 0 };
+  const seen = { link: '', calls: 0, signals: new Array<AbortSignal | undefined>() };
   const router = {
     link: os.$context<CallContext>().handler(({ context }) => void (seen.link = context.audienceLink ?? '')),
     large: os.handler(() => String(seen.calls++).padEnd(2 ** 18)),
+    endless: os.handler(({ signal }) => new Promise(() => void seen.signals.push(signal))),
   } as unknown as ServedRouter;
   const server = await startServer({ router, site: new Map(), host: '127.0.0.1', port: 0, log: silentLog });
   onTestFinished(() => server.dispose());
@@ -78,4 +79,16 @@ it('answers do not pile up for somebody in the audience who reads none', async (
     return socket.readyState !== WebSocket.OPEN || seen.calls >= 400;
   });
   expect(seen.calls).toBeLessThan(400);
+});
+
+it('a call ends with its socket, also when it is the last that was read', async () => {
+  const { seen, presenter, watch } = await talk();
+  const socket = await watch();
+  for (const message of [request(1, 'endless'), 'no call', request(2, 'endless')]) socket.send(message);
+  await once(socket, 'close');
+  for (let id = 2; id < 10; id++) {
+    presenter.send(request(id, 'link'));
+    await once(presenter, 'message');
+  }
+  expect(new Set(seen.signals.map((signal) => signal?.aborted))).toEqual(new Set([true]));
 });

@@ -40,7 +40,8 @@ type Take = (event: MessageEvent) => Promise<unknown>;
 export function heldBack(socket: WebSocket, isAllowed: (data: unknown) => boolean): Served {
   const unanswered = new Unanswered(socket);
   const listen = (type: 'message' | 'close', listener: Take & (() => void)) => {
-    if (type === 'close') socket.on(type, () => listener());
+    // The library ends only the calls that it has decoded, and the last one can arrive in the same turn as the close.
+    if (type === 'close') socket.on(type, () => setImmediate(listener));
     else
       socket.addEventListener(type, (event) => {
         if (!isAllowed(event.data)) socket.terminate();
