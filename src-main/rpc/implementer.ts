@@ -3,7 +3,7 @@ import { type AnySchema, getEventIteratorSchemaDetails } from '@orpc/contract';
 import { implement } from '@orpc/server';
 import { contract } from '@shared/contract/contract';
 import { Failure } from '../base/failure';
-import type { Log } from '../base/log';
+import { type Log, silentLog } from '../base/log';
 import { isOpenToAudience } from './audience';
 import { asContractError } from './errors';
 import type { CallContext } from './open-streams';
@@ -14,12 +14,14 @@ import { closing } from './streams';
  * error of the contract. A stream is refused with TOO_MANY_STREAMS, before it is opened, when its transport has so many.
  */
 export function implementer(log: Log) {
+  // The audience can fail calls without end, which would push everything else out of the log.
+  const bugsOnly: Log = { ...silentLog, error: (message, fields) => log.error(message, fields) };
   return implement(contract)
     .$context<CallContext>()
     .use(async ({ next, path, signal, context, procedure }, input) => {
       // After an abort nobody receives the error, and it is usually the cancellation itself.
       const explained = (error: unknown) =>
-        signal?.aborted ? error : asContractError(error, path.join('.'), log);
+        signal?.aborted ? error : asContractError(error, path.join('.'), context.isAudience ? bugsOnly : log);
       let ended: (() => void) | undefined;
       try {
         if (context.isAudience && !isOpenToAudience(path.join('.'), input))

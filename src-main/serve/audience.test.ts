@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { until } from '../../test/support/until';
 import type { ServedRouter } from '../areas';
-import { silentLog } from '../base/log';
+import { implementer } from '../rpc/implementer';
 import type { CallContext } from '../rpc/open-streams';
 import { startServer } from './server';
 
@@ -15,12 +15,15 @@ const request = (id: number, name: string, json = '') =>
 /** A server with its presenter, and a way to join each side. A socket that was turned away is closed. */
 async function talk() {
   const seen = { link: '', calls: 0, signals: new Array<AbortSignal | undefined>() };
+  const logged = vi.fn();
+  const log = { info: logged, warn: logged, error: logged };
   const router = {
+    app: { present: implementer(log).app.present.handler(() => undefined) },
     link: os.$context<CallContext>().handler(({ context }) => void (seen.link = context.audienceLink ?? '')),
     large: os.handler(() => String(seen.calls++).padEnd(2 ** 18)),
     endless: os.handler(({ signal }) => new Promise(() => void seen.signals.push(signal))),
   } as unknown as ServedRouter;
-  const server = await startServer({ router, site: new Map(), host: '127.0.0.1', port: 0, log: silentLog });
+  const server = await startServer({ router, site: new Map(), host: '127.0.0.1', port: 0, log });
   onTestFinished(() => server.dispose());
   const { host, origin } = new URL(server.url);
   const join = async (key: string) => {
@@ -35,7 +38,7 @@ async function talk() {
   presenter.send(request(1, 'link'));
   await once(presenter, 'message');
   const watch = () => join(new URL(seen.link).searchParams.get('token') ?? '');
-  return { seen, presenter, present: () => join(key), watch };
+  return { seen, logged, presenter, present: () => join(key), watch };
 }
 
 it('an audience of any size keeps no presenter out', async () => {
@@ -91,4 +94,16 @@ it('a call ends with its socket, also when it is the last that was read', async 
     await once(presenter, 'message');
   }
   expect(new Set(seen.signals.map((signal) => signal?.aborted))).toEqual(new Set([true]));
+});
+
+it('the audience cannot fill the log with calls that are refused, or with sockets that fail', async () => {
+  const { logged, watch } = await talk();
+  for (let count = 0; count < 5; count++) {
+    const socket = await watch();
+    socket.send(request(1, 'app/present'));
+    expect(String(await once(socket, 'message'))).toContain('VIEW_ONLY');
+    socket.send('9'.repeat(5000));
+    await once(socket, 'close');
+  }
+  expect(logged).toHaveBeenCalledTimes(1);
 });

@@ -50,9 +50,12 @@ export function serveSockets(
   const silent = new WeakSet<WebSocket>();
 
   const accept = (socket: WebSocket, request: IncomingMessage) => {
-    socket.on('error', (error) => log.warn('a connection failed', { reason: error.message }));
-    socket.on('pong', () => silent.delete(socket));
     const isAudience = access.isAudience(request);
+    socket.on('error', (error) => {
+      if (isAudience) refusals.add('audience-message');
+      else log.warn('a connection failed', { reason: error.message });
+    });
+    socket.on('pong', () => silent.delete(socket));
     const served = heldBack(socket, isAudience ? isCallOrAbort : () => true);
     const dropIfDeaf = () => {
       if (isAudience && socket.bufferedAmount > AUDIENCE_UNREAD) socket.terminate();
