@@ -8,7 +8,7 @@ import { t } from '../i18n/text';
 import { engine } from '../rpc/engine';
 import { useLiveOf } from '../rpc/live';
 import UiCombobox from '../ui/form/UiCombobox.vue';
-import { formatNumber } from '../words/format';
+import { formatNumber, shortenedToEnd } from '../words/format';
 
 /**
  * A field for a key or a prefix, as escaped text, that suggests how the path goes on. It asks for nothing until the user
@@ -35,7 +35,7 @@ const options = computed(() =>
   (known.value?.paths ?? [])
     .map(({ path, keys }) => ({
       value: toText(path),
-      label: toText(path),
+      label: shortenedToEnd(toText(path)),
       hint: keys === null ? undefined : t('search.complete.keys', { n: formatNumber(keys) }, keys),
     }))
     .filter(({ value }) => value !== text.value && value.startsWith(text.value)),

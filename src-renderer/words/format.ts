@@ -119,3 +119,8 @@ export function compareTexts(one: string, other: string): number {
 export function shortened(text: string, longest = 200): string {
   return text.length > longest ? `${text.slice(0, longest)}…` : text;
 }
+
+/** As `shortened`, but keeps the end: for lists of keys, which differ there. */
+export function shortenedToEnd(text: string, longest = 200): string {
+  return text.length > longest ? `…${text.slice(-longest)}` : text;
+}

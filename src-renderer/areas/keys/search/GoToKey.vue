@@ -9,6 +9,7 @@ import { useLiveOf } from '../../../rpc/live';
 import type { PaletteItem } from '../../../ui/overlays/palette';
 import UiPalette from '../../../ui/overlays/UiPalette.vue';
 import { announceFailure } from '../../../words/announce';
+import { shortenedToEnd } from '../../../words/format';
 import { useBookmarks } from '../state/bookmarks';
 import { useSearches } from '../state/search';
 import type { Selection } from '../state/view';
@@ -61,7 +62,7 @@ const items = computed((): readonly PaletteItem[] => {
   const groups = new Map(recentKeys(connection).map((key) => [key, t('search.goTo.recent')]));
   for (const { kind, name } of bookmarks.all) if (kind === 'key') groups.set(name, t('search.goTo.bookmark'));
   const keys = typed.value === '' ? [...groups.keys()] : found.value;
-  return keys.map((key) => ({ id: key, title: key, group: groups.get(key) }));
+  return keys.map((key) => ({ id: key, title: shortenedToEnd(key), group: groups.get(key) }));
 });
 
 function whyEmpty(text: string): string {

@@ -7,7 +7,7 @@ import ListView from '../../../lists/ListView.vue';
 import { engine } from '../../../rpc/engine';
 import { useList } from '../../../rpc/list';
 import { type KeySubject, useKeyActions } from '../state/key-actions';
-import { hitCell, type HitColumn, hitColumns, partsOf } from './words';
+import { drawnPartsOf, hitCell, type HitColumn, hitColumns } from './words';
 
 /** The hits of a search, with their matches marked. */
 const { search, state } = defineProps<{ search: string; state: SearchState }>();
@@ -20,7 +20,7 @@ const active = ref<number | null>(null);
 
 const subjectOf = ({ key }: SearchHit): KeySubject => ({ kind: 'key', path: key, exists: true });
 const cellsOf = (hit: SearchHit, shown: readonly HitColumn[]) =>
-  shown.map((id) => ({ id, ...partsOf(hit, id) }));
+  shown.map((id) => ({ id, ...drawnPartsOf(hit, id) }));
 const looks: Readonly<Record<HitColumn, string>> = {
   key: 'font-mono text-xs text-left',
   value: 'font-mono text-xs text-ink-muted',

@@ -5,7 +5,7 @@ import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import type { CopiedCell } from '../../../lists/copies';
 import type { Column } from '../../../ui/list/columns';
-import { formatBytes, formatClock, formatNumber } from '../../../words/format';
+import { formatBytes, formatClock, formatNumber, shortenedToEnd } from '../../../words/format';
 
 export type HitColumn = 'key' | 'value' | 'size' | 'revision' | 'lease';
 
@@ -42,7 +42,7 @@ export function hitColumns({ query, job }: SearchState): readonly Column<HitColu
 }
 
 /** A cell's text around its match; all of it is `before` when it has none. */
-export function partsOf({ key, inKey, inValue, stored }: SearchHit, column: HitColumn): Snippet {
+function partsOf({ key, inKey, inValue, stored }: SearchHit, column: HitColumn): Snippet {
   const plain = (before = '') => ({ before, match: '', after: '' });
   const part = (from: number, to?: number) => toText(key.subarray(from, to));
   if (column === 'key')
@@ -61,4 +61,10 @@ export function hitCell(hit: SearchHit, column: HitColumn): CopiedCell {
   const text = before + match + after;
   if (hit.stored && column === 'size') return { text, value: hit.stored.size };
   return hit.stored && column === 'revision' ? { text, value: hit.stored.modRevision } : { text };
+}
+
+/** As `partsOf`, with only the end of each long part. */
+export function drawnPartsOf(hit: SearchHit, column: HitColumn): Snippet {
+  const { before, match, after } = partsOf(hit, column);
+  return { before: shortenedToEnd(before), match: shortenedToEnd(match), after: shortenedToEnd(after) };
 }
