@@ -16,7 +16,7 @@ import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { compareTexts } from '../../../words/format';
-import { briefly, type ConfigEditor } from './editor';
+import { briefly, type ConfigEditor, LONGEST_VALUE } from './editor';
 
 /** A button that compares the configuration with another prefix, in any cluster. */
 const { editor } = defineProps<{ editor: ConfigEditor }>();
@@ -56,6 +56,12 @@ const rows = computed(() => {
     .filter(({ here, there }) => here !== there)
     .sort((one, another) => compareTexts(one.name, another.name));
 });
+/** Shorter when many cells are slow to draw (see `shortened`), so that together they take no longer than one setting can. */
+const longest = computed(() => {
+  const cells = rows.value.slice(0, MOST).flatMap(({ name, here, there }) => [name, here ?? '', there ?? '']);
+  const slow = cells.map((text) => text.slice(0, LONGEST)).filter((text) => /\P{ASCII}/u.test(text));
+  return slow.join('').length > LONGEST_VALUE ? Math.floor(LONGEST_VALUE / slow.length) : LONGEST;
+});
 </script>
 
 <template>
@@ -92,7 +98,7 @@ const rows = computed(() => {
             class="py-1.5 pr-3 break-words"
             :class="text ? 'font-mono' : 'text-ink-muted'"
           >
-            {{ briefly(text, LONGEST) }}
+            {{ briefly(text, longest) }}
           </td>
           <td class="text-right">
             <UiButton

@@ -1,0 +1,54 @@
+import type { SiteState } from '@shared/contract/patterns';
+import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
+import { afterEach, expect, it, vi } from 'vitest';
+import { useConnection } from '../../../connection/current';
+import { sampleCluster, up } from '../../../members/sample';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../../rpc/fake-live.fixture';
+import CompareConfig from './CompareConfig.vue';
+import { useConfigEditor } from './editor';
+
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
+
+const { state: local } = fakeLive(fakeEngine.local.watch);
+const { state: theirs } = fakeLive(fakeEngine.patterns.watch);
+fakeLive(fakeEngine.connections.watch);
+enableAutoUnmount(afterEach);
+
+const rest = { service: '', who: '', metadata: '', term: null, lease: null, since: null };
+const siteOf = (value: string): SiteState => ({
+  status: 'live',
+  failure: null,
+  clusterId: '1',
+  listedAt: 0,
+  heldSince: null,
+  history: [],
+  entries: Array.from({ length: 100 }, (_, index) => ({
+    ...rest,
+    name: `k${index}`,
+    value,
+    createRevision: '2',
+    modRevision: '2',
+  })),
+});
+
+it.each([
+  ['shortens many values that are slow to lay out', 'a\u0628', 101],
+  ['shows as many values in ASCII whole', 'ab', 300],
+])('a comparison %s', async (_what, letters, length) => {
+  setActivePinia(createPinia());
+  local.value = { clusters: [sampleCluster([up])], unreadable: [] };
+  theirs.value = siteOf(letters.repeat(150));
+  const ours = siteOf(letters.repeat(151));
+  useConnection();
+  await flushPromises();
+  const editor = useConfigEditor({ kind: 'local', cluster: 'c1' }, 'config/', () => ours);
+  await mount(CompareConfig, { props: { editor } }).get('button').trigger('click');
+  await flushPromises();
+  document.querySelector('form')?.dispatchEvent(new Event('submit'));
+  await flushPromises();
+  const cells = [...document.querySelectorAll('tbody td:nth-child(3)')];
+  expect(cells.map((cell) => cell.textContent.trim().length)).toEqual(Array(100).fill(length));
+});
