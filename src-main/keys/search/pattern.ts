@@ -31,10 +31,13 @@ export function bytesOf(text: string): Uint8Array {
 
 /** A glob takes its own length times that of the text. Characters. */
 const SHORT_GLOB = 40;
+/** Question marks are slower than letters: each takes about 10 ms for a key of 1.5 MB. */
+const FEW_MARKS = 4;
 
 /** Whether a pattern needs the thread and its time limit. */
 export function canBeSlow({ mode, text }: SearchPattern): boolean {
-  return mode === 'regex' || (mode === 'glob' && text.length > SHORT_GLOB);
+  if (mode !== 'glob') return mode === 'regex';
+  return text.length > SHORT_GLOB || text.split('?').length - 1 > FEW_MARKS;
 }
 
 /** Compiles a pattern. ESCAPE_INVALID, REGEX_INVALID. */

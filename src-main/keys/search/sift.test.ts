@@ -1,6 +1,7 @@
 import type { SearchPattern } from '@shared/contract/search';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { canBeSlow } from './pattern';
 import { sift } from './sift';
 
 function snippetOf(value: string | Buffer, text: string, mode: SearchPattern['mode'] = 'substring') {
@@ -65,4 +66,11 @@ it.each(['substring', 'regex'] as const)(
 
 it('ends for a glob that would take a backtracking matcher for ever', () => {
   expect(snippetOf('a'.repeat(10_000), `${'*a'.repeat(40)}*b`, 'glob')).toBeUndefined();
+});
+
+it.each([
+  ['/users/??/*', false],
+  [`*${'?'.repeat(37)}x`, true],
+])('the glob %s needs the thread: %s', (text, isSlow) => {
+  expect(canBeSlow({ text, mode: 'glob', matchCase: false })).toBe(isSlow);
 });
