@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { visibleLine, visibleText } from './visible-text';
+import { shown as drawn, visibleLine, visibleText } from './visible-text';
 
 const point = (at: number) => String.fromCodePoint(at);
 
@@ -63,5 +63,20 @@ describe('text that is shown', () => {
       const isChanged = visibleLine(`a${point(at)}`) !== `a${point(at)}`;
       if (isChanged !== hidden.test(point(at))) expect.fail(`U+${at.toString(16)}`);
     }
+  });
+});
+
+describe.each([true, false])('what a template draws, in several lines: %s', (inLines) => {
+  it('ends after 3,000 characters that are slow to lay out', () => {
+    const start = `${'a\u0628'.repeat(3000)}a…`;
+    expect(drawn('a\u0628'.repeat(20_000), inLines)).toBe(start);
+    expect(drawn(start, inLines)).toBe(start);
+  });
+
+  it.each([
+    ['the longest key', '\u0628'.repeat(2048)],
+    ['a long log', 'the request took 120µs '.repeat(1000)],
+  ])('has all of %s', (_, text) => {
+    expect(drawn(text, inLines)).toBe(text);
   });
 });

@@ -41,10 +41,28 @@ export function visibleLine(text: string): string {
   return seenLine.test(text) ? text : text.replace(inLine, writtenOut);
 }
 
-/** What a template or a sentence says: text made visible, in one line or in several, and any other value as it is. */
+/**
+ * What a template or a sentence says: text made visible, in one line or in several, and any other value as it is. A text that
+ * would be slow to draw ends early, with an ellipsis.
+ */
 export function shown(value: unknown, inLines = false): unknown {
   if (typeof value !== 'string') return value;
-  return inLines ? visibleText(value) : visibleLine(value);
+  const text = quickToDraw(value);
+  return inLines ? visibleText(text) : visibleLine(text);
+}
+
+/**
+ * Characters beyond ASCII that are drawn of one text; the longest key has fewer. A browser lays out the whole text, and takes more
+ * than a second for 20,000 changes of direction.
+ */
+const MOST_SLOW = 3000;
+
+function quickToDraw(text: string): string {
+  if (text.length <= MOST_SLOW) return text;
+  let count = 0;
+  for (const { index } of text.matchAll(/\P{ASCII}/gu))
+    if (++count > MOST_SLOW) return `${text.slice(0, index)}…`;
+  return text;
 }
 
 function writtenOut(found: string, joined?: string): string {
