@@ -98,7 +98,7 @@ function escape(rest: string): Piece {
 /** `$NAME`, `${NAME}`, `${NAME:-otherwise}`, `$env:NAME` and `$(command)`; any other `$` is text. */
 function variable(rest: string): Piece {
   const [written = '', plain, braced, otherwise, command] =
-    /^\$(?:(?:env:)?([A-Za-z_]\w*)|\{(?:env:)?([A-Za-z_]\w*)(?::?-([^}]{0,1000}))?\}|\(([^()]*)\))/i.exec(
+    /^\$(?:(?:env:)?([A-Za-z_]\w*)|\{(?:env:)?([A-Za-z_]\w*)(?::?-([^{}]{0,1000}))?\}|\(([^()]*)\))/i.exec(
       rest,
     ) ?? [];
   // An assignment in PowerShell, which the caller reads.
