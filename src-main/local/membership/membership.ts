@@ -179,7 +179,7 @@ export class Membership {
       const ports = consecutive(clientPort, 2);
       await checkPorts(
         ports.filter((port) => !own.includes(port)),
-        { reserved: reserved() },
+        { reserved: new Map([...reserved()].filter(([port]) => port !== node.record.movedFrom)) },
       );
       await refuseLastCopy(node);
       if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);

@@ -1,0 +1,48 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { findPorts } from '../../../src-main/local/process/ports';
+import { etcdFolders } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
+import { until } from '../../support/until';
+
+// The oldest etcd tells its status without a user, so there the app sees a node serve with authentication on.
+describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etcd $version', (etcd) => {
+  let fixture: LocalFixture;
+  let clusters: LocalClusters;
+  let id: string;
+  beforeEach(async () => {
+    fixture = await LocalFixture.make(etcd);
+    clusters = await fixture.open();
+  });
+  afterEach(() => fixture.dispose());
+
+  async function create(size: number): Promise<void> {
+    id = await clusters.create(
+      plan(size, { tuning: { ...plan(size).tuning, heartbeatMs: 50, electionMs: 500 } }),
+    );
+    await allNodes(clusters, id, 'up');
+  }
+
+  /** A single voter takes in the learner n2 at once; more of them would wait 5 s. */
+  async function createWithStoppedLearner(): Promise<void> {
+    await create(1);
+    await clusters.addNode(id, false);
+    await nodeState(clusters, id, 'n2', 'up');
+    await until('n2 has joined', () => nodeOf(clusters, id, 'n2').joins === null);
+    await clusters.stopNode(id, 'n2');
+  }
+
+  async function move(node: string): Promise<void> {
+    const highest = Math.max(...clusterOf(clusters, id).nodes.map(({ peerPort }) => peerPort));
+    await clusters.moveNode(id, node, await findPorts(highest + 1, { count: 2, reserved: new Map() }));
+  }
+
+  it('keeps its old peer port from a new node, which would be taken for the same member', async () => {
+    await createWithStoppedLearner();
+    const { clientPort } = nodeOf(clusters, id, 'n2');
+    await move('n2');
+    await expect(clusters.addNode(id, false)).rejects.toBeDefined();
+    expect(clusterOf(clusters, id).nodes.map(({ name }) => name)).toEqual(['n1', 'n2']);
+    await clusters.moveNode(id, 'n2', clientPort);
+  });
+});
