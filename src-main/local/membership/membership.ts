@@ -112,13 +112,13 @@ export class Membership {
   }
 
   /**
-   * Makes sure that the members list a node that is to join them. Throws NODE_NOT_JOINED while no voter serves,
+   * Makes sure that the members list a node that is to join them, at its present port. Throws NODE_NOT_JOINED while no voter serves,
    * MEMBERS_NOT_CONNECTED, MEMBER_ELSEWHERE_AWAY, TOO_MANY_LEARNERS, MEMBERS_NEED_USER.
    */
   async join(node: LocalNode): Promise<void> {
     const url = peerUrl(node.record);
     await this.#change(node, async (channel, member) => {
-      if (member) return;
+      if (member) return this.#tellPort(channel, member, url);
       await addLearner(channel, url);
       this.#cluster.did({
         words: ['member', 'add'],
@@ -229,13 +229,7 @@ export class Membership {
     try {
       await this.#ask(null, async (channel) => {
         const member = memberOf(node, await memberList(channel));
-        if (!member || member.peerUrls.includes(url)) return;
-        await updateMember(channel, member.ID, url);
-        this.#cluster.did({
-          words: ['member', 'update'],
-          flags: [`--peer-urls=${url}`],
-          args: [hexId(member.ID)],
-        });
+        if (member) await this.#tellPort(channel, member, url);
       });
       if (peerUrl(node.record) === url) node.notePlaced();
     } catch (error) {
@@ -246,6 +240,16 @@ export class Membership {
           reason: errorText(error),
         });
     }
+  }
+
+  async #tellPort(channel: EtcdChannel, member: NamedMember, url: string): Promise<void> {
+    if (member.peerUrls.includes(url)) return;
+    await updateMember(channel, member.ID, url);
+    this.#cluster.did({
+      words: ['member', 'update'],
+      flags: [`--peer-urls=${url}`],
+      args: [hexId(member.ID)],
+    });
   }
 
   /** The others know what a node is. A new one takes itself for a voter until it has read how it was added. */
@@ -390,7 +394,9 @@ export class Membership {
 
 /** They may not know its new port yet. One that is still to join has no name among them, but another member could have the same. */
 function memberOf({ record }: LocalNode, members: readonly NamedMember[]): NamedMember | undefined {
-  const known = members.find(({ peerUrls }) => peerUrls.includes(peerUrl(record)));
+  const at = (peerPort: number) =>
+    members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
+  const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
   return known ?? (record.joins ? undefined : members.find(({ name }) => name === record.name));
 }
 

@@ -45,4 +45,12 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     expect(clusterOf(clusters, id).nodes.map(({ name }) => name)).toEqual(['n1', 'n2']);
     await clusters.moveNode(id, 'n2', clientPort);
   });
+
+  it('gets the vote that it waits for', async () => {
+    await createWithStoppedLearner();
+    clusters.promoteNode(id, 'n2');
+    await move('n2');
+    await clusters.startNode(id, 'n2');
+    await until('n2 votes', () => nodeOf(clusters, id, 'n2').joins === null);
+  });
 });
