@@ -181,7 +181,8 @@ export class Membership {
         ports.filter((port) => !own.includes(port)),
         { reserved: new Map([...reserved()].filter(([port]) => port !== node.record.movedFrom)) },
       );
-      await refuseLastCopy(node);
+      // A node that is still to join has nothing to lose, and a taken port may be what keeps it from joining.
+      if (node.lives || !node.record.joins) await refuseLastCopy(node);
       if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);
       const ran = node.lives;
       if (ran) await stop(node);

@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { createServer } from 'node:net';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { findPorts } from '../../../src-main/local/process/ports';
 import { etcdFolders } from '../../support/etcd/etcd';
@@ -52,5 +53,15 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     await move('n2');
     await clusters.startNode(id, 'n2');
     await until('n2 votes', () => nodeOf(clusters, id, 'n2').joins === null);
+  });
+
+  it('can leave a port that kept it from joining', async () => {
+    await createWithStoppedLearner();
+    const holder = createServer().listen(nodeOf(clusters, id, 'n2').clientPort, '127.0.0.1');
+    onTestFinished(() => void holder.close());
+    await expect(clusters.replaceNode(id, 'n2')).rejects.toMatchObject({ code: 'NODE_PORT_TAKEN' });
+    await move('n2');
+    await clusters.startNode(id, 'n2');
+    await nodeState(clusters, id, 'n2', 'up');
   });
 });
