@@ -197,9 +197,12 @@ export class Membership {
    */
   look(): void {
     for (const node of this.#cluster.nodes) {
-      if (!node.serves || this.#settling.has(node)) continue;
-      if (node.record.joins) void this.#settle(node);
-      else if (node.process && !this.#placed.has(node.process)) void this.#place(node, node.process);
+      const { process, record, serves } = node;
+      if (!process || this.#settling.has(node)) continue;
+      if (serves && record.joins) void this.#settle(node);
+      // A node that moved may know only old ports of the others. It then serves only after they have learned its new one.
+      const isDue = record.movedFrom !== undefined || (serves && !record.joins);
+      if (isDue && !this.#placed.has(process)) void this.#place(node, process);
     }
   }
 

@@ -64,4 +64,21 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     await clusters.startNode(id, 'n2');
     await nodeState(clusters, id, 'n2', 'up');
   });
+
+  it('is found although it was away while all others got theirs', async () => {
+    await createWithStoppedLearner();
+    for (const node of ['n1', 'n2'])
+      await until(`${node} moves`, () =>
+        move(node).then(
+          () => true,
+          () => false,
+        ),
+      );
+    await clusters.startNode(id, 'n2');
+    const url = `:${nodeOf(clusters, id, 'n2').peerPort},`;
+    const voter = { ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n1')] };
+    await until('it is listed', async () => (await fixture.etcdctl(voter, 'member', 'list')).includes(url));
+    // Its first request may have been lost, and etcd takes 6 s to repeat it or 4 s to stop.
+    await clusters.killNode(id, 'n2');
+  });
 });
