@@ -214,8 +214,6 @@ export class Membership {
     const others = this.#cluster.nodes.filter((each) => each !== node);
     const [first] = others;
     if (!first) return;
-    const moving = others.find(({ record }) => record.movedFrom !== undefined);
-    if (moving) throw new Failure('NODE_STILL_MOVING', { node: moving.name });
     try {
       // Only root may list the users, too.
       await this.#ask(null, (channel) => channel.unary(Auth.method.userList, {}));
@@ -225,6 +223,9 @@ export class Membership {
       if (this.#cluster.nodes.some(({ lives, dataFolder }) => !lives && hasAuthIn(databaseOf(dataFolder))))
         throw new Failure('MEMBERS_NEED_USER', { endpoint: clientUrl(first.record) });
     }
+    // This comes last: with authentication on, waiting for that node would not help.
+    const moving = others.find(({ record }) => record.movedFrom !== undefined);
+    if (moving) throw new Failure('NODE_STILL_MOVING', { node: moving.name });
   }
 
   async #place(node: LocalNode, process: NodeProcess): Promise<void> {
@@ -237,7 +238,9 @@ export class Membership {
       });
       if (peerUrl(node.record) === url) node.notePlaced();
     } catch (error) {
-      if (isFailure(error) && this.#mayPass(error, node)) this.#placed.delete(process);
+      const waitsForUser =
+        isFailure(error) && error.code === 'MEMBERS_NEED_USER' && node.record.movedFrom !== undefined;
+      if (waitsForUser || (isFailure(error) && this.#mayPass(error, node))) this.#placed.delete(process);
       else
         this.#cluster.log.warn('the members were not told a port', {
           node: node.name,

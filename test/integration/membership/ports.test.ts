@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { findPorts } from '../../../src-main/local/process/ports';
 import { etcdFolders } from '../../support/etcd/etcd';
+import { enableAuth } from '../../support/etcd/secured';
 import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
 
@@ -80,5 +81,16 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     await until('it is listed', async () => (await fixture.etcdctl(voter, 'member', 'list')).includes(url));
     // Its first request may have been lost, and etcd takes 6 s to repeat it or 4 s to stop.
     await clusters.killNode(id, 'n2');
+  });
+
+  it('is made known to the members once authentication is off again', async () => {
+    await create(1);
+    const etcdctl = (...args: readonly string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
+    await enableAuth({ etcdctl: (args: readonly string[]) => etcdctl(...args) });
+    await move('n1');
+    await nodeState(clusters, id, 'n1', 'up');
+    await etcdctl('--user=root:secret', 'auth', 'disable');
+    const url = `:${nodeOf(clusters, id, 'n1').peerPort},`;
+    await until('the new port is listed', async () => (await etcdctl('member', 'list')).includes(url));
   });
 });
