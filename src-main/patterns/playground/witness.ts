@@ -5,6 +5,8 @@ import type { Live } from '../../base/live';
 
 /** After an election, clients get this long to renew their leases and to resume their watches. Milliseconds. */
 const SETTLE_MS = 3000;
+/** On a busy machine they may need longer. They are then looked at again, so often and at this interval in milliseconds. */
+const [MOST_LOOKS, LOOK_MS] = [48, 250];
 
 interface Clients extends Pick<PlaygroundState, 'pattern' | 'clients'> {
   /** The lease of the oldest key, which holds. Its client may not have heard that yet. */
@@ -20,23 +22,33 @@ export function witness(
   let term = members.value.leader?.term;
   let before: (Clients & { readonly term: string }) | null = null;
   let settling: NodeJS.Timeout | undefined;
+  const testify = (present: string, looksLeft: number): void => {
+    const testimony = before && before.term !== present && testimonyOf(before, now().clients);
+    if (testimony && looksLeft > 0 && isEarly(testimony)) {
+      settling = setTimeout(() => testify(present, looksLeft - 1), LOOK_MS);
+      return;
+    }
+    before = null;
+    if (testimony) tell(testimony, present);
+  };
   const following = members.onChange(() => {
     const present = members.value.leader?.term;
     if (present === term) return;
     if (term !== undefined) before ??= { ...now(), term };
     term = present;
     clearTimeout(settling);
-    if (present === undefined) return;
-    settling = setTimeout(() => {
-      const testimony = before && before.term !== present && testimonyOf(before, now().clients);
-      before = null;
-      if (testimony) tell(testimony, present);
-    }, SETTLE_MS);
+    if (present !== undefined) settling = setTimeout(() => testify(present, MOST_LOOKS), SETTLE_MS);
   });
   return toDisposable(() => {
     clearTimeout(settling);
     return following.dispose();
   });
+}
+
+/** Whether clients have not reported yet: apps that are still out of touch, or consumers without a single request. */
+function isEarly(testimony: Testimony): boolean {
+  if (testimony.pattern === 'config') return testimony.watching < testimony.of;
+  return testimony.pattern === 'discovery' && testimony.answered + testimony.failed === 0;
 }
 
 /** Only clients that ran at both times count; null when none of them has anything to tell. */
