@@ -43,9 +43,20 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     await createWithStoppedLearner();
     const { clientPort } = nodeOf(clusters, id, 'n2');
     await move('n2');
-    await expect(clusters.addNode(id, false)).rejects.toBeDefined();
+    await expect(clusters.addNode(id, false)).rejects.toMatchObject({ code: 'TOO_MANY_LEARNERS' });
     expect(clusterOf(clusters, id).nodes.map(({ name }) => name)).toEqual(['n1', 'n2']);
     await clusters.moveNode(id, 'n2', clientPort);
+  });
+
+  it('moves alone, also when two windows ask at once', async () => {
+    await createWithStoppedLearner();
+    await clusters.stopNode(id, 'n1');
+    const port = await findPorts(nodeOf(clusters, id, 'n2').peerPort + 1, { count: 4, reserved: new Map() });
+    const moves = [clusters.moveNode(id, 'n1', port), clusters.moveNode(id, 'n2', port + 2)];
+    expect(await Promise.allSettled(moves)).toMatchObject([
+      { status: 'fulfilled' },
+      { reason: { code: 'NODE_STILL_MOVING' } },
+    ]);
   });
 
   it('gets the vote that it waits for', async () => {
