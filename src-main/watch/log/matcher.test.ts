@@ -46,6 +46,48 @@ it.each(['9007199254740993', '1.0', '-2e+3'])(
   },
 );
 
+it('a field is the one that JSON.parse finds, also in damaged JSON', () => {
+  const name = fc.constantFrom('a', 'b', '0', '1');
+  const scalar = fc.constantFrom('1', '-2.5e3', 'null', 'true', '"x y"', String.raw`"\"\u00e4]"`);
+  const { whole } = fc.letrec<{ whole: string; value: string }>((tie) => ({
+    whole: fc.oneof(
+      fc.array(tie('value'), { maxLength: 3 }).map((items) => `[ ${items.join(',')}]`),
+      fc
+        .array(fc.tuple(name, tie('value')), { maxLength: 4 })
+        .map((members) => `{${members.map(([key, value]) => `"${key}" : ${value}`).join(',\n')}}`),
+    ),
+    value: fc.oneof({ maxDepth: 3 }, scalar, tie('whole')),
+  }));
+  const damage = fc.option(fc.tuple(fc.nat(), fc.constantFrom('', ...Array.from(',:]}"\\0\n'))), { freq: 2 });
+  const parsed = (text: string, path: readonly string[]): unknown => {
+    try {
+      return path.reduce<unknown>(
+        (part, key) => (part instanceof Object ? Reflect.get(part, key) : undefined),
+        JSON.parse(text),
+      );
+    } catch {
+      return undefined;
+    }
+  };
+  let fields = 0;
+  fc.assert(
+    fc.property(whole, damage, fc.array(name, { minLength: 1, maxLength: 3 }), (valid, harm, path) => {
+      const at = (harm?.[0] ?? 0) % valid.length;
+      const text = harm ? valid.slice(0, at) + harm[1] + valid.slice(at + 1) : valid;
+      const [wanted, found] = [parsed(text, path), fieldOf(path.join('.'))(Buffer.from(text))?.toString()];
+      if (found !== undefined) fields++;
+      expect(found === undefined || typeof wanted === 'string' ? found : JSON.parse(found)).toEqual(wanted);
+    }),
+    { numRuns: 10_000 },
+  );
+  expect(fields).toBeGreaterThan(300);
+});
+
+it('a field is found at any depth, and without the blanks between its parts', () => {
+  const deep = `${'['.repeat(200_000)}"a b"${']'.repeat(200_000)}`;
+  expect(fieldOf('x')(Buffer.from(`{"x": [ 1.0,\n${deep} ]}`))?.toString()).toBe(`[1.0,${deep}]`);
+});
+
 it('a pattern agrees with its regular expression, and ends where that would not', () => {
   fc.assert(
     fc.property(
