@@ -41,7 +41,7 @@ export function heldBack(socket: WebSocket, isAllowed: (data: unknown) => boolea
   const unanswered = new Unanswered(socket);
   const listen = (type: 'message' | 'close', listener: Take & (() => void)) => {
     // The library ends only the calls that it has decoded, and the last one can arrive in the same turn as the close.
-    if (type === 'close') socket.on(type, () => setImmediate(listener));
+    if (type === 'close') socket.on(type, () => setImmediate(() => listener()));
     else
       socket.addEventListener(type, (event) => {
         if (!isAllowed(event.data)) socket.terminate();
