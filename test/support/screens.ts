@@ -92,10 +92,13 @@ export const screens: readonly Screen[] = [
     show: async ({ page }) => {
       await button(page, 'Heal').click();
       const view = new ClusterView(page);
-      const before = await view.untilLed(3);
+      await view.untilLed(3);
       await button(page, 'Kill leader').click();
-      const after = await view.untilLedAfter(before);
-      await view.card(after.leader).click();
+      // Another election can follow the healing, so the victim is not known before the click.
+      const ring = await view.untilRing('a killed node and a leader', (nodes) =>
+        ['down', 'leader'].every((wanted) => nodes.some(({ role }) => role === wanted)),
+      );
+      await view.card(ring.find(({ role }) => role === 'leader')?.name ?? '').click();
     },
   },
   {
