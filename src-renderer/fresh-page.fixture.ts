@@ -1,5 +1,5 @@
 // Runs before each test file of the renderer. The files of a worker share one page and the libraries, because loading
-// those for each file takes four times as long as the tests. So each file gets new copies of our modules, and what it
+// those for each file takes longer than the tests themselves. So each file gets new copies of our modules, and what it
 // leaves in the page is removed.
 import { disableAutoUnmount } from '@vue/test-utils';
 import { afterAll, vi } from 'vitest';

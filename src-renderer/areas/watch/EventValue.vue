@@ -49,7 +49,7 @@ function decoded(bytes: () => Uint8Array | null | undefined) {
 }
 const [latest, askLatest] = decoded(() => value.value);
 const [previous, askPrevious] = decoded(() => event.previous?.value);
-/** Only once both sides are known, so that one click asks for both. */
+/** Waits until both sides are known, so that one click decodes both. */
 const unasked = computed(() =>
   latest.value && (previous.value || !event.previous)
     ? [latest.value.stopped, previous.value?.stopped].find((each) => each?.why === 'unasked')
