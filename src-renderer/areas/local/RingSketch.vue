@@ -8,7 +8,7 @@ import { CircleDot, Crown } from '@lucide/vue';
   <div class="relative h-[132px] w-[220px]" aria-hidden="true">
     <svg class="absolute inset-0" width="220" height="132">
       <ellipse class="fill-none stroke-line" cx="110" cy="78" rx="76" ry="50" stroke-width="1.5" />
-      <g class="fill-leader stroke-leader" stroke-width="2">
+      <g class="fill-leader-line stroke-leader-line" stroke-width="2">
         <line x1="96" y1="50" x2="61" y2="86" />
         <line x1="124" y1="50" x2="159" y2="86" />
         <path d="M-8,-4.5 L0,0 L-8,4.5 Z" stroke="none" transform="translate(58 89) rotate(134)" />
@@ -16,7 +16,7 @@ import { CircleDot, Crown } from '@lucide/vue';
       </g>
     </svg>
     <span
-      class="absolute top-1 left-[84px] flex size-[52px] items-center justify-center rounded-full bg-leader text-surface ring-6 ring-leader/16"
+      class="absolute top-1 left-[84px] flex size-[52px] items-center justify-center rounded-full bg-leader-fill text-on-leader ring-6 ring-leader-fill/30"
     >
       <Crown class="size-6" />
     </span>

@@ -112,7 +112,7 @@ const header = computed(() => {
         <component :is="belowRing" v-for="({ belowRing }, index) in added" :key="index" />
         <MemberTable
           v-if="later"
-          class="max-h-[45%] shrink-0 border-t border-line"
+          class="max-h-[36%] shrink-0 border-t border-line"
           :state="later.state"
           :views="later.members"
         />

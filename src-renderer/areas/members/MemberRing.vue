@@ -9,7 +9,7 @@ import {
   type CSSProperties,
 } from 'vue';
 import { t } from '../../i18n/text';
-import { isScripted } from '../../navigation/presenting';
+import { isPresenting, isScripted } from '../../navigation/presenting';
 import { useElementSize } from '../../ui/element-size';
 import { useRowMenu } from '../../ui/list/row-menu';
 import type { MenuItem } from '../../ui/overlays/menu';
@@ -218,7 +218,7 @@ function nameOf({ name, node, role, term }: MemberView): string {
               role="option"
               :data-index="index"
               tabindex="-1"
-              class="absolute top-0 left-0 rounded-xl outline-offset-3 outline-accent group-focus-visible:aria-selected:outline-2"
+              class="absolute top-0 left-0 rounded-xl outline-offset-6 outline-accent group-focus-visible:aria-selected:outline-2"
               :aria-selected="view.id === chosen"
               :aria-label="nameOf(view)"
               :style="boxOf(layout.nodes[index], drag.offsetOf(view.id))"
@@ -232,7 +232,7 @@ function nameOf({ name, node, role, term }: MemberView): string {
               <RingCard
                 :view="view"
                 :size="layout.card"
-                :chosen="view.id === chosen"
+                :chosen="view.id === chosen && !isPresenting"
                 :figures="figuresOf(view, members)"
                 :figures-hint="figuresHintOf(view, term)"
                 :cut-from="cutFrom(view)"

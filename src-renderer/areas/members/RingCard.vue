@@ -83,14 +83,17 @@ const trouble = computed(() =>
 
 <style scoped>
 .leads {
-  box-shadow: 0 0 0 5px color-mix(in srgb, var(--leader) 16%, transparent);
+  box-shadow: 0 0 0 5px color-mix(in srgb, var(--leader-fill) 30%, transparent);
 }
+/* The gap keeps the accent from mixing with the colour of the role. */
 .chosen {
-  box-shadow: 0 0 0 2px var(--accent);
+  box-shadow:
+    0 0 0 3px var(--canvas),
+    0 0 0 5px var(--accent);
 }
 .leads.chosen {
   box-shadow:
-    0 0 0 2px var(--accent),
-    0 0 0 7px color-mix(in srgb, var(--leader) 18%, transparent);
+    0 0 0 3px color-mix(in srgb, var(--leader-fill) 30%, var(--canvas)),
+    0 0 0 5px var(--accent);
 }
 </style>

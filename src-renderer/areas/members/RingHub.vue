@@ -45,7 +45,9 @@ const tones = {
 } as const;
 /** Font sizes. A long figure is smaller, so that it stays inside the disc. */
 const small = computed(() => Math.max(12, radius * 0.25));
-const large = computed(() => Math.min(radius * 0.68, (radius * 2.7) / lines.value.figure.length));
+const large = computed(() =>
+  Math.min(radius * (lines.value.below === null ? 0.68 : 0.56), (radius * 2.7) / lines.value.figure.length),
+);
 </script>
 
 <template>
@@ -56,15 +58,17 @@ const large = computed(() => Math.min(radius * 0.68, (radius * 2.7) / lines.valu
       :r="radius"
       stroke-width="2"
     />
-    <g :transform="`translate(0 ${lines.below === null ? radius * 0.12 : -radius * 0.08})`">
-      <text class="fill-ink-muted" :font-size="small" :y="-radius * 0.4">{{ lines.above }}</text>
+    <g :transform="`translate(0 ${lines.below === null ? small * 0.6 : 0})`">
+      <text class="fill-ink-muted" :font-size="small" :y="-large * 0.36 - small * 0.45">{{
+        lines.above
+      }}</text>
       <text class="fill-ink font-semibold" :font-size="large" :y="large * 0.36">{{ lines.figure }}</text>
       <text
         v-if="lines.below !== null"
         class="font-medium"
         :class="tones[lines.tone].below"
         :font-size="small"
-        :y="radius * 0.55"
+        :y="large * 0.36 + small * 1.15"
       >
         {{ lines.below }}
       </text>

@@ -71,6 +71,15 @@ describe.each(areas)('a ring in $width x $height', (area) => {
       expect(hidden).toEqual([]);
     }
   });
+
+  it.each([0, 1, 2])('of three nodes leads the link from node %d around the hub', (from) => {
+    const layout = layoutRing(3, area);
+    const link = linkBetween(layout, from, (from + 1) % 3);
+    const points = link ? Array.from({ length: 30 }, (_, index) => pointOn(link, index / 29)) : [];
+    const nearest = Math.min(...points.map(({ x, y }) => Math.hypot(x - layout.hub.x, y - layout.hub.y)));
+    expect(points).toHaveLength(30);
+    expect(nearest).toBeGreaterThan(layout.card.hub);
+  });
 });
 
 describe('a ring', () => {

@@ -100,9 +100,8 @@ function place(count: number, area: Size, card: CardSize): RingLayout {
   const radius = { x: Math.min(room.x, room.y * WIDEST + card.width / 2), y: room.y };
   const middle = { x: area.width / 2, y: area.height / 2 };
   const at = ({ x, y }: Point): Point => ({ x: middle.x + radius.x * x, y: middle.y + radius.y * y });
-  // With three nodes, the hub is half way between the card at the top and the link at the bottom, or over that link if it must.
-  const below = Math.max(card.height / 4, card.height / 2 + card.hub + HUB_AIR - radius.y);
-  const hub = { x: middle.x, y: middle.y + (count === 3 ? below : 0) };
+  // With three nodes, the hub is half way between the card at the top and the link at the bottom, so it clears both or neither.
+  const hub = { x: middle.x, y: middle.y + (count === 3 ? card.height / 4 : 0) };
   return { area, hub, middle, card, nodes: placesOf(count).map(at) };
 }
 
@@ -137,11 +136,16 @@ function fits({ nodes, card, area, hub }: RingLayout): boolean {
         (b) => Math.abs(a.x - b.x) >= card.width + card.gap || Math.abs(a.y - b.y) >= card.height + card.gap,
       ),
   );
-  // The link of two nodes is only seen beside the hub.
-  const air = nodes.length === 2 ? 2 * card.gap : HUB_AIR;
+  const air = airAroundHub(nodes.length, card);
   const isHubClear = nodes.every((node) => distanceToCard(hub, node, card) >= card.hub + air - 0.01);
   const isHubInside = hub.y + card.hub + HUB_AIR <= area.height;
   return isClear && (nodes.length === 1 || (isHubClear && isHubInside));
+}
+
+/** The link of two nodes is only seen beside the hub. Those of three nodes go around it. */
+function airAroundHub(count: number, { gap }: CardSize): number {
+  if (count === 2) return 2 * gap;
+  return count === 3 ? gap / 2 : HUB_AIR;
 }
 
 /** From a point to the nearest edge of the card around `node`; 0 inside. */
