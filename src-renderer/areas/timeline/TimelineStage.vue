@@ -2,6 +2,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
+import { useWindowSize } from '../../ui/scale';
 import LaneChart from './chart/LaneChart.vue';
 import { sentenceOf, titleOf } from './story/sentences';
 import StoryText from './story/StoryText.vue';
@@ -19,6 +20,14 @@ const shown = computed(() => {
   const { to } = domain.value;
   const age = to - (told.value?.story.from ?? to);
   return age < KEPT ? { from: to - 1.15 * age - LEAD_IN, to } : domain.value;
+});
+
+/** The lanes grow with the window, as the text does, from this size on. */
+const SMALL_WINDOW = { width: 1280, height: 800 };
+const windowSize = useWindowSize();
+const magnified = computed(() => {
+  const { width, height } = windowSize.value;
+  return Math.max(1, Math.min(width / SMALL_WINDOW.width, height / SMALL_WINDOW.height));
 });
 
 /** Characters that fit in full size, about. The room that a text needs grows with the square of its size. */
@@ -41,6 +50,7 @@ const fontSize = computed(() => {
       :opened="opened"
       :domain="shown"
       :cursor="cursor"
+      :magnified="magnified"
       inert
     />
   </section>

@@ -17,11 +17,17 @@ import { Sheet } from './sheet';
  * What each node was over time, one lane a node. The wheel zooms about the pointer, a drag moves, and so do the keys; a drag with
  * Shift zooms to its range, and a click picks a time.
  */
-const { opened, cursor } = defineProps<{
+const {
+  opened,
+  cursor,
+  magnified = 1,
+} = defineProps<{
   /** The timeline's list in the engine; null until it is open. */
   opened: { readonly view: string; readonly version: number } | null;
   /** The chosen time, in microseconds since 1970. */
   cursor: number | null;
+  /** How many times larger than the rest of the window it is drawn. */
+  magnified?: number;
 }>();
 const domain = defineModel<Domain>('domain', { required: true });
 const emit = defineEmits<{
@@ -33,6 +39,7 @@ const emit = defineEmits<{
   nodes: [names: readonly string[]];
 }>();
 
+const zoom = computed(() => scale.value * magnified);
 const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 const size = useElementSize(useTemplateRef<HTMLElement>('frame'));
 const nothing: Picture = { lanes: [], marks: [], silences: [], clients: null };
@@ -55,7 +62,7 @@ const range = shallowRef<Domain | null>(null);
 
 let waiting: number | null = null;
 const repaint = () => (waiting ??= requestAnimationFrame(paint));
-watch([picture, domain, () => cursor, range, size, scale], repaint, { immediate: true });
+watch([picture, domain, () => cursor, range, size, zoom], repaint, { immediate: true });
 onScopeDispose(onTheme(repaint));
 onScopeDispose(() => cancelAnimationFrame(waiting ?? 0));
 
@@ -64,7 +71,7 @@ function paint(): void {
   const context = canvas.value?.getContext('2d');
   const { width } = size.value;
   if (!canvas.value || !context || width === 0) return;
-  const sharp = window.devicePixelRatio * scale.value;
+  const sharp = window.devicePixelRatio * zoom.value;
   canvas.value.width = Math.round(width * sharp);
   canvas.value.height = Math.round(height.value * sharp);
   context.setTransform(sharp, 0, 0, sharp, 0, 0);
@@ -85,7 +92,7 @@ const place = computed(() => {
 
 /** The share of the picture's time that is left of the pointer. */
 function shareAt({ clientX }: MouseEvent): number {
-  const x = (clientX - (canvas.value?.getBoundingClientRect().left ?? 0)) / scale.value - left.value;
+  const x = (clientX - (canvas.value?.getBoundingClientRect().left ?? 0)) / zoom.value - left.value;
   return Math.min(1, Math.max(0, x / Math.max(1, size.value.width - left.value)));
 }
 const timeAt = (event: MouseEvent) =>
@@ -109,7 +116,7 @@ function onDown(event: PointerEvent): void {
 }
 function onMove(event: PointerEvent): void {
   if (!start) return;
-  const by = (event.clientX - start.x) / scale.value;
+  const by = (event.clientX - start.x) / zoom.value;
   start.isDrag ||= Math.abs(by) > CLICK_PX;
   if (!start.isDrag) return;
   const ends = [start.at, timeAt(event)];
@@ -141,7 +148,7 @@ function onKey(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div ref="frame" class="min-w-0">
+  <div ref="frame" class="min-w-0" :style="{ zoom: magnified }">
     <canvas
       ref="canvas"
       class="block w-full cursor-crosshair touch-none focus-visible:-outline-offset-2"
