@@ -49,7 +49,7 @@ describe('the links of a cluster', () => {
   it('are split in the dialog, which tells beforehand which side goes on', async () => {
     await view.choose('Split…');
     const dialog = app.page.getByRole('dialog', { name: /^Split / });
-    await dialog.getByText('n3, n4, n5: 3 of 5 up, has a quorum and goes on').waitFor();
+    await dialog.getByText('n3, n4, n5: 3 of 5 up, has a quorum, takes writes').waitFor();
     await dialog.getByText('n1, n2: 2 of 5 up, no quorum, takes no writes').waitFor();
     await dialog.getByRole('button', { name: 'Split', exact: true }).click();
     await view.untilRing('a leader among the larger side alone', (ring) => {

@@ -47,7 +47,7 @@ describe('the members of a cluster', () => {
 
   it('reach one at its other ports', async () => {
     await fromMenu('n3', 'Change ports…');
-    const port = dialog().getByLabel('Port for clients');
+    const port = dialog().getByLabel('Client port');
     const before = Number(await port.inputValue());
     await port.fill(String(before - 2));
     await dialog().getByRole('button', { name: 'Change ports' }).click();

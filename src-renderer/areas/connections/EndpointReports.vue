@@ -69,7 +69,9 @@ const rows = computed(() =>
         <CircleX v-else class="mt-0.5 size-3.5 shrink-0 text-danger" aria-hidden="true" />
         <div class="min-w-0 flex-1">
           <p class="flex flex-wrap items-baseline gap-x-3">
-            <span class="font-mono break-all select-text">{{ endpoint }}</span>
+            <span v-if="!failure?.what.includes(endpoint)" class="font-mono break-all select-text">{{
+              endpoint
+            }}</span>
             <span class="sr-only">{{ t(words[outcome.kind]) }}</span>
             <template v-if="outcome.kind === 'ok'">
               <span>{{

@@ -62,8 +62,8 @@ const facts = computed(() => {
       <dl class="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-4 gap-y-0.5 px-3 py-2 text-sm select-text">
         <dt class="text-ink-muted">{{ t('watch.column.change') }}</dt>
         <dd>
-          <span class="font-mono text-xs">{{ t(`watch.change.${event.change}`) }}</span>,
-          {{ t(`watch.changeWord.${event.change}`) }}
+          <span class="font-mono text-xs">{{ t(`watch.change.${event.change}`) }}</span>
+          <template v-if="event.change !== 'deleted'">, {{ t(`watch.changeWord.${event.change}`) }}</template>
         </dd>
         <template v-for="[name, value] in facts" :key="name">
           <dt class="text-ink-muted">{{ name }}</dt>

@@ -31,7 +31,7 @@ export default {
     pastedNothing: 'No setting could be filled in from what you pasted.',
     drop: 'Drop to fill in the connection',
     user: 'User',
-    userHint: 'Leave empty if the cluster asks for none',
+    userHint: 'Leave empty if authentication is off.',
     userMissing: 'Type the user this password belongs to.',
     password: 'Password',
     passwordKept: 'The saved password is used unless you type another.',

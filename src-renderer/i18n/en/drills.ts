@@ -3,7 +3,7 @@ import { notes } from '@shared/story/en-notes';
 /** Drills. What a drill says to its audience stands in its own YAML. */
 export default {
   title: 'Drills',
-  how: 'A drill makes a cluster of its own, puts it under load, takes its steps, and then checks what etcd promises.',
+  how: 'A drill creates its own cluster, runs these steps under load, and checks etcd’s promises.',
   invite: 'Present a drill, with a text for each step…',
   present: 'Present step by step',
   run: 'Run',
@@ -39,7 +39,7 @@ export default {
   nextStep: 'Next step',
   check: 'Check the promises',
   back: 'Previous step',
-  keys: 'Keys: → and ←',
+  keys: 'Or press → and ←',
   earlier: 'An earlier step. The cluster is shown as it is now.',
   openReport: 'Open the report',
   close: 'Close and delete its cluster',

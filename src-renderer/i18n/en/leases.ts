@@ -108,7 +108,7 @@ export default {
     hex: 'Hex',
     decimal: 'Decimal',
     keep: 'Keep it alive',
-    keepHint: 'Renewed every third of its time to live, until you stop it or Quorate closes.',
+    keepHint: 'Quorate renews it three times per TTL, until you stop it or close Quorate.',
     wrong: {
       whole: 'Type a whole number of seconds, at least 1.',
       'too-large': 'etcd allows {max} seconds at most.',

@@ -29,14 +29,14 @@ export default {
   direct:
     'Its nodes reach each other without Quorate, because they keep running when it closes. Switch that off to disturb their links.',
   splitTitle: 'Split {name}',
-  splitText: 'Nodes reach only those of their own group, until you heal the links.',
+  splitText: 'Nodes can only reach their own group until you heal the links.',
   splitNow: 'Split',
   groupOf: 'Group of {node}',
-  goesOn: '{nodes}: {n} of {of} up, has a quorum and goes on',
+  goesOn: '{nodes}: {n} of {of} up, has a quorum, takes writes',
   stands: '{nodes}: {n} of {of} up, no quorum, takes no writes',
   linksTitle: 'Links of {name}',
   linksText:
-    'Click a link to disturb it. Click it again to heal it. Heal those that a split or “Cut off” has cut with the Heal button.',
+    'Click a link to disturb it, and again to heal it. To end a split or a cut-off, use the Heal button above the ring.',
   how: 'What a click does',
   cutIt: 'Cut',
   slowIt: 'Slow down',

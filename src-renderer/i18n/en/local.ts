@@ -153,14 +153,14 @@ export default {
     entry: 'Damage its data…',
     title: 'The data of {node}',
     text: 'Simulate a lost disk or a wrong restore, and see how etcd reacts.',
-    keepCopy: 'Keep a copy of the data as it is now, to go back to later.',
+    keepCopy: 'Copy the data now, so that you can go back to it later.',
     keepCopyNow: 'Copy',
     noCopy: 'Start on an older copy, as after a wrong restore. Make a copy first.',
     useCopy:
       'Kill {node} and start it on the copy of {at}, as after a wrong restore. A follower that lacks entries it had confirmed stops with an error.',
     useCopyNow: 'Go back',
     failDisk:
-      'Refuse every write of {node} to its disk. etcd notices at the next write to the cluster, and exits. (A slow disk cannot be simulated without root.)',
+      'Make the disk of {node} refuse all writes. etcd exits at the next write to the cluster. (Simulating a slow disk would need root.)',
     failDiskNow: 'Fail disk',
     diskFails: 'The disk of {node} fails from now on',
     diskFailsUntil: '{node} exits at the next write to the cluster. After a start, its disk works again.',
@@ -174,7 +174,7 @@ export default {
     promote: 'Promote to voting member',
     promoteHint: 'As soon as it has caught up with the leader',
     replaceNode: 'Replace…',
-    replaceHint: 'Deletes its data. It joins again and copies that of the others',
+    replaceHint: 'Deletes its data. It joins again and copies the data from the others',
     removeNode: 'Remove from the cluster…',
     moveNode: 'Change ports…',
     needsOthers: 'Start another node first: only a running member can change the membership',
@@ -182,9 +182,9 @@ export default {
     down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
     move: {
       title: 'Change the ports of {node}',
-      restarts: '{node} restarts for this, and the other nodes are told its new address.',
-      port: 'Port for clients',
-      next: 'Port {port} is for the other nodes.',
+      restarts: '{node} restarts, and the other nodes learn its new address.',
+      port: 'Client port',
+      next: 'The peer port is {port}.',
       invalid: 'From {min} to {max}',
       submit: 'Change ports',
     },
@@ -200,12 +200,12 @@ export default {
     waits: 'etcd changes its members only once they have been connected for 5 seconds.',
     replace: {
       title: 'Replace {node}?',
-      text: 'The cluster removes {node}, and its data is deleted. Then it joins again as a new member and copies the data of the others.',
+      text: 'The cluster removes {node}, and its data is deleted. Then it joins again as a new member and copies the data from the others.',
       submit: 'Delete its data and replace it',
     },
     remove: {
       title: 'Remove {node} from {name}?',
-      text: 'The others go on without it. Its process ends, and its data is deleted.',
+      text: 'Its process ends, and its data is deleted. The other nodes continue without it.',
       submit: 'Remove node and data',
     },
     catchingUp:

@@ -10,17 +10,17 @@ export default {
   },
   'data-corrupt': {
     what: 'Its data folder is damaged: etcd cannot read it.',
-    next: 'Move the folder away, and put a backup of it in its place. Without a backup, choose “Replace…” in its menu: it joins again and copies the data of the others.',
+    next: 'Move the folder away, and put a backup of it in its place. Without a backup, choose “Replace…” in its menu: it joins again and copies the data from the others.',
     nextAlone:
       'Move the folder away, and put a backup of it in its place. Without a backup, create a new cluster.',
   },
   'data-older': {
     what: 'Its data is older than what it had promised to the leader: an older copy of its folder is in place.',
-    next: 'Put the newer folder back if you have it. Otherwise choose “Replace…” in its menu: it joins again and copies the data of the others.',
+    next: 'Put the newer folder back if you have it. Otherwise choose “Replace…” in its menu: it joins again and copies the data from the others.',
   },
   'data-gone': {
     what: 'Its data folder was deleted or replaced while it runs. What it writes now is lost when it ends.',
-    next: 'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Replace…” in its menu: it joins again and copies the data of the others.',
+    next: 'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Replace…” in its menu: it joins again and copies the data from the others.',
     nextAlone:
       'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. After that the node cannot start again. Delete the cluster, or duplicate it: the copy has the same settings and no data.',
   },
@@ -46,7 +46,7 @@ export default {
   },
   'already-bootstrapped': {
     what: 'The cluster knows this member, but its data is gone: there is no write-ahead log in its data folder (member/wal).',
-    next: 'Put the data back. If it is lost, choose “Replace…” in its menu: it joins again and copies the data of the others.',
+    next: 'Put the data back. If it is lost, choose “Replace…” in its menu: it joins again and copies the data from the others.',
   },
   'removed-from-cluster': {
     what: 'This member was removed from the cluster.',

@@ -149,7 +149,7 @@ export default {
   tour: {
     label: 'What to try next',
     kill: 'Try next: kill etcd’s leader, and watch the others elect a new one.',
-    start: 'Try next: start what is down again, and see it catch up with the others.',
+    start: 'Try next: start the stopped nodes, and watch them catch up.',
     heal: 'Try next: heal the links, and see the nodes agree again.',
     put: 'Try next: put three sample keys, and see them on every member.',
     watch: 'Try next: follow every change live, even while a leader dies.',

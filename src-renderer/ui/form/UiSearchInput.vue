@@ -42,7 +42,7 @@ defineExpose({ focus: () => input.value?.focus(), select: () => input.value?.sel
     <UiTextInput
       ref="input"
       v-model="model"
-      class="pl-7 text-ellipsis"
+      class="pl-7 text-ellipsis placeholder:font-sans placeholder:text-base"
       :class="model === '' ? 'pr-1' : 'pr-7'"
       :mono="mono"
       :label="label"

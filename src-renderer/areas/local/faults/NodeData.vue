@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Copy, HardDrive, History, Trash2 } from '@lucide/vue';
 import type { ClusterNode } from '@shared/contract/local';
 import { computed, shallowRef, watch } from 'vue';
 import { isAlive } from '../../../connection/running';
@@ -23,7 +24,7 @@ const faults = computed(() => [
     id: 'keepCopy' as const,
     text: t('local.data.keepCopy'),
     submit: t('local.data.keepCopyNow'),
-    destroys: false,
+    icon: Copy,
     isPossible: true,
   },
   {
@@ -33,21 +34,21 @@ const faults = computed(() => [
         ? t('local.data.noCopy')
         : t('local.data.useCopy', { node: node.name, at: formatClock(node.copiedAt) }),
     submit: t('local.data.useCopyNow'),
-    destroys: true,
+    icon: History,
     isPossible: node.copiedAt !== null,
   },
   {
     id: 'failDisk' as const,
     text: t('local.data.failDisk', { node: node.name }),
     submit: t('local.data.failDiskNow'),
-    destroys: true,
+    icon: HardDrive,
     isPossible: isAlive(node),
   },
   {
     id: 'loseData' as const,
     text: t('local.data.lose', { node: node.name }),
     submit: t('local.data.loseNow'),
-    destroys: true,
+    icon: Trash2,
     isPossible: true,
   },
 ]);
@@ -69,7 +70,6 @@ async function run(fault: DataFault): Promise<void> {
 <template>
   <UiDialog
     v-model:open="open"
-    size="sm"
     :title="t('local.data.title', { node: node.name })"
     :description="t('local.data.text')"
   >
@@ -79,7 +79,8 @@ async function run(fault: DataFault): Promise<void> {
         <UiButton
           size="sm"
           class="shrink-0"
-          :variant="fault.destroys ? 'danger' : 'default'"
+          :class="fault.id === 'keepCopy' ? '' : 'destroys'"
+          :icon="fault.icon"
           :disabled="!fault.isPossible"
           :busy="clusters.busy(`${fault.id} ${cluster}/${node.name}`)"
           @click="run(fault.id)"

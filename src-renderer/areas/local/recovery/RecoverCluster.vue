@@ -75,7 +75,6 @@ async function confirm(): Promise<void> {
 <template>
   <UiDialog
     v-model:open="open"
-    size="sm"
     :title="t('local.recovery.node.title', { name: cluster.name })"
     :description="t('local.recovery.node.first')"
   >

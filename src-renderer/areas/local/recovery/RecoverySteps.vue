@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiProgress from '../../../ui/UiProgress.vue';
 
-/** What is about to happen when a cluster is brought back, what that costs, and how far it is. Slot: what else it costs. */
+/** What it costs to bring a cluster back, what is about to happen, and how far that is. Slot: what else it costs. */
 const { cluster, begins, lost, busy } = defineProps<{
   cluster: Cluster;
   /** With what the new cluster begins. */
@@ -22,14 +22,14 @@ const progress = computed(() =>
 </script>
 
 <template>
+  <p class="text-warn">{{ lost }}</p>
+  <slot />
   <ol class="flex list-decimal flex-col gap-1 pl-5">
     <li>{{ t('local.recovery.stops') }}</li>
     <li>{{ begins }}</li>
     <li v-if="cluster.nodes.length > 1">{{ t('local.recovery.join') }}</li>
   </ol>
   <p>{{ t('local.recovery.safe') }}</p>
-  <p class="text-warn">{{ lost }}</p>
-  <slot />
   <div v-if="busy" class="flex flex-col gap-1 text-xs text-ink-muted">
     <p role="status">{{ progress }}</p>
     <UiProgress :value="up" :max="cluster.nodes.length" :label="progress" />

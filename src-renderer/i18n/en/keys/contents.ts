@@ -64,7 +64,8 @@ export default {
     text: 'Writes exactly the stored bytes: {size}, as of revision {revision}.',
     key: 'To key',
     exists: 'This key already exists. Nothing was written.',
-    existsText: 'It has {size}, modified at revision {revision}. Overwriting keeps its lease, if it has one.',
+    existsText:
+      'Its value is {size} and was modified at revision {revision}. Overwriting keeps its lease, if it has one.',
     gone: 'The key was deleted in the meantime. Nothing was written.',
     submit: 'Copy',
     overwrite: 'Overwrite it',
