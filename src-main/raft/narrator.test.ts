@@ -67,7 +67,7 @@ it.each<[what: string, scene: Scene, outlines: readonly string[]]>([
       [3000, 'a', healed],
       [3100, 'raft.node: a elected leader b at term 3'],
     ],
-    ['election: a leaves, b notices, b wins, a steps-down, a follows'],
+    ['election: a leaves, b notices, b wins, a steps-down, a returns, a follows'],
   ],
   [
     'a lost quorum names who is missing',

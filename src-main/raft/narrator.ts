@@ -86,7 +86,7 @@ export class Narrator {
     return !this.#reign || BigInt(term) > BigInt(this.#reign.term);
   }
 
-  #withLeader({ moment, leaves }: News): void {
+  #withLeader({ moment, leaves, returns }: News): void {
     const { node, what, at } = moment;
     if (what.kind === 'votes' && what.refusal)
       this.#refusals = [...this.#refusals, moment].slice(-MOST_REFUSALS);
@@ -98,6 +98,7 @@ export class Narrator {
     if (node !== reign.node) {
       // What becomes of the leader before belongs to the story of its fall.
       if (node !== account.story.about) return;
+      if (returns) account.returns(moment);
       if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });
       if (what.kind === 'follows') account.tell(moment, what);
     } else if (leaves) this.#vacate(at).cause(moment, { kind: 'leaves', how: absenceOf(moment), led: term });
