@@ -19,22 +19,21 @@ enableAutoUnmount(afterEach);
 const scope = effectScope();
 afterEach(() => scope.stop());
 
-it('"Do it" opens the area and there the dialog that starts a watch', async () => {
+it('"Do it" opens the area and starts a watch there, and the next tip follows', async () => {
   const run: string[] = [];
   const command = (id: string, then = () => {}) => ({
     id,
     title: id,
     run: () => (then(), void run.push(id)),
   });
-  scope.run(() => registerCommands([command('area.watch', () => openArea('watch')), command('watch.new')]));
+  scope.run(() =>
+    registerCommands([command('area.watch', () => openArea('watch')), command('watch.history')]),
+  );
   settings.state.tour = 'watch';
   const tip = mount(TourTip);
-  expect(tip.text()).toContain('follow every change live');
+  expect(tip.text()).toContain('watch all keys');
   await tip.findAll('button')[0]?.trigger('click');
   await flushPromises();
-  expect(run).toEqual(['area.watch', 'watch.new']);
-  expect(tip.text()).toBe('');
-  openArea('keys');
-  await flushPromises();
+  expect(run).toEqual(['area.watch', 'watch.history']);
   expect(tip.text()).toContain('grant a lease');
 });

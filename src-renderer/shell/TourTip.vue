@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Lightbulb, X } from '@lucide/vue';
-import { computed, nextTick, ref, watch } from 'vue';
+import { computed, nextTick, reactive, watch } from 'vue';
 import { runCommand } from '../actions/commands';
 import { useConnection } from '../connection/current';
 import { t } from '../i18n/text';
@@ -16,15 +16,16 @@ const settings = useSettings();
 const connection = useConnection();
 const members = useMembers();
 
-const left = ref<string | null>(null);
-watch(shownArea, (_, before) => (left.value = before));
+const step = computed(() => settings.state?.tour ?? 'done');
+const seen = reactive(new Set<string>());
+watch(shownArea, (area) => seen.add(area));
+watch(step, () => seen.clear());
 const scene = computed((): Scene => ({
   cluster: connection.cluster,
   members: members.state,
   area: shownArea.value,
-  left: left.value,
+  seen,
 }));
-const step = computed(() => settings.state?.tour ?? 'done');
 const next = computed(() => stepAfter(step.value, scene.value));
 watch(next, (tour) => {
   if (tour !== step.value) void settings.update({ tour });

@@ -10,7 +10,7 @@ import {
 } from '../members/sample';
 import { keepsRoom, type Scene, stepAfter, tipFor } from './tour';
 
-const whole: Scene = { cluster: sampleCluster(), members: fresh(), area: 'members', left: null };
+const whole: Scene = { cluster: sampleCluster(), members: fresh(), area: 'members', seen: new Set() };
 const broken: Scene = { ...whole, cluster: sampleCluster([killed, up, up]) };
 
 function fresh() {
@@ -25,9 +25,9 @@ it('each step follows once the user has done what the last one proposed', () => 
   expect(stepAfter('put', whole)).toBe('put');
   expect(stepAfter('put', { ...whole, members: sampleMembers() })).toBe('watch');
   expect(stepAfter('watch', whole)).toBe('watch');
-  expect(stepAfter('watch', { ...whole, area: 'watch' })).toBe('watch');
-  expect(stepAfter('watch', { ...whole, left: 'watch' })).toBe('lease');
-  expect(stepAfter('lease', { ...whole, left: 'leases' })).toBe('done');
+  expect(stepAfter('watch', { ...whole, area: 'watch' })).toBe('lease');
+  expect(stepAfter('lease', { ...whole, area: 'drills' })).toBe('lease');
+  expect(stepAfter('lease', { ...whole, area: 'drills', seen: new Set(['leases']) })).toBe('done');
 });
 
 it('nobody is told to kill the only node', () => {
@@ -42,10 +42,10 @@ it('nothing is proposed without a local cluster that runs and has a leader, nor 
   expect(tipFor('put', { ...whole, cluster: sampleCluster([{ kind: 'stopped' }]) })).toBeNull();
 });
 
-it('nothing is proposed in the area where one would do it', () => {
-  expect(tipFor('watch', { ...whole, area: 'keys' })).toBe('watch');
-  expect(tipFor('watch', { ...whole, area: 'watch' })).toBeNull();
-  expect(tipFor('lease', { ...whole, area: 'leases' })).toBeNull();
+it('the bar stays until the tour ends with a drill', () => {
+  expect(tipFor('put', { ...whole, area: 'keys' })).toBe('put');
+  expect(tipFor('lease', { ...whole, area: 'watch' })).toBe('lease');
+  expect(tipFor('lease', { ...whole, area: 'leases', seen: new Set(['leases']) })).toBe('drill');
 });
 
 it('nobody is told to kill the leader while a node is paused, because the others could not elect a new one', () => {

@@ -8,12 +8,12 @@ export interface Scene {
   readonly cluster: Cluster | null;
   readonly members: MembersState | null;
   readonly area: string;
-  /** The area that was open before. */
-  readonly left: string | null;
+  /** The areas that this window has shown since the step began. */
+  readonly seen: ReadonlySet<string>;
 }
 
-/** What the bar proposes: a step of the tour, or to end what keeps the nodes apart. */
-export type Tip = Exclude<TourStep, 'done'> | 'heal';
+/** What the bar proposes: a step of the tour, to end what keeps the nodes apart, or a drill as the last thing. */
+export type Tip = Exclude<TourStep, 'done'> | 'heal' | 'drill';
 
 /** The commands that do what each step proposes, one after the other. */
 export const tourCommands: Readonly<Record<Tip, readonly string[]>> = {
@@ -21,12 +21,13 @@ export const tourCommands: Readonly<Record<Tip, readonly string[]>> = {
   start: ['local.startRest'],
   heal: ['local.heal'],
   put: ['area.keys', 'keys.sample'],
-  watch: ['area.watch', 'watch.new'],
+  watch: ['area.watch', 'watch.history'],
   lease: ['area.leases', 'leases.grant'],
+  drill: ['area.drills'],
 };
 
 /** The step after what was seen; the same one while the user has not done it. */
-export function stepAfter(step: TourStep, { cluster, members, left }: Scene): TourStep {
+export function stepAfter(step: TourStep, { cluster, members, area, seen }: Scene): TourStep {
   if (!cluster || !isRunning(cluster)) return step;
   const isWhole = cluster.nodes.every(isAlive);
   switch (step) {
@@ -39,9 +40,9 @@ export function stepAfter(step: TourStep, { cluster, members, left }: Scene): To
     case 'put':
       return (members?.rows ?? []).some(({ status }) => Number(status?.revision ?? 0) > 1) ? 'watch' : step;
     case 'watch':
-      return left === 'watch' ? 'lease' : step;
+      return area === 'watch' ? 'lease' : step;
     case 'lease':
-      return left === 'leases' ? 'done' : step;
+      return seen.has('leases') && area === 'drills' ? 'done' : step;
     case 'done':
       return step;
   }
@@ -49,14 +50,13 @@ export function stepAfter(step: TourStep, { cluster, members, left }: Scene): To
 
 /**
  * What to propose now; null for nothing. While nobody leads, the cluster itself is what to look at. The others elect a new
- * leader only if enough of them serve, which a paused node does not. A cluster that wants a user shows nobody its keys. An
- * area that is open explains itself.
+ * leader only if enough of them serve, which a paused node does not. A cluster that wants a user shows nobody its keys.
  */
-export function tipFor(step: TourStep, { cluster, members, area }: Scene): Tip | null {
+export function tipFor(step: TourStep, { cluster, members, seen }: Scene): Tip | null {
   if (step === 'done' || cluster === null || !isRunning(cluster)) return null;
   if (cluster.faults.length > 0) return 'heal';
-  if (tourCommands[step][0] === `area.${area}`) return null;
   if (!members?.leader || members.rows.some(keepsStatus)) return null;
+  if (step === 'lease' && seen.has('leases')) return 'drill';
   return step !== 'kill' || cluster.nodes.every(({ state }) => state.kind === 'up') ? step : null;
 }
 

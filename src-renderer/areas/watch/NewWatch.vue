@@ -78,9 +78,10 @@ async function startParts(): Promise<void> {
   else await start(wanted, checked.from);
 }
 
-/** Watches everything from now on, without any question unless that is refused. */
-async function watchAll(): Promise<void> {
-  Object.assign(input, defaultOptions, { kind: 'all', from: 'now' });
+/** Watches everything from now on or from a revision, without any question unless that is refused. */
+async function watchAll(first?: string): Promise<void> {
+  const begin = first === undefined ? { from: 'now' } : { from: 'revision', revision: first };
+  Object.assign(input, defaultOptions, { kind: 'all', ...begin });
   await submit();
   if (mistake.value) open.value = true;
 }

@@ -23,7 +23,7 @@ const alerts = useAlerts();
 const stopped = useStoppedCluster();
 const panel = useId();
 const isStarting = ref(false);
-const newWatch = useTemplateRef<{ readonly watchAll: () => Promise<void> }>('newWatch');
+const newWatch = useTemplateRef<{ readonly watchAll: (first?: string) => Promise<void> }>('newWatch');
 const log = useTemplateRef<{ readonly focusSearch: () => void }>('log');
 
 function togglePause(): void {
@@ -57,6 +57,12 @@ registerCommands(() => {
       group,
       title: t('watch.command.new'),
       run: () => (isStarting.value = true),
+    },
+    {
+      id: 'watch.history',
+      group,
+      title: t('watch.command.history'),
+      run: () => void newWatch.value?.watchAll('1'),
     },
     { id: 'watch.pause', group, title: t('watch.command.pause'), enabled, run: togglePause },
     {

@@ -283,6 +283,7 @@ export default {
   command: {
     group: 'Watch',
     new: 'New watch…',
+    history: 'Watch everything from the first revision',
     pause: 'Pause or resume the watch',
     clear: 'Clear the watch log',
     close: 'Close the watch',
