@@ -5,9 +5,9 @@ about: >-
 steps:
   - title: A healthy cluster
     say: >-
-      The nodes elected a leader when they started. Clients keep writing,
-      and a write is acknowledged once a majority has stored it. The term
-      counts elections, and the index counts writes.
+      The nodes have elected a leader. Clients write, watch, and use leases
+      and a lock. A write is acknowledged once a majority has stored it.
+      The term counts elections, and the index counts writes.
   - title: Kill the leader
     say: >-
       The leader’s heartbeats stop. Each follower waits a random time,

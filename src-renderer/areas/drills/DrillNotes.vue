@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronRight, Hourglass } from '@lucide/vue';
+import { Dot, Hourglass } from '@lucide/vue';
 import type { Expectation } from '@shared/contract/drill-script';
 import type { DrillNote } from '@shared/contract/drills';
 import { computed } from 'vue';
@@ -15,7 +15,7 @@ const { notes, awaits } = defineProps<{
 
 /** Of a step that repeats, the latest are shown; its report has all. */
 const MOST = 16;
-const plain = { icon: ChevronRight, tone: 'text-ink-muted' };
+const plain = { icon: Dot, tone: 'text-ink-muted' };
 
 function lineOf(note: DrillNote) {
   if (note.kind === 'did')

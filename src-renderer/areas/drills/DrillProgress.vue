@@ -68,11 +68,16 @@ const orDash = (value: number | null, format: (value: number) => string) =>
               <dd class="text-xl font-semibold">{{ orDash(report.operations[name], formatNumber) }}</dd>
             </div>
           </dl>
+          <p v-if="report.operations.unknown" class="-mt-3 text-sm text-ink-muted">
+            {{ t('drills.unknownHint') }}
+          </p>
           <table v-if="report.failovers.length > 0" class="data-table" :aria-label="t('drills.failovers')">
             <thead>
               <tr>
                 <th>{{ t('drills.leader') }}</th>
-                <th v-for="name in failoverFigures" :key="name">{{ t(`drills.failover.${name}`) }}</th>
+                <th v-for="name in failoverFigures" :key="name" :data-hint="t(`drills.failoverHint.${name}`)">
+                  {{ t(`drills.failover.${name}`) }}
+                </th>
               </tr>
             </thead>
             <tbody>

@@ -35,7 +35,9 @@ const step = computed(() =>
 const isLookingBack = computed(() => page.value < latest.value);
 const isOver = computed(() => !isLookingBack.value && ['ended', 'failed'].includes(phase.value.kind));
 const nextText = computed(() =>
-  t('drills.next', { title: run.value?.steps[page.value + 1]?.title ?? t('drills.check') }),
+  isLookingBack.value
+    ? t('drills.forward')
+    : t('drills.next', { title: run.value?.steps[page.value + 1]?.title ?? t('drills.check') }),
 );
 
 watchEffect(() => (isScripted.value = run.value !== null && phase.value.kind !== 'failed'));
@@ -107,7 +109,7 @@ registerCommands(() =>
     </div>
   </section>
   <p v-else-if="!isAudience" class="shrink-0 px-3 pb-2 text-base">
-    <UiButton variant="ghost" :icon="ListChecks" @click="openArea('drills')">{{
+    <UiButton variant="primary" :icon="ListChecks" @click="openArea('drills')">{{
       t('drills.invite')
     }}</UiButton>
   </p>

@@ -4,7 +4,7 @@ import { notes } from '@shared/story/en-notes';
 export default {
   title: 'Drills',
   how: 'A drill creates its own cluster, runs these steps under load, and checks etcd’s promises.',
-  invite: 'Present a drill, with a text for each step…',
+  invite: 'Choose a guided talk…',
   present: 'Present step by step',
   run: 'Run',
   size: 'Number of nodes',
@@ -36,6 +36,7 @@ export default {
     'too-complex': 'The drill has too many entries or aliases.',
   },
   next: 'Next: {title}',
+  forward: 'Forward',
   nextStep: 'Next step',
   check: 'Check the promises',
   back: 'Previous step',
@@ -77,12 +78,14 @@ export default {
   },
   outcome: { held: '({checked} checked)', broken: '(broken: {wrong} wrong)', undecided: '(not decided)' },
   operations: {
-    tried: 'Operations',
+    tried: 'All operations',
     acknowledged: 'Acknowledged',
     failed: 'Failed',
     unknown: 'Of those, unknown',
     lost: 'Lost',
   },
+  unknownHint:
+    'An unknown write got no answer, so it may or may not have happened. Only an acknowledged write can be lost.',
   leader: 'Leader',
   failovers: 'Changes of leader',
   failover: {
@@ -90,6 +93,12 @@ export default {
     elect: 'Elected after',
     firstWrite: 'First write after',
     outage: 'No writes for',
+  },
+  failoverHint: {
+    detect: 'From the failure until a follower noticed it',
+    elect: 'From the failure until there was a new leader',
+    firstWrite: 'From the failure until a write was acknowledged again',
+    outage: 'How long the clients waited without an acknowledged write',
   },
   format: { md: 'Markdown', json: 'JSON', html: 'HTML with timeline' },
 };
