@@ -5,6 +5,7 @@ import { contract } from '@shared/contract/contract';
 import { Failure } from '../base/failure';
 import { type Log, silentLog } from '../base/log';
 import { isOpenToAudience } from './audience';
+import { audienceTurn } from './audience-turn';
 import { asContractError } from './errors';
 import type { CallContext } from './open-streams';
 import { closing } from './streams';
@@ -12,6 +13,7 @@ import { closing } from './streams';
 /**
  * The contract, ready for its procedures. Anything that a procedure throws, at once or in its stream, leaves as an
  * error of the contract. A stream is refused with TOO_MANY_STREAMS, before it is opened, when its transport has so many.
+ * The audience's calls count as streams until they are answered, and each call and each value waits for `audienceTurn`.
  */
 export function implementer(log: Log) {
   // The audience can fail calls without end, which would push everything else out of the log.
@@ -26,12 +28,22 @@ export function implementer(log: Log) {
       try {
         if (context.isAudience && !isOpenToAudience(path.join('.'), input))
           throw new Failure('VIEW_ONLY', {});
-        if (isStream(procedure['~orpc'].outputSchema)) ended = context.streams.add();
+        const streams = isStream(procedure['~orpc'].outputSchema);
+        if (streams || context.isAudience) ended = context.streams.add();
+        if (context.isAudience) {
+          await audienceTurn(signal);
+          signal?.throwIfAborted();
+        }
         const result = await next();
-        if (!ended) return result;
+        if (!streams) ended?.();
+        if (!streams || !ended) return result;
+        const value = async (told: unknown) => {
+          if (context.isAudience) await audienceTurn(signal);
+          return told;
+        };
         const error = (failure: unknown) => Promise.resolve(explained(failure));
         const output = result.output as AsyncGenerator<unknown, void, void>;
-        const mapped = mapEventIterator(output, { value: (value) => Promise.resolve(value), error });
+        const mapped = mapEventIterator(output, { value, error });
         return { ...result, output: closing(mapped, ended, signal) };
       } catch (error) {
         ended?.();

@@ -3,7 +3,7 @@ import { Failure } from '../base/failure';
 /** Streams that one transport may have open at once. A window with all that it can show has a hundred. */
 export const MOST_STREAMS = 1000;
 
-/** The audience's window has six. */
+/** The audience's window has six, and a few calls that wait for their turn. */
 const MOST_OF_AUDIENCE = 20;
 
 /** The streams that are open on one transport. */
