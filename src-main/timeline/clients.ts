@@ -12,14 +12,14 @@ export class Clients implements ClientNews {
   readonly samples: ClientSample[] = [];
   readonly outages: Period[] = [];
 
-  /** A sample or an outage replaces one that began at the same time. */
+  /** A sample or an outage replaces one that began at the same time. Keeps only the latest, however many a recording has. */
   add({ samples, outages }: ClientNews): void {
-    for (const sample of samples) {
+    for (const sample of samples.slice(-CAPACITY)) {
       const index = countUpTo(this.samples, sample.at) - 1;
       if (this.samples[index]?.at === sample.at) this.samples[index] = sample;
       else insert(this.samples, sample);
     }
-    for (const outage of outages) {
+    for (const outage of outages.slice(-CAPACITY)) {
       if (this.outages.at(-1)?.from === outage.from) this.outages.pop();
       this.outages.push(outage);
     }

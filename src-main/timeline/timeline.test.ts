@@ -59,6 +59,16 @@ it('a story says that no write was lost only once the workload has checked that'
   expect(told()).toMatchObject({ lost: 0 });
 });
 
+it('a recording with very many outages has only its latest kept', () => {
+  const timeline = new Timeline();
+  const outages = Array.from({ length: 200_000 }, (_, from) => ({ from, to: from + 1 }));
+  const samples = outages.map(({ from }) => ({ at: from, writes: 0, failed: 1, latency: null }));
+  timeline.addClients({ samples, outages });
+  expect(timeline.clients.outages.length).toBeLessThanOrEqual(72_000);
+  expect(timeline.clients.samples.length).toBeLessThanOrEqual(72_000);
+  expect(timeline.clients.outages.at(-1)).toEqual(outages.at(-1));
+});
+
 it('a full timeline counts what it drops, and still knows what a quiet node is', () => {
   const timeline = timelineOf([...FAILOVER, ...terms(60_000)]);
   expect(timeline.moments.length).toBeLessThanOrEqual(50_000);
