@@ -38,6 +38,12 @@ it('a picture has the votes and the silence before them, but only the faults whe
   expect(timelineOf([...FAILOVER, ...terms(500)]).picture(frame).marks).toMatchObject([{ what: killed }]);
 });
 
+it('a picture has no lines of the log, which a recording can make very long', () => {
+  const timeline = new Timeline();
+  for (const moment of momentsOf(FAILOVER)) timeline.add({ ...moment, line: 'x'.repeat(60_000) });
+  expect(JSON.stringify(timeline.picture(frame)).length).toBeLessThan(10_000);
+});
+
 it('a story says that no write was lost only once the workload has checked that', () => {
   const timeline = timelineOf(FAILOVER);
   const told = () =>

@@ -85,12 +85,13 @@ export class Timeline {
     const stories = isDetailed
       ? this.stories.filter(({ from, to }) => from < frame.to && (to ?? Infinity) > frame.from)
       : [];
+    const marks = [...[...this.#lanes.values()].flatMap((lane) => lane.marks(frame)), ...votes];
     return {
       lanes: [...this.#lanes]
         .filter(([node]) => node !== CLUSTER)
         .sort(([one], [other]) => one.length - other.length || one.localeCompare(other))
         .map(([node, lane]) => ({ node, spans: lane.spans(frame, this.end) })),
-      marks: [...[...this.#lanes.values()].flatMap((lane) => lane.marks(frame)), ...votes],
+      marks: marks.map((mark) => ({ ...mark, line: null })),
       silences: stories.flatMap(({ parts }) => parts.flatMap(silenceOf)),
       clients: this.clients.bars(frame),
     };

@@ -44,7 +44,7 @@ export type ClientBar = v.InferOutput<typeof clientBar>;
 
 const picture = v.object({
   lanes: v.array(v.object({ node, spans: v.array(span) })),
-  /** Faults, snapshots and lags, as many as have room; and the votes, unless they are too many to tell apart. */
+  /** Faults, snapshots and lags, as many as have room; and the votes, unless they are too many to tell apart. None has its `line`. */
   marks: v.array(moment),
   /** From the loss of a leader until a node stood for election. */
   silences: v.array(v.object({ ...period.entries, node })),
