@@ -1,4 +1,5 @@
 import type { MessageEvent, WebSocket } from 'ws';
+import { Slices } from '../base/pace/slices';
 
 /** Requests above this size count. Bytes. */
 const LARGE = 64 * 1024;
@@ -36,12 +37,25 @@ type Served = Pick<WebSocket, 'send' | 'addEventListener'>;
 /** The library's promise settles when the message was answered. */
 type Take = (event: MessageEvent) => Promise<unknown>;
 
+/** Each ends the calls of a socket that has closed. Hundreds of sockets can close in one turn. */
+const ends: (() => void)[] = [];
+const ending = new Slices((deadline) => {
+  do ends.shift()?.();
+  while (ends.length > 0 && performance.now() < deadline);
+  return ends.length === 0;
+});
+
+function endLater(end: () => void): void {
+  ends.push(end);
+  ending.start();
+}
+
 /** The socket for the RPC library, held back by `Unanswered`. A message that is not allowed ends it. */
 export function heldBack(socket: WebSocket, isAllowed: (data: unknown) => boolean): Served {
   const unanswered = new Unanswered(socket);
   const listen = (type: 'message' | 'close', listener: Take & (() => void)) => {
     // The library ends only the calls that it has decoded, and the last one can arrive in the same turn as the close.
-    if (type === 'close') socket.on(type, () => setImmediate(() => listener()));
+    if (type === 'close') socket.on(type, () => endLater(() => listener()));
     else
       socket.addEventListener(type, (event) => {
         if (!isAllowed(event.data)) socket.terminate();
