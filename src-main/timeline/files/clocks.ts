@@ -1,5 +1,6 @@
 import type { Moment } from '@shared/contract/moments';
 import type { Clock } from '@shared/contract/timeline';
+import { eachInSlices } from '../../base/pace/slices';
 
 /** A message of only one direction that seems to take longer than this shows a wrong clock. Microseconds. */
 const SLOWEST_MESSAGE = 100_000;
@@ -10,10 +11,14 @@ type Bounds = (from: number, to: number) => number;
 /**
  * Estimates how the nodes' clocks differ, as NTP does: no message arrives before it was sent, so a request for a vote and its answer
  * bound the difference from both sides. The middle is the estimate, and half the distance its error. Pre-votes are of no use: they
- * repeat within a term. Assumes that each clock was off by the same amount all the time.
+ * repeat within a term. Assumes that each clock was off by the same amount all the time. Works in slices, and rejects as `signal` does.
  */
-export function estimateClocks(nodes: readonly string[], moments: readonly Moment[]): Clock[] {
-  const direct = fastestMessages(nodes, moments);
+export async function estimateClocks(
+  nodes: readonly string[],
+  moments: readonly Moment[],
+  signal?: AbortSignal,
+): Promise<Clock[]> {
+  const direct = await fastestMessages(nodes, moments, signal);
   // etcd 3.4 cuts its times to milliseconds. Clocks that drift need more slack until the bounds agree.
   let slack = moments.every(({ at }) => at % 1000 === 0) ? 1000 : 1;
   let bounds = closure(direct, slack);
@@ -41,26 +46,31 @@ export function estimateClocks(nodes: readonly string[], moments: readonly Momen
 }
 
 /** For each pair of nodes, the least time from the sender's line to the receiver's, by their own clocks. */
-function fastestMessages(nodes: readonly string[], moments: readonly Moment[]): number[][] {
+async function fastestMessages(
+  nodes: readonly string[],
+  moments: readonly Moment[],
+  signal: AbortSignal | undefined,
+): Promise<number[][]> {
   const fastest = nodes.map(() => nodes.map(() => Infinity));
   const votes = new Map<string, number | undefined>();
   const keyOf = (...parts: readonly string[]) => JSON.stringify(parts);
-  for (const { at, node, what } of moments)
+  await eachInSlices(signal, moments, ({ at, node, what }) => {
     // A node that still hears its leader logs its own term, not that of the request.
     if (what.kind === 'votes' && what.ballot === 'vote' && what.refusal !== 'hears-leader') {
       const key = keyOf(node, what.peer, what.term);
       // Terms begin anew after a restore, and nothing shows which request a repeated vote answers.
       votes.set(key, votes.has(key) ? undefined : at);
     }
-  for (const { at, node, what } of moments) {
-    if ((what.kind !== 'asks' && what.kind !== 'hears') || what.ballot !== 'vote') continue;
+  });
+  await eachInSlices(signal, moments, ({ at, node, what }) => {
+    if ((what.kind !== 'asks' && what.kind !== 'hears') || what.ballot !== 'vote') return;
     const votedAt = votes.get(keyOf(what.peer, node, what.term));
-    if (votedAt === undefined) continue;
+    if (votedAt === undefined) return;
     const [from, to, took] =
       what.kind === 'asks' ? [node, what.peer, votedAt - at] : [what.peer, node, at - votedAt];
     const [row, column] = [fastest[nodes.indexOf(from)], nodes.indexOf(to)];
     if (row) row[column] = Math.min(row[column] ?? Infinity, took);
-  }
+  });
   return fastest;
 }
 

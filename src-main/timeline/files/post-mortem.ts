@@ -28,7 +28,7 @@ export async function postMortem(files: readonly UploadedFile[], signal?: AbortS
   const names = logs.names();
   const nodes = [...new Set(names.values())].sort();
   const { written, nameless } = await attribute(logs.lines, names, signal);
-  const clocks = estimateClocks(nodes, await momentsOf(written, names, signal));
+  const clocks = await estimateClocks(nodes, await momentsOf(written, names, signal), signal);
   const shifts = new Map(
     clocks.map(({ node, ahead, isCorrected }) => [node, isCorrected ? (ahead ?? 0) : 0]),
   );
