@@ -44,6 +44,16 @@ it('a picture has no lines of the log, which a recording can make very long', ()
   expect(JSON.stringify(timeline.picture(frame)).length).toBeLessThan(10_000);
 });
 
+it('a picture has only so many silences, however many stories begin at one moment', () => {
+  const falls = Array.from({ length: 2000 }, (_, term): Scene => [
+    [4000, `a became leader at term ${term}`],
+    [4000, 'a stepped down to follower since quorum is not active'],
+    [4000, `a became candidate at term ${term + 1}`],
+  ]);
+  const timeline = timelineOf([[1000, 'b', killed], ...falls.flat()]);
+  expect(timeline.picture({ ...frame, to: 2e6 }).silences).toHaveLength(500);
+});
+
 it('a story says that no write was lost only once the workload has checked that', () => {
   const timeline = timelineOf(FAILOVER);
   const told = () =>

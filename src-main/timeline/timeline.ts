@@ -92,7 +92,7 @@ export class Timeline {
         .sort(([one], [other]) => one.length - other.length || one.localeCompare(other))
         .map(([node, lane]) => ({ node, spans: lane.spans(frame, this.end) })),
       marks: marks.map((mark) => ({ ...mark, line: null })),
-      silences: stories.flatMap(({ parts }) => parts.flatMap(silenceOf)),
+      silences: stories.slice(0, MOST_DETAILED).flatMap(({ parts }) => parts.flatMap(silenceOf)),
       clients: this.clients.bars(frame),
     };
   }
