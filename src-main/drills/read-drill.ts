@@ -6,10 +6,13 @@ import { errorText } from '../base/failure';
 const MOST_PROBLEMS = 20;
 /** The parser's time grows with the square of these. The longest drill has about 5,000 tokens. */
 const [MOST_TOKENS, MOST_ALIASES] = [6500, 20];
+/** Levels of nesting. A drill has fewer than ten. */
+const DEEPEST = 50;
 
 /** Reads a drill's YAML, or says what is wrong and where. Loads the parser at the first call. */
 export async function readDrill(yaml: string): Promise<DrillReading> {
   const { CST, isNode, Lexer, parseDocument } = await import('yaml');
+  const { tooDeepAt } = await import('@shared/values/yaml-depth');
   const placed = ([from = 0, to = from]: readonly number[]) => ({
     from: Math.min(from, yaml.length),
     to: Math.min(to, yaml.length),
@@ -21,7 +24,8 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
   });
   try {
     const tokens = [...new Lexer().lex(yaml)].filter((token) => token !== CST.SCALAR && token.trim() !== '');
-    if (tokens.length > MOST_TOKENS || tokens.filter((token) => token.startsWith('*')).length > MOST_ALIASES)
+    const aliases = tokens.filter((token) => token.startsWith('*'));
+    if (tokens.length > MOST_TOKENS || aliases.length > MOST_ALIASES || tooDeepAt(yaml, DEEPEST) !== null)
       return { script: null, problems: [{ kind: 'too-complex', field: '', detail: '', ...placed([]) }] };
     const document = parseDocument(yaml, {
       prettyErrors: false,

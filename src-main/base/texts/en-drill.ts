@@ -35,7 +35,7 @@ Built in: ${ids.join(', ')}`,
         value: `“${field}” must be ${detail}.`,
         length: `The length of “${field}” must be ${detail}.`,
         'one-action': 'Each action needs a line of its own, which begins with a dash.',
-        'too-complex': 'The drill has too many entries or aliases.',
+        'too-complex': 'The drill has too many entries, levels or aliases.',
       }[kind]
     }`,
   failed: (failure: FailureValue | null) => {

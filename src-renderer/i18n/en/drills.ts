@@ -33,7 +33,7 @@ export default {
     value: 'Line {line}: “{field}” must be {detail}.',
     length: 'Line {line}: the length of “{field}” must be {detail}.',
     'one-action': 'Line {line}: each action needs a line of its own, which begins with a dash.',
-    'too-complex': 'The drill has too many entries or aliases.',
+    'too-complex': 'The drill has too many entries, levels or aliases.',
   },
   next: 'Next: {title}',
   forward: 'Forward',
