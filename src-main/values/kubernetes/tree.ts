@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { checkYamlLevels } from '../format/yaml-levels';
 import { checkDepth } from '../protobuf/wire';
 
 /** What YAML and JSON can say. Integers are bigints, so that 64 bits stay exact. */
@@ -23,9 +24,10 @@ export function treeOf(data: unknown, depth = 0): Tree {
 /** Parses JSON. Only a text with long integers takes the slow parser, which does not round them. */
 export function fromJson(text: string): Tree {
   const quick = treeOf(JSON.parse(text));
-  return /[:,[]\s*-?\d{16}/.test(text)
-    ? treeOf(parse(text, { intAsBigInt: true, uniqueKeys: false }))
-    : quick;
+  if (!/[:,[]\s*-?\d{16}/.test(text)) return quick;
+  // The quick tree lacks what stands under the first of two equal names.
+  checkYamlLevels(text);
+  return treeOf(parse(text, { intAsBigInt: true, uniqueKeys: false }));
 }
 
 /** Compact JSON with sorted keys, so equal trees have equal texts. */

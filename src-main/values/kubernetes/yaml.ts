@@ -2,6 +2,7 @@ import { isMap, isNode, isScalar, isSeq, parseDocument, type Tags } from 'yaml';
 import { errorText } from '../../base/failure';
 import { checkSize, Misfit } from '../format/format';
 import { checkUniqueKeys } from '../format/unique-keys';
+import { checkYamlLevels } from '../format/yaml-levels';
 import { type Mapping, sortedEntries, type Tree, treeOf } from './tree';
 
 /** Keys and list indices, from the top of a document. */
@@ -81,6 +82,7 @@ function kubectlTags(tags: Tags): Tags {
 
 /** Parses YAML as kubectl does. `placeOf` finds a path in the text, or as much of it as exists. Throws `Misfit`. */
 export function fromYaml(text: string): { readonly tree: Tree; readonly placeOf: (path: Path) => number } {
+  checkYamlLevels(text);
   const document = parseDocument(text, {
     version: '1.1',
     customTags: kubectlTags,

@@ -4,6 +4,7 @@ import { parse as parseToml, TomlError } from 'smol-toml';
 import { type Document, parseAllDocuments, visit } from 'yaml';
 import { Misfit, mistakeOf } from '../format/format';
 import { checkUniqueKeys } from '../format/unique-keys';
+import { checkYamlLevels } from '../format/yaml-levels';
 import { formatXml } from './xml';
 
 /** Each formats a text without changing what it means, keeps its comments, and throws when it is invalid. */
@@ -30,6 +31,7 @@ const yamlIn = (text: string) =>
   parseAllDocuments(text, { schema: 'failsafe', prettyErrors: false, uniqueKeys: false });
 
 function formatYaml(text: string): string {
+  checkYamlLevels(text);
   const documents = yamlIn(text);
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error) throw new Misfit(error.pos[0], error.message);
