@@ -29,17 +29,17 @@ import StoryLines from './StoryLines.vue';
 const { kind } = defineProps<{ kind: ClusterKind }>();
 const members = useMembers();
 const { parts, choose, menuOf, draw } = kind.use();
-/** For the details and the table, which take longer to draw than ring and story. */
+/** For the menu, the details and the table, which take longer to draw than ring and story. */
 const later = useFrameLater(() => parts.value && { ...parts.value, state: members.state });
 
 const added = useAreas().flatMap(({ ofCluster }) => ofCluster ?? []);
 const menus = added.flatMap(({ useMenu }) => useMenu?.() ?? []);
 const header = computed(() => {
-  if (!parts.value) return null;
+  const shown = later.value ?? parts.value;
+  if (!shown) return null;
   const own = menus.flatMap((menu) => menu());
-  const menu =
-    own.length > 0 ? [...own, { kind: 'separator' as const }, ...parts.value.menu] : parts.value.menu;
-  return { ...parts.value, menu };
+  const menu = own.length > 0 ? [...own, { kind: 'separator' as const }, ...shown.menu] : shown.menu;
+  return { ...shown, menu };
 });
 </script>
 

@@ -50,9 +50,11 @@ const frame = useTemplateRef<HTMLElement>('frame');
 const list = useTemplateRef<HTMLElement>('list');
 const listId = useId();
 const size = useElementSize(frame);
-const layout = computed(() => layoutRing(members.length, size.value));
+/** By itself, so that the ring is not laid out again whenever a member's status changes. */
+const count = computed(() => members.length);
+const layout = computed(() => layoutRing(count.value, size.value));
 /** The least height that its smallest cards fit into. Pixels. */
-const wanted = computed(() => Math.max(LEAST, roomNeeded(members.length, size.value.width).height));
+const wanted = computed(() => Math.max(LEAST, roomNeeded(count.value, size.value.width).height));
 const term = computed(() => termOf(members));
 
 const drag = useRingDrag(

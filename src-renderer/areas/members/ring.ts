@@ -175,8 +175,8 @@ export function linkBetween(layout: RingLayout, from: number, to: number): Link 
   const [start, end] = [layout.nodes[from], layout.nodes[to]];
   if (!start || !end) return null;
   const others = layout.nodes.filter((_, index) => index !== from && index !== to);
-  const links = BENDS.map((bend) => bentLink(start, end, layout, bend));
-  return links.find((link) => passes(link, others, layout.card)) ?? links[0] ?? null;
+  const bend = BENDS.find((each) => passes(bentLink(start, end, layout, each), others, layout.card));
+  return bentLink(start, end, layout, bend ?? 0);
 }
 
 function bentLink(start: Point, end: Point, { middle, card }: RingLayout, bend: number): Link {
