@@ -29,6 +29,7 @@ it.each([
   ['', 'shape', 1],
   ['a: {}', 'shape', 1],
   ['a: !Host x', 'shape', 1],
+  ['- '.repeat(9000), 'shape', 1],
 ])('%j is refused', (text, why, line) => {
   expect(fromYaml(text, '/')).toMatchObject({ why, line });
 });

@@ -1,3 +1,4 @@
+import { tooDeepAt } from '@shared/values/yaml-depth';
 import { isMap, isNode, isScalar, isSeq, parseDocument, Scalar, stringify } from 'yaml';
 
 /** The values of a folder, by their keys without its prefix. */
@@ -12,6 +13,8 @@ export interface YamlMistake {
 
 /** Deeper segments stay in one name. */
 const MAX_DEPTH = 32;
+/** Levels of a text that is still parsed. */
+const DEEPEST_TYPED = 200;
 
 /** An empty text is valid without quotes, but looks like a mistake. */
 const scalarOf = (text = '') => text || Object.assign(new Scalar(''), { type: Scalar.QUOTE_DOUBLE });
@@ -58,12 +61,14 @@ export function toYaml(texts: Texts, delimiter: string): string {
 
 /** The keys that a text describes. Every scalar is text as it is written: `010` and `no` stay that. */
 export function fromYaml(text: string, delimiter: string): Texts | YamlMistake {
+  const lineAt = (at = 0) => text.slice(0, at).split('\n').length;
+  const tooDeep = tooDeepAt(text, DEEPEST_TYPED);
+  if (tooDeep !== null) return { why: 'shape', line: lineAt(tooDeep), detail: '' };
   const { contents, errors } = parseDocument(text, {
     schema: 'failsafe',
     stringKeys: true,
     prettyErrors: false,
   });
-  const lineAt = (at = 0) => text.slice(0, at).split('\n').length;
   if (errors[0]) return { why: 'syntax', line: lineAt(errors[0].pos[0]), detail: errors[0].message };
   const texts = new Map<string, string>();
   const mistakes: YamlMistake[] = [];
