@@ -17,6 +17,8 @@ export class LocalFeed implements Disposable {
   readonly #logOf: (node: string) => NodeLog;
   readonly #store = new DisposableStore();
   readonly #logs = new Map<string, NodeLog>();
+  /** The nodes that each node was last told not to reach. A name stays when its node is removed: a new node may get it. */
+  readonly #unreached = new Map<string, string>();
   #cluster: Cluster | null = null;
 
   constructor(timeline: Told, members: Live<MembersState>, logOf: (node: string) => NodeLog) {
@@ -80,20 +82,17 @@ export class LocalFeed implements Disposable {
     const only = (one: Cluster, other: Cluster) =>
       one.faults.filter(({ id }) => other.faults.every((each) => each.id !== id));
     const [over, begun] = [only(before, now), only(now, before)];
-    if (over.length + begun.length === 0) return;
+    if (over.length + begun.length === 0 && before.nodes.length === now.nodes.length) return;
     const at = (begun[0] ? Date.parse(begun[0].at) : Date.now()) * 1000;
     for (const { fault } of over) this.#tell(CLUSTER, { kind: 'fault', fault, isOver: true }, at);
     for (const { fault } of begun) this.#tell(CLUSTER, { kind: 'fault', fault, isOver: false }, at);
     const names = now.nodes.map(({ name }) => name);
     const voters = this.#members.value.voters ?? names;
-    const reachOf = ({ faults }: Cluster) =>
-      reachedBy(
-        faults.map(({ fault }) => fault),
-        names,
-      );
-    const reachedBefore = reachOf(before);
-    for (const [node, reached] of reachOf(now)) {
-      if (reached.join() === reachedBefore.get(node)?.join()) continue;
+    const faults = now.faults.map(({ fault }) => fault);
+    for (const [node, reached] of reachedBy(faults, names)) {
+      const unreached = names.filter((name) => !reached.includes(name)).join();
+      if (unreached === (this.#unreached.get(node) ?? '')) continue;
+      this.#unreached.set(node, unreached);
       const lost = voters.filter((voter) => names.includes(voter) && !reached.includes(voter));
       const isCutOff = voters.length - lost.length < quorumOf(voters.length);
       this.#tell(node, { kind: 'reaches', others: reached.length - 1, of: names.length - 1, isCutOff }, at);

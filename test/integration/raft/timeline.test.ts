@@ -82,3 +82,20 @@ describe.each(etcdFolders())('on etcd $version', { timeout: 180_000 }, (etcd) =>
       await following.dispose();
     }));
 });
+
+describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 }, (etcd) => {
+  it('a new node is not cut off because a removed node of its name was', () =>
+    withGround(etcd, async ({ clusters, timelines }) => {
+      const id = await clusters.create(plan(3));
+      await allNodes(clusters, id, 'up');
+      const node = (await leader(clusters, id)) === 'n3' ? 'n2' : 'n3';
+      await clusters.disturb(id, { kind: 'cut-off', node });
+      await clusters.removeNode(id, node);
+      expect(await clusters.addNode(id, true)).toBe(node);
+      const timeline = timelines.of({ kind: 'local', cluster: id });
+      const from = timeline.end;
+      await allNodes(clusters, id, 'up');
+      const { lanes } = timeline.picture({ from, to: timeline.end, pixels: 100 });
+      expect(lanes.find((lane) => lane.node === node)?.spans.at(-1)).toMatchObject({ isCutOff: false });
+    }));
+});
