@@ -47,7 +47,6 @@ const lasting: ReadonlySet<string> = new Set([
   'AUTH_REQUIRED',
   'AUTH_FAILED',
   'OTHER_CLUSTER',
-  'DIFFERENT_CLUSTERS',
 ]);
 
 /** Does what is asked at a desk: starts one workload, and stops it, at the latest when the desk closes. */
@@ -96,6 +95,10 @@ class Load {
     this.#order = order;
     this.#desk = desk;
     this.#client = clientOf(access);
+    // Further writes would cover up those that a restore has lost.
+    const { lineage } = this.#client;
+    lineage.onWentBack(() => this.end({ kind: 'other-history' }));
+    lineage.clusters.onChange(() => this.end({ kind: 'other-history' }));
     this.#clients = Array.from({ length: plan.clients }, (_, client) => new Operations(plan, client));
     const head = { id, prefix: `${WORKLOAD_PREFIX}${id}/`, plan, startedAt: new Date().toISOString() };
     this.#history = new History(history, { format: 1, ...head });
@@ -149,7 +152,10 @@ class Load {
     return { missing, wrong, audit };
   }
 
-  /** null when the keys cannot be read, or when their lease is over and they went with it. */
+  /**
+   * null when the keys cannot be read, or when their lease is over and they went with it. Also null when none lacks its write in
+   * another history: the first writes there may have replaced lost ones.
+   */
   async #missing(): Promise<number | null> {
     const { id, lease } = this.#order;
     const prefix = Buffer.from(`${WORKLOAD_PREFIX}${id}/`);
@@ -162,7 +168,7 @@ class Load {
       ]);
       const missing = countMissing(this.#latest, new Map(found));
       if (missing > 0) await keepAliveOnce(this.#client, lease);
-      return missing;
+      return missing === 0 && this.#why.kind === 'other-history' ? null : missing;
     } catch (error) {
       if (!isFailure(error)) throw error;
       this.#isLeaseOver ||= error.code === 'LEASE_NOT_FOUND';

@@ -73,9 +73,12 @@ export const workloadFigures = v.object({
 });
 export type WorkloadFigures = v.InferOutput<typeof workloadFigures>;
 
-/** Why a workload ended: it was told to, its time is over, it has written as much as it may, or going on makes no sense. */
+/**
+ * Why a workload ended: it was told to, its time is over, it has written as much as it may, or going on makes no sense.
+ * `other-history`: the cluster went back to an earlier state, or another cluster answers.
+ */
 export const workloadEnd = v.variant('kind', [
-  v.object({ kind: v.picklist(['stopped', 'time', 'size', 'crashed']) }),
+  v.object({ kind: v.picklist(['stopped', 'time', 'size', 'crashed', 'other-history']) }),
   v.object({ kind: v.literal('failed'), failure: failureValue }),
 ]);
 export type WorkloadEnd = v.InferOutput<typeof workloadEnd>;
@@ -100,7 +103,7 @@ export type Audit = v.InferOutput<typeof audit>;
 
 /** Whether etcd did what it promises, by what the clients were told. */
 export const workloadCheck = v.object({
-  /** Keys that lack their last acknowledged write at the end; null when they could not be read. */
+  /** Keys that lack their last acknowledged write at the end; null when that is not known. */
   missing: v.nullable(count),
   /**
    * Acknowledged operations that contradict others, such as a read of an older value; null when there were more than the history

@@ -53,6 +53,13 @@ describe('a workload', () => {
     );
   });
 
+  it('says that a restore may have lost writes', () => {
+    const check = { missing: null, wrong: 0 };
+    expect(endText({ phase: { kind: 'ended', why: { kind: 'other-history' }, check, removed: true } })).toMatch(
+      /^Acknowledged writes may be lost\. It ended early: the cluster went back/,
+    );
+  });
+
   it.each([
     [{ missing: 0, wrong: 0 }, 'No acknowledged write was lost, and every read saw the latest value.'],
     [{ missing: 0, wrong: null }, 'No acknowledged write was lost.'],

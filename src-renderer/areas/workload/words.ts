@@ -1,4 +1,4 @@
-import type { WorkloadCheck, WorkloadFigures, WorkloadRun } from '@shared/contract/workload';
+import type { WorkloadCheck, WorkloadEnd, WorkloadFigures, WorkloadRun } from '@shared/contract/workload';
 import { failureSentence } from '../../i18n/failure-text';
 import { formatList, inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
@@ -55,9 +55,10 @@ export function isBroken({ phase }: Pick<WorkloadRun, 'phase'>): boolean {
 }
 
 /** Whether etcd kept its promises. */
-function checkSentences({ missing, wrong }: WorkloadCheck): readonly string[] {
+function checkSentences({ missing, wrong }: WorkloadCheck, why: WorkloadEnd): readonly string[] {
   const contradiction = wrong ? [t('workload.ended.wrong', { n: formatNumber(wrong) }, wrong)] : [];
-  if (missing === null) return [t('workload.ended.notRead'), ...contradiction];
+  if (missing === null)
+    return [t(why.kind === 'other-history' ? 'workload.ended.notKnown' : 'workload.ended.notRead'), ...contradiction];
   if (missing > 0)
     return [t('workload.ended.missing', { n: formatNumber(missing) }, missing), ...contradiction];
   return wrong === 0 ? [t('workload.ended.keptAndRead')] : [t('workload.ended.kept'), ...contradiction];
@@ -68,9 +69,9 @@ export function endText({ phase }: Pick<WorkloadRun, 'phase'>): string | null {
   if (phase.kind !== 'ended') return null;
   const { why, check, removed } = phase;
   const sentences = [
-    ...(check ? checkSentences(check) : []),
+    ...(check ? checkSentences(check, why) : []),
     ...(why.kind === 'failed' ? [failureSentence(why.failure)] : []),
-    ...(why.kind === 'size' || why.kind === 'crashed' ? [t(`workload.ended.${why.kind}`)] : []),
+    ...(why.kind === 'size' || why.kind === 'crashed' || why.kind === 'other-history' ? [t(`workload.ended.${why.kind}`)] : []),
     ...(removed ? [] : [t('workload.ended.keysLeft')]),
   ];
   return sentences.length === 0 ? null : inTurn(sentences);

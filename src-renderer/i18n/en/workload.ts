@@ -32,6 +32,9 @@ export default {
     title: '1 operation acknowledged in {time} | {n} operations acknowledged in {time}',
     size: 'It ended early: it has written as much as a workload may.',
     crashed: 'It ended early because of an error in Quorate.',
+    'other-history':
+      'It ended early: the cluster went back to an earlier state, or another cluster answers, as after a restore.',
+    notKnown: 'Acknowledged writes may be lost.',
     kept: 'No acknowledged write was lost.',
     keptAndRead: 'No acknowledged write was lost, and every read saw the latest value.',
     missing:
