@@ -55,9 +55,9 @@ describe('a workload', () => {
 
   it('says that a restore may have lost writes', () => {
     const check = { missing: null, wrong: 0 };
-    expect(endText({ phase: { kind: 'ended', why: { kind: 'other-history' }, check, removed: true } })).toMatch(
-      /^Acknowledged writes may be lost\. It ended early: the cluster went back/,
-    );
+    expect(
+      endText({ phase: { kind: 'ended', why: { kind: 'other-history' }, check, removed: true } }),
+    ).toMatch(/^Acknowledged writes may be lost\. It ended early: the cluster went back/);
   });
 
   it.each([

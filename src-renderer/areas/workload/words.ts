@@ -58,7 +58,10 @@ export function isBroken({ phase }: Pick<WorkloadRun, 'phase'>): boolean {
 function checkSentences({ missing, wrong }: WorkloadCheck, why: WorkloadEnd): readonly string[] {
   const contradiction = wrong ? [t('workload.ended.wrong', { n: formatNumber(wrong) }, wrong)] : [];
   if (missing === null)
-    return [t(why.kind === 'other-history' ? 'workload.ended.notKnown' : 'workload.ended.notRead'), ...contradiction];
+    return [
+      t(why.kind === 'other-history' ? 'workload.ended.notKnown' : 'workload.ended.notRead'),
+      ...contradiction,
+    ];
   if (missing > 0)
     return [t('workload.ended.missing', { n: formatNumber(missing) }, missing), ...contradiction];
   return wrong === 0 ? [t('workload.ended.keptAndRead')] : [t('workload.ended.kept'), ...contradiction];
@@ -71,7 +74,9 @@ export function endText({ phase }: Pick<WorkloadRun, 'phase'>): string | null {
   const sentences = [
     ...(check ? checkSentences(check, why) : []),
     ...(why.kind === 'failed' ? [failureSentence(why.failure)] : []),
-    ...(why.kind === 'size' || why.kind === 'crashed' || why.kind === 'other-history' ? [t(`workload.ended.${why.kind}`)] : []),
+    ...(why.kind === 'size' || why.kind === 'crashed' || why.kind === 'other-history'
+      ? [t(`workload.ended.${why.kind}`)]
+      : []),
     ...(removed ? [] : [t('workload.ended.keysLeft')]),
   ];
   return sentences.length === 0 ? null : inTurn(sentences);
