@@ -8,6 +8,11 @@ const MOST_ALIKE: Readonly<Partial<Record<Fact['kind'], number>>> = {
   'no-quorum': 1,
 };
 
+/** Times that one node is told to leave or return: the first and the latest ones. */
+const MOST_MOVES = 4;
+
+const isMove = ({ kind }: Fact) => kind === 'leaves' || kind === 'returns';
+
 /** One story while it is being written. */
 export class Account {
   readonly story: Story;
@@ -38,11 +43,12 @@ export class Account {
 
   /** Adds a sentence in its place in time, unless the story has one like it. */
   tell({ at, node, index }: Evidence, fact: Fact): void {
+    if (!this.#isNews(node, fact)) return;
     const { parts } = this.story;
-    const alike = parts.filter((part) => part.fact.kind === fact.kind);
-    if (alike.length === MOST_ALIKE[fact.kind] || alike.some((part) => part.node === node)) return;
     const part: StoryPart = { at, node, evidence: index, fact };
     parts.splice(parts.findLastIndex((each) => each.at <= at) + 1, 0, part);
+    const moves = this.#movesOf(node);
+    if (moves.length > MOST_MOVES) this.retract((each) => each === moves[1] || each === moves[2]);
   }
 
   /** Takes back sentences that have turned out to be untrue. */
@@ -85,5 +91,16 @@ export class Account {
     this.retract(({ fact }) => fact.kind === 'hands-over' && fact.peer !== leader);
     this.story.to = at;
     this.story.leader = leader;
+  }
+
+  /** A node can leave and return more than once. All else is told once of each node. */
+  #isNews(node: string, fact: Fact): boolean {
+    if (isMove(fact)) return this.#movesOf(node).at(-1)?.fact.kind !== fact.kind;
+    const alike = this.story.parts.filter((part) => part.fact.kind === fact.kind);
+    return alike.length !== MOST_ALIKE[fact.kind] && alike.every((part) => part.node !== node);
+  }
+
+  #movesOf(node: string): readonly StoryPart[] {
+    return this.story.parts.filter((part) => part.node === node && isMove(part.fact));
   }
 }

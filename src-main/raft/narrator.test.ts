@@ -43,6 +43,7 @@ it('a killed leader is told with who noticed, who refused and who won, each with
   ]);
 });
 
+const starts = { kind: 'starts', quietSince: null } as const;
 const stepsDown = (ms: number): Scene => [
   [ms, 'a stepped down to follower since quorum is not active'],
   [ms, 'a became follower at term 2'],
@@ -80,10 +81,45 @@ it.each<[what: string, scene: Scene, outlines: readonly string[]]>([
       [10, 'a', killed],
       [20, 'b', killed],
       ...stands(1500, 'c', 2, 'Pre'),
-      [2000, 'b', { kind: 'starts', quietSince: null }],
+      [2000, 'b', starts],
       ...wins(2600, 'c', 'b', 3),
     ],
     ['no-quorum: a leaves, b leaves, c notices, c no-quorum, b returns, c wins'],
+  ],
+  [
+    'a node that is cut off is no part of a quorum',
+    [
+      [10, CLUSTER, { kind: 'fault', fault: { kind: 'cut-off', node: 'c' }, isOver: false }],
+      [20, 'a', killed],
+      ...stands(1500, 'b', 2, 'Pre'),
+    ],
+    ['no-quorum so far: a leaves, b notices, b no-quorum'],
+  ],
+  [
+    'a link that was healed costs no quorum',
+    [
+      [10, CLUSTER, { kind: 'fault', fault: { kind: 'cut-off', node: 'c' }, isOver: false }],
+      [15, CLUSTER, { kind: 'fault', fault: { kind: 'cut-off', node: 'c' }, isOver: true }],
+      [20, 'a', killed],
+      ...stands(1500, 'b', 2, 'Pre'),
+    ],
+    ['election so far: a leaves, b notices'],
+  ],
+  [
+    'a node that keeps dying is told to be dead, in few sentences',
+    [
+      [10, 'a', killed],
+      ...[100, 200, 300, 400].flatMap((ms): Scene => [
+        [ms, 'a', starts],
+        [ms + 50, 'a', killed],
+      ]),
+    ],
+    ['election so far: a leaves, a returns, a leaves'],
+  ],
+  [
+    'a node that starts again and wins an old term has begun a new cluster',
+    [[10, 'a', killed], [500, 'a', starts], ...wins(600, 'a', 'b', 2)],
+    ['election: a leaves, a returns, a notices, a new-cluster, a wins'],
   ],
   [
     'a paused leader that is back before anybody wins keeps leading',

@@ -49,6 +49,7 @@ export class Narrator {
     const moment = { ...told, index: this.#heard++ };
     const { node, what } = moment;
     if (what.kind === 'testimony') this.#testify(moment, what);
+    if (what.kind === 'fault') this.#roster.takeFault(what.fault, what.isOver);
     if (node === CLUSTER) return;
     const seat = this.#roster.of(node);
     const [wasAbsent, wasAsking] = [seat.absence !== null, seat.standing.role === 'pre-candidate'];
@@ -181,6 +182,7 @@ export class Narrator {
     const isKnown = this.#reign?.node === node && this.#reign.term === term;
     const account = this.#vacancy ?? (isKnown ? this.#reign?.account : null) ?? this.#inHindsight(moment);
     account.retract(({ fact }) => fact.kind === 'leads');
+    if (this.#beginsAnew(moment, term)) account.tell(moment, { kind: 'new-cluster' });
     const round = moment.what.kind === 'became' ? this.#roster.of(node).round : null;
     if (
       round?.began.what.kind === 'became' &&
@@ -197,6 +199,14 @@ export class Narrator {
     this.#reign = { node, term, account, omen: null };
     this.#vacancy = null;
     this.#refusals = [];
+  }
+
+  /** Within one cluster, each election raises the term. A node that has started again and wins a term that was used has other data. */
+  #beginsAnew({ node, what }: Evidence, term: string): boolean {
+    const hasStarted = this.#vacancy?.story.parts.some(
+      (part) => part.node === node && part.fact.kind === 'returns' && part.fact.how === 'starts',
+    );
+    return what.kind === 'became' && hasStarted === true && !this.#isUntold(term);
   }
 
   /** The beginning of a story that shows only by its election: nobody saw the leader go. */

@@ -1,7 +1,12 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type LinkFault, reachedBy } from '@shared/contract/links';
 import type { Moment } from '@shared/contract/moments';
 import type { Absence } from '@shared/contract/stories';
 import { quorumOf } from '@shared/etcd/quorum';
 import { type Standing, standingAfter, UNKNOWN } from './standing';
+
+/** The latest faults of links that count, however many a recording has. Without the others, a lost quorum may go untold. */
+const MOST_FAULTS = 20;
 
 /** A moment, and its index in the timeline. */
 export interface Evidence extends Moment {
@@ -18,8 +23,6 @@ interface Round {
 
 interface Seat {
   standing: Standing;
-  /** How many other nodes it reaches. */
-  others: number;
   /** What keeps it from taking part; null when nothing does. */
   absence: Evidence | null;
   /** When it first stood for election, since it last knew a leader. */
@@ -31,6 +34,7 @@ interface Seat {
 /** What is known of each node, up to the latest moment. */
 export class Roster {
   readonly #seats = new Map<string, Seat>();
+  #faults: readonly LinkFault[] = [];
 
   of(node: string): Readonly<Seat> {
     return this.#seatOf(node);
@@ -56,13 +60,17 @@ export class Roster {
     seat.standing = standingAfter(seat.standing, what);
     if (runs(seat) && !seat.standing.isCutOff) seat.absence = null;
     else seat.absence ??= moment;
-    if (what.kind === 'reaches') seat.others = what.others;
     if (what.kind === 'asks') seat.round?.voters.add(what.peer);
     if (what.kind === 'hears' && what.granted) seat.round?.granted.add(what.peer);
     if (!isCandidacy(moment)) return;
     seat.restless ??= moment;
     seat.round = { began: moment, voters: new Set([node]), granted: new Set([node]) };
     seat.hasPreVote ||= seat.standing.role === 'pre-candidate';
+  }
+
+  takeFault(fault: LinkFault, isOver: boolean): void {
+    const others = this.#faults.filter((each) => !isDeepStrictEqual(each, fault));
+    this.#faults = isOver ? others : [...others, fault].slice(-MOST_FAULTS);
   }
 
   /** Call it after a moment has been told: a node that knows a leader, or starts again, has given up standing. */
@@ -82,8 +90,11 @@ export class Roster {
 
   /** How many of these voters can work together at most, if that is known to be no majority. */
   shortOfQuorum(voters: ReadonlySet<string>): number | null {
-    const running = [...voters].map((node) => this.#seats.get(node) ?? newSeat()).filter(runs);
-    const together = Math.min(running.length, Math.max(0, ...running.map(({ others }) => others + 1)));
+    const running = [...voters].filter((node) => runs(this.#seats.get(node) ?? newSeat()));
+    const together = Math.max(
+      0,
+      ...[...reachedBy(this.#faults, running).values()].map(({ length }) => length),
+    );
     return together < quorumOf(voters.size) ? together : null;
   }
 
@@ -121,7 +132,6 @@ export function absenceOf({ what }: Moment): Absence {
 function newSeat(): Seat {
   return {
     standing: UNKNOWN,
-    others: Infinity,
     absence: null,
     restless: null,
     round: null,
