@@ -10,7 +10,7 @@ import { Lineage } from '../etcd/links/lineage';
 import { type Leader, leaderOf } from './leader';
 import { KnownMembers } from './known-members';
 import type { Clock } from './pace';
-import { Trouble } from './pace';
+import { BESIDE_LOG_MS, FAST_MS, Trouble } from './pace';
 import { MemberProbe } from './probe';
 import type { ObservedEndpoint } from './row';
 import { Silences } from './silences';
@@ -34,7 +34,8 @@ const EXPECT_MS = 4000;
  * Observes the members of one cluster. Asks each endpoint for its own status (`Maintenance.Status`) on its own
  * schedule, so that one that hangs does not delay the others. Asks every interval, and every 25 ms for up to 10 s
  * while something is about to change: an endpoint is new or does not answer, a member has no leader, or the leader
- * does not answer. Follows up a broken connection at once.
+ * does not answer. Where logs tell of elections, a member in good health is asked every 100 ms instead. Follows up a broken
+ * connection at once.
  */
 export class MemberObserver implements Disposable {
   /** What the members' answers tell of the cluster: that of the credentials, or its own. */
@@ -110,7 +111,7 @@ export class MemberObserver implements Disposable {
       clock: this.#clock,
       channelOptions: { ...this.#options.credentials, lineage: this.lineage },
       refreshMs: this.#options.intervalMs,
-      hurried: () => this.#hurried(),
+      hurriedMs: () => this.#hurriedMs(),
       changed: () => this.#publish(),
       answered: (channel, row) => this.#answered(channel, row),
     });
@@ -125,8 +126,9 @@ export class MemberObserver implements Disposable {
     return isDeepStrictEqual(clusters, value.clusters) ? value.clusters : clusters;
   }
 
-  #hurried(): boolean {
-    return this.#clock() < this.#expectUntil || this.#leaderless.isRecent;
+  #hurriedMs(): number | null {
+    if (this.#clock() >= this.#expectUntil && !this.#leaderless.isRecent) return null;
+    return this.#options.leaderByLog ? BESIDE_LOG_MS : FAST_MS;
   }
 
   /** A learner refuses to list the members. */

@@ -5,12 +5,12 @@ describe('the next call', () => {
   const latest = { startedAt: 1000, endedAt: 1100 };
 
   it.each([
-    ['comes at once when there was none', null, 0, false, 0],
-    ['comes an interval after the start of the last', latest, 1200, false, 800],
-    ['comes at once when the last one took longer than the interval', latest, 2500, false, 0],
-    ['comes soon after the answer when asking fast', latest, 1100, true, FAST_MS],
-  ])('%s', (_, last, now, fast, delay) => {
-    expect(delayMs(last, now, fast, 1000)).toBe(delay);
+    ['comes at once when there was none', null, 0, null, 0],
+    ['comes an interval after the start of the last', latest, 1200, null, 800],
+    ['comes at once when the last one took longer than the interval', latest, 2500, null, 0],
+    ['comes soon after the answer when asking fast', latest, 1100, FAST_MS, FAST_MS],
+  ])('%s', (_, last, now, fastMs, delay) => {
+    expect(delayMs(last, now, fastMs, 1000)).toBe(delay);
   });
 });
 

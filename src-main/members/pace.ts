@@ -4,6 +4,12 @@
  */
 export const FAST_MS = 25;
 
+/**
+ * The same for a member in good health whose log tells of an election first. Faster calls would show nothing sooner, and take
+ * a quarter of a slow core from the election and the window.
+ */
+export const BESIDE_LOG_MS = 100;
+
 /** How long a trouble justifies fast polling; after that it is there to stay. */
 export const FAST_FOR_MS = 10_000;
 
@@ -45,9 +51,14 @@ export interface LatestCall {
   readonly endedAt: number;
 }
 
-/** Milliseconds from `now` until the next call: never two at once, and every `intervalMs` from start to start. */
-export function delayMs(latest: LatestCall | null, now: number, fast: boolean, intervalMs: number): number {
+/** Milliseconds from `now` until the next call: never two at once, and every `intervalMs` from start to start, or `fastMs` after the last answer. */
+export function delayMs(
+  latest: LatestCall | null,
+  now: number,
+  fastMs: number | null,
+  intervalMs: number,
+): number {
   if (latest === null) return 0;
-  const due = fast ? latest.endedAt + Math.min(FAST_MS, intervalMs) : latest.startedAt + intervalMs;
+  const due = fastMs === null ? latest.startedAt + intervalMs : latest.endedAt + Math.min(fastMs, intervalMs);
   return Math.max(0, due - now);
 }

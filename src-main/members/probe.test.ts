@@ -12,7 +12,7 @@ function probeOf(get: () => Promise<string>): MemberProbe {
     clock: () => 0,
     channelOptions: { security: plainSecurity, tokens: { user: null, get, renew: () => false } },
     refreshMs: () => 1000,
-    hurried: () => false,
+    hurriedMs: () => null,
     changed: () => undefined,
     answered: () => undefined,
   });

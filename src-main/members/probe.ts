@@ -5,7 +5,7 @@ import type { Disposable } from '../base/lifecycle';
 import { EtcdChannel, type EtcdChannelOptions } from '../etcd/links/channel';
 import { status } from '../etcd/calls/maintenance';
 import type { Clock, LatestCall } from './pace';
-import { delayMs, Trouble } from './pace';
+import { delayMs, FAST_MS, Trouble } from './pace';
 import type { ObservedEndpoint, Outcome } from './row';
 import { emptyRow, isSettled, named, nextRow } from './row';
 import { memberStatus } from './status';
@@ -18,8 +18,8 @@ export interface ProbeOwner {
   readonly clock: Clock;
   readonly channelOptions: EtcdChannelOptions;
   refreshMs(): number;
-  /** Whether to poll fast because of what is known of other members. */
-  hurried(): boolean;
+  /** How soon to ask again because of what is known of other members; null when there is no hurry. */
+  hurriedMs(): number | null;
   /** The row changed. */
   changed(): void;
   /** The member behind `channel` answered. */
@@ -77,9 +77,9 @@ export class MemberProbe implements Disposable {
   schedule(): void {
     clearTimeout(this.#timer);
     if (!this.#channel || this.#asking) return;
-    const fast = this.owner.hurried() || this.#trouble.isRecent;
+    const fastMs = this.#trouble.isRecent ? FAST_MS : this.owner.hurriedMs();
     const now = this.owner.clock();
-    const delay = delayMs(this.#latest, now, fast, this.owner.refreshMs());
+    const delay = delayMs(this.#latest, now, fastMs, this.owner.refreshMs());
     this.#timer = setTimeout(() => void this.ask(), Math.max(delay, this.#restsUntil - now));
   }
 
