@@ -83,10 +83,13 @@ export class MemberObserver implements Disposable {
     if (!isDeepStrictEqual(before.map(whatRuns), endpoints.map(whatRuns))) this.expectChange();
   }
 
+  /** Call this when the logs tell more than before. */
+  reread(): void {
+    this.#publish();
+  }
+
   /** Asks the endpoint of that name now, or all; concurrent callers share the calls. */
   async refresh(name?: string): Promise<void> {
-    // The logs may tell more than before.
-    this.#publish();
     const asked = this.#endpoints.filter((each) => name === undefined || each.name === name);
     await Promise.all(asked.map(({ url }) => this.#probes.get(url)?.ask() ?? Promise.resolve()));
   }

@@ -18,6 +18,12 @@ import { clientUrl } from '../process/plan';
 import type { ProcessTable } from '../process/process-table';
 import { reasonOf } from '../node/trouble';
 
+/**
+ * From the first pre-vote to the last follower, an election takes a few milliseconds. Its winner is told at once. Its other
+ * steps, and the calls that they cause, wait this long, because they would delay the winner.
+ */
+const ELECTION_MS = 50;
+
 export interface ClusterWatchOptions {
   readonly refreshMs: () => number;
   readonly table: ProcessTable;
@@ -48,6 +54,7 @@ export class ClusterWatch implements Disposable {
   readonly #logs = new Map<LocalNode, NodeLog>();
   readonly #paused = new Set<LocalNode>();
   #endpoints: readonly ObservedEndpoint[] = [];
+  #afterElection: ReturnType<typeof setTimeout> | undefined;
 
   constructor(nodes: readonly LocalNode[], options: ClusterWatchOptions) {
     this.#nodes = nodes;
@@ -57,6 +64,7 @@ export class ClusterWatch implements Disposable {
     this.observer = this.#store.add(
       new MemberObserver({ intervalMs: options.refreshMs, leaderByLog, log: options.log }),
     );
+    this.#store.defer(() => clearTimeout(this.#afterElection));
     this.nodesChanged();
     this.#store.add(this.observer.state.onChange(() => this.observe()));
   }
@@ -155,16 +163,27 @@ export class ClusterWatch implements Disposable {
 
   /** Handles a line of a node's log. Lines of earlier runs arrive, too, and say nothing about this run. */
   #logged(node: LocalNode, line: LogRow): void {
+    const before = this.#story.leader();
     if (this.#story.take(line)) {
-      this.#options.changed();
-      this.observe();
-      void this.observer.refresh();
+      const now = this.#story.leader();
+      if (now !== null && now.term !== before?.term) this.#tellLogged();
+      this.#afterElection ??= setTimeout(() => {
+        this.#afterElection = undefined;
+        this.#tellLogged();
+        void this.observer.refresh();
+      }, ELECTION_MS);
     }
     const started = node.process?.startedAt;
     // Both times have the same format down to milliseconds.
     if (started === undefined || line.at === null || line.at.slice(0, 23) < started.slice(0, 23)) return;
     if (SERVING.test(line.message)) void this.observer.refresh(node.name);
     if (LOCKED.test(line.message)) this.#inBackground(this.#giveUpWhenLocked(node, line.message));
+  }
+
+  #tellLogged(): void {
+    this.#options.changed();
+    this.observe();
+    this.observer.reread();
   }
 
   #inBackground(work: Promise<void>): void {
