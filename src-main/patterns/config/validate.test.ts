@@ -74,7 +74,7 @@ it('a schema with thousands of nested groups is unusable, and ends no process', 
   const pattern = '(?:a'.repeat(20_000) + ')*'.repeat(20_000);
   for (const schema of [{ properties: { a: { pattern } } }, { patternProperties: { [pattern]: {} } }]) {
     const config = new Map([['$schema', JSON.stringify(schema)]]);
-    expect(() => problemsOf(config, [{ name: 'a', value: 'x' }])).toThrow(
+    expect(() => problemsOf(config, [{ name: 'a', value: 'x', modRevision: '0' }])).toThrow(
       expect.objectContaining({ code: 'SCHEMA_UNUSABLE' }),
     );
   }
