@@ -126,10 +126,10 @@ it('a value is copied to another connection by keyboard, and overwrites only wha
   await keyboard.press('Enter');
   await field('To connection').and(page.locator(':focus')).waitFor();
   await keyboard.activate(view.button('Copy'));
-  await says('It has 3 B');
+  await says('Its value is 3 B');
   await other.etcdctl(['put', key, 'newer']);
   await keyboard.activate(view.button('Overwrite it'));
-  await says('It has 5 B');
+  await says('Its value is 5 B');
   await keyboard.press('Enter');
   await closed();
   expect(await allKeys((...args) => other.etcdctl(args))).toEqual([
