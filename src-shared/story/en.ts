@@ -55,7 +55,7 @@ export default {
       healed: '{node} was reconnected{after}.',
     },
     'new-cluster':
-      '{node} started a new cluster, as after a restore: the terms began again. Earlier writes may be lost.',
+      '{node} started a new cluster, as after a restore: the term count started over. Earlier writes may be lost.',
     learner: '{node} is a learner, so it could neither vote nor win.',
     wins: '{node} stood for election in term {term}{after}, got {votes} of {voters} votes in {took}, and became the leader.',
     leads: '{node} was seen to lead in term {term}{after}. Its votes were not seen.',

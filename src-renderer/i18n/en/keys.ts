@@ -252,7 +252,7 @@ export default {
     mine: 'Yours',
     keepMine: 'Keep mine',
     keepMineHint: '“Keep mine” overwrites revision {revision}, unless the key changes again first.',
-    keepMineNew: 'Keep mine creates the key again, unless someone else does first',
+    keepMineNew: '“Keep mine” creates the key again, unless someone else does first.',
     takeTheirs: 'Take theirs',
     edit: 'Keep editing',
     hex: 'One of the two is not text, so both are shown as hex.',

@@ -93,7 +93,7 @@ describe('a key that two people changed', () => {
     const { wrapper, side } = show('mine', null);
     expect(wrapper.get('[role="dialog"]').attributes('aria-label')).toBe('Someone else deleted this key');
     expect(side('Theirs: deleted')).toBe('');
-    expect(wrapper.text()).toContain('Keep mine creates the key again');
+    expect(wrapper.text()).toContain('“Keep mine” creates the key again');
   });
 
   it('says when the key changed again while the dialog was open', async () => {
