@@ -83,7 +83,7 @@ export class MemberObserver implements Disposable {
     if (!isDeepStrictEqual(before.map(whatRuns), endpoints.map(whatRuns))) this.expectChange();
   }
 
-  /** Call this when the logs tell more than before. */
+  /** Works out the leader again. Call this when the logs have news about it. */
   reread(): void {
     this.#publish();
   }

@@ -8,7 +8,7 @@ const MOST_ALIKE: Readonly<Partial<Record<Fact['kind'], number>>> = {
   'no-quorum': 1,
 };
 
-/** Times that one node is told to leave or return: the first and the latest ones. */
+/** How often a story says that one node left or returned, at most. It keeps the first time and the latest ones. */
 const MOST_MOVES = 4;
 
 const isMove = ({ kind }: Fact) => kind === 'leaves' || kind === 'returns';

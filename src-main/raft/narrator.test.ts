@@ -106,7 +106,7 @@ it.each<[what: string, scene: Scene, outlines: readonly string[]]>([
     ['election so far: a leaves, b notices'],
   ],
   [
-    'a node that keeps dying is told to be dead, in few sentences',
+    'the story of a node that keeps dying stays short and ends with its death',
     [
       [10, 'a', killed],
       ...[100, 200, 300, 400].flatMap((ms): Scene => [

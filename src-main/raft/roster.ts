@@ -5,7 +5,7 @@ import type { Absence } from '@shared/contract/stories';
 import { quorumOf } from '@shared/etcd/quorum';
 import { type Standing, standingAfter, UNKNOWN } from './standing';
 
-/** The latest faults of links that count, however many a recording has. Without the others, a lost quorum may go untold. */
+/** Only this many of the latest link faults count. With more, a story may not mention a lost quorum. */
 const MOST_FAULTS = 20;
 
 /** A moment, and its index in the timeline. */

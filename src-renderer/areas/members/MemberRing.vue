@@ -50,7 +50,7 @@ const frame = useTemplateRef<HTMLElement>('frame');
 const list = useTemplateRef<HTMLElement>('list');
 const listId = useId();
 const size = useElementSize(frame);
-/** By itself, so that the ring is not laid out again whenever a member's status changes. */
+/** Computed separately, so that the ring is not laid out again whenever a member's status changes. */
 const count = computed(() => members.length);
 const layout = computed(() => layoutRing(count.value, size.value));
 /** The least height that its smallest cards fit into. Pixels. */

@@ -13,7 +13,7 @@ export interface YamlMistake {
 
 /** Deeper segments stay in one name. */
 const MAX_DEPTH = 32;
-/** Levels of a text that is still parsed. */
+/** A text that nests deeper is refused before it is parsed. */
 const DEEPEST_TYPED = 200;
 
 /** An empty text is valid without quotes, but looks like a mistake. */
