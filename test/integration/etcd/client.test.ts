@@ -280,6 +280,8 @@ describe('a client of five nodes, one of them dead and one hung', () => {
       );
       return failure instanceof Error && 'code' in failure && failure.code === 'NO_LEADER';
     });
+    // The read above may have had no time left for a second attempt.
+    await expect(getKey(client, key, within)).rejects.toMatchObject({ code: 'NO_LEADER' });
     // Once, however often they are.
     expect(logged).toEqual(['calls are retried']);
     const cancelled = put(client, { key, value: bytes('never') }).catch((error: unknown) => error);
