@@ -34,10 +34,19 @@ export class EventChunk {
   /** Three for each event: where its key, value and previous value end in `#bytes`. */
   readonly #ends = new Uint32Array(3 * CHUNK_EVENTS);
   readonly #markers = new Map<number, WatchMarker>();
-  #bytes = Buffer.allocUnsafeSlow(16 * 1024);
+  #bytes: Buffer;
 
-  /** `first` is the log's number of its place 0. */
-  constructor(public first: number) {}
+  /**
+   * `first` is the log's number of its place 0. It starts with a little more room than the chunk `before` it needed: growing
+   * step by step allocates three times what is kept, and V8 answers that with full collections.
+   */
+  constructor(
+    public first: number,
+    before?: EventChunk,
+  ) {
+    const needed = before ? Math.min(before.#used, CHUNK_BYTES) : 16 * 1024;
+    this.#bytes = Buffer.allocUnsafeSlow(Math.ceil(1.05 * needed));
+  }
 
   /** Empties it for further events. Nobody may read its old places any more. */
   reuse(first: number): this {
@@ -52,7 +61,7 @@ export class EventChunk {
   }
 
   get full(): boolean {
-    return this.#count === CHUNK_EVENTS || this.#end(this.#count - 1, 2) >= CHUNK_BYTES;
+    return this.#count === CHUNK_EVENTS || this.#used >= CHUNK_BYTES;
   }
 
   /** Adds a copy of an event; returns the bytes of its keys and values. */
@@ -80,7 +89,7 @@ export class EventChunk {
 
   /** Frees the memory reserved for further events, unless that is little. */
   seal(): void {
-    const used = this.#end(this.#count - 1, 2);
+    const used = this.#used;
     if (used >= 0.9 * this.#bytes.length) return;
     const exact = Buffer.allocUnsafeSlow(used);
     this.#bytes.copy(exact, 0, 0, used);
@@ -140,9 +149,13 @@ export class EventChunk {
     return this.#bytes.subarray(this.#end(index, 1), this.#end(index, 2));
   }
 
+  get #used(): number {
+    return this.#end(this.#count - 1, 2);
+  }
+
   #finish(at: number, key: Uint8Array, value: Uint8Array, previous: Uint8Array): number {
     const index = this.#count;
-    const begin = this.#end(index - 1, 2);
+    const begin = this.#used;
     const value0 = begin + key.length;
     const previous0 = value0 + value.length;
     const end = previous0 + previous.length;

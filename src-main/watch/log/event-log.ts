@@ -175,7 +175,7 @@ export class EventLog {
     const last = this.#chunks.at(-1);
     if (last && !last.full) return last;
     last?.seal();
-    const next = this.#spare?.reuse(this.#end) ?? new EventChunk(this.#end);
+    const next = this.#spare?.reuse(this.#end) ?? new EventChunk(this.#end, last);
     this.#spare = null;
     this.#chunks.push(next);
     return next;
