@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { StoryLine } from '../../members/cluster-kind';
+import ExplainedText from '../../words/ExplainedText.vue';
 
 /** The cluster's latest event as the headline, and how many more failures it tolerates, in a sentence each. */
 const { lines, large } = defineProps<{
@@ -39,9 +40,9 @@ function partsOf({ text, strong = '' }: StoryLine): readonly [string, string, st
         aria-hidden="true"
       />
       <span :data-hint="line.hint"
-        >{{ line.parts[0] }}<b v-if="line.parts[1]">{{ line.parts[1] }}</b
-        >{{ line.parts[2] }}</span
-      >
+        ><ExplainedText :text="line.parts[0]" /><b v-if="line.parts[1]">{{ line.parts[1] }}</b
+        ><ExplainedText :text="line.parts[2]"
+      /></span>
     </p>
   </div>
 </template>

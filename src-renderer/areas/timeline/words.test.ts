@@ -1,7 +1,7 @@
 import type { Happening } from '@shared/contract/moments';
 import type { Fact } from '@shared/contract/stories';
 import { expect, it } from 'vitest';
-import { explained, sentenceOf } from './story/sentences';
+import { sentenceOf } from './story/sentences';
 import { wordsOf } from './words';
 
 it.each<[text: string, what: Happening]>([
@@ -37,17 +37,4 @@ it.each<[text: string, fact: Fact]>([
   ],
 ])('a story says: %s', (text, fact) => {
   expect(sentenceOf({ at: 0, node: 'n1', evidence: null, fact })).toContain(text);
-});
-
-it('the glossary explains whole words, and leaves the sentence as it is', () => {
-  const sentence = 'terminal-1 asked for pre-votes in term 2.';
-  expect(explained(sentence).flatMap(({ text, hint }) => (hint ? [text] : []))).toEqual([
-    'pre-votes',
-    'term',
-  ]);
-  expect(
-    explained(sentence)
-      .map(({ text }) => text)
-      .join(''),
-  ).toBe(sentence);
 });

@@ -2,8 +2,9 @@
 import type { Story, StoryPart } from '@shared/contract/stories';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
+import ExplainedText from '../../../words/ExplainedText.vue';
 import { formatMicros } from '../../../words/format';
-import { explained, sentenceOf } from './sentences';
+import { sentenceOf } from './sentences';
 
 /** A story, a sentence a line, in the size of the text around it. */
 const {
@@ -25,7 +26,7 @@ const lines = computed(() =>
     );
     const since = part.at - story.from;
     const time = since === 0 ? '0' : `${since < 0 ? '−' : '+'}${formatMicros(Math.abs(since))}`;
-    return { part, sentence, time, pieces: explained(sentence) };
+    return { part, sentence, time };
   }),
 );
 </script>
@@ -33,7 +34,7 @@ const lines = computed(() =>
 <template>
   <ol class="grid grid-cols-[auto_1fr] items-baseline gap-x-[0.7em] gap-y-[0.15em]">
     <li
-      v-for="({ part, sentence, time, pieces }, index) in lines"
+      v-for="({ part, sentence, time }, index) in lines"
       :key="index"
       class="col-span-2 grid grid-cols-subgrid items-baseline"
     >
@@ -49,17 +50,7 @@ const lines = computed(() =>
       </button>
       <span v-else class="text-right text-[0.75em] text-ink-muted">{{ time }}</span>
       <p class="min-w-0 break-words" :class="part.at > until ? 'text-ink-faint italic' : ''">
-        <template v-for="({ text, hint }, place) in pieces" :key="place">
-          <span
-            v-if="hint"
-            :data-hint="hint"
-            tabindex="0"
-            role="term"
-            class="cursor-help rounded-sm underline decoration-stroke decoration-dotted underline-offset-[0.2em]"
-            >{{ text }}</span
-          >
-          <template v-else>{{ text }}</template>
-        </template>
+        <ExplainedText :text="sentence" />
       </p>
     </li>
   </ol>

@@ -1,6 +1,5 @@
 import type { Story, StoryPart } from '@shared/contract/stories';
 import { sentenceIn, titleIn } from '@shared/story/sentences';
-import { t } from '../../../i18n/text';
 import { wording } from '../../../words/wording';
 
 /** The title of a story, in the window's words. */
@@ -8,16 +7,3 @@ export const titleOf = (story: Story) => titleIn(wording, story);
 
 /** A part of a story, in the window's words. */
 export const sentenceOf = (part: StoryPart) => sentenceIn(wording, part);
-
-const TERMS = ['preVote', 'term', 'quorum', 'learner', 'heartbeat', 'acknowledged'] as const;
-
-/** A sentence in pieces; the words that the glossary explains have a hint. */
-export function explained(
-  sentence: string,
-): readonly { readonly text: string; readonly hint: string | undefined }[] {
-  const hints = new Map(
-    TERMS.map((term) => [t(`story.glossary.${term}.word`), t(`story.glossary.${term}.means`)]),
-  );
-  const words = new RegExp(`\\b((?:${[...hints.keys()].join('|')})s?)\\b`);
-  return sentence.split(words).map((text) => ({ text, hint: hints.get(text.replace(/s$/, '')) }));
-}
