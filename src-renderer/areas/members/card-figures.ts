@@ -36,7 +36,7 @@ export function figuresHintOf(view: MemberView, clusterTerm: string | null): str
 
 /**
  * The line below the headline, in parts of which the last matters most: that it is cut off, or a term other than the
- * cluster's, or how far the member is behind the leader, or its index. Empty while nothing of this is known.
+ * cluster's, or its index and how far that is behind the leader's. Empty while nothing of this is known.
  */
 export function figuresOf(view: MemberView, members: readonly MemberView[]): readonly string[] {
   if (view.node?.state.kind === 'stopping') return [t('members.state.stopping')];
@@ -44,7 +44,11 @@ export function figuresOf(view: MemberView, members: readonly MemberView[]): rea
   if (view.isCutOff && view.role !== 'cutoff') return [t('members.role.cutoff')];
   if (isOtherTerm(view, termOf(members)))
     return [t('members.ring.nodeTerm', { term: formatNumber(view.term ?? '') })];
-  if (view.behind) return [t('members.ring.behind', { n: formatShort(view.behind) })];
+  const known = view.row?.status?.raftIndex;
+  if (view.behind && known) {
+    const behind = t('members.ring.behind', { n: formatShort(view.behind) });
+    return [t('members.ring.indexAnd', { index: formatNumber(known) }), behind];
+  }
   // Members answer at different times, and a leader has committed all that its followers have.
   const isLed = ({ role, term }: MemberView) => view.role === 'leader' && serves(role) && term === view.term;
   const index = highest([view, ...members.filter(isLed)].map(indexOf));

@@ -53,7 +53,7 @@ export default {
     termHint: 'The term counts elections: it grows with every one, even those that nobody wins.',
     quorumHint:
       'A quorum is more than half of the members. Without one there is no leader, and writes are refused.',
-    /** Before `inSync`. */
+    /** Before `inSync` and `behind`. */
     indexAnd: 'index {index}, ',
     inSync: 'in sync',
     /** Above a duration. */
