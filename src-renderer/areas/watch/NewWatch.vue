@@ -84,6 +84,7 @@ async function watchAll(first?: string): Promise<void> {
   Object.assign(input, defaultOptions, { kind: 'all', ...begin });
   await submit();
   if (mistake.value) open.value = true;
+  else Object.assign(input, { from: 'now' });
 }
 defineExpose({ watchAll });
 

@@ -151,7 +151,7 @@ export default {
     kill: 'Try next: kill etcd’s leader, and watch the others elect a new one.',
     start: 'Try next: start the stopped nodes, and watch them catch up.',
     heal: 'Try next: heal the links, and see the nodes agree again.',
-    put: 'Try next: put three sample keys, and open one.',
+    put: 'Try next: put three sample keys, and look at one.',
     watch: 'Try next: watch all keys, to see every change so far and each new one.',
     lease: 'Try next: grant a lease, and watch it count down.',
     drill: 'Last tip: a drill shows a failure step by step, ready for an audience.',

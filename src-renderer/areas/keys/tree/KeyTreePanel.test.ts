@@ -1,7 +1,7 @@
 import type { NodeState } from '@shared/contract/local';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { effectScope } from 'vue';
+import { effectScope, shallowRef } from 'vue';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { registerCommands } from '../../../actions/commands';
 import type { useRemotes } from '../../../connection/remotes';
@@ -9,6 +9,7 @@ import type { StorePart } from '../../../connection/store-part.fixture';
 import { sampleCluster, sampleRow, unreachable, up } from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
+import type { Selection } from '../state/view';
 import KeyTreePanel from './KeyTreePanel.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
@@ -28,6 +29,7 @@ const tree = {
 const { state } = fakeLive(fakeEngine.local.watch);
 const { state: status } = fakeLive(fakeEngine.keys.status);
 const { state: members } = fakeLive(fakeEngine.members.watch);
+const selection = shallowRef<Selection | null>(null);
 const revealed = vi.fn(() => Promise.resolve(true));
 const plainTree = { methods: { reveal: revealed }, template: '<div></div>' };
 enableAutoUnmount(afterEach);
@@ -52,7 +54,7 @@ function show(nodes: readonly NodeState[]) {
     scope: { kind: 'all' },
     relisted: null,
   };
-  const view = { selection: nothing } as never;
+  const view = { selection, select: (next: Selection | null) => (selection.value = next) } as never;
   return mount(KeyTreePanel, {
     props: { connection: { kind: 'local', cluster: 'c1' }, view, createRefusal: null },
     global: { stubs: { TreeToolbar: true, KeyTree: plainTree, TreeFooter: true } },
@@ -99,7 +101,7 @@ describe('a cluster without keys', () => {
   beforeEach(() => (tree.version.value = 1));
   afterEach(() => (tree.version.value = 0));
 
-  it('offers sample keys, and shows them in the tree once they are put', async () => {
+  it('offers sample keys, shows one once they are put, and closes it once they are removed', async () => {
     const wrapper = show([up]);
     status.value = empty;
     await flushPromises();
@@ -110,6 +112,11 @@ describe('a cluster without keys', () => {
     await vi.waitFor(() =>
       expect(revealed).toHaveBeenCalledWith(new TextEncoder().encode('/sample/greeting')),
     );
+    expect(selection.value?.path).toEqual(new TextEncoder().encode('/sample/greeting'));
+    fakeEngine.keys.remove.mockResolvedValue({ kind: 'removed', revision: '3', deleted: 1 });
+    const remove = wrapper.findAll('button').find((each) => each.text() === 'Remove them');
+    await remove?.trigger('click');
+    await vi.waitFor(() => expect(selection.value).toBeNull());
   });
 
   it('offers none while it is stopped, because none could be written', async () => {

@@ -2,7 +2,7 @@
 import { KeyRound, SearchX } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
-import { computed, onScopeDispose, useTemplateRef } from 'vue';
+import { computed, onScopeDispose, useTemplateRef, watch } from 'vue';
 import { useLostQuorum } from '../../../members/lost-quorum';
 import { useStoppedCluster } from '../../../members/stopped';
 import StoppedCluster from '../../../members/StoppedCluster.vue';
@@ -103,11 +103,20 @@ function reveal(path: Uint8Array, until = performance.now() + APPEARS_WITHIN_MS)
   else retry();
 }
 const canSample = computed(() => createRefusal === null && !sample.isThere.value);
+let openedSample: Uint8Array | null = null;
 async function putSample(): Promise<void> {
   if (!canSample.value) return;
   const key = await sample.put();
-  if (key) reveal(key);
+  if (!key) return;
+  reveal(key);
+  if (view.selection.value !== null) return;
+  openedSample = key;
+  view.select({ kind: 'key', path: key });
 }
+// It would stay open as a deleted key.
+watch(sample.isThere, (isThere) => {
+  if (!isThere && view.selection.value?.path === openedSample) view.select(null);
+});
 function revealOpen(): void {
   const selection = view.selection.value;
   if (selection) reveal(selection.path, performance.now());
