@@ -13,6 +13,7 @@ import {
   sampleMembers,
   sampleRow,
   sampleStatus,
+  up,
 } from '../../members/sample';
 import { fakeLink } from '../../rpc/fake-engine.fixture';
 import StatusBar from './StatusBar.vue';
@@ -70,6 +71,14 @@ test('members that answer are not green while one of them knows no leader, or no
   const all = show({ ...sampleMembers([lost(0), lost(1), lost(2)]), leader: null });
   expect(all.text()).toContain('no leader');
   expect(all.find('.text-warn').text()).toBe('3/3 up');
+});
+
+test('a leader that is paused leads no more, even while the others still name it', () => {
+  connection.remote = null;
+  connection.cluster = sampleCluster([{ ...up, kind: 'paused' }, up, up]);
+  const bar = show(sampleMembers());
+  expect(bar.text()).not.toContain('leader n1');
+  expect(bar.text()).toContain('leader silent');
 });
 
 test('a link on which one has to wait is said to be slow', () => {

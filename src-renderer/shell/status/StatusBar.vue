@@ -6,6 +6,7 @@ import { t } from '../../i18n/text';
 import { alarmsOf } from '../../members/alarms';
 import { formatBytes, formatMs, formatNumber, formatQuota } from '../../words/format';
 import { useMembers } from '../../members/members';
+import { leaderNamed, viewNodes } from '../../members/nodes';
 import { useConnection } from '../../connection/current';
 import { conditionOf, viewRemoteMembers } from '../../members/remote-members';
 import JobsStatus from '../../jobs/JobsStatus.vue';
@@ -17,7 +18,12 @@ import { expectedOf, summarise, type Summary } from './summary';
 const connection = useConnection();
 const members = useMembers();
 const summary = computed(() => {
-  if (connection.cluster) return summarise(expectedOf(connection.cluster), members.state);
+  const { cluster } = connection;
+  if (cluster) {
+    const { state } = members;
+    const leader = leaderNamed(viewNodes(cluster, state), state);
+    return summarise(expectedOf(cluster), state && { ...state, leader });
+  }
   if (!connection.remote) return null;
   // For a remote cluster, the endpoints show how many members it has; only newer servers report their quota.
   return summarise({ total: viewRemoteMembers(members.state).length, quota: null }, members.state);
