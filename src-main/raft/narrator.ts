@@ -6,6 +6,8 @@ import { absenceOf, type Evidence, isCandidacy, Roster } from './roster';
 
 /** What happened longer before an election is not told as its cause: five default election timeouts. Microseconds. */
 const RECENT = 5e6;
+/** The app notes its own times in milliseconds. Microseconds. */
+const APP_CLOCK_STEP = 1000;
 /** Refusals that are remembered for an election whose story has not begun. */
 const MOST_REFUSALS = 16;
 
@@ -22,6 +24,8 @@ interface Reign {
 /** A moment, and what it changed for its node. */
 interface News {
   readonly moment: Evidence;
+  /** What kept the node away before this moment; null when nothing did. */
+  readonly absence: Evidence | null;
   readonly leaves: boolean;
   readonly returns: boolean;
   /** Whether it begins a round. A candidacy after a pre-vote continues one. */
@@ -47,19 +51,32 @@ export class Narrator {
 
   hear(told: Moment): void {
     const moment = { ...told, index: this.#heard++ };
+    if (this.#provesResumed(moment)) this.#take({ ...moment, what: { kind: 'resumes' } });
+    this.#take(moment);
+  }
+
+  /** A paused node can log its next line before the app sees that it runs again. */
+  #provesResumed({ node, at, line, what }: Moment): boolean {
+    if (line === null || what.kind === 'starts' || what.kind === 'stops') return false;
+    const { absence, standing } = this.#roster.of(node);
+    return standing.isPaused && absence?.what.kind === 'pauses' && at - absence.at > APP_CLOCK_STEP;
+  }
+
+  #take(moment: Evidence): void {
     const { node, what } = moment;
     if (what.kind === 'testimony') this.#testify(moment, what);
     if (what.kind === 'fault') this.#roster.takeFault(what.fault, what.isOver);
     if (node === CLUSTER) return;
     const seat = this.#roster.of(node);
-    const [wasAbsent, wasAsking] = [seat.absence !== null, seat.standing.role === 'pre-candidate'];
+    const [absence, wasAsking] = [seat.absence, seat.standing.role === 'pre-candidate'];
     this.#countVoters(moment);
     this.#findUnlogged(moment);
     this.#roster.take(moment);
     const news = {
       moment,
-      leaves: !wasAbsent && seat.absence !== null,
-      returns: wasAbsent && seat.absence === null,
+      absence,
+      leaves: absence === null && seat.absence !== null,
+      returns: absence !== null && seat.absence === null,
       stands: isCandidacy(moment) && !(wasAsking && seat.standing.role === 'candidate'),
     };
     if (what.kind === 'became' && what.role === 'leader') this.#elect(moment, what.term);
@@ -122,9 +139,11 @@ export class Narrator {
     account.tell(moment, { kind: 'steps-down', after: account.after(moment) });
   }
 
-  #withoutLeader(account: Account, { moment, leaves, returns, stands }: News): void {
+  #withoutLeader(account: Account, { moment, absence, leaves, returns, stands }: News): void {
     const { node, what } = moment;
     if (leaves) account.leaves(moment);
+    // It may have left before the story began.
+    if (returns && absence) account.leaves(absence);
     if (returns) account.returns(moment);
     if (stands && !this.#cutOff.has(node)) account.stands(moment);
     if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });

@@ -39,3 +39,21 @@ it('no quorum is lost for a node that votes, although its log ends with its stop
   const told = toldOf([[10, 'c', { kind: 'stops' }], [60_000, 'a', { kind: 'stops' }], ...withoutC]);
   expect(told).toEqual(['election', 'leaves', 'notices', 'wins']);
 });
+
+it('a node that starts again is told as killed, also when that was before the leader went', () => {
+  const told = toldOf([
+    [9, 'b', killed],
+    [10, 'a', killed],
+    [5000, 'b', { kind: 'starts', quietSince: null }],
+  ]);
+  expect(told).toEqual(['election', 'leaves', 'leaves', 'returns']);
+});
+
+it('a paused node is resumed before it stands, also when the app sees that later', () => {
+  const paused: Scene = [
+    [10, 'a', killed],
+    [20, 'b', { kind: 'pauses' }],
+  ];
+  const told = toldOf([...paused, ...stands(5000, 'b', 3), [5003, 'b', { kind: 'resumes' }]]);
+  expect(told).toEqual(['election', 'leaves', 'leaves', 'returns', 'notices']);
+});
