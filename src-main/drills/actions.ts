@@ -18,10 +18,10 @@ export async function* perform(action: DrillAction, subject: Subject): AsyncGene
     if (target) yield* onNodes(verb, await subject.choose(target), subject);
   }
   const { split, heal, write, read, database, expect } = action;
-  if (split) await splitInto(split, subject);
-  if (heal) await subject.clusters.heal(subject.id, null);
-  if (write) await writeOften(write, subject);
-  if (database) await onDatabase(database, subject);
+  if (split) yield await done('split', splitInto(split, subject));
+  if (heal) yield await done('heal', subject.clusters.heal(subject.id, null));
+  if (write) yield await done('write', writeOften(write, subject));
+  if (database) yield await done(database, onDatabase(database, subject));
   if (expect) yield { kind: 'expected', what: expect, isMet: await subject.expect(expect) };
   for (const node of read ? await subject.choose(read) : []) {
     const [linearizable, serializable] = await Promise.all([
@@ -30,6 +30,14 @@ export async function* perform(action: DrillAction, subject: Subject): AsyncGene
     ]);
     yield { kind: 'read', node: node.name, running: subject.running.length, linearizable, serializable };
   }
+}
+
+async function done(
+  task: Extract<DrillNote, { kind: 'done' }>['task'],
+  work: Promise<unknown>,
+): Promise<DrillNote> {
+  await work;
+  return { kind: 'done', task };
 }
 
 async function* onNodes(

@@ -58,7 +58,8 @@ export const expectation = v.picklist([
 ]);
 export type Expectation = v.InferOutput<typeof expectation>;
 
-const databaseTask = v.picklist(['fill', 'compact', 'defragment', 'disarm']);
+export const databaseTasks = ['fill', 'compact', 'defragment', 'disarm'] as const;
+const databaseTask = v.picklist(databaseTasks);
 export type DatabaseTask = v.InferOutput<typeof databaseTask>;
 
 export const drillAction = v.pipe(

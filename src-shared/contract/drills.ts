@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
-import { drillScript, drillSize, expectation, nodeVerbs } from './drill-script';
+import { databaseTasks, drillScript, drillSize, expectation, nodeVerbs } from './drill-script';
 import { failureValue } from './base/failures';
 import { count, duration } from './moments';
 import { verdict } from './workload';
@@ -35,6 +35,8 @@ export type ListedDrill = v.InferOutput<typeof listed>;
 /** What a step did or found. */
 const note = v.variant('kind', [
   v.object({ kind: v.literal('did'), verb: v.picklist(nodeVerbs), nodes: v.array(v.string()) }),
+  /** What was done to the cluster as a whole. */
+  v.object({ kind: v.literal('done'), task: v.picklist(['split', 'heal', 'write', ...databaseTasks]) }),
   v.object({ kind: v.literal('expected'), what: expectation, isMet: v.boolean() }),
   /** Which kinds of read a node answered while so many nodes ran. */
   v.object({

@@ -12,6 +12,15 @@ export const notes = {
     'fail-disk': 'The disk of {nodes} fails',
     replace: 'Replaced {nodes}',
   },
+  done: {
+    split: 'Split the cluster',
+    heal: 'Healed all links',
+    write: 'Wrote a key many times',
+    fill: 'Wrote large values to fill the database',
+    compact: 'Compacted the history',
+    defragment: 'Defragmented the running nodes',
+    disarm: 'Disarmed the alarms',
+  },
   expected: {
     'new-leader': 'A leader is elected',
     'no-leader': 'Nobody leads',

@@ -76,6 +76,7 @@ Built in: ${ids.join(', ')}`,
   stepTitles: ['Step', 'What happened'],
   note: (note: DrillNote) => {
     if (note.kind === 'did') return notes.did[note.verb].replace('{nodes}', note.nodes.join(', '));
+    if (note.kind === 'done') return notes.done[note.task];
     if (note.kind === 'expected')
       return `${note.isMet ? '' : 'EXPECTED, BUT NOT SEEN: '}${notes.expected[note.what]}`;
     return `${note.running} running: linearizable read ${answer(note.linearizable)}, serializable read ${answer(note.serializable)}`;

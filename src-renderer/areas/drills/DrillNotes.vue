@@ -20,6 +20,7 @@ const plain = { icon: Dot, tone: 'text-ink-muted' };
 function lineOf(note: DrillNote) {
   if (note.kind === 'did')
     return { ...plain, text: t(`drills.did.${note.verb}`, { nodes: formatList(note.nodes) }) };
+  if (note.kind === 'done') return { ...plain, text: t(`drills.done.${note.task}`) };
   if (note.kind === 'expected') {
     const what = t(`drills.expected.${note.what}`);
     return note.isMet

@@ -35,13 +35,16 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
       withGround(
         etcd,
         async (ground) => {
-          const { drill, report, notes, timeline } = await runDrill(ground, await scriptOf(id), nodes);
+          const script = await scriptOf(id);
+          const { drill, report, notes, timeline } = await runDrill(ground, script, nodes);
           expect(report.outcome, drill.report('md') ?? '').toBe('held');
           expect(drill.report('md')).not.toMatch(/undefined|null|[{}]/);
           const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
           for (const fact of told[id] ?? []) expect(facts).toContainEqual(expect.objectContaining(fact));
           for (const kind of shown[id] ?? [])
             expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
+          for (const { database } of script.steps.flatMap((step) => step.do))
+            if (database) expect(notes).toContainEqual({ kind: 'done', task: database });
           for (const note of notes)
             if (note.kind === 'read')
               expect(note).toMatchObject({ serializable: true, linearizable: note.running > nodes / 2 });
