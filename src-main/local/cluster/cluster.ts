@@ -330,7 +330,13 @@ export class LocalCluster implements Disposable {
     const node = this.#make(record);
     this.#nodes.push(node);
     this.#nodeChanged();
-    await this.#saver.save();
+    try {
+      await this.#saver.save();
+    } catch (error) {
+      // The first failure is the one to tell.
+      await this.#drop(node).catch(() => undefined);
+      throw error;
+    }
     return node;
   }
 

@@ -31,7 +31,7 @@ export interface MembersOf {
   /** Changes with `insert` and `drop`. */
   readonly nodes: readonly LocalNode[];
   readonly observer: () => MemberObserver;
-  /** Adds a node to the cluster's record. */
+  /** Adds a node to the cluster's record, unless that cannot be saved. */
   readonly insert: (record: NodeRecord) => Promise<LocalNode>;
   /** Takes a node that does not run out of the cluster's record. */
   readonly drop: (node: LocalNode) => Promise<void>;
@@ -91,15 +91,16 @@ export class Membership {
         reason: { kind: 'other-type', expected: `<=${MOST_NODES}`, received: String(nodes.length + 1) },
       });
     const port = await findPorts(firstPort(), { count: 2, reserved: reserved() });
-    const node = await insert({
-      name: unusedName(nodes),
-      clientPort: port,
-      peerPort: port + 1,
-      fate: { kind: 'stopped' },
-      logOffset: 0,
-      joins: votes ? 'voter' : 'learner',
-    });
-    await during(node.name, 'joining', async () => {
+    const name = unusedName(nodes);
+    await during(name, 'joining', async () => {
+      const node = await insert({
+        name,
+        clientPort: port,
+        peerPort: port + 1,
+        fate: { kind: 'stopped' },
+        logOffset: 0,
+        joins: votes ? 'voter' : 'learner',
+      });
       try {
         await this.join(node);
       } catch (error) {
@@ -108,7 +109,7 @@ export class Membership {
       }
       await start(node);
     });
-    return node.name;
+    return name;
   }
 
   /**

@@ -1,0 +1,46 @@
+import { mkdir, rmdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { etcdFolders, isLast } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, LocalFixture, leader, plan } from '../../support/local-clusters';
+import { until } from '../../support/until';
+
+describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $version', (etcd) => {
+  let fixture: LocalFixture;
+  let clusters: LocalClusters;
+  let id: string;
+  beforeEach(async () => {
+    fixture = await LocalFixture.make(etcd);
+    clusters = await fixture.open();
+  });
+  afterEach(() => fixture.dispose());
+
+  async function create(size: number, changes = {}): Promise<void> {
+    id = await clusters.create(plan(size, changes));
+    await allNodes(clusters, id, 'up');
+    await leader(clusters, id);
+  }
+  const names = () => clusterOf(clusters, id).nodes.map(({ name }) => name);
+
+  /** The cluster's record cannot be saved during `work`. */
+  async function unsaved(work: () => Promise<void>): Promise<void> {
+    const inTheWay = join(fixture.folder, id, 'cluster.json.new');
+    await until('nothing is being saved', () =>
+      mkdir(inTheWay).then(
+        () => true,
+        () => false,
+      ),
+    );
+    await work().finally(() => rmdir(inTheWay));
+  }
+
+  it('leaves no node behind when adding it is refused', async () => {
+    await create(1);
+    await unsaved(() => expect(clusters.addNode(id, true)).rejects.toThrow());
+    expect(names()).toEqual(['n1']);
+    await clusters.pauseNode(id, 'n1');
+    await Promise.all([clusters.stop(id), expect(clusters.addNode(id, true)).rejects.toThrow()]);
+    expect(names()).toEqual(['n1']);
+  });
+});
