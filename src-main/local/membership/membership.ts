@@ -199,6 +199,8 @@ export class Membership {
   look(): void {
     for (const node of this.#cluster.nodes) {
       const { process, record, serves } = node;
+      const status = this.#row(node)?.status;
+      if (serves && status) node.noteLearner(status.isLearner);
       if (!process || this.#settling.has(node)) continue;
       if (serves && record.joins) void this.#settle(node);
       // A node that moved may know only old ports of the others. It then serves only after they have learned its new one.
@@ -391,7 +393,8 @@ export class Membership {
 
   /** The role in its last answer. A joining node is a learner for now, so its intended role counts. */
   roleOf(node: LocalNode): 'voter' | 'learner' {
-    return node.record.joins ?? (this.#row(node)?.status?.isLearner === true ? 'learner' : 'voter');
+    const isLearner = this.#row(node)?.status?.isLearner ?? node.record.isLearner;
+    return node.record.joins ?? (isLearner ? 'learner' : 'voter');
   }
 
   #row(node: LocalNode): MemberRow | undefined {

@@ -189,6 +189,13 @@ export class LocalNode {
     this.#events.changed();
   }
 
+  /** Notes whether it answers as a learner. */
+  noteLearner(isLearner: boolean): void {
+    if (isLearner === (this.#record.isLearner ?? false)) return;
+    this.#record = { ...this.#record, isLearner: isLearner || undefined };
+    this.#events.recordChanged();
+  }
+
   /** Its data is gone, so it joins the others as a new node. */
   joinAnew(role: NodeRecord['joins']): void {
     this.#record = { ...this.#record, hasData: undefined, movedFrom: undefined, fate: { kind: 'stopped' } };

@@ -3,7 +3,15 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, leader, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  leader,
+  nodeOf,
+  nodeState,
+  plan,
+} from '../../support/local-clusters';
 import { until } from '../../support/until';
 
 describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $version', (etcd) => {
@@ -42,5 +50,24 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     await clusters.pauseNode(id, 'n1');
     await Promise.all([clusters.stop(id), expect(clusters.addNode(id, true)).rejects.toThrow()]);
     expect(names()).toEqual(['n1']);
+  });
+
+  const listed = () => fixture.etcdctl(clusterOf(clusters, id), 'member', 'list');
+  const joined = (node: string) =>
+    until(`${node} has joined`, () => nodeOf(clusters, id, node).joins === null);
+
+  it('replaces a lost learner by a learner, also after a start of the app', async () => {
+    await create(1);
+    await clusters.addNode(id, false);
+    await joined('n2');
+    await until('n2 says that it learns', () => clusters.observer(id).state.value.rows[1]?.status?.isLearner);
+    await clusters.onData(id, 'n2', 'lose');
+    await fixture.close();
+    clusters = await fixture.open();
+    await clusters.startNode(id, 'n1');
+    await nodeState(clusters, id, 'n1', 'up');
+    await clusters.replaceNode(id, 'n2');
+    await joined('n2');
+    expect(await listed()).toMatch(/, n2, .*, true$/m);
   });
 });
