@@ -23,6 +23,7 @@ import { Recovery } from '../recovery/recovery';
 import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
+import { mostLearners } from '../record/tuning';
 import { joinedCluster, restartable } from './lost-data';
 import { startNodes } from './start-nodes';
 import { allServe, untilServing } from '../node/until-serving';
@@ -94,6 +95,7 @@ export class LocalCluster implements Disposable {
       start: (node) => this.#start([node]),
       stop: (node) => this.#stop([node]),
       refuseLastCopy: (node) => joinedCluster(node, this.nodes),
+      mostLearners: () => mostLearners(this.#record.tuning),
       during: (name, action, work) => this.#busy.onNode(name, action, work),
       reserved: () => new Map([...around.reserved(), ...portsOf(this.record)]),
       did: around.did,

@@ -1,3 +1,4 @@
+import type { FailureData } from '@shared/contract/base/failures';
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import { MOST_NODES } from '@shared/contract/local';
 import { quorumOf } from '@shared/etcd/quorum';
@@ -39,6 +40,8 @@ export interface MembersOf {
   readonly stop: (node: LocalNode) => Promise<void>;
   /** Throws for a node that could not start again if it ended now: it may still hold the last copy of its data. */
   readonly refuseLastCopy: (node: LocalNode) => Promise<unknown>;
+  /** How many learners etcd allows at a time. */
+  readonly mostLearners: () => number;
   /** Keeps other actions off a node. */
   readonly during: (
     node: string,
@@ -77,6 +80,7 @@ export class Membership {
   readonly #settling = new Set<LocalNode>();
   /** Since whose start the members know where their node listens. */
   readonly #placed = new WeakSet<NodeProcess>();
+  #underWay: FailureData<'BUSY'> | null = null;
 
   constructor(cluster: MembersOf) {
     this.#cluster = cluster;
@@ -84,7 +88,7 @@ export class Membership {
 
   /** Adds a node and starts it; returns its name. Leaves nothing behind when the members do not take it in. */
   async add(votes: boolean): Promise<string> {
-    const { nodes, reserved, insert, drop, start, during } = this.#cluster;
+    const { nodes, reserved, insert, drop, start } = this.#cluster;
     if (nodes.length >= MOST_NODES)
       throw new Failure('BAD_INPUT', {
         field: 'size',
@@ -92,7 +96,7 @@ export class Membership {
       });
     const port = await findPorts(firstPort(), { count: 2, reserved: reserved() });
     const name = unusedName(nodes);
-    await during(name, 'joining', async () => {
+    await this.#alone(name, 'joining', async () => {
       const node = await insert({
         name,
         clientPort: port,
@@ -134,20 +138,23 @@ export class Membership {
    * deleted.
    */
   async remove(node: LocalNode): Promise<void> {
-    const { drop, during } = this.#cluster;
-    await during(node.name, 'leaving', async () => {
+    const { drop } = this.#cluster;
+    await this.#alone(node.name, 'leaving', async () => {
       await this.#leave(node);
       await erase(node.folder);
       await drop(node);
     });
   }
 
-  /** Removes a node from the members, and lets it join them again without data. Throws as `remove` and `join`. */
+  /**
+   * Removes a node from the members, and lets it join them again without data. Throws as `remove` and `join`: where that can be
+   * foreseen, before anything is deleted.
+   */
   async replace(node: LocalNode): Promise<void> {
-    const { start, during } = this.#cluster;
+    const { start } = this.#cluster;
     const role = this.roleOf(node);
-    await during(node.name, 'joining', async () => {
-      await this.#leave(node);
+    await this.#alone(node.name, 'joining', async () => {
+      await this.#leave(node, (members, endpoint) => this.#refuseNoWayBack(node, members, endpoint));
       await erase(node.dataFolder);
       node.joinAnew(role);
       await start(node);
@@ -285,11 +292,39 @@ export class Membership {
     }
   }
 
-  /** Takes a node out of the members, if they list it, and ends it. */
-  async #leave(node: LocalNode): Promise<void> {
+  /** Runs one change of the members at a time: each relies on what it has checked before. Throws BUSY. */
+  async #alone(name: string, action: 'joining' | 'leaving', work: () => Promise<void>): Promise<void> {
+    if (this.#underWay) throw new Failure('BUSY', this.#underWay);
+    this.#underWay = { name, action };
+    try {
+      await this.#cluster.during(name, action, work);
+    } finally {
+      this.#underWay = null;
+    }
+  }
+
+  /**
+   * Throws when etcd would not take a node in again once it has left. A node that does not serve may leave while another voter is
+   * down, or two lost nodes would keep each other from being replaced.
+   */
+  #refuseNoWayBack(node: LocalNode, members: readonly NamedMember[], endpoint: string): void {
+    const others = members.filter((member) => member !== memberOf(node, members));
+    if (others.filter(({ isLearner }) => isLearner).length >= this.#cluster.mostLearners())
+      throw new Failure('TOO_MANY_LEARNERS', { endpoint });
+    const voters = others.filter(({ isLearner }) => !isLearner);
+    if (node.serves && this.#cluster.nodes.some((each) => !each.serves && memberOf(each, voters)))
+      throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
+  }
+
+  /** Takes a node out of the members, if they list it and `check` does not throw, and ends it. */
+  async #leave(
+    node: LocalNode,
+    check?: (members: readonly NamedMember[], endpoint: string) => void,
+  ): Promise<void> {
     await this.#change(node, async (channel, member, members) => {
       if (!member) return;
       this.#refuseNeeded(node, members);
+      check?.(members, channel.endpoint);
       await this.#handOver(member);
       await removeMember(channel, member.ID);
       this.#cluster.did({ words: ['member', 'remove'], args: [hexId(member.ID)] });

@@ -1,6 +1,8 @@
 import { mkdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { defaultTuning } from '@shared/contract/local';
+import { compareMinors } from '@shared/etcd/versions';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import {
@@ -70,4 +72,36 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     await joined('n2');
     expect(await listed()).toMatch(/, n2, .*, true$/m);
   });
+
+  it('deletes no node that a learner keeps from joining again', async () => {
+    await create(2);
+    await clusters.addNode(id, false);
+    await joined('n3');
+    await expect(clusters.replaceNode(id, 'n1')).rejects.toMatchObject({ code: 'TOO_MANY_LEARNERS' });
+    expect(await listed()).toMatch(/, n1, .*, false$/m);
+    expect(nodeOf(clusters, id, 'n1').state.kind).toBe('up');
+  });
+
+  it('replaces one node at a time, and deletes no running node while a voter is down', async () => {
+    await create(4);
+    const first = clusters.replaceNode(id, 'n1');
+    await expect(clusters.replaceNode(id, 'n2'))
+      .rejects.toMatchObject({ code: 'BUSY' })
+      .finally(() => first);
+    await joined('n1');
+    await clusters.stopNode(id, 'n4');
+    await leader(clusters, id, 'n4');
+    for (const node of ['n1', 'n2', 'n3']) await nodeState(clusters, id, node, 'up');
+    await expect(clusters.replaceNode(id, 'n3')).rejects.toMatchObject({ code: 'MEMBERS_NOT_CONNECTED' });
+    expect(nodeOf(clusters, id, 'n3').state.kind).toBe('up');
+  });
+
+  if (compareMinors(etcd.version, '3.6') >= 0)
+    it('replaces a node beside a learner where a flag allows two', async () => {
+      await create(2, { tuning: { ...defaultTuning, extraFlags: ['--max-learners=2'] } });
+      await clusters.addNode(id, false);
+      await joined('n3');
+      await clusters.replaceNode(id, 'n1');
+      await joined('n1');
+    });
 });
