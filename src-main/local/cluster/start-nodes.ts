@@ -59,7 +59,11 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
     nodes.map(async (node) => {
       try {
         await checkNode(node, options);
-        if (node.record.joins && isNew(node)) await options.join(node);
+        if (node.record.joins && isNew(node)) {
+          // If the app ends once the members list it, only the record can say that it is to get a vote.
+          await options.save();
+          await options.join(node);
+        }
         const joins = await joinedCluster(node, options.all);
         const listensAt = await options.lead(node);
         ready.push({ node, log: node.prepare(listensAt), joins });

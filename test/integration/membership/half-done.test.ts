@@ -104,4 +104,13 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
       await clusters.replaceNode(id, 'n1');
       await joined('n1');
     });
+
+  it('adds no learner before the record says that it is to vote', async () => {
+    await create(2);
+    await unsaved(() => expect(clusters.replaceNode(id, 'n2')).rejects.toThrow());
+    expect(await listed()).not.toContain('true');
+    await clusters.startNode(id, 'n2');
+    await joined('n2');
+    expect(await listed()).toMatch(/, n2, .*, false$/m);
+  });
 });
