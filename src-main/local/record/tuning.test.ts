@@ -5,13 +5,18 @@ import { checkTuning } from './tuning';
 describe('a tuning is refused', () => {
   const withFlag = (flag: string) => ({ ...defaultTuning, extraFlags: [flag] });
 
-  it.each(['--name=x', '-name=x', '--data-dir=/x', '--config-file=/x', '--log-outputs=/x', '--wal-dir=/x'])(
-    'with %s, which the app sets',
-    (flag) => {
-      const refusal = { code: 'FLAG_REFUSED', data: { flag, reason: 'set-by-app' } };
-      expect(() => checkTuning(withFlag(flag))).toThrow(expect.objectContaining(refusal));
-    },
-  );
+  it.each([
+    '--name=x',
+    '-name=x',
+    '--data-dir=/x',
+    '--config-file=/x',
+    '--log-outputs=/x',
+    '--wal-dir=/x',
+    '--force-new-cluster',
+  ])('with %s, which the app sets', (flag) => {
+    const refusal = { code: 'FLAG_REFUSED', data: { flag, reason: 'set-by-app' } };
+    expect(() => checkTuning(withFlag(flag))).toThrow(expect.objectContaining(refusal));
+  });
 
   it.each(['', 'name', '--', '---name=x', '--=x', 'etcd --name=x', ' --pre-vote', '--Name=x'])(
     'with %j, which is no flag',

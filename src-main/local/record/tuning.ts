@@ -15,6 +15,7 @@ const OWN_FLAGS: ReadonlySet<string> = new Set([
   'initial-cluster',
   'initial-cluster-token',
   'initial-cluster-state',
+  'force-new-cluster',
   'heartbeat-interval',
   'election-timeout',
   'quota-backend-bytes',
