@@ -16,7 +16,7 @@ function slow(): { passwords: Passwords; unlock: () => void } {
 it('a password that is set while the old one is decrypted stays', async () => {
   const { passwords, unlock } = slow();
   const got = passwords.get('c1', 'old', 'alice');
-  await passwords.set('c1', 'new');
+  passwords.set('c1', 'new');
   unlock();
   expect(await got).toBe('old');
   expect(await passwords.get('c1', 'new', 'alice')).toBe('new');

@@ -29,13 +29,14 @@ export class Passwords {
     return this.#kept;
   }
 
-  /**
-   * Stores the password of connection `id`. Returns the encrypted text that may be written to disk; null when
-   * nothing may.
-   */
-  async set(id: string, password: string): Promise<string | null> {
+  /** Keeps the password of connection `id` in memory. */
+  set(id: string, password: string): void {
     this.#changes++;
     this.#known.set(id, password);
+  }
+
+  /** The encrypted text of a password, which may be written to disk; null when nothing may. */
+  async seal(id: string, password: string): Promise<string | null> {
     try {
       const secrets = await this.#secrets;
       return secrets && (await secrets.encrypt(password));

@@ -1,4 +1,12 @@
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ConnectionDraft } from '@shared/contract/connections';
@@ -130,6 +138,18 @@ describe('a connection', () => {
     await remotes.save(id, { ...draft, user: null, password: null });
     expect((await remotes.shell(id, null)).env).not.toHaveProperty('ETCDCTL_USER');
   });
+
+  it.each([{ password: 'other' }, { user: null }])(
+    'keeps its password when %o cannot be saved',
+    async (change) => {
+      const remotes = open(null);
+      const id = await remotes.save(null, draft);
+      rmSync(join(folder, 'connections.json'));
+      mkdirSync(join(folder, 'connections.json'));
+      await expect(remotes.save(id, { ...draft, ...change })).rejects.toThrow();
+      expect((await remotes.access(id)).user).toEqual({ name: 'alice', password: 'wonder:land' });
+    },
+  );
 
   it('keeps its place and its client when it is changed', async () => {
     const remotes = open(null);

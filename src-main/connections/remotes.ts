@@ -150,14 +150,17 @@ export class RemoteConnections implements Disposable {
     const own = id ?? randomUUID();
     const sameUser = old?.record.user === draft.user;
     let sealed = old && sameUser ? old.record.password : null;
-    if (draft.user !== null && password !== null) sealed = await this.#passwords.set(own, password);
-    else if (!sameUser) this.#passwords.forget(own);
-    this.#refuseRemoved(id);
+    const isNewPassword = draft.user !== null && password !== null;
+    if (isNewPassword) sealed = await this.#passwords.seal(own, password);
+    // The connection may have been removed while the password was being encrypted.
+    if (id !== null) this.#get(id);
     const record: ConnectionRecord = { id: own, ...settings, password: sealed };
     const others = this.#records().filter((other) => other.id !== own);
     this.#write(
       id === null ? [...others, record] : this.#records().map((each) => (each.id === id ? record : each)),
     );
+    if (isNewPassword) this.#passwords.set(own, password);
+    else if (!sameUser) this.#passwords.forget(own);
     if (old) old.change(record, password !== null);
     else this.#remotes.set(own, this.#remote(record));
     this.#publish();
@@ -192,13 +195,6 @@ export class RemoteConnections implements Disposable {
 
   #records(): readonly ConnectionRecord[] {
     return [...this.#remotes.values()].map(({ record }) => record);
-  }
-
-  /** The connection may have been removed while the password was being encrypted; forget the password, too. */
-  #refuseRemoved(id: string | null): void {
-    if (id === null || this.#remotes.has(id)) return;
-    this.#passwords.forget(id);
-    throw new Failure('NOT_FOUND', { what: 'connection', name: id });
   }
 
   #refuseTakenName(name: string, but: string | null): void {
