@@ -2,6 +2,7 @@ import { realpath } from 'node:fs/promises';
 import type { LinkFault } from '@shared/contract/links';
 import type { ClustersState, CreateCluster, LinkedFolder, SnapshotFile } from '@shared/contract/local';
 import { errorText, Failure, isFailure } from '../base/failure';
+import { withHome } from '../base/files/typed-path';
 import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import { LiveValue, pause } from '../base/live';
@@ -285,12 +286,12 @@ export class LocalClusters implements Disposable {
   }
 
   lookAtSnapshot(cluster: string, file: string): Promise<SnapshotFile> {
-    return this.#cluster(cluster).recovery.look(file);
+    return this.#cluster(cluster).recovery.look(withHome(file));
   }
 
   async restore(cluster: string, file: string): Promise<void> {
     this.#refuseWhenClosing();
-    await this.#cluster(cluster).recovery.fromSnapshot(file);
+    await this.#cluster(cluster).recovery.fromSnapshot(withHome(file));
   }
 
   /** Disturbs the links of a cluster; returns the ID of the fault. Throws NOT_FOUND, LINKS_DIRECT. */

@@ -2,6 +2,7 @@ import type { EtcdInstall } from '@shared/contract/toolchain';
 import { constants } from 'node:fs';
 import { access, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
+import { withHome } from '../base/files/typed-path';
 import type { Prober } from './probe';
 import { unusable } from './probe';
 import type { Version } from './version';
@@ -72,8 +73,9 @@ async function look(candidate: Candidate, places: Places, prober: Prober): Promi
 }
 
 /** The user's path is listed even when nothing is there, to show its problem. */
-async function namedByUser({ etcdPath, suffix }: Places): Promise<Candidate[]> {
-  if (etcdPath === null || etcdPath === '') return [];
+async function namedByUser({ etcdPath: typed, suffix }: Places): Promise<Candidate[]> {
+  if (typed === null || typed === '') return [];
+  const etcdPath = withHome(typed);
   const isFolder = (await stat(etcdPath).catch(() => null))?.isDirectory() ?? false;
   const inFolder = [join(etcdPath, `etcd${suffix}`), join(etcdPath, 'bin', `etcd${suffix}`)];
   const files = isFolder ? inFolder : [etcdPath];

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { BinaryReason } from '@shared/contract/base/reasons';
 import type { FailureValue } from '@shared/contract/base/failures';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { processStart } from '../../src-main/base/process-start';
 import { runProgram } from '../../src-main/base/run';
 import { Machine } from '../support/toolchain';
@@ -38,6 +38,14 @@ describe('looking for etcd', () => {
     ]);
     expect(installs.map(({ problem }) => problem)).toEqual([null, null, null, null]);
     expect(preferred).toBe(named);
+  });
+
+  it('finds the one of the settings below ~', async () => {
+    const named = await machine.fakeEtcd('mine/etcd', '3.5.1');
+    for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, machine.home);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    machine.etcdPath.value = '~/mine';
+    expect((await machine.open({ path: '' })).state.value.preferred).toBe(named);
   });
 
   it('lists a binary once, whatever links lead to it, with the etcdctl beside it', async () => {

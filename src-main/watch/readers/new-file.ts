@@ -6,6 +6,7 @@ import { dirname, join, resolve } from 'node:path';
 import { onDisk } from '../../base/files/file-failure';
 import { refuseForeign } from '../../base/files/own-folder';
 import { openRegular } from '../../base/files/regular-file';
+import { withHome } from '../../base/files/typed-path';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/private';
 
 /** An empty file that is open for writing. */
@@ -19,7 +20,7 @@ export interface NewFile {
  * window can neither overwrite a file nor plant one that another program runs. Fails as `onDisk` does.
  */
 export function createFile(folder: string): Promise<NewFile> {
-  const full = resolve(homedir(), folder.replace(/^~(?=[/\\]|$)/, '.'));
+  const full = resolve(homedir(), withHome(folder));
   const time = new Date().toISOString().replace(/[-:]|\.\d+/g, '');
   const path = join(full, `watch-${time}-${randomUUID().slice(0, 8)}.jsonl`);
   return onDisk(full, 'create', async () => {

@@ -1,0 +1,28 @@
+import { join } from 'node:path';
+import { afterEach, expect, it, vi } from 'vitest';
+import { etcdFolders, isLast } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
+
+let fixture: LocalFixture;
+afterEach(async () => {
+  vi.unstubAllEnvs();
+  await fixture.dispose();
+});
+
+it.each(etcdFolders().filter(isLast))(
+  'a snapshot file is found below ~, with etcd $version',
+  async (etcd) => {
+    fixture = await LocalFixture.make(etcd);
+    const clusters = await fixture.open();
+    const id = await clusters.create(plan(1));
+    await allNodes(clusters, id, 'up');
+    const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
+    await etcdctl('put', 'kept', 'value');
+    await etcdctl('snapshot', 'save', join(fixture.folder, 'saved.db'));
+    await etcdctl('del', 'kept');
+    for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, fixture.folder);
+    expect(await clusters.lookAtSnapshot(id, '~/saved.db')).toMatchObject({ keys: 1 });
+    await clusters.restore(id, '~/saved.db');
+    expect(await etcdctl('get', 'kept', '--print-value-only')).toBe('value\n');
+  },
+);
