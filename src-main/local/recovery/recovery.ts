@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import type { SnapshotFile } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
 import { databaseOf, minorIn } from '../data/data-says';
@@ -113,6 +114,8 @@ export class Recovery {
   }
 
   async #refuse(file: string): Promise<void> {
+    const isFolder = (await stat(file).catch(() => null))?.isDirectory() ?? false;
+    if (isFolder) throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     const pid = await this.#cluster.writerOf(file);
     if (pid !== null) throw new Failure('SNAPSHOT_IN_USE', { path: file, pid });
     this.#cluster.refuseData(minorIn(file));

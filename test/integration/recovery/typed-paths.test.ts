@@ -10,7 +10,7 @@ afterEach(async () => {
 });
 
 it.each(etcdFolders().filter(isLast))(
-  'a snapshot file is found below ~, with etcd $version',
+  'a snapshot file is found below ~, and a folder is none, with etcd $version',
   async (etcd) => {
     fixture = await LocalFixture.make(etcd);
     const clusters = await fixture.open();
@@ -22,6 +22,7 @@ it.each(etcdFolders().filter(isLast))(
     await etcdctl('del', 'kept');
     for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, fixture.folder);
     expect(await clusters.lookAtSnapshot(id, '~/saved.db')).toMatchObject({ keys: 1 });
+    await expect(clusters.lookAtSnapshot(id, '~')).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
     await clusters.restore(id, '~/saved.db');
     expect(await etcdctl('get', 'kept', '--print-value-only')).toBe('value\n');
   },
