@@ -52,6 +52,7 @@ export default defineConfig({
           workload: resolve('src-main/workload/thread.ts'),
           values: resolve('src-main/values/thread.ts'),
           playground: resolve('src-main/patterns/client/process.ts'),
+          schema: resolve('src-main/patterns/config/process.ts'),
         },
         output: { format: 'cjs', entryFileNames: '[name].js' },
       },

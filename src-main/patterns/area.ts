@@ -2,6 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Pattern } from '@shared/contract/playground';
 import { signedLeaseId } from '@shared/lease-id';
 import { isFailure } from '../base/failure';
+import type { HostCapabilities } from '../base/host';
 import type { PerConnection } from '../base/per-connection';
 import type { Recorder } from '../base/recorder';
 import type { Connections } from '../connections/connections';
@@ -10,6 +11,7 @@ import type { EtcdClient } from '../etcd/links/client';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
+import { changeConfig } from './config/change';
 import type { Patterns } from './patterns';
 import { findSites } from './sites/find';
 
@@ -17,10 +19,11 @@ interface Needs {
   readonly patterns: PerConnection<Patterns>;
   readonly connections: Pick<Connections, 'client'>;
   readonly commands: Recorder;
+  readonly host: Pick<HostCapabilities, 'threads'>;
 }
 
 /** Registers the area of the four patterns. */
-export function patternsArea({ patterns, connections, commands }: Needs, os: Implementer['patterns']) {
+export function patternsArea({ patterns, connections, commands, host }: Needs, os: Implementer['patterns']) {
   const playground = ({ connection, pattern }: { connection: ConnectionRef; pattern: Pattern }) =>
     patterns.get(connection).playground(pattern);
   const router = {
@@ -34,14 +37,13 @@ export function patternsArea({ patterns, connections, commands }: Needs, os: Imp
     timeLeft: os.timeLeft.handler(({ input }) =>
       Promise.all(input.leases.map((id) => timeLeft(connections.client(input.connection), id))),
     ),
-    change: os.change.handler(async ({ input, signal }) => {
-      // Its validator would slow down each start of the app.
-      const { changeConfig } = await import('./config/change');
+    change: os.change.handler(({ input, signal }) => {
       const lease = patterns.get(input.connection).leaseAt(input.prefix);
       return changeConfig(input, {
         client: connections.client(input.connection),
         commands,
         lease,
+        threads: host.threads,
         unsent: signal,
       });
     }),

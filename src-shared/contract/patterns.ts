@@ -146,7 +146,7 @@ export const patterns = {
     .output(
       v.array(v.union([v.object({ left: v.number(), ttl: v.number() }), v.picklist(['ended', 'unknown'])])),
     ),
-  /** Writes all edits in one transaction, or none. Keys keep their leases. SCHEMA_UNUSABLE, PREFIX_TOO_LARGE, and as a put fails. */
+  /** Writes all edits in one transaction, or none. Keys keep their leases. SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX, PREFIX_TOO_LARGE, and as a put fails. */
   change: procedure.input(configChange).output(changeResult),
 
   playgrounds: live(v.object(connection), v.array(playground)),

@@ -3,8 +3,9 @@ import { chmod, lstat, mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import { etcdFolders } from '../support/etcd/etcd';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { etcdFolders, startCluster } from '../support/etcd/etcd';
+import { putAll } from '../support/etcd/put-all';
 import { until } from '../support/until';
 import { clientOver, pageSocket, session } from './transports';
 
@@ -171,3 +172,60 @@ it('a port that is taken is said, and the folder is free again', async () => {
   expect(await readdir(join(data, 'lock'))).toEqual([]);
   data = join(data, '..');
 });
+
+/** Each schema refers to the next and compiles a pattern of its own, until the stack is full. */
+const chain = Array.from({ length: 1500 }, (_, at) => ({
+  allOf: [{ pattern: `${'(?:a'.repeat(20)}${at}${')*'.repeat(20)}` }, { $ref: `#/$defs/${(at + 1) % 1500}` }],
+}));
+
+it.each([
+  ['a long chain of references', { $ref: '#/$defs/0' }, Object.fromEntries(chain.entries())],
+  ['thousands of nested groups', { pattern: '(?:a'.repeat(20_000) + ')*'.repeat(20_000) }, {}],
+  ['a pattern that takes minutes to compile', { pattern: `[${'\\p{L}\\P{Lu}'.repeat(50_000)}]` }, {}],
+])(
+  'a schema with %s neither ends nor freezes the engine',
+  async (_what, a, $defs) => {
+    const cluster = await startCluster({ size: 1 });
+    onTestFinished(() => cluster.dispose());
+    await putAll(cluster.endpoints[0] ?? '', [['app/$schema', JSON.stringify({ properties: { a }, $defs })]]);
+    const client = await clientOver(pageSocket(await session(await host().address())));
+    const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
+    const { id } = await client.connections.save({
+      id: null,
+      draft: {
+        name: 'a',
+        colour: 'teal',
+        endpoints: [...cluster.endpoints],
+        user: null,
+        password: null,
+        tls,
+      },
+    });
+    const connection = { kind: 'remote', id } as const;
+    let clusterId = '';
+    for await (const state of await client.patterns.watch({
+      connection,
+      site: { pattern: 'config', prefix: 'app/' },
+    })) {
+      clusterId = state.clusterId;
+      if (state.status === 'live') break;
+    }
+    const change = (name: string, value: string) =>
+      client.patterns.change({
+        connection,
+        prefix: 'app/',
+        clusterId,
+        edits: [{ name, value, modRevision: '0' }],
+      });
+
+    let outcome: unknown;
+    void change('a', 'x')
+      .catch((error: unknown) => error)
+      .then((result) => (outcome = result));
+    while (outcome === undefined) await client.app.hello(undefined, { signal: AbortSignal.timeout(3000) });
+    expect(outcome).toMatchObject({ code: expect.stringMatching(/^SCHEMA_/) as unknown });
+    await expect(change('$schema', '{')).rejects.toMatchObject({ code: 'SCHEMA_UNUSABLE' });
+    expect(await change('$schema', '{"required":["é"]}')).toMatchObject({ kind: 'invalid' });
+  },
+  30_000,
+);

@@ -9,13 +9,15 @@ import { deleteOperation, putOperation, txn, unchangedSince } from '../../etcd/c
 import type { EtcdClient } from '../../etcd/links/client';
 import { readKeys, refuseTooMuch } from '../../etcd/watch/mirror';
 import { rangeOf } from '../sites/range';
-import { problemsOf } from './validate';
+import { problemsApart } from './validate-apart';
 
 interface Needs {
   readonly client: EtcdClient;
   readonly commands: Recorder;
   /** For new keys; 0 for none. */
   readonly lease: bigint;
+  /** The folder of the built threads; null for tests. */
+  readonly threads: string | null;
   /** Cancels the change while it was not sent. */
   readonly unsent?: AbortSignal | undefined;
 }
@@ -31,7 +33,7 @@ interface Write {
 /** See `patterns.change` in the contract. Costs a read of the whole configuration, and a transaction. */
 export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
-  { client, commands, lease: usualLease, unsent }: Needs,
+  { client, commands, lease: usualLease, threads, unsent }: Needs,
 ): Promise<ChangeResult> {
   const options = { clusterId: BigInt(`0x${clusterId}`), unsent };
   const range = rangeOf({ pattern: 'config', prefix });
@@ -39,7 +41,7 @@ export async function changeConfig(
   const config = new Map(
     [...keys.values()].map(({ key, value }) => [toText(key.subarray(range.key.length)), toText(value)]),
   );
-  const problems = problemsOf(config, edits);
+  const problems = await problemsApart(config, edits, threads);
   if (problems.length > 0) return { kind: 'invalid', problems };
 
   const writeOf = ({ name, value, modRevision, lease }: Edit): Write => ({

@@ -69,13 +69,3 @@ it('a wrong type inside a JSON setting is refused, although the schema would all
   const edits = [{ name: 'db', value: '{"port":"x"}', modRevision: '0' }];
   expect(problemsOf(new Map([['$schema', rules]]), edits)).toMatchObject([{ name: 'db' }]);
 });
-
-it('a schema with thousands of nested groups is unusable, and ends no process', () => {
-  const pattern = '(?:a'.repeat(20_000) + ')*'.repeat(20_000);
-  for (const schema of [{ properties: { a: { pattern } } }, { patternProperties: { [pattern]: {} } }]) {
-    const config = new Map([['$schema', JSON.stringify(schema)]]);
-    expect(() => problemsOf(config, [{ name: 'a', value: 'x', modRevision: '0' }])).toThrow(
-      expect.objectContaining({ code: 'SCHEMA_UNUSABLE' }),
-    );
-  }
-});

@@ -8,15 +8,13 @@ import { errorText, Failure } from '../../base/failure';
 /** Anybody may have written the schema, and one `pattern` in it can take for ever. Milliseconds. */
 const LIMIT_MS = 500;
 const MOST_PROBLEMS = 20;
-/** V8 ends the whole process when it compiles thousands of nested groups. Opening brackets in one regular expression. */
-const MOST_GROUPS = 200;
 
 /** Escaped values by the names of their keys. */
 type Config = ReadonlyMap<string, string>;
 
 /**
  * Checks edits against the configuration's schema. Ignores existing errors in other settings, so that one bad value
- * cannot block all changes. SCHEMA_UNUSABLE.
+ * cannot block all changes. A hostile schema can end the process, so the engine calls `problemsApart`. SCHEMA_UNUSABLE.
  */
 export function problemsOf(before: Config, edits: readonly Edit[]): Problem[] {
   const after = new Map(before);
@@ -59,7 +57,7 @@ function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
     });
   let problems: (Problem & { mayBeText: boolean })[] = [];
   const run = () => {
-    const parsed = JSON.parse(plainOf(schema) ?? '', refuseManyGroups) as Schema;
+    const parsed = JSON.parse(plainOf(schema) ?? '') as Schema;
     const draft =
       (['4', '7'] as const).find((each) => parsed.$schema?.includes(`draft-0${each}`)) ?? '2020-12';
     const { errors } = new Validator(parsed, draft, false).validate(Object.fromEntries(settings));
@@ -79,14 +77,6 @@ function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
     throw new Failure('SCHEMA_UNUSABLE', { detail: errorText(error).slice(0, 300) });
   }
   return problems;
-}
-
-/** A reviver of JSON. Any name may be that of one of `patternProperties`. */
-function refuseManyGroups(name: string, value: unknown): unknown {
-  const pattern =
-    name === 'pattern' && (typeof value === 'string' || Array.isArray(value)) ? String(value) : name;
-  if (pattern.split('(').length - 1 > MOST_GROUPS) throw new RangeError(pattern);
-  return value;
 }
 
 /** The first step of a JSON Pointer in a URI fragment (RFC 6901). */

@@ -12,6 +12,10 @@ export default {
     what: 'This prefix holds more than {keys} keys or {kib} KiB, which is too much for this view.',
     next: 'Open a longer prefix, or browse it under Keys.',
   },
+  SCHEMA_TOO_COMPLEX: {
+    what: 'The schema is too complex to check these settings, so nothing was saved.',
+    next: 'Simplify the schema or remove it.',
+  },
   SCHEMA_UNUSABLE: {
     what: 'The schema cannot be used, so nothing was saved: {detail}',
     next: 'Correct the schema or remove it.',

@@ -190,6 +190,8 @@ const single = {
   PREFIX_TOO_LARGE: v.object({ keys: v.number(), kib: v.number() }),
   /** A configuration's JSON Schema is broken, or takes too long. `detail` is the validator's text. */
   SCHEMA_UNUSABLE: v.object({ detail: v.string() }),
+  /** The check against a configuration's JSON Schema crashed, or had to be killed. */
+  SCHEMA_TOO_COMPLEX: v.object({}),
   /** `detail` is what JavaScript says. */
   REGEX_INVALID: v.object({ detail: v.string() }),
   REGEX_TOO_SLOW: v.object({ seconds: v.number() }),

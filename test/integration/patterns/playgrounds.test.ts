@@ -69,7 +69,12 @@ it.each(inTurn(1))(
             canary,
           };
           return (
-            await changeConfig(change, { client: etcd, commands: { record: () => undefined }, lease: 0n })
+            await changeConfig(change, {
+              client: etcd,
+              commands: { record: () => undefined },
+              lease: 0n,
+              threads: null,
+            })
           ).kind;
         };
         expect(await killLeader()).toEqual({ pattern: 'config', watching: 3, of: 3 });

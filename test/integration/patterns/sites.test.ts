@@ -161,7 +161,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
         { name: 'b', value: '', modRevision: '0' },
         { name: 'c', value: '', modRevision: '0', lease: id.toString(16) },
       ];
-      const needs = { client, commands: { record: () => undefined }, lease: 0n };
+      const needs = { client, commands: { record: () => undefined }, lease: 0n, threads: null };
       return (
         await changeConfig(
           { connection: { kind: 'remote', id: '' }, prefix: 'app/', clusterId, edits },

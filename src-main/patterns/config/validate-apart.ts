@@ -1,0 +1,44 @@
+import { join } from 'node:path';
+import type { Edit, Problem } from '@shared/contract/patterns';
+import { SCHEMA } from '@shared/patterns/config';
+import { jsonOf } from '@shared/patterns/text';
+import { Failure } from '../../base/failure';
+import { RunError, runProgram } from '../../base/run';
+
+/** What `process.ts` reads, and what it writes. `detail` says why the schema is unusable. */
+export interface Question {
+  readonly config: readonly (readonly [string, string])[];
+  readonly edits: readonly Edit[];
+}
+export type Answer = { readonly problems: Problem[] } | { readonly detail: string };
+
+/** Includes the start of the process. Milliseconds. */
+const LIMIT_MS = 5000;
+
+/**
+ * Runs `problemsOf` in a process of its own, because anybody may have written the schema. A thread is not enough: nothing
+ * interrupts V8 while it compiles a regular expression, and it aborts the whole process when the stack is full then.
+ * `threads` is the folder of the built threads; null for tests. SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX.
+ */
+export async function problemsApart(
+  config: ReadonlyMap<string, string>,
+  edits: readonly Edit[],
+  threads: string | null,
+): Promise<Problem[]> {
+  if (!config.has(SCHEMA) && !edits.some(({ name }) => name === SCHEMA)) return [];
+  if (threads === null) return (await import('./validate')).problemsOf(config, edits);
+  const output = await runProgram(process.execPath, [join(threads, 'schema.js')], {
+    environment: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+    input: Buffer.from(JSON.stringify({ config: [...config], edits } satisfies Question)),
+    timeoutMs: LIMIT_MS,
+    signal: new AbortController().signal,
+    isTied: true,
+  }).catch((error: unknown) => {
+    if (error instanceof RunError) return null;
+    throw error;
+  });
+  const answer = jsonOf(output) as Answer | undefined;
+  if (!answer) throw new Failure('SCHEMA_TOO_COMPLEX', {});
+  if ('detail' in answer) throw new Failure('SCHEMA_UNUSABLE', answer);
+  return answer.problems;
+}
