@@ -56,3 +56,16 @@ it.each([
 ])('files are refused with %j', (refusal, chosen) => {
   expect(compile([chosen])).toMatchObject(refusal);
 });
+
+it.each([
+  ['its messages', (at: number) => `message M${at} { optional bool b = 1; }`],
+  [
+    'the types of its fields',
+    (at: number) => (at === 0 ? 'message M {' : `optional M f${at} = ${at}; ${at === 999 ? '}' : ''}`),
+  ],
+])('a small schema is refused when a long package name repeats in %s for megabytes', (_where, line) => {
+  const lines = Array.from({ length: 1000 }, (_, at) => line(at));
+  const source = `package ${'p'.repeat(10_000)}; ${lines.join('\n')}`;
+  const result = compile([file('a.proto', source)]);
+  expect('why' in result && result.why).toBe('too-large');
+});

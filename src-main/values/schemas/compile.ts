@@ -1,5 +1,9 @@
 import { create, createFileRegistry, fromBinary, toBinary } from '@bufbuild/protobuf';
-import { type FileDescriptorProto, FileDescriptorSetSchema } from '@bufbuild/protobuf/wkt';
+import {
+  type DescriptorProto,
+  type FileDescriptorProto,
+  FileDescriptorSetSchema,
+} from '@bufbuild/protobuf/wkt';
 import { type CompiledSchema, MAX_SCHEMA, type SchemaFile } from '@shared/contract/schemas';
 import { errorText, isFailure } from '../../base/failure';
 import { type Refusal, refused } from './refusal';
@@ -28,15 +32,23 @@ function fromSets(sets: readonly SchemaFile[]): FileDescriptorProto[] {
   return [...files.keys()].flatMap(withImports);
 }
 
+/** The full names that the fields of a message refer to, also as the values of maps. */
+function typesOfFields({ field, nestedType }: DescriptorProto): string[] {
+  const ofMaps = nestedType.flatMap((each) => (each.options?.mapEntry ? each.field : []));
+  return [...field, ...ofMaps].map(({ typeName }) => typeName);
+}
+
 function compiled(files: readonly SchemaFile[]): CompiledSchema {
   const size = files.reduce((sum, { content }) => sum + content.length, 0);
   if (size > MAX_SCHEMA.bytes || files.length > MAX_SCHEMA.files) throw refused('too-large');
   const sources = files.filter(({ name }) => name.endsWith('.proto'));
   const sets = files.filter((file) => !sources.includes(file));
   const set = create(FileDescriptorSetSchema, { file: [fromSources(sources), ...fromSets(sets)] });
-  const types = [...createFileRegistry(set)].flatMap((each) =>
-    each.kind === 'message' && each.fields.length > 0 ? each.typeName : [],
-  );
+  const messages = [...createFileRegistry(set)].filter((each) => each.kind === 'message');
+  // A full name repeats its package, so 200 kB of files can make hundreds of megabytes.
+  const names = messages.flatMap(({ typeName, proto }) => [typeName, ...typesOfFields(proto)]);
+  if (names.reduce((sum, name) => sum + name.length, 0) > MAX_SCHEMA.bytes) throw refused('too-large');
+  const types = messages.flatMap(({ typeName, fields }) => (fields.length > 0 ? typeName : []));
   if (types.length === 0) throw refused('empty');
   return { set: toBinary(FileDescriptorSetSchema, set), types: types.sort() };
 }
