@@ -6,9 +6,6 @@ import { LiveKeys } from '../index/live-keys';
 import { Slices } from '../../base/pace/slices';
 import type { Needle } from './needle';
 
-/** Chunks between two checks of the clock. */
-const LOOK_EVERY = 8;
-
 /**
  * The keys that contain what is sought, in a list that follows the original. A million keys are searched in slices of
  * a few milliseconds, during which the list grows.
@@ -66,7 +63,8 @@ export class Matches implements Disposable {
     const first = index.chunkOf(this.#until === null ? 0 : index.rank(this.#until));
     let place = first;
     for (; place < index.chunks.length; place++) {
-      if ((place - first) % LOOK_EVERY === LOOK_EVERY - 1 && performance.now() > deadline) break;
+      // The first chunk may be the one that the last slice searched.
+      if (place > first + 1 && performance.now() > deadline) break;
       const chunk = index.chunks[place];
       if (!chunk) break;
       for (const at of keysWith(chunk, this.needle)) this.hits.insert(chunk.view(at));
@@ -83,9 +81,9 @@ export function keysWith(chunk: Chunk, needle: Needle): number[] {
   const search = needle.search(chunk.bytes.subarray(0, chunk.size));
   for (let found = search(0); found;) {
     const at = chunk.keyAtOffset(found.from);
-    const inOne = found.to <= chunk.end(at);
-    if (inOne) positions.push(at);
-    found = search(inOne ? chunk.end(at) : found.from + 1);
+    if (found.to <= chunk.end(at)) positions.push(at);
+    // When a match reaches into the next key, so does each later one that starts in this key.
+    found = search(chunk.end(at));
   }
   return positions;
 }

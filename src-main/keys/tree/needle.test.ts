@@ -51,3 +51,31 @@ describe('a search that ignores case', () => {
     );
   });
 });
+
+it.each([
+  ['a', 128, caselessNeedle],
+  ['a', 5000, caselessNeedle],
+  ['я', 5000, caselessNeedle],
+  ['a', 5000, exactNeedle],
+])('a key full of "%s" is searched at once for twice %i of them', (letter, times, needleOf) => {
+  const sought = Buffer.from(`${letter.repeat(times)}b${letter.repeat(times - 1)}`);
+  const key = Buffer.concat([Buffer.alloc(1_400_000, letter), sought]);
+  const before = process.cpuUsage();
+  expect(needleOf(sought).search(key)(0)).toEqual({ from: 1_400_000, to: key.length });
+  expect(process.cpuUsage(before).user).toBeLessThan(1_000_000);
+});
+
+it('a long text is found where a plain search finds it', () => {
+  const text = fc.string({ unit: fc.constantFrom('a'.repeat(30), 'A', 'b', 'я'.repeat(20), 'Я') });
+  fc.assert(
+    fc.property(text, text, text, (before, sought, after) => {
+      const key = Buffer.from(before + sought + after);
+      const small = Buffer.from(key.toString().toLowerCase());
+      expect(exactNeedle(Buffer.from(sought)).search(key)(0)?.from).toBe(key.indexOf(sought));
+      expect(caselessNeedle(Buffer.from(sought.toUpperCase())).search(key)(0)?.from).toBe(
+        small.indexOf(sought.toLowerCase()),
+      );
+    }),
+    { numRuns: 2000 },
+  );
+});

@@ -1,6 +1,7 @@
 import { Buffer, isAscii } from 'node:buffer';
 import { readPoint } from '@shared/bytes';
 import { asBuffer } from '../../base/memory/buffer';
+import { inSmallLetters } from './small-letters';
 
 /** Where sought bytes are: `[from, to)`. */
 export interface Found {
@@ -16,6 +17,7 @@ export interface Needle {
 
 /** Finds exactly these bytes. */
 export function exactNeedle(sought: Uint8Array): Needle {
+  if (sought.length > LONGEST_SHORT) return longNeedle(sought, exactNeedle);
   const needle = Buffer.from(sought);
   return {
     search(bytes) {
@@ -35,6 +37,7 @@ export function exactNeedle(sought: Uint8Array): Needle {
  * `exactNeedle` and half as long again.
  */
 export function caselessNeedle(sought: Uint8Array): Needle {
+  if (sought.length > LONGEST_SHORT) return longNeedle(sought, caselessNeedle, inSmallLetters);
   const parts = waysToWrite(sought);
   if (parts.every((ways) => ways.length === 1)) return exactNeedle(sought);
   const pattern = new RegExp(parts.map(patternOf).join(''), 'g');
@@ -52,6 +55,47 @@ export function caselessNeedle(sought: Uint8Array): Needle {
   };
 }
 
+/** The fast searches take the needle's length times the key's when both repeat one letter. Bytes. */
+const LONGEST_SHORT = 64;
+
+/**
+ * Finds a long text in linear time (Knuth, Morris and Pratt), from where `shortNeedle` finds its beginning. `fold`
+ * turns bytes that count as equal into the same bytes, and keeps their length.
+ */
+function longNeedle(
+  sought: Uint8Array,
+  shortNeedle: (head: Uint8Array) => Needle,
+  fold = (bytes: Uint8Array) => bytes,
+): Needle {
+  let cut = 0;
+  while (cut <= LONGEST_SHORT - 4) cut += readPoint(sought, cut).length;
+  const head = shortNeedle(sought.subarray(0, cut));
+  const wanted = fold(Uint8Array.from(sought));
+  /** For each matched length, the longest shorter match that ends there, too. */
+  const fallback = new Uint32Array(wanted.length + 1);
+  const step = (matched: number, byte?: number) => {
+    while (matched > 0 && wanted[matched] !== byte) matched = fallback[matched] ?? 0;
+    return wanted[matched] === byte ? matched + 1 : 0;
+  };
+  for (let at = 1; at < wanted.length; at++) fallback[at + 1] = step(fallback[at] ?? 0, wanted[at]);
+  return {
+    search(bytes) {
+      const headFrom = head.search(bytes);
+      let text: Uint8Array | undefined;
+      return (start) => {
+        const first = headFrom(start);
+        if (!first) return null;
+        text ??= fold(bytes);
+        for (let at = first.from, matched = 0; at < text.length; at++) {
+          matched = step(matched, text[at]);
+          if (matched === wanted.length) return { from: at + 1 - matched, to: at + 1 };
+        }
+        return null;
+      };
+    },
+  };
+}
+
 /** From this length on, skipping is faster than the regular expression: three times at 20 bytes. */
 const SKIPS_FROM = 8;
 /** ASCII's capitals differ from its small letters by this bit. */
@@ -64,15 +108,17 @@ const CASE_BIT = 0x20;
 function skippingTest(sought: Uint8Array): (bytes: Uint8Array) => boolean {
   const pairAt = (bytes: Uint8Array, at: number) =>
     (((bytes[at - 1] ?? 0) | CASE_BIT) << 8) | (bytes[at] ?? 0) | CASE_BIT;
-  const end = new Uint8Array(sought.subarray(-256));
+  const end = new Uint8Array(sought);
   const last = end.length - 1;
   const skips = new Uint8Array(2 ** 16).fill(last);
   for (let at = 1; at <= last; at++) skips[pairAt(end, at)] = last - at;
   return (bytes) => {
+    // In bytes that repeat, the regular expression is faster than these comparisons.
+    let spare = bytes.length;
     for (let at = last; at < bytes.length;) {
       const skip = skips[pairAt(bytes, at)] ?? 0;
       for (let back = 1; skip === 0 && pairAt(bytes, at - back) === pairAt(end, last - back); back++)
-        if (back === last - 1) return true;
+        if (back === last - 1 || --spare === 0) return true;
       at += skip || 1;
     }
     return false;
