@@ -2,7 +2,7 @@ import { type KeyRange, MAX_PATH } from '@shared/contract/keys';
 import type { SearchHit, SearchQuery } from '@shared/contract/search';
 import type { KeyIndex } from '../index/key-index';
 import { keysWith } from '../tree/matches';
-import type { Found } from '../tree/needle';
+import type { Found } from '../../base/search/needle';
 import { canBeSlow, finderOf } from './pattern';
 import { type Batch, itemOf, type Sifted } from './sift';
 import { type Run, walk } from './walk';

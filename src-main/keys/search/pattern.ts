@@ -10,7 +10,7 @@ import {
   exactSource,
   type Found,
   type Needle,
-} from '../tree/needle';
+} from '../../base/search/needle';
 
 /** A compiled pattern. */
 export interface Finder {

@@ -3,7 +3,7 @@ import { createContext, Script } from 'node:vm';
 import type { SearchPattern, Snippet } from '@shared/contract/search';
 import { maskSecrets } from '@shared/values/secrets';
 import { asBuffer } from '../../base/memory/buffer';
-import type { Found } from '../tree/needle';
+import type { Found } from '../../base/search/needle';
 import { canBeSlow, finderOf } from './pattern';
 
 /** Keys or values to search, end to end: one buffer reaches a thread much faster than thousands. */

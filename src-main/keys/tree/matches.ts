@@ -4,7 +4,7 @@ import type { Chunk } from '../index/chunk';
 import type { KeyEdit } from '../index/live-keys';
 import { LiveKeys } from '../index/live-keys';
 import { Slices } from '../../base/pace/slices';
-import type { Needle } from './needle';
+import type { Needle } from '../../base/search/needle';
 
 /**
  * The keys that contain what is sought, in a list that follows the original. A million keys are searched in slices of

@@ -10,7 +10,7 @@ import type { LiveKeys } from '../index/live-keys';
 import { prefixOrdinals } from '../index/live-keys';
 import { FolderChildren } from './folder-children';
 import { Matches } from './matches';
-import { caselessNeedle, exactNeedle } from './needle';
+import { caselessNeedle, exactNeedle } from '../../base/search/needle';
 import { Branch } from './outline/branch';
 import { Layout } from './outline/layout';
 import { Outline } from './outline/outline';

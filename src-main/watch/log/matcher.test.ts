@@ -1,4 +1,5 @@
 import { create } from '@bufbuild/protobuf';
+import type { EventFilter } from '@shared/contract/watch';
 import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-rules';
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -117,4 +118,22 @@ it('a transaction is one row, even when it comes in parts and the log drops its 
   await expect.poll(groups).toEqual([0, { first: 1, count: 2 }]);
   log.add([3n, 4n].map(event), 0);
   await expect.poll(groups).toEqual([{ first: 1, count: 3 }, 4]);
+});
+
+const almost = `${'a'.repeat(500)}b${'a'.repeat(500)}`;
+
+it.each<[string, Partial<EventFilter>]>([
+  ['a search', { search: Buffer.from(almost) }],
+  ['a condition', { condition: { ...noCondition, test: 'contains', operand: almost } }],
+  ['a pattern', { condition: { ...noCondition, test: 'matches', operand: `*${almost}*` } }],
+])('%s finds a long text without the search of Buffer, which is linear only up to 250 bytes', (_, filter) => {
+  const searches = [vi.spyOn(Buffer.prototype, 'indexOf'), vi.spyOn(Buffer.prototype, 'includes')];
+  onTestFinished(() => void vi.restoreAllMocks());
+  const log = new EventLog();
+  const same = 'a'.repeat(5000);
+  for (const value of [same, same + almost])
+    log.add([create(EventSchema, { kv: { key: Buffer.from('k'), value: Buffer.from(value) } })], 0);
+  const matches = matcherOf(filter);
+  expect([...log.span(0, 2)].map((entry) => matches?.(entry))).toEqual([false, true]);
+  for (const search of searches) expect(search.mock.calls.flat()).not.toContainEqual(Buffer.from(almost));
 });

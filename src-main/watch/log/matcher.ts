@@ -4,7 +4,7 @@ import { signedLeaseId } from '@shared/lease-id';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
 import { fieldOf } from '../../base/json-field';
-import { bytesOf, patternOf } from './pattern';
+import { bytesOf, containing, patternOf } from './pattern';
 
 export type Matcher = (entry: Entry) => boolean;
 
@@ -54,10 +54,12 @@ function byKey({ key }: Condition): Matcher | null {
 
 function bySearch({ search, within }: Partial<EventFilter>): Matcher | null {
   if (!search || search.length === 0) return null;
-  const sought = Buffer.from(search);
-  return (entry) =>
-    (within !== 'value' && entry.chunk.key(entry.index).includes(sought)) ||
-    (within !== 'key' && valueOf(entry)?.includes(sought) === true);
+  const contains = containing(search);
+  return (entry) => {
+    if (within !== 'value' && contains(entry.chunk.key(entry.index))) return true;
+    const value = within === 'key' ? null : valueOf(entry);
+    return value !== null && contains(value);
+  };
 }
 
 function byValue({ field, test, operand }: Condition): Matcher | null {
@@ -87,7 +89,7 @@ function comparison(test: Condition['test'], operand: string): (value: Buffer) =
     case 'isNot':
       return (value) => !value.equals(bytes);
     case 'contains':
-      return (value) => value.includes(bytes);
+      return containing(bytes);
     case 'matches':
       return patternOf(operand);
     case 'above':

@@ -1,6 +1,6 @@
 import { Buffer, isAscii } from 'node:buffer';
 import { readPoint } from '@shared/bytes';
-import { asBuffer } from '../../base/memory/buffer';
+import { asBuffer } from '../memory/buffer';
 import { inSmallLetters } from './small-letters';
 
 /** Where sought bytes are: `[from, to)`. */

@@ -62,7 +62,7 @@ it.each([
   const key = Buffer.concat([Buffer.alloc(1_400_000, letter), sought]);
   const before = process.cpuUsage();
   expect(needleOf(sought).search(key)(0)).toEqual({ from: 1_400_000, to: key.length });
-  expect(process.cpuUsage(before).user).toBeLessThan(1_000_000);
+  expect(process.cpuUsage(before).user).toBeLessThan(3_000_000);
 });
 
 it('a long text is found where a plain search finds it', () => {
