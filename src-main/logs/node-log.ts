@@ -28,8 +28,8 @@ const CAPACITY = 20_000;
 const START_BYTES = 8 * 1024 * 1024;
 /** etcd truncates its own long fields; nobody reads a line longer than this. */
 const MAX_LINE_BYTES = 64 * 1024;
-/** Lines parsed between two looks at the clock: about 2 ms. */
-const LINES_AT_ONCE = 300;
+/** Lines parsed between two looks at the clock: about 1 ms. */
+const LINES_AT_ONCE = 100;
 /** Raw lines kept for `tail`. */
 const TAIL_LINES = 200;
 
@@ -131,9 +131,7 @@ export class NodeLog implements Disposable {
       bytes: (chunk: Buffer) => this.#appendInSlices(this.#splitter.push(chunk), ended),
       cutOff: () => {
         const line = this.#splitter.end();
-        if (!line) return;
-        this.#append([line]);
-        this.#changed();
+        if (line) this.#append([line]);
       },
     };
     do {
@@ -158,17 +156,13 @@ export class NodeLog implements Disposable {
     this.#changed();
   }
 
-  /** A chunk of the file has some 200 lines of etcd, and 65,536 empty ones. */
+  /** A chunk of the file has some 100 lines of etcd, and 32,768 empty ones. */
   async #appendInSlices(lines: readonly Line[], ended: () => boolean): Promise<void> {
     const breather = new Breather();
     for (let at = 0; at < lines.length && !ended(); at += LINES_AT_ONCE) {
-      if (breather.isDue) {
-        this.#changed();
-        await breather.breathe();
-      }
+      if (breather.isDue) await breather.breathe();
       this.#append(lines.slice(at, at + LINES_AT_ONCE));
     }
-    if (lines.length > 0) this.#changed();
   }
 
   #append(lines: readonly Line[]): void {
@@ -177,6 +171,9 @@ export class NodeLog implements Disposable {
     if (this.#order === 0) this.#undated = firstTime(records) ?? Date.now() * 1000;
     for (const record of records) this.#add(record);
     if (this.#raw.length > 2 * TAIL_LINES) this.#raw.splice(0, this.#raw.length - TAIL_LINES);
+    this.#changed();
+    // Only now, or the listeners would unpack it again at once.
+    this.#page = this.#page.turnIfFull();
   }
 
   #parse({ text, cut }: Line): LogRecord {
@@ -198,7 +195,6 @@ export class NodeLog implements Disposable {
   #add(record: LogRecord): void {
     const row: LogRow = { seq: this.#next++, node: this.node, ...record };
     if (row.at !== null) this.#order = Math.max(this.#order, microsOf(row.at) || 0);
-    this.#page = this.#page.turnIfFull();
     this.#entries.push(new Entry(row, this.#order || this.#undated, this.#page));
     if (this.#entries.length > this.#capacity * 1.1) {
       this.#entries.splice(0, this.#entries.length - this.#capacity);

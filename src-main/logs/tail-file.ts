@@ -4,10 +4,12 @@ import { systemErrorCode } from '../base/failure';
 import { openRegular } from '../base/files/regular-file';
 
 /**
- * Bytes read at a time. etcd's lines of that many take about 2 ms to parse (6 µs a line); its reader takes shorter ones
+ * Bytes read at a time. etcd's lines of that many take a few milliseconds to parse and keep; its reader takes shorter ones
  * in slices.
  */
-const CHUNK = 64 * 1024;
+const CHUNK = 32 * 1024;
+/** The same where lines are only counted. */
+const COUNTED_CHUNK = 64 * 1024;
 
 /** Receives what a `TailFile` reads. */
 interface TailReader {
@@ -107,11 +109,11 @@ export class TailFile {
 export async function countLines(path: string, bytes: number, ended: () => boolean): Promise<number> {
   const handle = await openOrNull(path);
   if (!handle) return 0;
-  const buffer = Buffer.allocUnsafe(CHUNK);
+  const buffer = Buffer.allocUnsafe(COUNTED_CHUNK);
   let lines = 0;
   try {
     for (let at = 0; at < bytes && !ended();) {
-      const { bytesRead } = await handle.read(buffer, 0, Math.min(CHUNK, bytes - at), at);
+      const { bytesRead } = await handle.read(buffer, 0, Math.min(COUNTED_CHUNK, bytes - at), at);
       if (bytesRead === 0) break;
       at += bytesRead;
       const chunk = buffer.subarray(0, bytesRead);

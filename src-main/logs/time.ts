@@ -1,3 +1,5 @@
+import { secondOf } from '@shared/micros';
+
 const ISO = /^(\d{4}-\d{2}-\d{2}[T ]\d{2}:\d{2}:\d{2})(?:[.,](\d{1,9}))?(Z|[+-]\d{2}:?\d{2})$/;
 
 /**
@@ -11,11 +13,9 @@ export function isoMicros(text: string): string | null {
   const [, seconds = '', fraction = '', zone = 'Z'] = parts;
   const micros = fraction.slice(0, 6).padEnd(6, '0');
   const offset = zone === 'Z' || zone.includes(':') ? zone : `${zone.slice(0, 3)}:${zone.slice(3)}`;
-  const ms = Date.parse(`${seconds.replace(' ', 'T')}${offset}`);
-  if (Number.isNaN(ms)) return null;
-  const iso = new Date(ms).toISOString();
+  const { iso } = secondOf(`${seconds.replace(' ', 'T')}${offset}`);
   // In UTC the year may have left the four digits, and then has a sign.
-  return /^\d/.test(iso) ? `${iso.slice(0, 19)}.${micros}Z` : null;
+  return /^\d/.test(iso) ? `${iso}.${micros}Z` : null;
 }
 
 /**
