@@ -2,7 +2,7 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { ClusterTuning } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
 
-/** Flags that the app sets, or that would break its control of a node: data elsewhere, a log it cannot read. */
+/** Flags that the app sets, or that would break its control of a node: data elsewhere, a log it cannot read, members gone. */
 const OWN_FLAGS: ReadonlySet<string> = new Set([
   'name',
   'data-dir',

@@ -48,7 +48,7 @@ export default {
     next: 'Make it {minimumMs} ms or more, or shorten the heartbeat.',
   },
   FLAG_REFUSED: {
-    what: 'The flag {flag} is set by Quorate itself.',
+    what: 'Quorate sets the flag {flag} itself, or cannot manage nodes that have it.',
     notAFlag: '“{flag}” is not a flag.',
     next: 'Remove it. Your own flags have the form --name=value.',
   },
