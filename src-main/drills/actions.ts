@@ -19,7 +19,8 @@ export async function* perform(action: DrillAction, subject: Subject): AsyncGene
   }
   const { split, heal, write, read, database, expect } = action;
   if (split) yield await done('split', splitInto(split, subject));
-  if (heal) yield await done('heal', subject.clusters.heal(subject.id, null));
+  if (heal && subject.cluster.faults.length > 0)
+    yield await done('heal', subject.clusters.heal(subject.id, null));
   if (write) yield await done('write', writeOften(write, subject));
   if (database) yield await done(database, onDatabase(database, subject));
   if (expect) yield { kind: 'expected', what: expect, isMet: await subject.expect(expect) };
