@@ -8,7 +8,7 @@ import { openRegular } from '../base/files/regular-file';
  * in slices.
  */
 const CHUNK = 32 * 1024;
-/** The same where lines are only counted. */
+/** Bytes read at a time when lines are only counted. */
 const COUNTED_CHUNK = 64 * 1024;
 
 /** Receives what a `TailFile` reads. */

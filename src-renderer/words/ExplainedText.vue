@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { explained } from './glossary';
 
-/** A text whose words of Raft are underlined, and explained by their hints. */
+/** A text that underlines Raft terms and explains each in a tooltip. */
 const { text } = defineProps<{ text: string }>();
 </script>
 

@@ -38,7 +38,7 @@ export class EventChunk {
 
   /**
    * `first` is the log's number of its place 0. It starts with a little more room than the chunk `before` it needed: growing
-   * step by step allocates three times what is kept, and V8 answers that with full collections.
+   * step by step allocates three times what is kept, which makes V8 run full collections.
    */
   constructor(
     public first: number,

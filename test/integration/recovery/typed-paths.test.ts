@@ -10,7 +10,7 @@ afterEach(async () => {
 });
 
 it.each(etcdFolders().filter(isLast))(
-  'a snapshot file is found below ~, and a folder is none, with etcd $version',
+  'a snapshot file is found below ~, and a folder is refused, with etcd $version',
   async (etcd) => {
     fixture = await LocalFixture.make(etcd);
     const clusters = await fixture.open();
