@@ -27,6 +27,8 @@ const FIRST_PAGE = 1000;
 const PAGE = 150_000;
 /** A page whose end was guessed is worth its call with this share of the keys that were asked for. */
 const ENOUGH = 1 / 16;
+/** Pages that are asked for before their turn, at most. */
+const MOST_WAITING = 2;
 /** A page that is too large for what is accepted, or for the time limit, is asked for with so many times fewer keys. */
 const FEWER = 8;
 /** The time limit for one page, in milliseconds. */
@@ -108,32 +110,74 @@ async function* streamed(
   }
 }
 
+/** A page that was asked for. */
+interface Asked extends KeyRange {
+  readonly limit: number;
+  readonly answer: Promise<{ readonly page: RawPage; readonly tookMs: number }>;
+}
+
+/**
+ * The rest in pages. A page with a guessed end tells where the next one begins, so both are asked for together while pages
+ * come quickly. When the guess was too wide, the second one waits until the keys before it are read.
+ */
 async function* paged(
   client: EtcdClient,
   rest: Readonly<Rest>,
   { limit, most }: { limit: number; most: number },
   signal: AbortSignal,
 ): AsyncGenerator<RawPage> {
+  const asking = linkedAbort(signal);
+  /** The pages after the present one, in order. */
+  const later: Asked[] = [];
   let ends: PageEnds | null = null;
-  let guess: Uint8Array | undefined;
-  while (rest.count > 0) {
-    limit = Math.min(limit, most);
-    const rangeEnd = guess && rest.count > limit && endsBefore(guess, rest) ? guess : rest.rangeEnd;
+  let [from, lastLength, isQuick] = [rest.key, 0, false];
+
+  const pageFrom = (key: Uint8Array): Asked => {
+    const waiting = later[0]?.key === key && later.shift();
+    if (waiting) return waiting;
+    const gap = { key, rangeEnd: later[0]?.key ?? rest.rangeEnd };
+    const guess = rest.count > limit ? ends?.next(lastLength).value : undefined;
+    const fits = guess && Buffer.compare(key, guess) < 0 && endsBefore(guess, gap);
+    const range = { key, rangeEnd: fits ? guess : gap.rangeEnd };
     const startedAt = performance.now();
-    let page: RawPage;
-    try {
-      page = await onePage(client, { ...rest, rangeEnd }, limit, signal);
-    } catch (error) {
-      if (limit <= FIRST_PAGE || !isFailure(error) || !tooLarge.has(error.code)) throw error;
-      most = Math.max(FIRST_PAGE, Math.floor(limit / FEWER));
-      continue;
+    const answer = onePage(client, { ...rest, ...range }, limit, asking.signal).then((page) => ({
+      page,
+      tookMs: performance.now() - startedAt,
+    }));
+    // A failure is handled when it is that page's turn.
+    answer.catch(() => undefined);
+    return { ...range, limit, answer };
+  };
+
+  try {
+    while (rest.count > 0) {
+      limit = Math.min(limit, most);
+      const asked = pageFrom(from);
+      const isLast = asked.rangeEnd === rest.rangeEnd;
+      if (isQuick && !isLast && later.length < MOST_WAITING) later.unshift(pageFrom(asked.rangeEnd));
+      const answer = await asked.answer.catch((error: unknown) => {
+        if (asked.limit <= FIRST_PAGE || !isFailure(error) || !tooLarge.has(error.code)) throw error;
+      });
+      if (!answer) {
+        most = Math.max(FIRST_PAGE, Math.floor(asked.limit / FEWER));
+        [ends, isQuick] = [null, false];
+        continue;
+      }
+      const { page, tookMs } = answer;
+      if (page.count > rest.count) throw unreadable(new Damaged('count'), client);
+      if (page.lastKey && !endsBefore(page.lastKey, asked)) throw unreadable(new Damaged('order'), client);
+      if (page.length >= FIRST_PAGE) limit = nextLimit(page.length, tookMs);
+      [lastLength, isQuick] = [page.length, tookMs < SLOW_MS];
+      if (page.length > 0) yield page;
+      if (page.more) {
+        const [first = rest.key] = keysIn(page.runs((error) => unreadable(error, client)));
+        ends = pageEnds(first, rest.key, page.length * ENOUGH);
+      } else if (isLast) return;
+      from = page.more ? rest.key : asked.rangeEnd;
     }
-    if (page.length >= FIRST_PAGE) limit = nextLimit(page.length, performance.now() - startedAt);
-    if (page.length > 0) yield page;
-    const [first = rest.key] = keysIn(page.runs((error) => unreadable(error, client)));
-    if (page.more) ends = pageEnds(first, rest.key, page.length * ENOUGH);
-    else if (rangeEnd === rest.rangeEnd) return;
-    guess = ends?.next(page.length).value;
+  } finally {
+    asking.abort();
+    await asking.dispose();
   }
 }
 

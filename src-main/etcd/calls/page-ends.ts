@@ -1,6 +1,6 @@
 import { prefixEnd } from '@shared/bytes';
 
-/** Yields where a page should end, and takes how many keys that page had. */
+/** Yields where a page should end, and takes how many keys the last page that arrived had. */
 export type PageEnds = Generator<Uint8Array, undefined, number>;
 
 /**
@@ -14,8 +14,8 @@ export function* pageEnds(first: Uint8Array, last: Uint8Array, enough: number): 
   while (shared < first.length && first[shared] === last[shared]) shared++;
   let end = last;
   for (const length of [shared + 1, shared]) {
-    // The first page is the rest of a prefix, so its size says nothing.
-    for (let page = 0, keys = 0; page < 2 || keys >= enough; page++) {
+    // The first page is the rest of a prefix, so its size says nothing, and a size may be told a page late.
+    for (let page = 0, keys = 0; page < 3 || keys >= enough; page++) {
       const next = prefixEnd(end.subarray(0, length));
       if (Buffer.compare(next, end) <= 0) return;
       keys = yield (end = next);

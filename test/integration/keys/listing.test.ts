@@ -70,6 +70,23 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     },
   );
 
+  it.each([30, 70, 400])(
+    'asks for pages of %i keys before their turn, and yields them in order',
+    async (pageKeys) => {
+      vi.spyOn(client, 'receive').mockImplementation(() => {
+        throw new Failure('CANCELLED', { action: 'RangeStream' });
+      });
+      const call = client.call.bind(client);
+      let [underWay, most] = [0, 0];
+      vi.spyOn(client, 'call').mockImplementation(async (...asked) => {
+        most = Math.max(most, ++underWay);
+        return call(...asked).finally(() => underWay--);
+      });
+      expect(await listed(slash, pageKeys)).toEqual(names);
+      expect([most > 1, most <= 3, underWay]).toEqual([true, true, 0]);
+    },
+  );
+
   it('of a single key has that key alone', async () => {
     const [key, after] = [bytes('single'), bytes('single\0')];
     await txn(client, { success: [putOperation({ key }), putOperation({ key: after })] });
