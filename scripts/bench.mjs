@@ -23,9 +23,30 @@ await runMain(async () => {
   });
   const wrapper = inElectron ? await window() : [];
   await provide(['etcd', ...(inElectron ? [] : [/** @type {const} */ ('browser')])]);
-  const command = [process.execPath, join(root, 'test', 'bench', 'main.mjs'), ...process.argv.slice(2)];
+  const command = [process.execPath, await bundled(), ...process.argv.slice(2)];
   return swept([...wrapper, ...command], { cwd: root, env: process.env });
 });
+
+/**
+ * Bundles the benches as the engine is bundled. Some run parts of it in their own process, which must not hold a compiler.
+ * @returns {Promise<string>} the file that runs them
+ */
+async function bundled() {
+  const outDir = join(root, '.cache', 'bench');
+  const vite = await import('vite');
+  await vite.build({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    resolve: { alias: { '@shared': join(root, 'src-shared') } },
+    build: {
+      ssr: join(root, 'test', 'bench', 'run.ts'),
+      outDir,
+      rolldownOptions: { output: { entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' } },
+    },
+  });
+  return join(outDir, 'run.mjs');
+}
 
 /**
  * Makes sure that Electron can open a window here.

@@ -1,42 +1,23 @@
-import { e2eHost } from '../support/app/app';
-import { bootstrap } from './bootstrap';
-import { failover } from './failover';
-import { idle } from './idle';
-import { kills } from './kills';
-import { lag } from './lag';
-import { leases } from './leases';
-import { link } from './link';
-import { list } from './scale/list';
-import { memory } from './scale/memory';
-import { scroll } from './scale/scroll';
-import { table } from './scale/table';
-import { search } from './scale/search';
-import { start } from './start';
-import { timeline } from './timeline';
-import { value } from './value';
-import { watchLocal } from './watch/local';
-import { watchRemote } from './watch/remote';
-import { soak } from './watch/soak';
-
+/** Each is loaded when it runs: a browser's driver in the heap would lengthen the collections of those that need none. */
 const benches: Readonly<Record<string, () => Promise<void>>> = {
-  start,
-  bootstrap,
-  failover,
-  idle,
-  kills,
-  lag,
-  leases,
-  link,
-  list,
-  memory,
-  scroll,
-  table,
-  search,
-  timeline,
-  value,
-  'watch.local': watchLocal,
-  'watch.remote': watchRemote,
-  soak,
+  start: async () => (await import('./start')).start(),
+  bootstrap: async () => (await import('./bootstrap')).bootstrap(),
+  failover: async () => (await import('./failover')).failover(),
+  idle: async () => (await import('./idle')).idle(),
+  kills: async () => (await import('./kills')).kills(),
+  lag: async () => (await import('./lag')).lag(),
+  leases: async () => (await import('./leases')).leases(),
+  link: async () => (await import('./link')).link(),
+  list: async () => (await import('./scale/list')).list(),
+  memory: async () => (await import('./scale/memory')).memory(),
+  scroll: async () => (await import('./scale/scroll')).scroll(),
+  table: async () => (await import('./scale/table')).table(),
+  search: async () => (await import('./scale/search')).search(),
+  timeline: async () => (await import('./timeline')).timeline(),
+  value: async () => (await import('./value')).value(),
+  'watch.local': async () => (await import('./watch/local')).watchLocal(),
+  'watch.remote': async () => (await import('./watch/remote')).watchRemote(),
+  soak: async () => (await import('./watch/soak')).soak(),
 };
 
 /** They look into the engine's process, through its socket or a script that Node preloads. Electron has neither. */
@@ -51,14 +32,16 @@ const SERVED_ONLY: ReadonlySet<string> = new Set([
 ]);
 
 /** Runs the named benches, or all when none is named, one after the other; `watch` names both of its parts. Returns the exit code. */
-export async function run(asked: readonly string[]): Promise<number> {
+async function run(asked: readonly string[]): Promise<number> {
   const names = asked.flatMap((name) => (name === 'watch' ? ['watch.local', 'watch.remote'] : [name]));
   const unknown = names.filter((name) => !(name in benches));
   if (unknown.length > 0) {
     process.stderr.write(`No bench ${unknown.join(', ')}; there are: ${Object.keys(benches).join(', ')}\n`);
     return 2;
   }
-  const served = names.filter((name) => e2eHost === 'desktop' && SERVED_ONLY.has(name));
+  const served = names.filter(
+    (name) => process.env['QUORATE_E2E_HOST'] === 'desktop' && SERVED_ONLY.has(name),
+  );
   if (served.length > 0) {
     process.stderr.write(
       `${served.join(', ')}: only in the headless host, whose event loop can be looked into\n`,
@@ -68,3 +51,5 @@ export async function run(asked: readonly string[]): Promise<number> {
   for (const name of names.length > 0 ? names : Object.keys(benches)) await benches[name]?.();
   return 0;
 }
+
+process.exit(await run(process.argv.slice(2)));
