@@ -11,15 +11,25 @@ const VARINT_BYTES = 10;
 /** So many bytes of it fit into the 53 bits that a number has. */
 const EXACT_BYTES = 7;
 
+/** The figures that were read last, by their lowest byte. */
+const recent = { numbers: new Float64Array(256), bigints: new Array<bigint>(256).fill(0n) };
+
+/** To make a bigint takes longer than to read its field, and the events of a response share most of their figures. */
+function bigintOf(value: number): bigint {
+  const slot = value & 0xff;
+  if (recent.numbers[slot] !== value) {
+    recent.numbers[slot] = value;
+    recent.bigints[slot] = BigInt(value);
+  }
+  return recent.bigints[slot] ?? 0n;
+}
+
 /** An answer is not what it should be. The message is the code, since gRPC passes on nothing else of an error. */
 export class Damaged extends Error {
   override readonly name = 'Damaged';
 
-  constructor(
-    readonly damage: Damage,
-    options?: ErrorOptions,
-  ) {
-    super(damage, options);
+  constructor(readonly damage: Damage) {
+    super(damage);
   }
 }
 
@@ -80,7 +90,7 @@ export class Fields {
   /** The value of a varint field as a signed number of 64 bits. */
   get int64(): bigint {
     if (!this.#isVarint) throw new Damaged('field-type');
-    if (this.end - this.start <= EXACT_BYTES) return BigInt(this.value);
+    if (this.end - this.start <= EXACT_BYTES) return bigintOf(this.value);
     let value = 0n;
     for (let at = this.end - 1; at >= this.start; at--)
       value = (value << 7n) | BigInt((this.#bytes[at] ?? 0) & 0x7f);

@@ -1,8 +1,7 @@
 import type { KeyRange } from '@shared/contract/keys';
-import { isFailure } from '../../base/failure';
 import { Damaged, Fields } from '../fields';
 import { KV } from '../gen/kv_pb';
-import { damageOf, undecoded } from '../links/answer';
+import { undecoded } from '../links/answer';
 import type { EtcdClient } from '../links/client';
 import { nextKey } from '../ranges';
 import { linkedAbort } from '../signals';
@@ -36,8 +35,6 @@ export async function* rangeStream(
       yield page;
       timer.refresh();
     }
-  } catch (error) {
-    throw isFailure(error) ? error : damageOf(error);
   } finally {
     clearTimeout(timer);
     await silence.dispose();

@@ -1,10 +1,12 @@
 import { create, toBinary } from '@bufbuild/protobuf';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MemberListResponseSchema } from '../gen/cluster_pb';
+import { ResponseHeaderSchema } from '../gen/header_pb';
 import { TxnResponseSchema } from '../gen/kv_pb';
 import { StatusResponseSchema } from '../gen/maintenance_pb';
 import { MOST_FIELDS, MOST_TEXT_MIB } from '../limits';
-import { decoded } from './answer';
+import { decoded, decodedHeader } from './answer';
 
 describe('an answer that is decoded to messages', () => {
   it('is what the general decoder makes of it', () => {
@@ -50,4 +52,18 @@ describe('an answer that is decoded to messages', () => {
     const { $unknown } = decoded(StatusResponseSchema, Uint8Array.of(0xa2, 6, 1, 7));
     expect($unknown).toBeUndefined();
   });
+});
+
+it('a header that is read by hand is what the general decoder makes of it', () => {
+  // Small figures share their lowest byte often.
+  const figure = (bits: bigint) =>
+    fc.oneof(fc.bigInt(0n, 1024n), fc.bigInt(0n, 2n ** 50n), fc.bigInt(0n, 2n ** bits - 1n));
+  const id = figure(64n);
+  fc.assert(
+    fc.property(fc.record({ clusterId: id, memberId: id, revision: figure(63n), raftTerm: id }), (fields) => {
+      const header = create(ResponseHeaderSchema, fields);
+      expect(decodedHeader(toBinary(ResponseHeaderSchema, header))).toEqual(header);
+    }),
+    { numRuns: 2000 },
+  );
 });

@@ -53,16 +53,7 @@ export function checkOf(
   signal: AbortSignal | undefined,
 ): Promise<void> | null {
   const check = checks.get(output);
-  if (!check || !isMessage(answer, BytesValueSchema)) return null;
-  return check(answer.value, signal).catch((error: unknown) => {
-    throw signal?.aborted ? error : damageOf(error);
-  });
-}
-
-/** What is wrong with an answer that could not be read, as Damaged. */
-export function damageOf(error: unknown): Damaged {
-  // What the decoder finds wrong with a header.
-  return error instanceof Damaged ? error : new Damaged('field-type', { cause: error });
+  return check && isMessage(answer, BytesValueSchema) ? check(answer.value, signal) : null;
 }
 
 /**
@@ -101,12 +92,18 @@ export function decoded<O extends DescMessage>(schema: O, bytes: Uint8Array): Me
   return fromBinary(schema, bytes, { readUnknownFields: false });
 }
 
-/** As `decoded`, for the header of an answer that is read by hand. Few fields are taken, because an answer can repeat it. */
+/** The header of an answer that is read by hand. Throws Damaged. Few fields are taken, because an answer can repeat it. */
 export function decodedHeader(bytes: Uint8Array): ResponseHeader {
   const fields = new Fields(bytes, 0, bytes.length);
-  for (let read = 0; fields.next(); read++)
+  const header = create(ResponseHeaderSchema);
+  for (let read = 0; fields.next(); read++) {
     if (read === MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
-  return fromBinary(ResponseHeaderSchema, bytes, { readUnknownFields: false });
+    if (fields.no === 1) header.clusterId = BigInt.asUintN(64, fields.int64);
+    else if (fields.no === 2) header.memberId = BigInt.asUintN(64, fields.int64);
+    else if (fields.no === 3) header.revision = fields.int64;
+    else if (fields.no === 4) header.raftTerm = BigInt.asUintN(64, fields.int64);
+  }
+  return header;
 }
 
 /** What was counted so far: fields, and bytes of text. */

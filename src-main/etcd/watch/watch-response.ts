@@ -32,7 +32,7 @@ const text = new TextDecoder();
 /** More than is shown of a reason. Decoding all of 200 MB would block the event loop for seconds. */
 const REASON_BYTES = 2048;
 
-/** Reads a response, field by field; the work may rest after each. Throws Damaged, and what the decoder of a header does. */
+/** Reads a response, field by field; the work may rest after each. Throws Damaged. */
 export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
   let revision = 0n;
   let clusterId = 0n;

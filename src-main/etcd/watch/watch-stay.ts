@@ -7,7 +7,6 @@ import { atOnceOrInSlices } from '../../base/pace/slices';
 import { Damaged } from '../fields';
 import type { WatchRequestSchema } from '../gen/watch_pb';
 import { WatchCreateRequestSchema } from '../gen/watch_pb';
-import { damageOf } from '../links/answer';
 import { ANSWERS_MIB } from '../limits';
 import type { EndpointLink } from '../links/endpoint-link';
 import type { Lineage } from '../links/lineage';
@@ -115,7 +114,8 @@ function* read(bytes: Uint8Array): Generator<void, WatchAnswer | Damaged> {
   try {
     return yield* readResponse(bytes);
   } catch (error) {
-    return damageOf(error);
+    if (error instanceof Damaged) return error;
+    throw error;
   }
 }
 
