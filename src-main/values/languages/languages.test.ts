@@ -33,3 +33,8 @@ it.each([
 ] as const)('says where %s %j is wrong', (language, text, at) => {
   expect(check({ language, text })).toMatchObject({ mistake: { at }, formatted: null });
 });
+
+it('does not call TOML invalid because its names are too deep to compare', () => {
+  const text = `${'a.'.repeat(50_000)}a=1`;
+  expect(check({ language: 'toml', text })).toEqual({ mistake: null, formatted: null });
+});

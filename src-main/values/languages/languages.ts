@@ -22,7 +22,8 @@ export function check({ language, text }: { language: CheckedLanguage; text: str
     const formatted = languages[language](text).replace(/\r?\n/g, text.includes('\r\n') ? '\r\n' : '\n');
     return { mistake: null, formatted: formatted.trimEnd() === text.trimEnd() ? null : formatted };
   } catch (error) {
-    return { mistake: mistakeOf(error), formatted: null };
+    // A text that is too deep for the stack may be valid.
+    return { mistake: error instanceof RangeError ? null : mistakeOf(error), formatted: null };
   }
 }
 
