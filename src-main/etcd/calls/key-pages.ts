@@ -6,7 +6,7 @@ import { type KeyRun, keysIn } from '../../base/memory/key-run';
 import { Damaged } from '../fields';
 import { endOf, nextKey } from '../ranges';
 import { linkedAbort } from '../signals';
-import { type PageEnds, pageEnds } from './page-ends';
+import { PageEnds } from './page-ends';
 import { rangeStream } from './range-stream';
 
 /** Some keys of a listing, in etcd's byte order. */
@@ -20,13 +20,11 @@ export interface KeyPage {
 }
 
 /**
- * Keys in the first page, which should be shown soon, and in all others. Smaller pages cost the server more (see `pageEnds`);
+ * Keys in the first page, which should be shown soon, and in all others. Smaller pages cost the server more (see `PageEnds`);
  * larger ones block the event loop while they are put together, and the last one is indexed while the server is idle.
  */
 const FIRST_PAGE = 1000;
 const PAGE = 150_000;
-/** A page whose end was guessed is worth its call with this share of the keys that were asked for. */
-const ENOUGH = 1 / 16;
 /** Pages that are asked for before their turn, at most. */
 const MOST_WAITING = 2;
 /** A page that is too large for what is accepted, or for the time limit, is asked for with so many times fewer keys. */
@@ -55,7 +53,7 @@ export async function* keyPages(
   // A stream tells its revision only at its end, which is too late when it breaks.
   rest.revision ||= (
     await onePage(client, { ...rest, rangeEnd: new Uint8Array() }, FIRST_PAGE, signal)
-  ).revision;
+  ).page.revision;
   const take = (page: RawPage, count: number | null): KeyPage => {
     rest.count -= page.length;
     if (page.lastKey) rest.key = nextKey(page.lastKey);
@@ -64,12 +62,10 @@ export async function* keyPages(
   for await (const { page, count } of streamed(client, { ...rest }, signal)) yield take(page, count);
   // A range of one key has no rest.
   if (rest.key !== range.key && !endsBefore(rest.key, range)) return;
-  const startedAt = performance.now();
   const first = await onePage(client, rest, FIRST_PAGE, signal);
-  const limit = nextLimit(FIRST_PAGE, performance.now() - startedAt);
-  rest.count = first.count;
-  yield take(first, rest.count);
-  for await (const page of paged(client, rest, { limit, most: pageKeys }, signal))
+  rest.count = first.page.count;
+  yield take(first.page, rest.count);
+  for await (const page of paged(client, rest, { first, most: pageKeys }, signal))
     yield take(page, rest.count);
 }
 
@@ -92,7 +88,7 @@ async function* streamed(
   let [total, taken] = [0, 0];
   const timer = setTimeout(() => {
     onePage(client, range, 1, counting.signal).then(
-      ({ count }) => (total = count),
+      ({ page }) => (total = page.count),
       () => undefined,
     );
   }, COUNT_AFTER_MS);
@@ -110,48 +106,59 @@ async function* streamed(
   }
 }
 
+/** A page that has arrived, and how long that took. Milliseconds. */
+interface Answer {
+  readonly page: RawPage;
+  readonly tookMs: number;
+}
+
 /** A page that was asked for. */
 interface Asked extends KeyRange {
   readonly limit: number;
-  readonly answer: Promise<{ readonly page: RawPage; readonly tookMs: number }>;
+  readonly answer: Promise<Answer>;
 }
 
 /**
- * The rest in pages. A page with a guessed end tells where the next one begins, so both are asked for together while pages
- * come quickly. When the guess was too wide, the second one waits until the keys before it are read.
+ * The pages after the `first`. A page with a guessed end tells where the next one begins, so both are asked for together
+ * while pages come quickly. When the guess was too wide, the second one waits until the keys before it are read.
  */
 async function* paged(
   client: EtcdClient,
   rest: Readonly<Rest>,
-  { limit, most }: { limit: number; most: number },
+  { first, most }: { first: Answer; most: number },
   signal: AbortSignal,
 ): AsyncGenerator<RawPage> {
   const asking = linkedAbort(signal);
   /** The pages after the present one, in order. */
   const later: Asked[] = [];
-  let ends: PageEnds | null = null;
-  let [from, lastLength, isQuick] = [rest.key, 0, false];
+  // The first page had all keys counted, which is what a page without a guess costs.
+  const ends = new PageEnds(first.tookMs);
+  let [from, limit, isQuick] = [rest.key, Math.min(FIRST_PAGE, most), false];
 
+  const learn = ({ page, tookMs }: Answer) => {
+    if (page.length >= FIRST_PAGE) limit = Math.min(nextLimit(page.length, tookMs), most);
+    isQuick = tookMs < SLOW_MS;
+    if (page.more) {
+      const [key = rest.key] = keysIn(page.runs((error) => unreadable(error, client)));
+      ends.startAfter(key, rest.key, limit);
+    } else ends.brought(page.length, tookMs);
+  };
   const pageFrom = (key: Uint8Array): Asked => {
     const waiting = later[0]?.key === key && later.shift();
     if (waiting) return waiting;
     const gap = { key, rangeEnd: later[0]?.key ?? rest.rangeEnd };
-    const guess = rest.count > limit ? ends?.next(lastLength).value : undefined;
+    const guess = rest.count > limit ? ends.next() : undefined;
     const fits = guess && Buffer.compare(key, guess) < 0 && endsBefore(guess, gap);
     const range = { key, rangeEnd: fits ? guess : gap.rangeEnd };
-    const startedAt = performance.now();
-    const answer = onePage(client, { ...rest, ...range }, limit, asking.signal).then((page) => ({
-      page,
-      tookMs: performance.now() - startedAt,
-    }));
+    const answer = onePage(client, { ...rest, ...range }, limit, asking.signal);
     // A failure is handled when it is that page's turn.
     answer.catch(() => undefined);
     return { ...range, limit, answer };
   };
 
   try {
+    learn(first);
     while (rest.count > 0) {
-      limit = Math.min(limit, most);
       const asked = pageFrom(from);
       const isLast = asked.rangeEnd === rest.rangeEnd;
       if (isQuick && !isLast && later.length < MOST_WAITING) later.unshift(pageFrom(asked.rangeEnd));
@@ -159,20 +166,16 @@ async function* paged(
         if (asked.limit <= FIRST_PAGE || !isFailure(error) || !tooLarge.has(error.code)) throw error;
       });
       if (!answer) {
-        most = Math.max(FIRST_PAGE, Math.floor(asked.limit / FEWER));
-        [ends, isQuick] = [null, false];
+        limit = most = Math.min(most, Math.max(FIRST_PAGE, Math.floor(asked.limit / FEWER)));
+        isQuick = false;
         continue;
       }
-      const { page, tookMs } = answer;
+      const { page } = answer;
       if (page.count > rest.count) throw unreadable(new Damaged('count'), client);
       if (page.lastKey && !endsBefore(page.lastKey, asked)) throw unreadable(new Damaged('order'), client);
-      if (page.length >= FIRST_PAGE) limit = nextLimit(page.length, tookMs);
-      [lastLength, isQuick] = [page.length, tookMs < SLOW_MS];
       if (page.length > 0) yield page;
-      if (page.more) {
-        const [first = rest.key] = keysIn(page.runs((error) => unreadable(error, client)));
-        ends = pageEnds(first, rest.key, page.length * ENOUGH);
-      } else if (isLast) return;
+      if (isLast && !page.more) return;
+      learn(answer);
       from = page.more ? rest.key : asked.rangeEnd;
     }
   } finally {
@@ -197,7 +200,8 @@ async function onePage(
   { count: left, ...range }: Rest,
   limit: number,
   signal: AbortSignal,
-): Promise<RawPage> {
+): Promise<Answer> {
+  const startedAt = performance.now();
   const request = { ...range, limit: BigInt(limit), keysOnly: true };
   try {
     const answer = await client.call(rawRange, request, { signal, deadlineMs: PAGE_DEADLINE_MS });
@@ -206,7 +210,7 @@ async function onePage(
     if (page.revision === 0n) throw new Damaged('no-header');
     if (page.count > left || page.count < page.length) throw new Damaged('count');
     if (page.more !== page.count > page.length) throw new Damaged('more');
-    return page;
+    return { page, tookMs: performance.now() - startedAt };
   } catch (error) {
     throw error instanceof Damaged ? unreadable(error, client) : error;
   }

@@ -1,25 +1,54 @@
 import { prefixEnd } from '@shared/bytes';
 
-/** Yields where a page should end, and takes how many keys the last page that arrived had. */
-export type PageEnds = Generator<Uint8Array, undefined, number>;
+/** A page whose end was guessed is worth its call with this share of the keys that were asked for. */
+const ENOUGH = 1 / 16;
+/** Guesses of each width, at least: the first is the rest of a prefix, and what a page brought may be known a page late. */
+const TRIES = 3;
+/** A page with fewer keys has wasted its call. */
+const FEW = 100;
+/** Wasted calls in a row, at most: keys may be very long. */
+const MOST_WASTED = 100;
 
 /**
  * Guesses where the pages after a full one end. etcd counts all keys up to the end of a range whatever the limit, so pages
  * that all reach to the last key cost it a time that grows with the square of the keys. After a page from `a/03x` to `a/07y`,
- * the next ones end at `a/08`, `a/09` and so on while they bring `enough` keys, and then at `a/1`, `a/2`. A bad guess costs
+ * the next ones end at `a/08`, `a/09` and so on while they bring enough keys, and then at `a/1`, `a/2`, `b`. A bad guess costs
  * one call and loses no key.
  */
-export function* pageEnds(first: Uint8Array, last: Uint8Array, enough: number): PageEnds {
-  let shared = 0;
-  while (shared < first.length && first[shared] === last[shared]) shared++;
-  let end = last;
-  for (const length of [shared + 1, shared]) {
-    // The first page is the rest of a prefix, so its size says nothing, and a size may be told a page late.
-    for (let page = 0, keys = 0; page < 3 || keys >= enough; page++) {
-      const next = prefixEnd(end.subarray(0, length));
-      if (Buffer.compare(next, end) <= 0) return;
-      keys = yield (end = next);
-    }
+export class PageEnds {
+  #end: Uint8Array = new Uint8Array();
+  /** Bytes of the next guess, and how many guesses had as many. */
+  #length = 0;
+  #tries = 0;
+  #enough = 0;
+  #hadEnough = false;
+  #wasted = { calls: 0, ms: 0 };
+
+  /** `budgetMs`: how long wasted calls may take in a row. */
+  constructor(private readonly budgetMs: number) {}
+
+  /** A full page went from `first` to `last`; the next ones ask for `limit` keys. */
+  startAfter(first: Uint8Array, last: Uint8Array, limit: number): void {
+    let shared = 0;
+    while (shared < first.length && first[shared] === last[shared]) shared++;
+    [this.#end, this.#length, this.#enough] = [last, shared + 1, limit * ENOUGH];
+    [this.#tries, this.#wasted] = [0, { calls: 0, ms: 0 }];
   }
-  return;
+
+  /** A page has reached its end. */
+  brought(keys: number, tookMs: number): void {
+    this.#hadEnough = keys >= this.#enough;
+    const { calls, ms } = this.#wasted;
+    this.#wasted = keys < FEW ? { calls: calls + 1, ms: ms + tookMs } : { calls: 0, ms: 0 };
+  }
+
+  /** Where the next page should end; undefined for no guess. */
+  next(): Uint8Array | undefined {
+    if (this.#tries >= TRIES && !this.#hadEnough) [this.#length, this.#tries] = [this.#length - 1, 0];
+    if (this.#length <= 0 || this.#wasted.calls >= MOST_WASTED || this.#wasted.ms > this.budgetMs)
+      return undefined;
+    this.#tries++;
+    const next = prefixEnd(this.#end.subarray(0, this.#length));
+    return Buffer.compare(next, this.#end) > 0 ? (this.#end = next) : undefined;
+  }
 }

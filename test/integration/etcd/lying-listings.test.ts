@@ -6,6 +6,7 @@ import { KV, RangeRequestSchema, RangeResponseSchema } from '../../../src-main/e
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
+import { countWhile } from '../../../src-main/keys/tree/outline/sums';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { scan } from '../../../src-main/keys/source/scan';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
@@ -14,10 +15,15 @@ import { until } from '../../support/until';
 const text = (value: string) => new TextEncoder().encode(value);
 const header = { memberId: 1n, clusterId: 1n, revision: 5n };
 
-/** A full page of the keys from the one with that number on, by hand: a million of them take the encoder seconds. */
-function page(from: number, limit: number, count: number): Uint8Array {
-  const kvs = Array.from({ length: limit }, (_, at) => `\x12\x0f\n\rk${String(from + at).padStart(12, '0')}`);
-  const rest = encoded(RangeResponseSchema, { header, count: BigInt(count), more: true });
+const MOST = 2 ** 30;
+const keyOf = (n: number) => `k${String(n).padStart(12, '0')}`;
+/** How many of those keys come before `key`. */
+const rank = (key: Uint8Array) => countWhile(MOST, (n) => Buffer.compare(text(keyOf(n)), key) < 0);
+
+/** A page of the keys from the one with that number on, by hand: a million of them take the encoder seconds. */
+function page(from: number, limit: number, count: number, more = true): Uint8Array {
+  const kvs = Array.from({ length: limit }, (_, at) => `\x12\x0f\n\r${keyOf(from + at)}`);
+  const rest = encoded(RangeResponseSchema, { header, count: BigInt(count), more });
   return Buffer.concat([rest, Buffer.from(kvs.join(''), 'latin1')]);
 }
 
@@ -85,7 +91,13 @@ describe('a server without an end of its keys', () => {
   });
 
   it('that tells a huge count has as many taken as there is room for, and the window is told', async () => {
-    const { server, keyspace, phase } = await keysOf(endless((given) => 2 ** 50 - given));
+    const { server, keyspace, phase } = await keysOf((reply, request) => {
+      const { key, rangeEnd, limit } = fromBinary(RangeRequestSchema, request);
+      const from = rank(key);
+      const count = (rangeEnd[0] ? rank(rangeEnd) : MOST) - from;
+      reply.send(page(from, Math.min(Number(limit), count), count, count > limit));
+      reply.end();
+    });
     await until('the keys have failed', () => phase().kind === 'failed');
     expect(phase()).toEqual({
       kind: 'failed',
