@@ -10,7 +10,7 @@ const ROUNDS = KEYS > 1_000_000 ? 3 : 5;
 
 /**
  * Opens a keyspace and measures the time to the first rows and to the complete tree, and the event loop's delay meanwhile.
- * The floor is one unpaged keys-only Range that is not decoded. Then measures the peers' way, how the tree follows
+ * The floor is one unpaged keys-only Range that is not decoded, and for the first rows a Range for the first key. Then measures the peers' way, how the tree follows
  * changes, and how soon a wide folder opens.
  */
 export function list(): Promise<void> {
@@ -29,20 +29,27 @@ async function listings(filled: Filled): Promise<void> {
   const other = otherClient(filled);
   // etcd reads its file into memory and grows its heap at the first listing, whoever asks.
   await other('bare');
-  const [bare, ours] = [[await other('bare')], [await listing(filled.client)]];
-  while (ours.length < ROUNDS) {
-    bare.push(await other('bare'));
-    ours.push(await listing(filled.client));
-  }
+  const round = async () => ({
+    bare: await other('bare'),
+    ours: await listing(filled.client),
+    first: await other('first'),
+  });
+  const rounds = [await round()];
+  while (rounds.length < ROUNDS) rounds.push(await round());
   const middle = (of: 'ms' | 'p99' | 'max') => ({
-    value: median(ours.map((round) => round[of])),
-    floor: median(bare.map((round) => round[of])),
+    value: median(rounds.map(({ ours }) => ours[of])),
+    floor: median(rounds.map(({ bare }) => bare[of])),
     unit: 'ms',
   });
-  print({ ...middle('ms'), name: `list.first.${KEYS}`, value: median(ours.map(({ firstMs }) => firstMs)) });
+  print({
+    name: `list.first.${KEYS}`,
+    value: median(rounds.map(({ ours }) => ours.firstMs)),
+    unit: 'ms',
+    floor: median(rounds.map(({ first }) => first.ms)),
+  });
   print({ ...middle('ms'), name: `list.complete.${KEYS}` });
   print({ ...middle('p99'), name: `list.lag.p99.${KEYS}` });
-  print({ ...middle('max'), name: `list.lag.max.${KEYS}`, value: Math.max(...ours.map(({ max }) => max)) });
+  print({ ...middle('max'), name: `list.lag.max.${KEYS}`, value: Math.max(...rounds.map(({ ours }) => ours.max)) });
   const peers = await other('peers');
   print({ ...middle('ms'), name: `list.peers.${peers.keys}`, value: peers.ms });
 }

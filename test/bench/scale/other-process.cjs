@@ -58,6 +58,11 @@ const ways = {
     await range((bytes) => bytes, all);
     return [];
   },
+  /** The first key, for which etcd counts all. */
+  async first() {
+    await range((bytes) => bytes, { ...all, limit: 1 });
+    return [];
+  },
   /** Pages of 10,000 keys, decoded by proto-loader and kept as strings. No tree is made of them. */
   async peers() {
     const [keys, end] = [[], performance.now() + PATIENCE_MS];
