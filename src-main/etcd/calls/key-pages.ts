@@ -55,6 +55,7 @@ export async function* keyPages(
     await onePage(client, { ...rest, rangeEnd: new Uint8Array() }, FIRST_PAGE, signal)
   ).page.revision;
   const take = (page: RawPage, count: number | null): KeyPage => {
+    if (page.lastKey && !endsBefore(page.lastKey, range)) throw unreadable(new Damaged('other-key'), client);
     rest.count -= page.length;
     if (page.lastKey) rest.key = nextKey(page.lastKey);
     return { revision: rest.revision, count, runs: () => page.runs((error) => unreadable(error, client)) };

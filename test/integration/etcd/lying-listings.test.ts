@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { fromBinary } from '@bufbuild/protobuf';
 import { silentLog } from '../../../src-main/base/log';
+import { keyPages } from '../../../src-main/etcd/calls/key-pages';
 import { range } from '../../../src-main/etcd/calls/kv';
 import { KV, RangeRequestSchema, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
@@ -136,6 +137,32 @@ describe('a server without an end of its keys', () => {
     await new Promise((resolve) => setTimeout(resolve, 300));
     expect(keyspace.keys.index.size).toBe(size);
   });
+
+  it.each([KV.method.range, KV.method.rangeStream])(
+    'that answers $name with a key after the range has none of them listed',
+    async (method) => {
+      const answer = encoded(RangeResponseSchema, { header, kvs: [{ key: text('z') }], count: 1n });
+      const part = Buffer.concat([Uint8Array.of(0x0a, answer.length), answer]);
+      const lie: Lie = (reply) => {
+        reply.send(method === KV.method.range ? answer : part);
+        reply.end();
+      };
+      const server = await LyingServer.start([[method, lie]]);
+      ends.push(() => server.stop());
+      const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+      ends.push(() => client.dispose());
+      const pages = keyPages(
+        client,
+        { key: text('a'), rangeEnd: text('b') },
+        5n,
+        new AbortController().signal,
+      );
+      await expect(pages.next()).rejects.toMatchObject({
+        code: 'ANSWER_UNREADABLE',
+        data: { reason: { kind: 'other-key' } },
+      });
+    },
+  );
 
   it.each([
     ['out of order', ['b', 'a'], false, 'order'],
