@@ -175,7 +175,7 @@ async function* paged(
       if (page.count > rest.count) throw unreadable(new Damaged('count'), client);
       if (page.lastKey && !endsBefore(page.lastKey, asked)) throw unreadable(new Damaged('order'), client);
       if (page.length > 0) yield page;
-      if (isLast && !page.more) return;
+      if (isLast && !page.more && rest.count > 0) throw unreadable(new Damaged('count'), client);
       learn(answer);
       from = page.more ? rest.key : asked.rangeEnd;
     }

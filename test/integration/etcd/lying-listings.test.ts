@@ -91,6 +91,18 @@ describe('a server without an end of its keys', () => {
     expect(server.calls.get('Range')).toBeLessThanOrEqual(4);
   });
 
+  it('whose last page comes before all that it has counted is not called live', async () => {
+    const { phase } = await keysOf((reply, request) => {
+      const isFirst = fromBinary(RangeRequestSchema, request).key.length === 1;
+      reply.send(isFirst ? page(0, 1000, 5000) : encoded(RangeResponseSchema, { header }));
+      reply.end();
+    });
+    await until('the listing has ended', () => phase().kind !== 'loading');
+    expect(phase()).toMatchObject({
+      failure: { code: 'ANSWER_UNREADABLE', data: { reason: { kind: 'count' } } },
+    });
+  });
+
   it('that tells a huge count has as many taken as there is room for, and the window is told', async () => {
     const { server, keyspace, phase } = await keysOf((reply, request) => {
       const { key, rangeEnd, limit } = fromBinary(RangeRequestSchema, request);
