@@ -1,6 +1,7 @@
 import type { KeyRange } from '@shared/contract/keys';
 import type { LiveKeys } from './index/live-keys';
 import { endOf } from '../etcd/ranges';
+import { linkedAbort } from '../etcd/signals';
 import { Reconcile } from './reconcile';
 import { Breather } from '../base/pace/slices';
 import type { KeyPage } from '../etcd/calls/key-pages';
@@ -63,7 +64,7 @@ export async function list(
   for (const [at, range] of ranges.entries()) {
     await clearRest(new Reconcile(keys, gapBefore(ranges[at - 1], range)));
     const reconcile = new Reconcile(keys, range);
-    for await (const page of ahead(source.pages(range, revision, signal))) {
+    for await (const page of ahead((asking) => source.pages(range, revision, asking), signal)) {
       signal.throwIfAborted();
       revision ??= page.revision;
       await take(
@@ -90,8 +91,12 @@ function gapBefore(last: KeyRange | undefined, next: KeyRange): KeyRange {
 }
 
 /** The same items, but requests two ahead: a small page arrives long before a large one is processed. */
-async function* ahead<T>(source: AsyncIterable<T>): AsyncGenerator<T, void, void> {
-  const iterator = source[Symbol.asyncIterator]();
+async function* ahead<T>(
+  open: (signal: AbortSignal) => AsyncIterable<T>,
+  signal: AbortSignal,
+): AsyncGenerator<T, void, void> {
+  const asking = linkedAbort(signal);
+  const iterator = open(asking.signal)[Symbol.asyncIterator]();
   const request = () => {
     const item = iterator.next();
     // A rejection is handled when it is awaited.
@@ -107,6 +112,9 @@ async function* ahead<T>(source: AsyncIterable<T>): AsyncGenerator<T, void, void
       yield result.value;
     }
   } finally {
+    // An iterator ends only after the items that were requested, which can take minutes.
+    asking.abort();
+    await asking.dispose();
     await iterator.return?.();
   }
 }

@@ -103,6 +103,18 @@ describe('a server without an end of its keys', () => {
     });
   });
 
+  it('that falls silent after a page that cannot be read fails at once', async () => {
+    const { phase } = await keysOf((reply, request) => {
+      if (fromBinary(RangeRequestSchema, request).key.length > 1) return;
+      reply.send(Buffer.concat([page(500, 500, 5000), page(0, 500, 5000)]));
+      reply.end();
+    });
+    await until('the keys have failed', () => phase().kind === 'failed', { deadlineMs: 10_000 });
+    expect(phase()).toMatchObject({
+      failure: { code: 'ANSWER_UNREADABLE', data: { reason: { kind: 'order' } } },
+    });
+  });
+
   it('that tells a huge count has as many taken as there is room for, and the window is told', async () => {
     const { server, keyspace, phase } = await keysOf((reply, request) => {
       const { key, rangeEnd, limit } = fromBinary(RangeRequestSchema, request);
