@@ -29,6 +29,8 @@ const PAGE = 150_000;
 const MOST_WAITING = 2;
 /** A page that is too large for what is accepted, or for the time limit, is asked for with so many times fewer keys. */
 const FEWER = 8;
+/** Keys in the smallest page. As many fit into an answer even at 1.5 MiB each, which is etcd's default limit. */
+const LEAST_PAGE = FIRST_PAGE / FEWER;
 /** The time limit for one page, in milliseconds. */
 const PAGE_DEADLINE_MS = 60_000;
 /** A page that takes this long comes over a slow link; further ones are to take about `PACE_MS`. Milliseconds. */
@@ -63,11 +65,15 @@ export async function* keyPages(
   for await (const { page, count } of streamed(client, { ...rest }, signal)) yield take(page, count);
   // A range of one key has no rest.
   if (rest.key !== range.key && !endsBefore(rest.key, range)) return;
-  const first = await onePage(client, rest, FIRST_PAGE, signal);
+  let most = pageKeys;
+  const first = await onePage(client, rest, FIRST_PAGE, signal).catch((error: unknown) => {
+    if (!isTooLarge(error)) throw error;
+    most = Math.min(most, LEAST_PAGE);
+    return onePage(client, rest, most, signal);
+  });
   rest.count = first.page.count;
   yield take(first.page, rest.count);
-  for await (const page of paged(client, rest, { first, most: pageKeys }, signal))
-    yield take(page, rest.count);
+  for await (const page of paged(client, rest, { first, most }, signal)) yield take(page, rest.count);
 }
 
 /** What a listing still has to read; it shrinks with each page. At one revision the count is fixed. */
@@ -164,10 +170,10 @@ async function* paged(
       const isLast = asked.rangeEnd === rest.rangeEnd;
       if (isQuick && !isLast && later.length < MOST_WAITING) later.unshift(pageFrom(asked.rangeEnd));
       const answer = await asked.answer.catch((error: unknown) => {
-        if (asked.limit <= FIRST_PAGE || !isFailure(error) || !tooLarge.has(error.code)) throw error;
+        if (asked.limit <= LEAST_PAGE || !isTooLarge(error)) throw error;
       });
       if (!answer) {
-        limit = most = Math.min(most, Math.max(FIRST_PAGE, Math.floor(asked.limit / FEWER)));
+        limit = most = Math.min(most, Math.max(LEAST_PAGE, Math.floor(asked.limit / FEWER)));
         isQuick = false;
         continue;
       }
@@ -223,5 +229,7 @@ function unreadable({ damage }: Damaged, { endpoints }: EtcdClient): Failure {
   return new Failure('ANSWER_UNREADABLE', { endpoint, action: 'Range', reason: { kind: damage } });
 }
 
-/** What a page of fewer keys may not run into. */
-const tooLarge: ReadonlySet<string> = new Set(['ANSWER_TOO_LARGE', 'DEADLINE_EXCEEDED']);
+/** Whether a page of fewer keys may succeed. */
+function isTooLarge(error: unknown): boolean {
+  return isFailure(error) && (error.code === 'ANSWER_TOO_LARGE' || error.code === 'DEADLINE_EXCEEDED');
+}

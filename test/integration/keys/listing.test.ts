@@ -87,6 +87,26 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     },
   );
 
+  it.each([
+    ['from the first one on', 1, new Failure('DEADLINE_EXCEEDED', { endpoint: '', afterMs: 60_000 })],
+    [
+      'after the first one',
+      2,
+      new Failure('ANSWER_TOO_LARGE', { endpoint: '', action: 'Range', limitMib: 256 }),
+    ],
+  ])('takes smaller pages when those of long keys do not arrive, %s', async (_, fitting, failure) => {
+    vi.spyOn(client, 'receive').mockImplementation(() => {
+      throw new Failure('CANCELLED', { action: 'RangeStream' });
+    });
+    const call = client.call.bind(client);
+    let calls = 0;
+    vi.spyOn(client, 'call').mockImplementation((...asked) => {
+      const isLarge = Number(Reflect.get(asked[1], 'limit')) > 200;
+      return ++calls > fitting && isLarge ? Promise.reject(failure) : call(...asked);
+    });
+    expect(await listed(slash)).toEqual(names);
+  });
+
   it('of a single key has that key alone', async () => {
     const [key, after] = [bytes('single'), bytes('single\0')];
     await txn(client, { success: [putOperation({ key }), putOperation({ key: after })] });
