@@ -13,6 +13,7 @@ export function prepareSessions(): void {
     const session = Reflect.get(transport, 'session') as ClientHttp2Session;
     refuseUnasked(session);
     onData(session, windowWidener(session));
+    onData(session, pingAnswerer(session));
     const [, , options] = to;
     if (ON_DATA in options) onData(session, options[ON_DATA] as () => void);
     return transport;
@@ -58,6 +59,29 @@ function windowWidener(session: ClientHttp2Session): (data: Buffer) => void {
     session.settings({ initialWindowSize: window });
     session.setLocalWindowSize(window);
   };
+}
+
+type Pong = (error: Error | null, duration: number, payload: Buffer) => void;
+
+/**
+ * Lets a part of an answer count as the answer to a ping. gRPC ends a connection whose ping takes 5 s, but at 10 kB a second
+ * a ping waits longer than that behind the first window alone.
+ */
+function pingAnswerer(session: ClientHttp2Session): () => void {
+  const ping = session.ping.bind(session);
+  let waiting: Pong | null = null;
+  const answer: Pong = (...told) => {
+    const pong = waiting;
+    waiting = null;
+    pong?.(...told);
+  };
+  // gRPC sends no payload, and waits for one ping at a time.
+  session.ping = (pong: unknown) => {
+    waiting = pong as Pong;
+    return ping(answer);
+  };
+  const none = Buffer.alloc(0);
+  return () => answer(null, 0, none);
 }
 
 function onData(session: ClientHttp2Session, listener: (data: Buffer) => void): void {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { put } from '../../../src-main/etcd/calls/kv';
+import { put, range } from '../../../src-main/etcd/calls/kv';
 import { grantLease, keepAliveOnce } from '../../../src-main/etcd/calls/lease';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -137,6 +137,24 @@ it('a member whose answer is still arriving does not count as hung, though probe
     const replaced = await put(client, { key: text('large'), prevKv: true }, WITHIN);
     expect(replaced.prevKv?.value).toHaveLength(30_000);
     expect(states).not.toContain('fails');
+  } finally {
+    client.dispose();
+    await proxy.dispose();
+    await cluster.dispose();
+  }
+});
+
+it('an answer that holds up a ping for more than 5 s keeps its connection', { timeout: 60_000 }, async () => {
+  const cluster = await startCluster({ size: 1 });
+  const proxy = await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0);
+  const client = new EtcdClient({ endpoints: [proxy.url], log: silentLog });
+  try {
+    const key = text('large');
+    await put(client, { key, value: new Uint8Array(60_000) });
+    // The value takes 17 s, and gRPC sends its ping after 10.
+    proxy.slow({ delayMs: 0, bytesPerSecond: 3500 });
+    const { kvs } = await range(client, { key }, { deadlineMs: 28_000 });
+    expect(kvs[0]?.value.length).toBe(60_000);
   } finally {
     client.dispose();
     await proxy.dispose();
