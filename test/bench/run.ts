@@ -52,4 +52,4 @@ async function run(asked: readonly string[]): Promise<number> {
   return 0;
 }
 
-process.exit(await run(process.argv.slice(2)));
+void run(process.argv.slice(2)).then((code) => process.exit(code));
