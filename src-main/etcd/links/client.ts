@@ -8,7 +8,7 @@ import type {
   MessageInitShape,
   MessageShape,
 } from '@bufbuild/protobuf';
-import { create } from '@bufbuild/protobuf';
+import { create, toBinary } from '@bufbuild/protobuf';
 import type { FailureData } from '@shared/contract/base/failures';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
@@ -18,6 +18,7 @@ import type { Log } from '../../base/log';
 import { Failure, isFailure } from '../../base/failure';
 import { mayRepeat, writes } from '../rpcs';
 import { orCancelled } from '../signals';
+import { uploadMs } from './uploads';
 import { type Attempting, attempts, FRESH_MS } from './attempts';
 import type { CallOptions, ChannelCallOptions, StreamOptions } from './channel';
 import { EtcdChannel } from './channel';
@@ -144,7 +145,7 @@ export class EtcdClient implements Disposable {
   }
 
   /**
-   * A unary call with a deadline (default 5 s, and more on slow links). Bytes in the answer are views on the whole
+   * A unary call with a deadline (default 5 s; more on slow links and for long writes). Bytes in the answer are views on the whole
    * answer: copy what you keep. Fails with NO_ENDPOINT, or the only endpoint's failure, when none answers; NO_LEADER
    * for a read when the cluster has had none for 5 s, or until the deadline; LEARNER; OUTCOME_UNKNOWN for a write whose
    * outcome is not known; READ_ONLY for a write on a read-only connection; OTHER_CLUSTER; and with the server's own errors.
@@ -156,6 +157,7 @@ export class EtcdClient implements Disposable {
   ): Promise<MessageShape<O>> {
     const { clusterId } = this.lineage;
     const message = await this.#prepared(method, request, signal);
+    if (writes(method, message)) deadlineMs += uploadMs(toBinary(method.input, message).length);
     const task = { action: method.name, read: mayRepeat(method), deadlineMs, signal, unsent };
     return attempts(this.#attempting, task, (link, attempt, leftMs) =>
       link.call((channel) =>

@@ -50,7 +50,7 @@ async function gaveUp(link: EndpointLink, signal: AbortSignal, options: GuardOpt
     if (isAborted(signal)) return never();
     if (state === 'leaderless' && options.needsLeader)
       throw new Failure('NO_LEADER', { endpoint: link.endpoint });
-    // On a narrow link the probe waits behind an answer that is still arriving.
+    // On a narrow link the probe waits behind a request or an answer that is still on its way.
     if (state !== 'hangs' || link.channel.silentMs < limitMs) continue;
     const afterMs = Math.round(performance.now() - startedAt);
     const failure = new Failure('DEADLINE_EXCEEDED', { endpoint: link.endpoint, afterMs });

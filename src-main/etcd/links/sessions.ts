@@ -1,7 +1,8 @@
 import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session } from 'node:http2';
+import { whileUploading } from './uploads';
 
-/** The option of a channel that holds a function to call whenever a part of an answer arrives. */
+/** The option of a channel that holds a function to call whenever a part of an answer arrives, and while a long request is on its way. */
 export const ON_DATA = 'quorate.on_data';
 
 /** Prepares each HTTP/2 session that gRPC opens, before its first call. */
@@ -13,9 +14,14 @@ export function prepareSessions(): void {
     const session = Reflect.get(transport, 'session') as ClientHttp2Session;
     refuseUnasked(session);
     onData(session, windowWidener(session));
-    onData(session, pingAnswerer(session));
     const [, , options] = to;
-    if (ON_DATA in options) onData(session, options[ON_DATA] as () => void);
+    const answerPing = pingAnswerer(session);
+    const moved = () => {
+      answerPing();
+      if (ON_DATA in options) (options[ON_DATA] as () => void)();
+    };
+    onData(session, moved);
+    whileUploading(session, moved);
     return transport;
   };
 }
@@ -64,7 +70,7 @@ function windowWidener(session: ClientHttp2Session): (data: Buffer) => void {
 type Pong = (error: Error | null, duration: number, payload: Buffer) => void;
 
 /**
- * Lets a part of an answer count as the answer to a ping. gRPC ends a connection whose ping takes 5 s, but at 10 kB a second
+ * Lets data that moves count as the answer to a ping. gRPC ends a connection whose ping takes 5 s, but at 10 kB a second
  * a ping waits longer than that behind the first window alone.
  */
 function pingAnswerer(session: ClientHttp2Session): () => void {

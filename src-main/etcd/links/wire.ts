@@ -88,7 +88,7 @@ export class Wire implements Disposable {
     this.#client = this.#open();
   }
 
-  /** The time since a part of any answer arrived. Milliseconds. */
+  /** The time since a part of any answer arrived, or a long request was on its way. Milliseconds. */
   get silentMs(): number {
     return performance.now() - this.#receivedAt;
   }

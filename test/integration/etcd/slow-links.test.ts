@@ -144,20 +144,43 @@ it('a member whose answer is still arriving does not count as hung, though probe
   }
 });
 
-it('an answer that holds up a ping for more than 5 s keeps its connection', { timeout: 60_000 }, async () => {
-  const cluster = await startCluster({ size: 1 });
-  const proxy = await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0);
-  const client = new EtcdClient({ endpoints: [proxy.url], log: silentLog });
-  try {
-    const key = text('large');
-    await put(client, { key, value: new Uint8Array(60_000) });
-    // The value takes 17 s, and gRPC sends its ping after 10.
-    proxy.slow({ delayMs: 0, bytesPerSecond: 3500 });
-    const { kvs } = await range(client, { key }, { deadlineMs: 28_000 });
-    expect(kvs[0]?.value.length).toBe(60_000);
-  } finally {
-    client.dispose();
-    await proxy.dispose();
-    await cluster.dispose();
+describe.concurrent('a long value', { timeout: 90_000 }, () => {
+  const key = text('large');
+  async function over(use: (client: EtcdClient, proxy: TcpProxy) => Promise<void>): Promise<void> {
+    const cluster = await startCluster({ size: 1 });
+    const proxy = await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0);
+    const client = new EtcdClient({ endpoints: [proxy.url], log: silentLog });
+    try {
+      await put(client, { key, value: new Uint8Array(60_000) });
+      await use(client, proxy);
+    } finally {
+      client.dispose();
+      await proxy.dispose();
+      await cluster.dispose();
+    }
   }
+
+  // In these two the value takes 17 s. gRPC sends its ping after 10, and waits 5 for the answer.
+  it('is read over a narrow link', () =>
+    over(async (client, proxy) => {
+      proxy.slow({ delayMs: 0, bytesPerSecond: 3500 });
+      const { kvs } = await range(client, { key }, { deadlineMs: 28_000 });
+      expect(kvs[0]?.value.length).toBe(60_000);
+    }));
+
+  it('is written over a narrow link', () =>
+    over(async (client, proxy) => {
+      proxy.slow({ delayMs: 20, bytesPerSecond: 11_000 });
+      const { header } = await put(client, { key, value: new Uint8Array(187_000) });
+      expect(header?.revision).toBe(3n);
+    }));
+
+  it('is not waited for until its deadline when the member hangs', () =>
+    over(async (client, proxy) => {
+      proxy.hold();
+      // Its deadline is after 105 s, which is later than the end of this test.
+      await expect(put(client, { key, value: new Uint8Array(1_000_000) })).rejects.toMatchObject({
+        code: 'OUTCOME_UNKNOWN',
+      });
+    }));
 });

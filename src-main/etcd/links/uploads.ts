@@ -1,0 +1,48 @@
+import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
+
+/** The narrowest link that must work. Bytes a second. */
+const NARROW = 10_000;
+/** A shorter request crosses that link within every limit. Bytes. */
+const SHORT = 4096;
+/** So much has left when flow control lets a request go on; probes and pings are less. Bytes. */
+const STEP = 8192;
+/** How long the buffers of a link may hold what has left, and how often a request is looked at. Milliseconds. */
+const [BUFFERED_MS, LOOK_MS] = [30_000, 250];
+
+/** The whole seconds that a request of so many bytes may take to arrive. Milliseconds. */
+export function uploadMs(bytes: number): number {
+  return Math.floor(bytes / NARROW) * 1000;
+}
+
+/**
+ * Calls `listener` several times a second while a long request may still be on its way. Probes and pings wait behind it, so the
+ * server's silence proves nothing until the bytes that have left can have arrived.
+ */
+export function whileUploading(session: ClientHttp2Session, listener: () => void): void {
+  const request = session.request.bind(session);
+  session.request = (...asked) => {
+    const stream = request(...asked);
+    const write = stream.write.bind(stream);
+    stream.write = (message: Uint8Array, ...rest: never[]) => {
+      if (message.length > SHORT) follow(session, stream, listener);
+      return write(message, ...rest);
+    };
+    return stream;
+  };
+}
+
+function follow(session: ClientHttp2Session, stream: ClientHttp2Stream, listener: () => void): void {
+  const [startedAt, before] = [performance.now(), session.socket.bytesWritten];
+  let [left, until] = [-STEP, Infinity];
+  const timer = setInterval(() => {
+    if (session.destroyed) return;
+    const [now, written] = [performance.now(), session.socket.bytesWritten - before];
+    if (written - left >= STEP) {
+      left = written;
+      until = Math.min(startedAt + (1000 * written) / NARROW, now + BUFFERED_MS);
+    }
+    if (now < until) listener();
+  }, LOOK_MS);
+  const stop = () => clearInterval(timer);
+  stream.once('response', stop).once('close', stop);
+}
