@@ -59,10 +59,13 @@ export class Recovery {
       const tool = new SnapshotTool(record().etcd);
       await this.#begin(node, async (aside) => {
         await copy(asideOf(node, aside), node.dataFolder);
-        // Its latest writes may stand in its log alone, which etcd adds to the database when it starts.
-        await startAlone(node);
-        await served(node);
-        await stop();
+        // Its latest writes may stand in its log alone, which etcd adds to the database when it starts. A learner cannot
+        // start alone, because etcd panics without a voter.
+        if (!node.record.isLearner) {
+          await startAlone(node);
+          await served(node);
+          await stop();
+        }
         // With its log it would not do: etcd 3.4 gives the others fewer writes from there than the node itself has.
         const made = await this.#make(databaseOf(node.dataFolder), node, tool);
         await erase(node.dataFolder);

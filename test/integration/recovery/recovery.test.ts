@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { databaseOf } from '../../../src-main/local/data/data-says';
 import { contentsOf } from '../../../src-main/local/recovery/snapshot-contents';
-import { etcdFolders } from '../../support/etcd/etcd';
+import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
@@ -82,6 +82,17 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
       expect(await keys()).toEqual(['after', 'first', 'last']);
     },
   );
+
+  it.runIf(isLast(etcd))('comes back from a learner, which then votes', { timeout: LIMIT_MS }, async () => {
+    await put('kept');
+    const learner = await clusters.addNode(id, false);
+    await until('it has joined', () => nodeOf(clusters, id, learner).joins === null);
+    await lose(...NAMES);
+    await clusters.recoverFrom(id, learner);
+    await allNodes(clusters, id, 'up');
+    expect(await keys()).toEqual(['kept']);
+    expect(await etcdctl('member', 'list')).not.toContain('true');
+  });
 
   it('has all of its data again when a recovery fails', async () => {
     await put('kept');

@@ -45,10 +45,8 @@ watch(
   { immediate: true },
 );
 const options = computed(() =>
-  cluster.nodes.flatMap(({ name }) => {
+  cluster.nodes.map(({ name }) => {
     const view = nodes.find((each) => each.name === name);
-    // One without a vote cannot lead.
-    if (view?.row?.status?.isLearner) return [];
     const index = view ? indexOf(view) : null;
     return {
       value: name,
