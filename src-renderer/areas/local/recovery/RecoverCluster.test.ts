@@ -2,7 +2,15 @@ import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
 import { viewNodes } from '../../../members/nodes';
-import { killed, sampleCluster, sampleMembers, sampleTrail, up } from '../../../members/sample';
+import {
+  killed,
+  sampleCluster,
+  sampleMembers,
+  sampleRow,
+  sampleStatus,
+  sampleTrail,
+  up,
+} from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import RecoverCluster from './RecoverCluster.vue';
@@ -23,4 +31,16 @@ it('suggests a node that runs, and does not claim that the others still have the
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
   expect(text).toContain('Recover from n3');
   expect(text.match(/ha[sd] entries/g)).toEqual(['had entries', 'had entries', 'has entries']);
+});
+
+it('does not suggest a node whose data was deleted, although it was further', () => {
+  setActivePinia(createPinia());
+  const gone = { ...killed, isDataGone: true } as const;
+  const cluster = sampleCluster([gone, gone, up]);
+  const behind = sampleRow(2, { status: sampleStatus(2, { raftIndex: '1200' }) });
+  const members = sampleMembers([sampleRow(0), sampleRow(1), behind]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, members, sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('Recover from n3');
+  expect(text.match(/data deleted/g)).toHaveLength(2);
 });

@@ -20,18 +20,21 @@ const clusters = useClusters();
 
 /** The last entry that a node is known to have; null for none. */
 const indexOf = ({ row }: NodeView) => row?.status?.raftIndex ?? null;
+const isDataGone = ({ node: { state } }: NodeView) => state.kind === 'crashed' && state.isDataGone === true;
 /** Those that run come first: the data of the others may be gone. */
-const runningFirst = computed(() =>
-  nodes.toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
+const candidates = computed(() =>
+  nodes
+    .filter((view) => !isDataGone(view))
+    .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
 /** The first node that is known to have the most. */
 const best = computed(
   () =>
-    runningFirst.value.reduce<NodeView | null>((most, node) => {
+    candidates.value.reduce<NodeView | null>((most, node) => {
       const [has, other] = [indexOf(node), most && indexOf(most)];
       return has !== null && (other === null || BigInt(has) > BigInt(other)) ? node : most;
     }, null)?.name ??
-    cluster.nodes[0]?.name ??
+    (candidates.value[0] ?? cluster.nodes[0])?.name ??
     '',
 );
 const survivor = ref('');
@@ -44,21 +47,15 @@ watch(
   },
   { immediate: true },
 );
+function hintOf(view: NodeView): string {
+  if (isDataGone(view)) return t('members.state.dataGone');
+  const index = indexOf(view);
+  if (index === null) return t('local.recovery.node.unknown');
+  const key = isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex';
+  return t(key, { index: formatNumber(index) });
+}
 const options = computed(() =>
-  cluster.nodes.map(({ name }) => {
-    const view = nodes.find((each) => each.name === name);
-    const index = view ? indexOf(view) : null;
-    return {
-      value: name,
-      label: name,
-      hint:
-        index === null
-          ? t('local.recovery.node.unknown')
-          : t(view && isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex', {
-              index: formatNumber(index),
-            }),
-    };
-  }),
+  nodes.map((view) => ({ value: view.name, label: view.name, hint: hintOf(view) })),
 );
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
