@@ -262,6 +262,11 @@ describe('the story of a cluster', () => {
     ]);
   });
 
+  it('does not say that no node is up, because a learner may be', () => {
+    const [, standing] = useStoryLines()({ kind: 'no-leader', cause: null }, quorumState(3, 0));
+    expect(standing?.text).toBe('No voting member is up');
+  });
+
   it('distinguishes a stopped cluster from a crashed one', () => {
     expect(tell(sampleCluster([stopped, stopped, stopped]), null)).toEqual({ kind: 'asleep' });
     expect(tell(sampleCluster([stopped, killed, stopped]), null)).toEqual({ kind: 'asleep' });

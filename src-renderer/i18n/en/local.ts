@@ -113,7 +113,7 @@ export default {
     edge: '{up} of {voters} up; one more failure loses quorum',
     single: '{up} of {voters} up; survives no failure',
     lost: '{up} of {voters} up, {needed} needed: start or resume {missing} more node | {up} of {voters} up, {needed} needed: start or resume {missing} more nodes',
-    none: 'No node is up',
+    none: 'No voting member is up',
     leaderless: '{up} of {voters} up, enough to elect a leader once they reach each other in time',
     untold:
       '{n} more member runs outside Quorate, or not at all | {n} more members run outside Quorate, or not at all',
