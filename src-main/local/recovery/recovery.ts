@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import type { SnapshotFile } from '@shared/contract/local';
-import { Failure } from '../../base/failure';
+import { Failure, isFailure } from '../../base/failure';
 import { databaseOf, minorIn } from '../data/data-says';
 import { copy, erase, move } from '../data/folders';
 import { joinInTurn } from '../membership/join-in-turn';
@@ -138,7 +138,7 @@ export class Recovery {
     return made;
   }
 
-  /** `prepare` makes the data of the first node; what it had before lies aside then. */
+  /** `prepare` makes the data of the first node; what it had before lies aside then. Throws RECOVERED_ALONE. */
   async #begin(first: LocalNode, prepare: (aside: string) => Promise<void>): Promise<void> {
     const { nodes, noteAside, roleOf, start, stop } = this.#cluster;
     const others = nodes().filter((node) => node !== first);
@@ -164,7 +164,10 @@ export class Recovery {
     // A copy of before belongs to another cluster now: no member would talk to a node that starts with it.
     for (const node of nodes()) node.noteCopy(undefined);
     for (const node of nodes()) await forgetEmpty(node, aside);
-    await joinInTurn(others, start);
+    await joinInTurn(others, start).catch((error: unknown) => {
+      if (!isFailure(error) || error.code !== 'MEMBERS_NEED_USER') throw error;
+      throw new Failure('RECOVERED_ALONE', { node: first.name }, { cause: error });
+    });
   }
 
   async #putBack(aside: string): Promise<void> {

@@ -85,6 +85,10 @@ export default {
     what: 'The cluster has authentication on, so only its user root may change its members.',
     next: 'Open a terminal and type: etcdctl --user root auth disable. Then try again. To switch it on again, type: etcdctl auth enable.',
   },
+  RECOVERED_ALONE: {
+    what: '{node} now runs the new cluster, but the other nodes cannot join it while authentication is on.',
+    next: 'Close this dialog, open a terminal and type: etcdctl --user root auth disable. Then press “Start stopped nodes”. Once they have joined, type: etcdctl auth enable.',
+  },
   QUORUM_NEEDS_NODE: {
     what: 'The cluster needs {node}: without it, {left} voting members would be up, and {needed} are needed.',
     next: 'Start the nodes that are down first, or remove one of those instead.',

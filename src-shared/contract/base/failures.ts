@@ -81,6 +81,8 @@ const single = {
   NODE_STILL_MOVING: v.object({ node: v.string() }),
   /** The cluster has authentication on, where only root may change its members; for its own clusters the app has no user. */
   MEMBERS_NEED_USER: v.object({ endpoint: v.string() }),
+  /** A recovery or a restore is done, and its first node serves. Authentication keeps the other nodes from joining it. */
+  RECOVERED_ALONE: v.object({ node: v.string() }),
   /** Without the node, `left` voting members would be up, and `needed` have to be. */
   QUORUM_NEEDS_NODE: v.object({ node: v.string(), left: v.number(), needed: v.number() }),
   /** The system cannot do this (pausing a process on Windows). */

@@ -42,7 +42,10 @@ describe.each(etcdFolders())('a snapshot of a cluster in an odd state, with etcd
       await clusters.stop(id);
       await expect(move()).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
       expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ hasAuth: true });
-      await expect(clusters.restore(id, file)).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
+      await expect(clusters.restore(id, file)).rejects.toMatchObject({
+        code: 'RECOVERED_ALONE',
+        data: { node: 'n1' },
+      });
       // The new cluster has one member; that of before had three voters.
       await expect.poll(() => clusters.observer(id).state.value.voters ?? ['n1']).toEqual(['n1']);
       await fixture.etcdctl(one(), '--user=root:secret', 'auth', 'disable');
