@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readFile, writeFile } from 'node:fs/promises';
+import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
@@ -7,7 +7,7 @@ import { droppedFlags, flagsFor } from '../../src-shared/etcd/flags';
 import { defaultTuning } from '../../src-shared/contract/local';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders } from '../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeState, plan } from '../support/local-clusters';
+import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../support/local-clusters';
 import { until } from '../support/until';
 
 const folders = etcdFolders();
@@ -69,6 +69,24 @@ describe('a change of etcd', () => {
     if (!first) throw new Error('No etcd');
     etcd = first;
   });
+
+  it.for(of('free', 'advised').slice(-1))(
+    'from %s to %s is undone by a backup of the data from before',
+    async ([, , from, to]) => {
+      const id = await made(from, 1);
+      await clusters.stop(id);
+      const data = join(nodeOf(clusters, id, 'n1').folder, 'data');
+      await cp(data, `${data}.backup`, { recursive: true });
+      await clusters.setEtcd(id, binaryOf(to));
+      await servesAgain(id);
+      await dataOf(id, to.version);
+      await clusters.stop(id);
+      await rm(data, { recursive: true });
+      await rename(`${data}.backup`, data);
+      await clusters.setEtcd(id, binaryOf(from));
+      await servesAgain(id);
+    },
+  );
 
   it.for(of('free', 'advised'))('from %s to %s keeps the data, and is for good', async ([, , from, to]) => {
     const id = await made(from, 3);

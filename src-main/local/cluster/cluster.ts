@@ -9,7 +9,7 @@ import { Busy, type NodeBusy } from './busy';
 import { ClusterWatch } from './cluster-watch';
 import { livingNodes } from './living-nodes';
 import { ownEtcd } from './own-etcd';
-import { refuseFor, servedVersion, withEtcd, withOther, writtenBy } from './data-version';
+import { refuseFor, servedVersion, withData, withEtcd, withOther, writtenBy } from './data-version';
 import { mustLive, refuseOnWindows } from './refusals';
 import { DataFaults } from '../membership/data-faults';
 import { dataSays } from '../data/data-says';
@@ -148,9 +148,7 @@ export class LocalCluster implements Disposable {
       this.links.adopt(node);
       this.#around.log.info('adopted a node', { cluster: this.id, node: node.name, pid: entry.pid });
     }
-    for (const node of this.nodes) {
-      if (!node.lives && node.record.fate.kind === 'running') node.missed();
-    }
+    for (const node of this.nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
     this.#lookAtData();
     this.#saveSoon();
     // As during any stop, no start comes between: it would leave out the nodes that have not ended yet.
@@ -369,7 +367,9 @@ export class LocalCluster implements Disposable {
   /** Reads the version of the data off the data, unless a process has it open. */
   #lookAtData(): void {
     if (this.nodes.some(({ lives }) => lives)) return;
-    this.#written = writtenBy(this.#record, dataSays(this.nodes.map(({ dataFolder }) => dataFolder)));
+    const says = dataSays(this.nodes.map(({ dataFolder }) => dataFolder));
+    this.#record = { ...this.#record, ...withData(this.#record, says) };
+    this.#written = writtenBy(this.#record, says);
   }
 
   /** Members serve, so their data is what their etcd makes of it from now on. */

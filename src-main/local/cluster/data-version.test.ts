@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defaultTuning } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
 import type { ClusterRecord, NodeRecord } from '../record/record';
-import { refuseFor, servedVersion, withEtcd, writtenBy } from './data-version';
+import { refuseFor, servedVersion, withData, withEtcd, writtenBy } from './data-version';
 
 const etcd = (version: string): ClusterRecord['etcd'] => ({
   path: `/opt/${version}/etcd`,
@@ -49,6 +49,17 @@ describe('the version of the data', () => {
     const known = record('3.6.16', { dataVersion: '3.6.16' });
     expect(writtenBy(known, says('3.5'))).toBe('3.6.16');
     expect(writtenBy(known, { kind: 'downgraded', minor: '3.5' })).toBe('3.5');
+  });
+
+  it.each([
+    ['3.7', '3.5', '3.5'],
+    ['3.7', '3.7', '3.7.3'],
+    // A killed etcd may have had the new version in its log alone.
+    ['3.6', '3.6', '3.7.3'],
+    [undefined, '3.6', '3.7.3'],
+  ])('of 3.7.3, which named %s and now names %s, is %s', (dataMinor, minor, version) => {
+    const known = record('3.7.3', { dataVersion: '3.7.3', dataMinor });
+    expect(writtenBy({ ...known, ...withData(known, says(minor)) }, says(minor))).toBe(version);
   });
 
   it('is none without data', () => {

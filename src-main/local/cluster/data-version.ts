@@ -18,6 +18,16 @@ export function writtenBy({ etcd, dataVersion }: ClusterRecord, says: DataSays):
   return compareMinors(etcd.version, says.minor) === 0 ? etcd.version : says.minor;
 }
 
+/** The fields of the record once the data was read. An older copy in its place, such as a backup, has its own version. */
+export function withData(
+  { dataVersion, dataMinor }: ClusterRecord,
+  says: DataSays,
+): Pick<ClusterRecord, 'dataVersion' | 'dataMinor'> {
+  if (says.kind !== 'minor') return { dataVersion, dataMinor };
+  const isOlderCopy = dataMinor !== undefined && compareMinors(says.minor, dataMinor) < 0;
+  return { dataVersion: isOlderCopy ? says.minor : dataVersion, dataMinor: says.minor };
+}
+
 /**
  * The version to record for the data with which members serve: `statuses` has one for each node that does. etcd 3.6 and
  * later moves its data up, or down after `etcdctl downgrade`, only after it began to serve, and each member at a time of

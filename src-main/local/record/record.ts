@@ -134,6 +134,8 @@ const clusterRecord = v.object({
   etcd: selectedEtcd,
   /** The version of the last etcd that served with the data, or the minor version to which etcd took the data back. */
   dataVersion: v.optional(v.pipe(v.string(), v.check(isVersionOrMinor))),
+  /** The minor version that the data itself named when it was last read. Data that names a lower one is an older copy. */
+  dataMinor: v.optional(v.pipe(v.string(), v.check(isVersionOrMinor))),
   /** What the cluster last ran well with, while another etcd is selected that has not served yet. */
   before: v.optional(v.object({ etcd: selectedEtcd, extraFlags })),
   tuning,
