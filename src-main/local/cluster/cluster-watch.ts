@@ -138,6 +138,15 @@ export class ClusterWatch implements Disposable {
     this.observer.setEndpoints(endpoints);
   }
 
+  /** Forgets what these nodes answered last. */
+  forgetAnswers(nodes: readonly LocalNode[]): void {
+    if (this.#store.disposed) return;
+    this.observer.setEndpoints(
+      this.#endpoints.filter(({ name }) => nodes.every((node) => node.name !== name)),
+    );
+    this.observer.setEndpoints(this.#endpoints);
+  }
+
   /** Updates each node's health from what is known now. */
   observe(): void {
     const rows = new Map(this.observer.state.value.rows.map((row) => [row.endpoint, row]));

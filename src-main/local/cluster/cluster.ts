@@ -46,6 +46,7 @@ export class LocalCluster implements Disposable {
     noteAside: (aside) => this.change({ aside }),
     roleOf: (node) => this.membership.roleOf(node),
     during: (action, work) => this.#busy.onCluster(action, work),
+    forgetAnswers: (nodes) => this.watch.forgetAnswers(nodes),
     stop: () => this.#stop(),
     start: (node) => this.#start([node]),
     startAlone: (node) => this.#startAlone(node),

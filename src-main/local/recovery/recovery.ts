@@ -23,6 +23,8 @@ export interface Recovered {
   readonly roleOf: (node: LocalNode) => 'voter' | 'learner';
   /** Keeps other actions off the cluster. */
   readonly during: (action: 'starting' | 'stopping', work: () => Promise<void>) => Promise<void>;
+  /** Forgets what nodes that do not run answered last, because they have other data now. */
+  readonly forgetAnswers: (nodes: readonly LocalNode[]) => void;
   /** Stops all nodes. */
   readonly stop: () => Promise<void>;
   readonly start: (node: LocalNode) => Promise<void>;
@@ -111,9 +113,9 @@ export class Recovery {
    * do: what they write meanwhile would be lost.
    */
   async undoUnfinished(): Promise<void> {
-    const { during, record } = this.#cluster;
+    const { during, nodes, record } = this.#cluster;
     const { aside } = record();
-    if (aside !== undefined) await during('stopping', () => this.#putBack(aside));
+    if (aside !== undefined) await during('stopping', () => this.#putBack(aside, nodes()));
   }
 
   async #refuse(file: string): Promise<void> {
@@ -140,7 +142,7 @@ export class Recovery {
 
   /** `prepare` makes the data of the first node; what it had before lies aside then. Throws RECOVERED_ALONE. */
   async #begin(first: LocalNode, prepare: (aside: string) => Promise<void>): Promise<void> {
-    const { nodes, noteAside, roleOf, start, stop } = this.#cluster;
+    const { forgetAnswers, nodes, noteAside, roleOf, start, stop } = this.#cluster;
     const others = nodes().filter((node) => node !== first);
     const roles = others.map(roleOf);
     const joined = nodes().map((node) => [node, node.record.joins ?? null] as const);
@@ -150,6 +152,7 @@ export class Recovery {
     try {
       for (const node of nodes()) await putAside(node, aside);
       await prepare(aside);
+      forgetAnswers([first]);
       await start(first);
       await served(first);
       // All of it is saved at once: a node that is not to join could begin a cluster of its own.
@@ -158,9 +161,10 @@ export class Recovery {
       await noteAside(undefined);
     } catch (error) {
       for (const [node, role] of joined) node.joinAs(role);
-      await this.#putBack(aside);
+      await this.#putBack(aside, [first]);
       throw error;
     }
+    forgetAnswers(others);
     // A copy of before belongs to another cluster now: no member would talk to a node that starts with it.
     for (const node of nodes()) node.noteCopy(undefined);
     for (const node of nodes()) await forgetEmpty(node, aside);
@@ -170,9 +174,11 @@ export class Recovery {
     });
   }
 
-  async #putBack(aside: string): Promise<void> {
-    const { nodes, noteAside, stop } = this.#cluster;
+  /** `ran`: the nodes that may have answered with other data meanwhile. */
+  async #putBack(aside: string, ran: readonly LocalNode[]): Promise<void> {
+    const { forgetAnswers, nodes, noteAside, stop } = this.#cluster;
     await stop();
+    forgetAnswers(ran);
     for (const node of nodes()) await takeBack(node, aside);
     await noteAside(undefined);
   }

@@ -48,6 +48,8 @@ describe.each(etcdFolders())('a snapshot of a cluster in an odd state, with etcd
       });
       // The new cluster has one member; that of before had three voters.
       await expect.poll(() => clusters.observer(id).state.value.voters ?? ['n1']).toEqual(['n1']);
+      // What the nodes answered before tells nothing about the data that they have now.
+      expect(clusters.observer(id).state.value.rows.map(({ status }) => status)).toEqual([null, null, null]);
       await fixture.etcdctl(one(), '--user=root:secret', 'auth', 'disable');
       await clusters.stop(id);
       await clusters.start(id);
