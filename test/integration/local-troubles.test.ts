@@ -169,8 +169,7 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
   it('when its member was removed from the cluster', async () => {
     const id = await clusters.create(plan(3));
     await allNodes(clusters, id, 'up');
-    const removed = clusterOf(clusters, id).nodes.find(({ name }) => name !== 'n1')?.name ?? '';
-    await leader(clusters, id);
+    const removed = await leader(clusters, id);
     const rows = clusters.observer(id).state.value.rows;
     const memberId = rows.find(({ name }) => name === removed)?.status?.memberId ?? '';
     // etcd refuses until all members have been connected for five seconds. A failed call may have removed it
@@ -182,6 +181,8 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
     );
     const state = await nodeState(clusters, id, removed, 'exited');
     expect(state.reason?.trouble).toBe('removed-from-cluster');
+    const lost = await until('the story tells of it', () => clusterOf(clusters, id).leaderChange?.lost);
+    expect(lost.how).toBe('unknown');
   });
 });
 

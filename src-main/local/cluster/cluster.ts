@@ -455,9 +455,10 @@ export class LocalCluster implements Disposable {
   }
 
   #nodeEnded(name: string, fate: NodeFate): void {
-    if (fate.kind === 'exited' || (fate.kind === 'crashed' && !fate.byUs)) {
+    // A member that was removed ends by itself, which is no crash.
+    const hasFailed = fate.kind === 'exited' && fate.reason.trouble !== 'removed-from-cluster';
+    if (hasFailed || (fate.kind === 'crashed' && !fate.byUs))
       this.watch.lose(this.node(name), 'crashed', fate.at);
-    }
     this.links.closeSoon(this.node(name));
     this.#lookAtData();
     this.#saveSoon();
