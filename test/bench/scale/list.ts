@@ -49,7 +49,11 @@ async function listings(filled: Filled): Promise<void> {
   });
   print({ ...middle('ms'), name: `list.complete.${KEYS}` });
   print({ ...middle('p99'), name: `list.lag.p99.${KEYS}` });
-  print({ ...middle('max'), name: `list.lag.max.${KEYS}`, value: Math.max(...rounds.map(({ ours }) => ours.max)) });
+  print({
+    ...middle('max'),
+    name: `list.lag.max.${KEYS}`,
+    value: Math.max(...rounds.map(({ ours }) => ours.max)),
+  });
   const peers = await other('peers');
   print({ ...middle('ms'), name: `list.peers.${peers.keys}`, value: peers.ms });
 }
