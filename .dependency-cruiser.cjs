@@ -110,7 +110,7 @@ module.exports = {
       from: {
         path: '^src-',
         pathNot:
-          '^src-main/etcd/(links/(wire|detour|bounded-answers|limited-dials|sessions|small-frames(\\.test)?)\\.ts|failures(\\.test)?\\.ts)$',
+          '^src-main/etcd/(links/(wire|detour|bounded-answers|limited-dials|http2/sessions|small-frames(\\.test)?)\\.ts|failures(\\.test)?\\.ts)$',
       },
       to: { path: npm('@grpc/grpc-js'), dependencyTypesNot: ['type-only'] },
     },

@@ -18,7 +18,7 @@ import type { Log } from '../../base/log';
 import { Failure, isFailure } from '../../base/failure';
 import { mayRepeat, writes } from '../rpcs';
 import { orCancelled } from '../signals';
-import { uploadMs } from './uploads';
+import { uploadMs } from './http2/uploads';
 import { type Attempting, attempts, FRESH_MS } from './attempts';
 import type { CallOptions, ChannelCallOptions, StreamOptions } from './channel';
 import { EtcdChannel } from './channel';

@@ -32,7 +32,7 @@ import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
 import { DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
-import { ON_DATA, prepareSessions } from './sessions';
+import { ON_DATA, prepareSessions } from './http2/sessions';
 
 const { READY, TRANSIENT_FAILURE } = connectivityState;
 joinSmallFrames();

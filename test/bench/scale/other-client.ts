@@ -2,7 +2,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import * as v from 'valibot';
 import { grpcOptions } from '../../../src-main/etcd/links/grpc-options';
-import { WIDEST_WINDOW } from '../../../src-main/etcd/links/sessions';
+import { WIDEST_WINDOW } from '../../../src-main/etcd/links/http2/sessions';
 import { type Filled, KEYS } from './filled';
 
 /** Ten seconds of changes. */
