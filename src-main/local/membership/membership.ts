@@ -152,9 +152,13 @@ export class Membership {
    */
   async replace(node: LocalNode): Promise<void> {
     const { start } = this.#cluster;
-    const role = this.roleOf(node);
+    let role = this.roleOf(node);
     await this.#alone(node.name, 'joining', async () => {
-      await this.#leave(node, (members, endpoint) => this.#refuseNoWayBack(node, members, endpoint));
+      await this.#leave(node, (members, endpoint) => {
+        this.#refuseNoWayBack(node, members, endpoint);
+        // It may have got its vote after its last answer.
+        if (!node.record.joins && memberOf(node, members)?.isLearner === false) role = 'voter';
+      });
       await erase(node.dataFolder);
       node.joinAnew(role);
       await start(node);

@@ -91,6 +91,22 @@ describe.each(etcdFolders())('the members of a local cluster with etcd $version'
       await votes('n4');
     });
 
+  it('replace one as a voter whose last answer was that of a learner', async () => {
+    const node = await clusters.addNode(id, false);
+    await until('it has joined', () => nodeOf(clusters, id, node).joins === null);
+    const row = () => clusters.observer(id).state.value.rows.find(({ name }) => name === node);
+    const member = await until(
+      'it answers as a learner',
+      () => row()?.status?.isLearner === true && row()?.status?.memberId,
+    );
+    await clusters.killNode(id, node);
+    await until('it is promoted', () =>
+      fixture.etcdctl(clusterOf(clusters, id), 'member', 'promote', member),
+    );
+    await clusters.replaceNode(id, node);
+    await votes(node);
+  });
+
   it('replace one that was killed, and refuse to lose another', async () => {
     await put('kept');
     await clusters.killNode(id, 'n2');
