@@ -14,13 +14,19 @@ const SLICE = (RANGE[1] - RANGE[0]) / SLICES;
 const FIRST = RANGE[0] + (Number(process.env['VITEST_POOL_ID'] ?? 0) % SLICES) * SLICE;
 const LAST = FIRST + SLICE - 1;
 
+/** The ports that were found last. Nobody may listen on them yet. */
+let given: readonly number[] = [];
+const REMEMBERED = 100;
+
 /** Finds `count` ports on 127.0.0.1 that are free now. Starts at a random one, so that runs do not collide. */
 export async function freePorts(count: number): Promise<number[]> {
   const found: number[] = [];
   let port = FIRST + Math.floor(Math.random() * (LAST - FIRST));
   for (let tries = 0; found.length < count && tries < LAST - FIRST; tries++) {
     port = port >= LAST ? FIRST : port + 1;
-    if (await isFree(port)) found.push(port);
+    if (!(await isFree(port)) || given.includes(port)) continue;
+    found.push(port);
+    given = [...given, port].slice(-REMEMBERED);
   }
   if (found.length < count) throw new Error(`No ${count} free ports between ${FIRST} and ${LAST}`);
   return found;
