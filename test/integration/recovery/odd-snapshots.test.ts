@@ -40,6 +40,8 @@ describe.each(etcdFolders())('a snapshot of a cluster in an odd state, with etcd
       await expect(move()).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
       await fixture.etcdctl(one(), '--user=root:secret', 'snapshot', 'save', file);
       await clusters.stop(id);
+      const statuses = () => clusters.observer(id).state.value.rows.map(({ status }) => status);
+      const [before] = statuses();
       await expect(move()).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
       expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ hasAuth: true });
       await expect(clusters.restore(id, file)).rejects.toMatchObject({
@@ -49,7 +51,9 @@ describe.each(etcdFolders())('a snapshot of a cluster in an odd state, with etcd
       // The new cluster has one member; that of before had three voters.
       await expect.poll(() => clusters.observer(id).state.value.voters ?? ['n1']).toEqual(['n1']);
       // What the nodes answered before tells nothing about the data that they have now.
-      expect(clusters.observer(id).state.value.rows.map(({ status }) => status)).toEqual([null, null, null]);
+      // etcd 3.4 tells its status without a user, so the first node may have answered again.
+      const [first, ...others] = statuses();
+      expect([first === before, others]).toEqual([false, [null, null]]);
       await fixture.etcdctl(one(), '--user=root:secret', 'auth', 'disable');
       await clusters.stop(id);
       await clusters.start(id);
