@@ -53,7 +53,8 @@ describe.each(etcdFolders())('a snapshot of a cluster in an odd state, with etcd
       // What the nodes answered before tells nothing about the data that they have now.
       // etcd 3.4 tells its status without a user, so the first node may have answered again.
       const [first, ...others] = statuses();
-      expect([first === before, others]).toEqual([false, [null, null]]);
+      expect(first).not.toEqual(before);
+      expect(others).toEqual([null, null]);
       await fixture.etcdctl(one(), '--user=root:secret', 'auth', 'disable');
       await clusters.stop(id);
       await clusters.start(id);
