@@ -179,7 +179,8 @@ async function* paged(
       }
       const { page } = answer;
       if (page.count > rest.count) throw unreadable(new Damaged('count'), client);
-      if (page.lastKey && !endsBefore(page.lastKey, asked)) throw unreadable(new Damaged('order'), client);
+      if (page.lastKey && !endsBefore(page.lastKey, asked))
+        throw unreadable(new Damaged('other-key'), client);
       if (page.length > 0) yield page;
       if (isLast && !page.more && rest.count > 0) throw unreadable(new Damaged('count'), client);
       learn(answer);
