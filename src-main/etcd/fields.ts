@@ -14,7 +14,7 @@ const EXACT_BYTES = 7;
 /** The figures that were read last, by their lowest byte. */
 const recent = { numbers: new Float64Array(256), bigints: new Array<bigint>(256).fill(0n) };
 
-/** To make a bigint takes longer than to read its field, and the events of a response share most of their figures. */
+/** Making a bigint takes longer than reading its field, and the events of a response share most of their figures. */
 function bigintOf(value: number): bigint {
   const slot = value & 0xff;
   if (recent.numbers[slot] !== value) {

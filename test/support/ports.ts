@@ -14,7 +14,7 @@ const SLICE = (RANGE[1] - RANGE[0]) / SLICES;
 const FIRST = RANGE[0] + (Number(process.env['VITEST_POOL_ID'] ?? 0) % SLICES) * SLICE;
 const LAST = FIRST + SLICE - 1;
 
-/** The ports that were found last. Nobody may listen on them yet. */
+/** Recently returned ports, which still look free until their server starts. */
 let given: readonly number[] = [];
 const REMEMBERED = 100;
 

@@ -2,7 +2,7 @@ import { prefixEnd } from '@shared/bytes';
 
 /** A page whose end was guessed is worth its call with this share of the keys that were asked for. */
 const ENOUGH = 1 / 16;
-/** Guesses of each width, at least: the first is the rest of a prefix, and what a page brought may be known a page late. */
+/** Minimum guesses of each width. The first covers only the rest of a prefix, and results can arrive one page late. */
 const TRIES = 3;
 /** A page with fewer keys has wasted its call. */
 const FEW = 100;
@@ -17,7 +17,7 @@ const MOST_WASTED = 100;
  */
 export class PageEnds {
   #end: Uint8Array = new Uint8Array();
-  /** Bytes of the next guess, and how many guesses had as many. */
+  /** The length of the next guess, and how many guesses of that length were made. */
   #length = 0;
   #tries = 0;
   #enough = 0;

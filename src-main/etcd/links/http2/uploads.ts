@@ -4,9 +4,9 @@ import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
 const NARROW = 10_000;
 /** A shorter request crosses that link within every limit. Bytes. */
 const SHORT = 4096;
-/** So much has left when flow control lets a request go on; probes and pings are less. Bytes. */
+/** Sending this much counts as progress of a request. Probes and pings are smaller. Bytes. */
 const STEP = 8192;
-/** How long the buffers of a link may hold what has left, and how often a request is looked at. Milliseconds. */
+/** How long the buffers of a link may hold sent bytes, and how often progress is checked. Milliseconds. */
 const [BUFFERED_MS, LOOK_MS] = [30_000, 250];
 
 /** The whole seconds that a request of so many bytes may take to arrive. Milliseconds. */
@@ -16,7 +16,7 @@ export function uploadMs(bytes: number): number {
 
 /**
  * Calls `listener` several times a second while a long request may still be on its way. Probes and pings wait behind it, so the
- * server's silence proves nothing until the bytes that have left can have arrived.
+ * server's silence proves nothing until the sent bytes have had time to arrive.
  */
 export function whileUploading(session: ClientHttp2Session, listener: () => void): void {
   const request = session.request.bind(session);
