@@ -83,16 +83,17 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
     },
   );
 
-  it.runIf(isLast(etcd))('comes back from a learner, which then votes', { timeout: LIMIT_MS }, async () => {
-    await put('kept');
-    const learner = await clusters.addNode(id, false);
-    await until('it has joined', () => nodeOf(clusters, id, learner).joins === null);
-    await lose(...NAMES);
-    await clusters.recoverFrom(id, learner);
-    await allNodes(clusters, id, 'up');
-    expect(await keys()).toEqual(['kept']);
-    expect(await etcdctl('member', 'list')).not.toContain('true');
-  });
+  if (isLast(etcd))
+    it('comes back from a learner, which then votes', { timeout: LIMIT_MS }, async () => {
+      await put('kept');
+      const learner = await clusters.addNode(id, false);
+      await until('it has joined', () => nodeOf(clusters, id, learner).joins === null);
+      await lose(...NAMES);
+      await clusters.recoverFrom(id, learner);
+      await allNodes(clusters, id, 'up');
+      expect(await keys()).toEqual(['kept']);
+      expect(await etcdctl('member', 'list')).not.toContain('true');
+    });
 
   it('has all of its data again when a recovery fails', async () => {
     await put('kept');
