@@ -1,10 +1,13 @@
 import type { Cluster } from '@shared/contract/local';
 import type { BusyAction } from '@shared/contract/base/reasons';
 import { Failure } from '../../base/failure';
+import { pause } from '../../base/live';
 
 type ClusterAction = NonNullable<Cluster['busy']>;
 /** What can be done to one node. */
 export type NodeBusy = Exclude<BusyAction, 'deleting' | 'download' | 'package'>;
+
+const LOOK_AGAIN_MS = 10;
 
 /**
  * The actions under way on one cluster: either one on the whole cluster, or one on each of several nodes. Any
@@ -60,6 +63,13 @@ export class Busy {
       this.#nodes.delete(name);
       this.#changed();
     }
+  }
+
+  /** Waits until no action is under way, for `limitMs` at most. */
+  async untilIdle(limitMs: number): Promise<void> {
+    const deadline = performance.now() + limitMs;
+    while ((this.#cluster !== null || this.#nodes.size > 0) && performance.now() < deadline)
+      await pause(LOOK_AGAIN_MS);
   }
 
   /** Throws BUSY while any action is under way on the cluster or a node. */

@@ -33,6 +33,8 @@ import type { ClusterSurroundings } from './surroundings';
 
 /** How long a stop waits until it is saved. Milliseconds. */
 const SAVE_FIRST_MS = 200;
+/** How long a close waits for actions that are under way. The app has 5 s in all. Milliseconds. */
+const FINISH_MS = 3000;
 
 /** A local cluster: its nodes, what is observed of them, and the actions on one node or all. */
 export class LocalCluster implements Disposable {
@@ -67,6 +69,8 @@ export class LocalCluster implements Disposable {
   #record: ClusterRecord;
   /** See `writtenBy`. */
   #written: string | null;
+  /** The app closes, but actions under way may still start nodes. */
+  #isFinishing = false;
 
   constructor(record: ClusterRecord, around: ClusterSurroundings) {
     this.id = record.id;
@@ -287,14 +291,21 @@ export class LocalCluster implements Disposable {
 
   /**
    * Called when the app closes: stops the nodes unless the cluster is set to keep running. A node of such a cluster whose
-   * links still go through the app starts again with direct ones, if it can.
+   * links still go through the app starts again with direct ones, if it can. Actions under way get 3 s to finish.
    */
   async close(): Promise<void> {
+    const finished = this.#busy.untilIdle(FINISH_MS);
     try {
+      if (this.#record.keepRunning) {
+        this.#isFinishing = true;
+        await finished;
+        this.#isFinishing = false;
+      }
       const toRestart = this.#hasDirectLinks ? await restartable(this.#linkedNodes(), this.nodes) : [];
       const ending = this.#record.keepRunning ? toRestart : this.nodes;
       await this.#stop(ending).catch((error: unknown) => this.#notStopped(error));
       if (this.#hasDirectLinks) await this.#launch(ending, null, { closing: () => false });
+      await finished;
     } finally {
       // From here on nothing else is saved, so this is the last write.
       await this.dispose();
@@ -388,7 +399,7 @@ export class LocalCluster implements Disposable {
   async #launch(
     nodes: readonly LocalNode[],
     reserved: ReadonlyMap<number, string> | null,
-    { closing = this.#around.closing, alone = false } = {},
+    { closing = () => this.#around.closing() && !this.#isFinishing, alone = false } = {},
   ): Promise<Failure[]> {
     if (!this.nodes.some((node) => node.lives)) this.watch.begin(new Date());
     for (const node of nodes) this.watch.nodeStarts(node);
