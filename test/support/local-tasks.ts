@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LinkFault, LinkTrouble } from '../../src-shared/contract/links';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
@@ -27,6 +28,12 @@ export const localTasks = {
     for (const node of ['n1', 'n2']) await clusters.moveLeader(id, node).catch(() => undefined);
   },
   'delete the data of n3': (clusters, id) => clusters.onData(id, 'n3', 'lose'),
+  'copy the data of n3': async (clusters, id) => {
+    // With these files the copy takes long enough to be interrupted.
+    const data = join(nodesOf(clusters)[2]?.folder ?? '', 'data');
+    for (let index = 0; index < 2000; index++) await writeFile(join(data, `${index}`), '');
+    await clusters.onData(id, 'n3', 'keepCopy');
+  },
   'start n3 on an older copy': async (clusters, id) => {
     await clusters.onData(id, 'n3', 'keepCopy');
     await clusters.onData(id, 'n3', 'useCopy');

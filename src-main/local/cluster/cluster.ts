@@ -58,6 +58,7 @@ export class LocalCluster implements Disposable {
   readonly dataFaults = new DataFaults({
     during: (name, work) => this.#busy.onNode(name, 'copying', work),
     kill: (node) => this.#kill(node),
+    save: () => this.#saver.save(),
     start: (node) => this.#start([node]),
   });
   /** What follows the nodes has this same list. */

@@ -10,6 +10,7 @@ interface DamagedIn {
   /** Does nothing for a node that has no process. */
   readonly kill: (node: LocalNode) => Promise<void>;
   readonly start: (node: LocalNode) => Promise<void>;
+  readonly save: () => Promise<void>;
 }
 
 /** What can happen to the data of a node: its disk dies, or an old backup takes its place. */
@@ -35,13 +36,8 @@ export class DataFaults {
   keepCopy(node: LocalNode): Promise<void> {
     return this.#cluster.during(node.name, async () => {
       if (isUnused(node.dataFolder)) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
-      const mustPause = node.lives && node.process?.pausedSince === null;
-      if (mustPause) await node.setPaused(true);
-      try {
-        await copy(node.dataFolder, copyOf(node));
-      } finally {
-        if (mustPause) await node.setPaused(false);
-      }
+      const work = () => copy(node.dataFolder, copyOf(node));
+      await (node.process?.pausedSince === null ? this.#whilePaused(node, work) : work());
       node.noteCopy(new Date().toISOString());
     });
   }
@@ -58,6 +54,17 @@ export class DataFaults {
       await copy(copyOf(node), node.dataFolder);
       await this.#cluster.start(node);
     });
+  }
+
+  async #whilePaused(node: LocalNode, work: () => Promise<void>): Promise<void> {
+    node.noteCopying(true);
+    try {
+      await this.#cluster.save();
+      await node.setPaused(true);
+      await work().finally(() => node.setPaused(false));
+    } finally {
+      node.noteCopying(false);
+    }
   }
 }
 

@@ -158,14 +158,19 @@ export class LocalNode {
     }
   }
 
-  /** Adopts a process of this node that an earlier app started, and ends it if that app was stopping it. */
+  /**
+   * Adopts a process of this node that an earlier app started. Ends it if that app was stopping it, and resumes it if that app
+   * had paused it for a copy.
+   */
   adopt(entry: ProcessEntry, identity: NodeIdentity): void {
+    const { fate } = this.#record;
     const wasStopping = this.isStopping;
     this.#record = { ...this.#record, fate: { kind: 'running' } };
     const process = NodeProcess.adopt(entry, identity, this.#table);
     this.#begin(process);
     // One that does not end is shown as living.
     if (wasStopping) void this.stop().catch(() => undefined);
+    else if (fate.kind === 'running' && fate.copying) void this.setPaused(false).catch(() => undefined);
   }
 
   /** The record says that it was running, but it has no process now. */
@@ -293,6 +298,13 @@ export class LocalNode {
   noteStopping(stopping: boolean): void {
     if (!this.#process || this.isStopping === stopping) return;
     this.#record = { ...this.#record, fate: { kind: 'running', ...(stopping && { stopping }) } };
+    this.#events.recordChanged();
+  }
+
+  /** Notes that it is paused only for a copy, so that the next app resumes it if this one is killed meanwhile. */
+  noteCopying(copying: boolean): void {
+    if (!this.#process || this.isStopping) return;
+    this.#record = { ...this.#record, fate: { kind: 'running', ...(copying && { copying }) } };
     this.#events.recordChanged();
   }
 

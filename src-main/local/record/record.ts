@@ -21,8 +21,13 @@ const at = v.pipe(v.string(), v.isoTimestamp());
  */
 const nodeFate = v.variant('kind', [
   v.object({ kind: v.literal('stopped') }),
-  /** `stopping`: the user stops it, so its end is no surprise. */
-  v.object({ kind: v.literal('running'), stopping: v.optional(v.literal(true)) }),
+  v.object({
+    kind: v.literal('running'),
+    /** The user stops it, so its end is no surprise. */
+    stopping: v.optional(v.literal(true)),
+    /** It is paused only while its data is copied. */
+    copying: v.optional(v.literal(true)),
+  }),
   v.object({
     kind: v.literal('exited'),
     /** Missing in records of the first apps. */

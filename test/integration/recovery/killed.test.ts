@@ -94,6 +94,15 @@ it('a node is still shown as paused after the app was killed, and goes on', asyn
   await closed(clusters, id);
 });
 
+it('a node that was paused for a copy runs again after the app was killed', async () => {
+  const { clusters, id } = await killedWhile(
+    'copy the data of n3',
+    is('n3', ({ state }) => state.kind === 'paused'),
+  );
+  await allNodes(clusters, id, 'up');
+  await closed(clusters, id);
+});
+
 it('a node can start again after its disk failed and the app was killed', async () => {
   const { clusters, id } = await killedWhile(
     'fail the disk of n3',
