@@ -44,6 +44,7 @@ export function sampleCluster(
     etcdPath: '/usr/bin/etcd',
     dataVersion: '3.6.14',
     etcdBefore: null,
+    recoveryUndone: false,
     tuning: defaultTuning,
     keepRunning: false,
     folder: '/data/clusters/demo',

@@ -175,6 +175,8 @@ export const cluster = v.object({
   dataVersion: v.nullable(v.string()),
   /** What it last ran well with, while another etcd is selected that has not served yet; null when there is no way back. */
   etcdBefore: v.nullable(v.object({ version: v.string(), path: v.string() })),
+  /** Whether a restore or recovery was cut short and undone, and no node has started since. */
+  recoveryUndone: v.boolean(),
   tuning: clusterTuning,
   /** Whether its nodes keep running when the app closes. */
   keepRunning: v.boolean(),

@@ -404,6 +404,7 @@ export class LocalCluster implements Disposable {
   ): Promise<Failure[]> {
     if (!this.nodes.some((node) => node.lives)) this.watch.begin(new Date());
     for (const node of nodes) this.watch.nodeStarts(node);
+    this.recovery.wasUndone = false;
     const { table } = this.#around;
     const record = () => this.record;
     const save = () => this.#saver.save();
@@ -499,6 +500,7 @@ export class LocalCluster implements Disposable {
       busy: this.#busy.cluster,
       faults: [...this.links.faults],
       leaderChange: this.watch.leaderChange,
+      recoveryUndone: this.recovery.wasUndone,
     });
   }
 

@@ -3,7 +3,10 @@ import { updateOf } from '@shared/etcd/versions';
 import type { ClusterRecord } from '../record/record';
 
 /** What is known of a cluster besides its record. `written`: see `writtenBy`. */
-interface Known extends Pick<Cluster, 'folder' | 'nodes' | 'busy' | 'faults' | 'leaderChange'> {
+interface Known extends Pick<
+  Cluster,
+  'folder' | 'nodes' | 'busy' | 'faults' | 'leaderChange' | 'recoveryUndone'
+> {
   readonly written: string | null;
 }
 

@@ -43,6 +43,8 @@ export interface Recovered {
  * new one.
  */
 export class Recovery {
+  /** Set when `undoUnfinished` has put data back; the next start of a node resets it. */
+  wasUndone = false;
   readonly #cluster: Recovered;
 
   constructor(cluster: Recovered) {
@@ -115,7 +117,11 @@ export class Recovery {
   async undoUnfinished(): Promise<void> {
     const { during, nodes, record } = this.#cluster;
     const { aside } = record();
-    if (aside !== undefined) await during('stopping', () => this.#putBack(aside, nodes()));
+    if (aside === undefined) return;
+    await during('stopping', async () => {
+      await this.#putBack(aside, nodes());
+      this.wasUndone = true;
+    });
   }
 
   async #refuse(file: string): Promise<void> {

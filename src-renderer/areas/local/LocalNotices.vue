@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import EtcdChanged from './EtcdChanged.vue';
 import OpenToPages from './OpenToPages.vue';
+import RecoveryUndone from './recovery/RecoveryUndone.vue';
 import UnreadableClusters from './UnreadableClusters.vue';
 
 /** What the user should know about the clusters of this machine, above the cluster that is shown. */
@@ -8,6 +9,7 @@ import UnreadableClusters from './UnreadableClusters.vue';
 
 <template>
   <UnreadableClusters />
+  <RecoveryUndone />
   <EtcdChanged />
   <OpenToPages />
 </template>

@@ -11,6 +11,11 @@ export default {
     text: 'Starting the nodes again loses nothing. If their data is gone:',
   },
 
+  undone: {
+    title: '{name} was not restored',
+    text: 'Quorate ended before the restore or recovery was complete, so every node has its old data back. Start the cluster as it was, or try again.',
+  },
+
   node: {
     title: 'Recover {name} from one node',
     first:

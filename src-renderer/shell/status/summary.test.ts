@@ -18,6 +18,7 @@ function cluster(
     etcdPath: '/usr/bin/etcd',
     dataVersion: '3.6.14',
     etcdBefore: null,
+    recoveryUndone: false,
     tuning: defaultTuning,
     keepRunning: false,
     folder: '/data/c1',

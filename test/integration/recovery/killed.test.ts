@@ -169,7 +169,10 @@ it.each([
   { timeout: 2 * WHOLE_WITHIN_MS },
   async (task, when, isLike) => {
     const { clusters, id } = await killedWhile(task, isLike);
+    if (when !== 'while the others join')
+      await until('the user is told', () => clusterOf(clusters, id).recoveryUndone);
     await whole(clusters, id, THREE);
+    expect(clusterOf(clusters, id).recoveryUndone).toBe(false);
     const folders = await Promise.all(clusterOf(clusters, id).nodes.map(({ folder }) => readdir(folder)));
     // What the nodes had before is back, or kept.
     const aside = folders.flat().filter((name) => /^data-\d+$/.test(name));
