@@ -6,13 +6,12 @@ import type { Disposable } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
 import { LiveValue, pause } from '../../base/live';
 import { Busy, type NodeBusy } from './busy';
+import { ChosenEtcd } from './chosen-etcd';
 import { ClusterWatch } from './cluster-watch';
 import { livingNodes } from './living-nodes';
-import { ownEtcd } from './own-etcd';
-import { refuseFor, servedVersion, withData, withEtcd, withOther, writtenBy } from './data-version';
+import { refuseFor } from './data-version';
 import { mustLive, refuseOnWindows } from './refusals';
 import { DataFaults } from '../membership/data-faults';
-import { dataSays } from '../data/data-says';
 import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
 import { writerOf } from '../process/folder-holder';
@@ -66,10 +65,9 @@ export class LocalCluster implements Disposable {
   readonly #around: ClusterSurroundings;
   readonly #saver: Saver;
   readonly #busy: Busy;
+  readonly #etcd: ChosenEtcd;
   readonly #state: LiveValue<Cluster>;
   #record: ClusterRecord;
-  /** See `writtenBy`. */
-  #written: string | null;
   /** The app closes, but actions under way may still start nodes. */
   #isFinishing = false;
 
@@ -107,7 +105,12 @@ export class LocalCluster implements Disposable {
       did: around.did,
       log,
     });
-    this.#written = writtenBy(record, { kind: 'silent' });
+    this.#etcd = new ChosenEtcd({
+      nodes: this.nodes,
+      record: () => this.record,
+      note: (change) => (this.#record = { ...this.#record, ...change }),
+      resolve: around.resolve,
+    });
     this.watch = new ClusterWatch(this.nodes, {
       ...around,
       shutOut: (node) => this.links.failureOf(node),
@@ -155,7 +158,7 @@ export class LocalCluster implements Disposable {
       this.#around.log.info('adopted a node', { cluster: this.id, node: node.name, pid: entry.pid });
     }
     for (const node of this.nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
-    this.#lookAtData();
+    this.#etcd.lookAtData();
     this.#saveSoon();
     // As during any stop, no start comes between: it would leave out the nodes that have not ended yet.
     if (wasStopping && !this.recovery.isUnfinished)
@@ -230,10 +233,7 @@ export class LocalCluster implements Disposable {
    */
   async setEtcd(etcd: ClusterRecord['etcd']): Promise<void> {
     this.#busy.refuseAny();
-    if (this.nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: this.name });
-    this.#lookAtData();
-    refuseFor(this.#written, etcd.version);
-    await this.change(withEtcd(this.#record, etcd, this.#written));
+    await this.change(this.#etcd.changeTo(etcd));
   }
 
   async startNode(name: string): Promise<void> {
@@ -364,11 +364,7 @@ export class LocalCluster implements Disposable {
     const idle = nodes.filter((node) => !node.lives);
     if (idle.length === 0) return;
     try {
-      const etcd = await ownEtcd(this.#record.etcd, this.#around.resolve);
-      this.#lookAtData();
-      refuseFor(this.#written, etcd.version);
-      // The system may have put another version at the selected path.
-      this.#record = { ...this.#record, ...withOther(this.#record, etcd) };
+      await this.#etcd.check();
     } catch (error) {
       if (isFailure(error)) for (const node of idle) node.fail(error);
       throw error;
@@ -377,22 +373,9 @@ export class LocalCluster implements Disposable {
     if (failure) throw failure;
   }
 
-  /** Reads the version of the data off the data, unless a process has it open. */
-  #lookAtData(): void {
-    if (this.nodes.some(({ lives }) => lives)) return;
-    const says = dataSays(this.nodes.map(({ dataFolder }) => dataFolder));
-    this.#record = { ...this.#record, ...withData(this.#record, says) };
-    this.#written = writtenBy(this.#record, says);
-  }
-
-  /** Members serve, so their data is what their etcd makes of it from now on. */
   #served(statuses: readonly MemberStatus[]): void {
     this.membership.look();
-    const dataVersion = servedVersion(this.#record, statuses);
-    const before = dataVersion === this.#record.etcd.version ? undefined : this.#record.before;
-    if (dataVersion === this.#record.dataVersion && before === this.#record.before) return;
-    this.#record = { ...this.#record, dataVersion, before };
-    this.#written = dataVersion ?? this.#written;
+    if (!this.#etcd.served(statuses)) return;
     this.#publish();
     this.#saveSoon();
   }
@@ -473,7 +456,7 @@ export class LocalCluster implements Disposable {
     if (hasFailed || (fate.kind === 'crashed' && !fate.byUs))
       this.watch.lose(this.node(name), 'crashed', fate.at);
     this.links.closeSoon(this.node(name));
-    this.#lookAtData();
+    this.#etcd.lookAtData();
     this.#saveSoon();
   }
 
@@ -495,7 +478,7 @@ export class LocalCluster implements Disposable {
   #snapshot(): Cluster {
     return stateOf(this.#record, {
       folder: this.#around.folder,
-      written: this.#written,
+      written: this.#etcd.written,
       nodes: this.nodes.map((node) => node.snapshot(this.#busy.has(node.name))),
       busy: this.#busy.cluster,
       faults: [...this.links.faults],

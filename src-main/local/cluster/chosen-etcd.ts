@@ -1,0 +1,72 @@
+import type { MemberStatus } from '@shared/contract/members';
+import { Failure } from '../../base/failure';
+import { dataSays } from '../data/data-says';
+import type { LocalNode } from '../node/node';
+import type { ClusterRecord } from '../record/record';
+import { refuseFor, servedVersion, withData, withEtcd, withOther, writtenBy } from './data-version';
+import { ownEtcd } from './own-etcd';
+import type { ClusterSurroundings } from './surroundings';
+
+/** What it needs of its cluster. */
+interface ChosenFor {
+  readonly nodes: readonly LocalNode[];
+  readonly record: () => ClusterRecord;
+  /** Changes the record without saving it. */
+  readonly note: (change: Partial<ClusterRecord>) => void;
+  readonly resolve: ClusterSurroundings['resolve'];
+}
+
+/** The etcd of a cluster, and the version of the data, which decides what other etcd it may get. */
+export class ChosenEtcd {
+  readonly #cluster: ChosenFor;
+  #written: string | null;
+
+  constructor(cluster: ChosenFor) {
+    this.#cluster = cluster;
+    this.#written = writtenBy(cluster.record(), { kind: 'silent' });
+  }
+
+  /** See `writtenBy`. */
+  get written(): string | null {
+    return this.#written;
+  }
+
+  /** Reads the version off the data, unless a process has it open. */
+  lookAtData(): void {
+    const { nodes, note, record } = this.#cluster;
+    if (nodes.some(({ lives }) => lives)) return;
+    const says = dataSays(nodes.map(({ dataFolder }) => dataFolder));
+    note(withData(record(), says));
+    this.#written = writtenBy(record(), says);
+  }
+
+  /** The fields of the record that select another etcd. Throws CLUSTER_RUNNING, ETCD_DOWNGRADE, ETCD_STEPWISE. */
+  changeTo(etcd: ClusterRecord['etcd']): ReturnType<typeof withEtcd> {
+    const { nodes, record } = this.#cluster;
+    if (nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: record().name });
+    this.lookAtData();
+    refuseFor(this.#written, etcd.version);
+    return withEtcd(record(), etcd, this.#written);
+  }
+
+  /** Checks before a start that the etcd is there and may have the data. Throws as `ownEtcd` and `refuseFor`. */
+  async check(): Promise<void> {
+    const { note, record, resolve } = this.#cluster;
+    const etcd = await ownEtcd(record().etcd, resolve);
+    this.lookAtData();
+    refuseFor(this.#written, etcd.version);
+    // The system may have put another version at the selected path.
+    note(withOther(record(), etcd));
+  }
+
+  /** Members serve, so their data is what their etcd makes of it from now on. Returns whether the record changed. */
+  served(statuses: readonly MemberStatus[]): boolean {
+    const record = this.#cluster.record();
+    const dataVersion = servedVersion(record, statuses);
+    const before = dataVersion === record.etcd.version ? undefined : record.before;
+    if (dataVersion === record.dataVersion && before === record.before) return false;
+    this.#cluster.note({ dataVersion, before });
+    this.#written = dataVersion ?? this.#written;
+    return true;
+  }
+}
