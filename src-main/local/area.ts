@@ -45,6 +45,7 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
       clusters.setKeepRunning(input.cluster, input.keep),
     ),
     setEtcd: os.setEtcd.handler(({ input }) => clusters.setEtcd(input.cluster, input.etcdPath)),
+    lookAtData: os.lookAtData.handler(({ input }) => clusters.lookAtData(input.cluster)),
     startNode: os.startNode.handler(({ input }) => clusters.startNode(input.cluster, input.node)),
     stopNode: os.stopNode.handler(({ input }) => clusters.stopNode(input.cluster, input.node)),
     killNode: os.killNode.handler(({ input }) => clusters.killNode(input.cluster, input.node)),

@@ -214,6 +214,10 @@ export class LocalClusters implements Disposable {
     this.#tellUsers();
   }
 
+  lookAtData(cluster: string): void {
+    this.#cluster(cluster).lookAtData();
+  }
+
   async startNode(cluster: string, node: string): Promise<void> {
     await this.#starting(cluster, (found) => found.startNode(node));
   }

@@ -83,6 +83,8 @@ describe('a change of etcd', () => {
       await clusters.stop(id);
       await rm(data, { recursive: true });
       await rename(`${data}.backup`, data);
+      clusters.lookAtData(id);
+      expect(compareMinors(clusterOf(clusters, id).dataVersion ?? '', from.version)).toBe(0);
       await clusters.setEtcd(id, binaryOf(from));
       await servesAgain(id);
     },

@@ -236,6 +236,12 @@ export class LocalCluster implements Disposable {
     await this.change(this.#etcd.changeTo(etcd));
   }
 
+  /** Reads the version of the data again, unless a node runs. */
+  lookAtData(): void {
+    this.#etcd.lookAtData();
+    this.#publish();
+  }
+
   async startNode(name: string): Promise<void> {
     await this.#onNode(name, 'starting', (node) => this.#start([node]));
   }

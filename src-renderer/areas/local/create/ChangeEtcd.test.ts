@@ -44,6 +44,7 @@ beforeEach(() => {
   localStorage.clear();
   setActivePinia(createPinia());
   calls.setEtcd.mockResolvedValue();
+  calls.lookAtData.mockReset().mockResolvedValue();
 });
 
 /** Stand-ins for parts that need a layout: an open dialog, and a native select. */
@@ -95,6 +96,11 @@ describe('the dialog that changes the etcd of a cluster', () => {
     await flushPromises();
     expect(calls.setEtcd).toHaveBeenCalledWith({ cluster: 'c1', etcdPath: newer.path });
     expect(wrapper.emitted('update:open')).toEqual([[false]]);
+  });
+
+  it('has the version of the data read again when it opens', () => {
+    dialog(own.path, own);
+    expect(calls.lookAtData).toHaveBeenLastCalledWith({ cluster: 'c1' });
   });
 
   it('suggests the preferred one when the current one is gone', () => {

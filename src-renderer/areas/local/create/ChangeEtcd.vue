@@ -30,10 +30,16 @@ const form = useId();
 /** The user's choice; '' until then. */
 const chosen = ref('');
 const failed = shallowRef<{ readonly path: string; readonly error: unknown } | null>(null);
-watch(open, () => {
-  chosen.value = '';
-  failed.value = null;
-});
+watch(
+  open,
+  (isOpen) => {
+    chosen.value = '';
+    failed.value = null;
+    // The user may have put a backup in the place of the data.
+    if (isOpen) void clusters.lookAtData(cluster.id);
+  },
+  { immediate: true },
+);
 const usable = (path: string) => options.value.some(({ value, disabled }) => value === path && !disabled);
 /** Its own etcd while that is usable, otherwise the preferred one. */
 const path = computed(

@@ -140,6 +140,8 @@ export function actions({ act, run, select, serves }: Runner) {
     /** Gives a stopped cluster another etcd, by its path. */
     setEtcd: (cluster: string, etcdPath: string) =>
       act(`etcd ${cluster}`, () => engine.local.setEtcd({ cluster, etcdPath })),
+    /** When that fails, the version that was read before stays. */
+    lookAtData: (cluster: string) => act(`data ${cluster}`, () => engine.local.lookAtData({ cluster })),
     duplicate: async (cluster: string, name: string) => {
       const outcome = await act(`duplicate ${cluster}`, () => engine.local.duplicate({ cluster, name }));
       if (outcome.ok) select(outcome.value.cluster);
