@@ -4,6 +4,8 @@ import { texts } from '../base/texts';
 
 export const signInPage = noticePage(texts.needsAddress);
 
+export const tooManyCookiesPage = noticePage(texts.tooManyCookies);
+
 /** Where the script of `signedInPage` is served. */
 export const DOOR_SCRIPT_PATH = '/door.js';
 

@@ -1,11 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
-import { errorText } from '../base/failure';
+import type { Duplex } from 'node:stream';
+import { errorText, systemErrorCode } from '../base/failure';
 import type { Log } from '../base/log';
 import { pageHeaders, type SiteFile } from '../base/site';
 import { texts } from '../base/texts';
 import type { Access } from './access';
-import { DOOR_SCRIPT_PATH, doorScript, signedInPage, signInPage } from './door-pages';
+import { DOOR_SCRIPT_PATH, doorScript, signedInPage, signInPage, tooManyCookiesPage } from './door-pages';
 import type { Refusals } from './refusals';
 
 const HTML = 'text/html; charset=utf-8';
@@ -18,6 +19,9 @@ const FOREVER = 'public, max-age=31536000, immutable';
  * not complete addresses from it, so the token does not come up there.
  */
 const LET_IN = 404;
+
+/** How long a browser may go on sending a request that was refused. Milliseconds. */
+const LINGER_MS = 1000;
 
 /**
  * Answers a browser's requests: '/?token=' starts a session, and a session may read the window's files. A program
@@ -42,6 +46,20 @@ export function requestListener(
       else response.destroy();
     });
   };
+}
+
+/**
+ * Ends a connection whose request cannot be read. Headers above Node's limit get a page that says what to do, because any
+ * server on this machine can fill a browser with cookies for ours.
+ */
+export function refuseUnreadable(error: Error, socket: Duplex): void {
+  if (systemErrorCode(error) !== 'HPE_HEADER_OVERFLOW') socket.destroy();
+  // The rest of the request fails again. It is read all the same, or the browser would get a reset in place of the page.
+  else if (socket.writable) {
+    const head = `HTTP/1.1 431 Request Header Fields Too Large\r\nContent-Type: ${HTML}\r\nConnection: close`;
+    socket.end(`${head}\r\n\r\n${tooManyCookiesPage}`);
+    setTimeout(() => socket.destroy(), LINGER_MS).unref();
+  }
 }
 
 type ReadFile = (file: string) => Promise<Buffer>;

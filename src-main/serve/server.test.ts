@@ -32,6 +32,15 @@ it('whoever opens connections without end keeps so many, and keeps no page out',
   }
 });
 
+it('a browser that another server has filled with cookies is told what to do', async () => {
+  const router = {} as unknown as ServedRouter;
+  const server = await startServer({ router, site: new Map(), host: '127.0.0.1', port: 0, log: silentLog });
+  onTestFinished(() => server.dispose());
+  const page = await fetch(server.url, { headers: { cookie: `a=${'b'.repeat(200_000)}` } });
+  expect(page.status).toBe(431);
+  expect(await page.text()).toContain('Delete the cookies');
+});
+
 it('whoever asks for a file again and again, and reads no answer, takes no memory for each', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-site-'));
   onTestFinished(() => rm(folder, { recursive: true }));

@@ -5,7 +5,7 @@ import type { Log } from '../base/log';
 import type { SiteFile } from '../base/site';
 import type { ServedRouter } from '../areas';
 import { Access } from './access';
-import { requestListener } from './http';
+import { refuseUnreadable, requestListener } from './http';
 import { Refusals } from './refusals';
 import { serveSockets } from './sockets';
 import { limitStrangers, MOST_GUESTS, MOST_STRANGERS } from './strangers';
@@ -57,6 +57,7 @@ export async function startServer({ router, site, host, port, log }: ServerOptio
   limitStrangers(server, MOST_GUESTS, (request) => !access.isAudience(request));
   const refusals = store.add(new Refusals(log));
   server.on('request', requestListener(site, access, refusals, log));
+  server.on('clientError', refuseUnreadable);
   store.add(serveSockets(server, router, { access, refusals, log }));
   return {
     port: address.port,

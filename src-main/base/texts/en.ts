@@ -79,6 +79,12 @@ export const en = {
       'Quorate was started again, or this address lacks its token. Open the address that Quorate printed when it ' +
       'started: it ends in <code>/?token=...</code>. If you no longer see it, start Quorate again.',
   },
+  tooManyCookies: {
+    title: 'This browser sends too many cookies',
+    text:
+      'A browser shares cookies among all servers at one address, and another server has set too many. Delete the cookies of ' +
+      'this address, or use a private window. Then open the address that Quorate printed when it started.',
+  },
   opening: { title: 'Opening Quorate', text: 'One moment.' },
 
   /** Why the app could not start, and what to do. */
