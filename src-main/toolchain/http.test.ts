@@ -114,3 +114,18 @@ function connections(server: Server): Promise<number> {
     server.getConnections((error, count) => (error ? reject(error) : resolve(count))),
   );
 }
+
+it('a server that switches to another protocol fails the download, and leaves no connection', async () => {
+  let isClosed = false;
+  const server = await serve(
+    createServer(({ socket }) => {
+      socket.once('close', () => (isClosed = true));
+      socket.write('HTTP/1.1 101 Switching Protocols\r\nConnection: upgrade\r\nUpgrade: other\r\n\r\n');
+    }),
+  );
+  await expect(downloadText(`http://${server}/x`, network(), signal)).rejects.toMatchObject({
+    code: 'DOWNLOAD_FAILED',
+    data: { reason: { kind: 'status', status: '101 Switching Protocols' } },
+  });
+  await until('the connection is closed', () => isClosed);
+});

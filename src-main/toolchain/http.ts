@@ -119,6 +119,11 @@ function proxyOptions(proxy: URL, signal: AbortSignal, headers: Record<string, s
 function answer(request: ClientRequest): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     request.once('response', resolve);
+    // Without a listener Node drops the connection at status 101, and reports neither an answer nor an error.
+    request.once('upgrade', (response, socket) => {
+      socket.destroy();
+      resolve(response);
+    });
     // Never removed: an error after the answer also reaches the answer's own stream, which reports it.
     request.on('error', reject);
     request.end();
