@@ -332,6 +332,7 @@ describe('a server that lies', () => {
     ['events that go back from one response to the next', response(1000n, 1000n), response(1000n, 7n)],
     ['an event below the first revision', response(5n, -1n)],
     ['a revision below zero', response(-1n)],
+    ['being created again', encoded(WatchResponseSchema, { header: { revision: 5n }, created: true })],
   ])('whose watch tells of %s is said to send what cannot be read', async (...[, ...lies]) => {
     const header = { revision: 5n };
     const { client, server } = await connect([
