@@ -5,6 +5,7 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
+import { usableKeyIn } from './private-key';
 
 /** Paths of PEM files; null for an unused one. */
 export interface CertificateFiles {
@@ -33,7 +34,7 @@ export function readCertificates(files: CertificateFiles): SecureContextOptions 
     throw new Failure('CERTIFICATE_UNREADABLE', { part, path: '', reason: { kind: 'not-chosen' } });
   }
   const cert = readPem('certificate', certificate, checkAll, (pem) => ({ cert: pem }));
-  const secret = readPem('key', key, createPrivateKey, (pem) => ({ key: pem }));
+  const secret = usableKeyIn(readPem('key', key, checkKey, (pem) => ({ key: usableKeyIn(pem) })));
   if (!certificateIn(cert).checkPrivateKey(createPrivateKey(secret)))
     throw new Failure('CERTIFICATE_KEY_MISMATCH', { certificate, key });
   return { ...ca, cert, key: secret };
@@ -97,6 +98,10 @@ function pemProblem(part: Part, pem: string): PemReason {
  */
 function tlsProblem(error: unknown): string {
   return (errorText(error).split(':').at(-1) ?? '').trim().toLowerCase().replaceAll('_', ' ');
+}
+
+function checkKey(pem: string): void {
+  createPrivateKey(usableKeyIn(pem));
 }
 
 /** Fails unless there is at least one certificate and each can be read; TLS itself skips some that it cannot read. */

@@ -228,6 +228,20 @@ describe('certificate files', () => {
     });
   });
 
+  it('with a key of a kind that etcd cannot use are refused before the key is parsed', async () => {
+    const { certificate } = ca.issue('other-kind', { name: 'quorate' });
+    const { privateKey } = generateKeyPairSync('dsa', { modulusLength: 1024, divisorLength: 160 });
+    const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+    const key = `${certificate}.dsa`;
+    for (const text of [pem, pem.replaceAll('PRIVATE', 'RSA PRIVATE')]) {
+      await writeFile(key, text);
+      await expect(open({ certificate, key })).rejects.toMatchObject({
+        code: 'CERTIFICATE_UNREADABLE',
+        data: { part: 'key', reason: { kind: 'no-key' } },
+      });
+    }
+  });
+
   it('that TLS refuses are named with its reason, before anything is dialled', async () => {
     const weak = ca.issue('weak', {
       name: 'quorate',
