@@ -65,6 +65,6 @@ export const powershellPrompt = [
 ].join('; ');
 
 /** cmd reads its prompt from a variable, where `$` begins a code. */
-export function cmdPrompt({ name }: Prompt, own: string | undefined): string {
+export function cmdPrompt(name: string, own: string | undefined): string {
   return `${name.replaceAll('$', '$$$$')} ${own ?? '$P$G'}`;
 }

@@ -108,3 +108,10 @@ it('a name of others cannot write into the terminal by the prompt, and leaves ro
   expect(env['QUORATE_KEPT_PROMPT']).toMatch(/^\\u001b\]0;title\\u0007\\u001b\[6nroot\\u202ex+$/);
   expect(env['QUORATE_KEPT_PROMPT']).toHaveLength(60);
 });
+
+it('a name of others cannot write into the terminal by the prompt of cmd', () => {
+  const prompt = { name: `\u001b[2J${'x'.repeat(1000)}`, colour: 1 };
+  const shell = { kind: 'cmd', path: 'cmd.exe', name: 'cmd' } as const;
+  const { env } = shellStart(shell, '/start', { ...setting, prompt }, { login: false, env: {} });
+  expect(env['PROMPT']).toBe(`\\u001b[2J${'x'.repeat(51)} $P$G`);
+});

@@ -76,7 +76,7 @@ export function shellStart(
         files: {},
       };
     case 'cmd':
-      return { args: [], env: { PROMPT: cmdPrompt(setting.prompt, env['PROMPT']) }, files: {} };
+      return { args: [], env: { PROMPT: cmdPrompt(promptName(setting.prompt), env['PROMPT']) }, files: {} };
     case 'other':
       return { args: [], env: {}, files: {} };
   }
