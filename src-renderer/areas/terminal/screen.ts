@@ -7,15 +7,15 @@ import '@xterm/xterm/css/xterm.css';
 import { watch } from 'vue';
 import { copyText } from '../../ui/clipboard';
 import { scale } from '../../ui/scale';
-import { limitAccents } from './accents';
+import { limitAccents } from './limits/accents';
 import { allText } from './all-text';
 import { keyAction } from './keys';
 import { onTheme } from '../../ui/on-theme';
 import { fontFamily, hitColours, themeOf } from './look';
 import { isWebLink, openLink } from './links';
-import { forgetOldLinks } from './old-links';
+import { forgetOldLinks } from './limits/old-links';
 import type { OutputSink } from './output';
-import { refuseEndlessRepeats } from './repeats';
+import { refuseEndlessRepeats } from './limits/repeats';
 
 export interface ScreenSize {
   readonly columns: number;
