@@ -25,12 +25,14 @@ vi.mock('@xterm/addon-web-links', () => ({
 type Press = (event: KeyboardEvent) => boolean;
 const hidden = vi.hoisted((): { handler: xterm.ILinkHandler | null } => ({ handler: null }));
 const keys = vi.hoisted((): { press: Press; selected: string } => ({ press: () => true, selected: '' }));
+const made = vi.hoisted((): xterm.Terminal[] => []);
 vi.mock('@xterm/xterm', async (original) => {
   const { Terminal } = await original<typeof xterm>();
   return {
     Terminal: class extends Terminal {
       constructor(options: xterm.ITerminalOptions) {
         super(options);
+        made[0] = this;
         hidden.handler = options.linkHandler ?? null;
       }
       override attachCustomKeyEventHandler(handler: Press): void {
@@ -136,4 +138,12 @@ it.each([
 ])('shows only the first of thousands of accents that come to one letter %s', async (_, printed) => {
   await screen.show(new TextEncoder().encode(`${printed}\r\nVie\u0323\u0302t`), false);
   expect(screen.text).toMatch(/^ *[e\u0301]\u0301{8}\nVie\u0323\u0302t$/);
+});
+
+it('searches a long line without reading it again for each of its rows', async () => {
+  const rows = 200;
+  await screen.show(new TextEncoder().encode('x'.repeat(80 * rows)), false);
+  const reads = made.map(({ buffer }) => vi.spyOn(buffer.active, 'getLine'));
+  screen.find('not there', 'previous', true);
+  expect(reads[0]?.mock.calls.length).toBeLessThan(20 * rows);
 });

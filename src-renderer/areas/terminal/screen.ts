@@ -16,6 +16,7 @@ import { isWebLink, openLink } from './links';
 import { forgetOldLinks } from './limits/old-links';
 import type { OutputSink } from './output';
 import { refuseEndlessRepeats } from './limits/repeats';
+import { searchByRows } from './limits/search-by-rows';
 
 export interface ScreenSize {
   readonly columns: number;
@@ -100,6 +101,7 @@ export class Screen implements OutputSink {
     });
     this.#terminal.loadAddon(this.#fit);
     this.#terminal.loadAddon(this.#search);
+    searchByRows(this.#terminal, this.#search);
     this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => openLink(uri)));
     refuseEndlessRepeats(this.#terminal);
     limitAccents(this.#terminal);
