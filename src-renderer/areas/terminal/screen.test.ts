@@ -6,6 +6,7 @@ const copied = vi.hoisted(() => vi.fn(() => Promise.resolve(true)));
 vi.mock('../../ui/clipboard', () => ({ copyText: copied }));
 type Follow = (event: unknown, uri: string) => void;
 const follow = vi.hoisted(() => vi.fn());
+const coloured = vi.hoisted(() => vi.fn(() => false));
 const typed = vi.hoisted(() => vi.fn());
 const links = vi.hoisted((): { follow: Follow } => ({ follow: () => undefined }));
 vi.mock('@xterm/addon-web-links', () => ({
@@ -33,6 +34,8 @@ vi.mock('@xterm/xterm', async (original) => {
       constructor(options: xterm.ITerminalOptions) {
         super(options);
         made[0] = this;
+        // Xterm asks the oldest handler last, just before its own.
+        for (const code of [4, 104]) this.parser.registerOscHandler(code, coloured);
         hidden.handler = options.linkHandler ?? null;
       }
       override attachCustomKeyEventHandler(handler: Press): void {
@@ -146,4 +149,13 @@ it('searches a long line without reading it again for each of its rows', async (
   const reads = made.map(({ buffer }) => vi.spyOn(buffer.active, 'getLine'));
   screen.find('not there', 'previous', true);
   expect(reads[0]?.mock.calls.length).toBeLessThan(20 * rows);
+});
+
+it.each([
+  ['sets', '4', ';255;rgb:ffff/ffff/ffff'],
+  ['restores', '104', ';255'],
+])('%s a whole palette, but not thousands of colours in one sequence', async (_, code, colour) => {
+  for (const count of [256, 5000])
+    await screen.show(new TextEncoder().encode(`\u001b]${code}${colour.repeat(count)}\u0007`), false);
+  expect(coloured).toHaveBeenCalledTimes(1);
 });

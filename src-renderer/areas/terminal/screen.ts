@@ -15,7 +15,7 @@ import { fontFamily, hitColours, themeOf } from './look';
 import { isWebLink, openLink } from './links';
 import { forgetOldLinks } from './limits/old-links';
 import type { OutputSink } from './output';
-import { refuseEndlessRepeats } from './limits/repeats';
+import { refuseEndlessColours, refuseEndlessRepeats } from './limits/repeats';
 import { searchByRows } from './limits/search-by-rows';
 
 export interface ScreenSize {
@@ -104,6 +104,7 @@ export class Screen implements OutputSink {
     searchByRows(this.#terminal, this.#search);
     this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => openLink(uri)));
     refuseEndlessRepeats(this.#terminal);
+    refuseEndlessColours(this.#terminal);
     limitAccents(this.#terminal);
     forgetOldLinks(this.#terminal);
     this.#listen();

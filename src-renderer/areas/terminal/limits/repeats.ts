@@ -14,3 +14,18 @@ export function refuseEndlessRepeats(terminal: Terminal): void {
       ([count]) => typeof count === 'number' && count > terminal[most],
     );
 }
+
+/** The sequences that set and restore colours of the palette, and how many parameters all 256 colours take. */
+const COLOURS = [
+  [4, 512],
+  [104, 256],
+] as const;
+
+/**
+ * Leaves out each sequence with more colours than the palette has. Xterm takes all of them without a rest, and needs seconds for
+ * each 100 kB.
+ */
+export function refuseEndlessColours(terminal: Terminal): void {
+  for (const [code, most] of COLOURS)
+    terminal.parser.registerOscHandler(code, (data) => data.split(';', most + 1).length > most);
+}
