@@ -159,3 +159,12 @@ it.each([
     await screen.show(new TextEncoder().encode(`\u001b]${code}${colour.repeat(count)}\u0007`), false);
   expect(coloured).toHaveBeenCalledTimes(1);
 });
+
+it('asks before a link opens whose text may be partly concealed', async () => {
+  const opened = vi.spyOn(window, 'open').mockReturnValue(null);
+  await screen.show(new TextEncoder().encode('https://etcd.io\u001b[8m.evil.example/\u001b[0m'), false);
+  links.follow(null, 'https://etcd.io.evil.example/');
+  expect(follow.mock.calls).toEqual([['https://etcd.io.evil.example/']]);
+  expect(opened).not.toHaveBeenCalled();
+  opened.mockRestore();
+});

@@ -12,7 +12,7 @@ import { allText } from './all-text';
 import { keyAction } from './keys';
 import { onTheme } from '../../ui/on-theme';
 import { fontFamily, hitColours, themeOf } from './look';
-import { isWebLink, openLink } from './links';
+import { concealsText, isWebLink, openLink } from './links';
 import { forgetOldLinks } from './limits/old-links';
 import type { OutputSink } from './output';
 import { refuseEndlessColours, refuseEndlessRepeats } from './limits/repeats';
@@ -102,7 +102,7 @@ export class Screen implements OutputSink {
     this.#terminal.loadAddon(this.#fit);
     this.#terminal.loadAddon(this.#search);
     searchByRows(this.#terminal, this.#search);
-    this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => openLink(uri)));
+    this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => this.#follow(uri)));
     refuseEndlessRepeats(this.#terminal);
     refuseEndlessColours(this.#terminal);
     limitAccents(this.#terminal);
@@ -191,6 +191,12 @@ export class Screen implements OutputSink {
   #open(): void {
     this.#terminal.open(this.#element);
     this.#terminal.textarea?.setAttribute('aria-label', this.#text.label);
+  }
+
+  /** Opens a link whose text is its address. The user is asked first when a part of it may be concealed. */
+  #follow(uri: string): void {
+    if (concealsText(this.#terminal)) this.#events.follow(uri);
+    else openLink(uri);
   }
 
   #listen(): void {
