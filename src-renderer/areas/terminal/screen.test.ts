@@ -168,3 +168,9 @@ it('asks before a link opens whose text may be partly concealed', async () => {
   expect(opened).not.toHaveBeenCalled();
   opened.mockRestore();
 });
+
+it('lets xterm rest within a value that is full of resets', async () => {
+  const writes = made.map((terminal) => vi.spyOn(terminal, 'write'));
+  await screen.show(new TextEncoder().encode('\u001bc'.repeat(300)), false);
+  expect(writes[0]?.mock.calls.filter(([piece]) => piece.length > 0).length).toBeGreaterThan(2);
+});

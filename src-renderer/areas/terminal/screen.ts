@@ -49,8 +49,8 @@ export interface ScreenText {
 const FONT_SIZE = 12;
 /** Lines of scrollback. */
 const LINES = 10_000;
-/** Bytes that xterm takes at once: it rests between such pieces only, and some bytes cost it 20 µs each. */
-const PIECE = 4096;
+/** Bytes that xterm takes at once: it rests between such pieces only, and the two bytes of a reset cost it up to 0.7 ms. */
+const PIECE = 256;
 /**
  * What xterm may answer while it takes up to 64 KiB of output: an editor that starts asks for less than 20 things. A value full of
  * questions would have megabytes of answers typed into the shell.
