@@ -1,9 +1,13 @@
+import { Allowance } from '../base/allowance';
 import type { Disposable } from '../base/lifecycle';
 import { DueQueue } from './due-queue';
+import { UNSEEN_RATE } from './schedule';
 
 /** Maximum calls at a time, and how many of them may be for items out of sight. */
 const MAX_CALLS = 8;
 const MAX_BACKGROUND = 4;
+/** So many items out of sight are asked for at full speed, and further ones at `UNSEEN_RATE`: a server can name new ones without end. */
+const BURST = 50_000;
 
 export interface AskQueueOptions<T> {
   /** Milliseconds, monotonic. */
@@ -22,7 +26,9 @@ export class AskQueue<T> implements Disposable {
   readonly #rest = new DueQueue<T>();
   /** The items being asked for, with their next time in the queue; null for none. */
   readonly #asking = new Map<T, { at: number; inSight: boolean } | null>();
+  readonly #allowance: Allowance;
   #background = 0;
+  #backgroundFrom = -Infinity;
   #restsUntil = -Infinity;
   #timer: NodeJS.Timeout | null = null;
   #pumping = false;
@@ -30,6 +36,7 @@ export class AskQueue<T> implements Disposable {
 
   constructor(options: AskQueueOptions<T>) {
     this.#options = options;
+    this.#allowance = new Allowance(BURST, 1000 / UNSEEN_RATE, options.clock);
   }
 
   /** Asks for `item` at `at`, or as soon after that as there is room. */
@@ -84,11 +91,12 @@ export class AskQueue<T> implements Disposable {
     while (!this.#ended && this.#asking.size < MAX_CALLS) {
       const now = this.#options.clock();
       const [sight, rest] = [this.#sight.first, this.#background < MAX_BACKGROUND ? this.#rest.first : null];
+      const restAt = Math.max(rest?.at ?? Infinity, this.#backgroundFrom);
       const isResting = now < this.#restsUntil;
       if (!isResting && sight && sight.at <= now) void this.#run(sight.item, this.#sight);
-      else if (!isResting && rest && rest.at <= now) void this.#run(rest.item, this.#rest);
+      else if (!isResting && rest && restAt <= now) void this.#run(rest.item, this.#rest);
       else {
-        const next = Math.max(Math.min(sight?.at ?? Infinity, rest?.at ?? Infinity), this.#restsUntil);
+        const next = Math.max(Math.min(sight?.at ?? Infinity, restAt), this.#restsUntil);
         if (next < Infinity) this.#timer = setTimeout(() => this.#pump(), Math.min(next - now, LONGEST_MS));
         return;
       }
@@ -99,7 +107,10 @@ export class AskQueue<T> implements Disposable {
     const isBackground = queue === this.#rest;
     queue.delete(item);
     this.#asking.set(item, null);
-    if (isBackground) this.#background++;
+    if (isBackground) {
+      this.#background++;
+      this.#backgroundFrom = this.#options.clock() + this.#allowance.spend();
+    }
     try {
       await this.#options.ask(item);
     } finally {

@@ -39,6 +39,23 @@ it('2,000 leases are asked for once each, a few at a time, and then left alone',
   expect(source.listed).toBeLessThanOrEqual(71);
 });
 
+it('a server that tells of a new leader in each listing does not have its leases asked for at full speed for ever', async () => {
+  for (let id = 1n; id <= 5000n; id++) source.add(id, 600);
+  source.latencyMs = 0;
+  open();
+  const elect = async (times: number) => {
+    for (let round = 0; round < times; round++) {
+      source.term++;
+      await pass(1000);
+    }
+  };
+  await elect(40);
+  const before = source.asked.length;
+  await elect(4);
+  expect(source.asked.length - before).toBeGreaterThan(1000);
+  expect(source.asked.length - before).toBeLessThanOrEqual(2010);
+});
+
 it('what is in sight is asked for every second, and before everything else', async () => {
   for (let id = 1n; id <= 2000n; id++) source.add(id, 600);
   source.latencyMs = 40;

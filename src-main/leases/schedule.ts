@@ -44,7 +44,7 @@ export function nextAsk({ askedAt, expiry, overdueAnswers, countAt }: AskState, 
 }
 
 /** Leases out of sight are asked for again so many times a second at most, all together. */
-const UNSEEN_RATE = 500;
+export const UNSEEN_RATE = 500;
 
 /** As `nextAsk` for a lease out of sight, but later when it is one of so many that etcd would feel it. */
 export function nextAskAmong(lease: AskState, count: number): number {
