@@ -61,7 +61,7 @@ describe('the shell for a cluster of ours', () => {
     );
   });
 
-  it('asks the nodes that run as they change, or else all but those whose port is taken', async () => {
+  it('asks the nodes that run as they change, or else nobody', async () => {
     const failure = { code: 'NODE_PORT_TAKEN', data: { node: 'n1', port: 2379, by: null, pid: 7 } };
     const up = { kind: 'up', pid: 1, since: '' };
     const paused = { kind: 'paused', pid: 2, since: '' };
@@ -82,11 +82,15 @@ describe('the shell for a cluster of ours', () => {
       return [shell.endpoints?.value, one.endpoints?.value];
     };
     expect(asked(up, paused)).toEqual([`${n1},${n2}`, n1]);
-    expect(asked(crashed, up)).toEqual([n2, n1]);
-    expect(asked(taken, up)).toEqual([n2, n1]);
-    expect(asked(crashed, crashed)).toEqual([`${n1},${n2}`, n1]);
-    expect(asked(taken, crashed)).toEqual([n2, n1]);
+    const nobody = 'unix:///no-node-runs';
+    expect(asked(crashed, up)).toEqual([n2, nobody]);
+    expect(asked(taken, up)).toEqual([n2, nobody]);
+    expect(asked(crashed, crashed)).toEqual([nobody, nobody]);
+    const { clusters } = withStates(up, up);
+    const withoutN1 = clusters.map((each) => ({ ...each, nodes: each.nodes.slice(1) }));
+    state.value = { clusters: withoutN1, unreadable: [] };
+    expect([shell.endpoints?.value, one.endpoints?.value]).toEqual([n2, nobody]);
     state.value = { clusters: [], unreadable: [] };
-    expect(shell.endpoints?.value).toBe(n2);
+    expect(shell.endpoints?.value).toBe(nobody);
   });
 });

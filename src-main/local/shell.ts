@@ -6,6 +6,9 @@ import type { ConnectionShell } from '../connections/remote-shell';
 import type { TerminalsOptions } from '../terminal/terminals';
 import { runningUrls } from './running-urls';
 
+/** A socket that does not exist, which etcdctl names in its error. Without any endpoint it would ask 127.0.0.1:2379. */
+const NOBODY = 'unix:///no-node-runs';
+
 /**
  * Shells for the clusters of this app. Their etcdctl is the one next to the cluster's etcd, and asks the nodes that run
  * when it is called.
@@ -22,7 +25,7 @@ export function localShells(
     // A shell is useful even without etcdctl.
     const found = await toolchain.resolve(cluster.etcdPath).catch(() => null);
     const shell = localShell(cluster, member, found?.etcdctl ?? null);
-    return { ...shell, endpoints: liveEndpoints(clusters, cluster, member) };
+    return { ...shell, endpoints: liveEndpoints(clusters, cluster.id, member) };
   };
 }
 
@@ -55,23 +58,19 @@ export function localShell(cluster: Cluster, member: string | null, etcdctl: str
   };
 }
 
-/** What etcdctl asks now: as the cluster was last seen, once it is deleted. */
-function liveEndpoints(clusters: Live<ClustersState>, first: Cluster, member: string | null): Live<string> {
-  let last = first;
+/**
+ * The nodes that run. When none does, another etcd may have their ports: the next new cluster gets those of a deleted
+ * one.
+ */
+function liveEndpoints(clusters: Live<ClustersState>, id: string, member: string | null): Live<string> {
   return {
     get value() {
-      last = clusters.value.clusters.find(({ id }) => id === first.id) ?? last;
-      return endpointsOf(last, member);
+      const cluster = clusters.value.clusters.find((each) => each.id === id);
+      const running = cluster ? runningUrls(askedOf(cluster, member)) : [];
+      return running.length > 0 ? running.join(',') : NOBODY;
     },
     onChange: (listener) => clusters.onChange(listener),
   };
-}
-
-/** The nodes that run; when none does, all of them, so that etcdctl says as always what is wrong. */
-function endpointsOf(cluster: Cluster, member: string | null): string {
-  const asked = askedOf(cluster, member);
-  const running = runningUrls(asked);
-  return (running.length > 0 ? running : withoutTaken(asked).map(({ clientUrl }) => clientUrl)).join(',');
 }
 
 function askedOf({ nodes }: Cluster, member: string | null): Cluster['nodes'] {

@@ -14,6 +14,9 @@ import { allNodes, LocalFixture, nodeOf, nodeState, plan } from '../support/loca
 import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
 
+/** Prints OK, or where etcdctl found nobody. */
+const PUT = 'etcdctl put foo ours --command-timeout=1s 2>&1 | grep -o "^OK\\|no-node-runs"';
+
 describe.each(etcdFolders())('an open terminal of a local cluster of etcd $version', (etcd) => {
   let home: string;
   let fixture: LocalFixture;
@@ -99,7 +102,7 @@ describe.each(etcdFolders())('an open terminal of a local cluster of etcd $versi
     expect(await asked(screen)).toEqual([n1, n2, n3]);
   });
 
-  it('asks every node when none runs, and follows as they are started, in a shell that is started again, too', async () => {
+  it('asks nobody when no node runs, and follows as they are started, in a shell that is started again, too', async () => {
     const id = await clusters.create(plan(3));
     await allNodes(clusters, id, 'up');
     const all = ['n1', 'n2', 'n3'].map((name) => port(id, name));
@@ -108,7 +111,7 @@ describe.each(etcdFolders())('an open terminal of a local cluster of etcd $versi
     const screen = await open(id);
     expect(await asked(screen)).toEqual(all.slice(0, 2));
     await clusters.stop(id);
-    expect(await asked(screen)).toEqual(all);
+    expect(await says(screen, PUT)).toContain('no-node-runs');
     await clusters.startNode(id, 'n3');
     expect(await asked(screen)).toEqual(all.slice(2));
     screen.type('exit\r');
@@ -116,6 +119,17 @@ describe.each(etcdFolders())('an open terminal of a local cluster of etcd $versi
     await clusters.start(id);
     await terminals.restart(screen.id, { columns: 300, rows: 30 });
     expect(await asked(screen)).toEqual(all);
+  });
+
+  it('writes nothing to the cluster that gets the ports of its deleted one', async () => {
+    const id = await clusters.create(plan(1));
+    const firstPort = port(id, 'n1');
+    const screen = await open(id);
+    await clusters.remove(id, 'local');
+    const next = await clusters.create({ ...plan(1), firstPort });
+    await allNodes(clusters, next, 'up');
+    expect(await says(screen, PUT)).toContain('no-node-runs');
+    expect(await says(screen, `etcdctl --endpoints=127.0.0.1:${firstPort} get foo`)).toBe('');
   });
 
   it('keeps them in a file that only its user can read, as long as it is open', async () => {
