@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { connectionColours } from '@shared/contract/connections';
 import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
@@ -12,6 +13,8 @@ export interface ConnectionShell {
   readonly env: Readonly<Record<string, string>>;
   /** What etcdctl asks instead of the endpoints in `env`, as it changes; absent where those stay. */
   readonly endpoints?: Live<string>;
+  /** One more note, while `env` does not match the connection any more; absent where that cannot happen. */
+  readonly outdated?: Live<EtcdctlNote | null>;
   /** Path of the etcdctl to use; null when there is none. */
   readonly etcdctl: string | null;
   /** What the user should know about it. */
@@ -61,6 +64,24 @@ export function remoteShell(
   };
   const notes = [...versionNotes(etcdctl, version), ...(secure ? nameNotes(tls) : [])];
   return { env, etcdctl: etcdctl?.path ?? null, notes, prompt };
+}
+
+/**
+ * The note for a shell that began with the record `before`; null while it reaches what the connection reaches `now`. A
+ * running shell cannot get other variables, and its password must not go to other endpoints.
+ */
+export function outdatedNote(
+  { env }: ConnectionShell,
+  before: ConnectionRecord,
+  now: ConnectionRecord,
+): EtcdctlNote | null {
+  const reach = ({ endpoints, user, tls }: ConnectionRecord) => ({
+    endpoints: new Set(endpoints),
+    user,
+    tls,
+  });
+  if (isDeepStrictEqual(reach(before), reach(now))) return null;
+  return { kind: 'outdated', name: before.name, endpoints: env['ETCDCTL_ENDPOINTS']?.split(',') ?? [] };
 }
 
 /**

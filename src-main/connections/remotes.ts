@@ -16,7 +16,7 @@ import { withFullPaths } from './paths';
 import { type ConnectionRecord, connectionsFormat, type KeptConnections } from './records';
 import { Remote, type RemoteOptions } from './remote';
 import type { Etcdctl } from './etcdctl-choice';
-import { clusterVersion, type ConnectionShell, remoteShell } from './remote-shell';
+import { clusterVersion, type ConnectionShell, outdatedNote, remoteShell } from './remote-shell';
 
 export interface RemoteConnectionsOptions {
   readonly dataFolder: string;
@@ -92,12 +92,20 @@ export class RemoteConnections implements Disposable {
 
   /** What a shell needs for it: see `remoteShell`. NOT_FOUND for the connection or the member. */
   async shell(id: string, member: string | null): Promise<ConnectionShell> {
-    const { record, seen } = this.#get(id);
+    const remote = this.#get(id);
+    const { record, seen } = remote;
     const password = record.user === null ? null : await this.#password(record).catch(() => null);
     const rows = seen?.rows ?? [];
     const version = clusterVersion(rows);
     const etcdctl = await this.#etcdctl(version);
-    return remoteShell(record, { member, password, etcdctl, version, rows });
+    const shell = remoteShell(record, { member, password, etcdctl, version, rows });
+    const outdated = {
+      get value() {
+        return outdatedNote(shell, record, remote.record);
+      },
+      onChange: (listener: () => void) => this.#state.onChange(listener),
+    };
+    return { ...shell, outdated };
   }
 
   /** Creates a connection (`id` null) or changes one; returns its ID. For errors see the contract. */

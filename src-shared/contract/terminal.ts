@@ -32,6 +32,8 @@ export const etcdctlNote = v.variant('kind', [
   v.object({ kind: v.literal('serverName'), name: v.string() }),
   /** Nodes whose port another program has; etcdctl does not ask there. */
   v.object({ kind: v.literal('portTaken'), nodes: v.array(v.string()) }),
+  /** The connection has other endpoints, certificates or another user by now; etcdctl goes on as it began. */
+  v.object({ kind: v.literal('outdated'), name: v.string(), endpoints: v.array(v.string()) }),
 ]);
 export type EtcdctlNote = v.InferOutput<typeof etcdctlNote>;
 
@@ -51,6 +53,11 @@ export const terminalInfo = v.object({
   exit: v.nullable(terminalExit),
 });
 export type TerminalInfo = v.InferOutput<typeof terminalInfo>;
+
+/** The note of a terminal whose connection was changed after it was opened; undefined for any other terminal. */
+export function outdatedOf({ notes }: TerminalInfo) {
+  return notes.find((note) => note.kind === 'outdated');
+}
 
 export const terminalsState = v.object({ terminals: v.array(terminalInfo) });
 export type TerminalsState = v.InferOutput<typeof terminalsState>;

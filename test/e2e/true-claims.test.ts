@@ -6,6 +6,7 @@ import { startCluster } from '../support/etcd/etcd';
 import { openArea } from '../support/views/area';
 import { ConnectionView } from '../support/views/connection-view';
 import { KeysView } from '../support/views/keys-view';
+import { TerminalView } from '../support/views/terminal-view';
 import { until } from '../support/until';
 
 const MIB = 2 ** 20;
@@ -108,5 +109,30 @@ describe('the window', () => {
     await alert.getByRole('button', { name: 'Disarm alarms' }).click();
     await alert.waitFor({ state: 'detached' });
     await full.etcdctl(['put', 'k', big]);
+  });
+
+  it('says that a terminal keeps the old endpoints of a changed connection, and types commands into a new one', async () => {
+    const [before, after] = [await cluster({ size: 1 }), await cluster({ size: 1 })];
+    const { page } = app;
+    await connect('before', before.endpoints);
+    const terminal = new TerminalView(page);
+    await terminal.openPanel();
+    await terminal.readAloud();
+    await connections.openEdit();
+    await connections.type({ Name: 'after', Endpoints: after.endpoints.join('\n') });
+    await connections.saveAndConnect();
+    await page.getByRole('tab', { name: '1: before (old settings)' }).waitFor();
+    await page.getByText(`etcdctl keeps the old settings and asks ${before.endpoints.join()}.`).waitFor();
+
+    await page.getByRole('main', { name: 'Cluster' }).click({ position: { x: 4, y: 4 } });
+    await page.keyboard.press('F5');
+    await page.getByRole('button', { name: 'etcdctl log', exact: true }).click();
+    const command = page.getByRole('row', { name: /etcdctl endpoint status/ });
+    await command.hover();
+    await command.getByRole('button', { name: 'Type it in the terminal, without pressing Enter' }).click();
+    await page.getByRole('tab', { name: '2: after' }).waitFor();
+    await terminal.shows('etcdctl endpoint status --write-out=table');
+    await page.keyboard.press('Enter');
+    await terminal.shows(`| ${after.endpoints.join()}`);
   });
 });

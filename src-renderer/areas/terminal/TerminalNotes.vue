@@ -10,6 +10,7 @@ const { notes } = defineProps<{ notes: readonly EtcdctlNote[] }>();
 function textOf(note: EtcdctlNote): string {
   if (note.kind === 'missing' && note.cluster === null) return t('terminal.note.missingUnknown');
   if (note.kind === 'portTaken') return t('terminal.note.portTaken', { nodes: formatList(note.nodes) });
+  if (note.kind === 'outdated') return t('terminal.note.outdated', { endpoints: formatList(note.endpoints) });
   return t(`terminal.note.${note.kind}`, { ...note });
 }
 </script>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ChevronDown, Copy, Plus, Search, SquareTerminal, Trash2 } from '@lucide/vue';
-import type { TerminalInfo } from '@shared/contract/terminal';
+import { outdatedOf, type TerminalInfo } from '@shared/contract/terminal';
 import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import { engineInfo } from '../../rpc/engine';
@@ -40,7 +40,7 @@ const tabs = computed(() =>
   terminals.terminals.map((each) => ({
     id: each.id,
     label: labelOf(each),
-    mark: targetOf(each)?.colour,
+    mark: outdatedOf(each) ? undefined : targetOf(each)?.colour,
     hint: hintOf(each),
   })),
 );
@@ -52,6 +52,8 @@ function targetOf({ connection: to }: TerminalInfo) {
   return connection.connections.find((each) => isSameConnection(each.ref, to));
 }
 function nameOf(terminal: TerminalInfo): string {
+  const outdated = outdatedOf(terminal);
+  if (outdated) return t('terminal.outdated', { name: outdated.name });
   return targetOf(terminal)?.name ?? t('terminal.gone');
 }
 function hintOf(terminal: TerminalInfo): string {
@@ -71,7 +73,9 @@ function showOwn(): void {
   const { see } = terminals.wishes;
   terminals.wishes.see = null;
   if (!to || isOff.value || terminals.opening || see === terminals.active) return;
-  const own = terminals.terminals.filter((each) => isSameConnection(each.connection, to));
+  const own = terminals.terminals.filter(
+    (each) => isSameConnection(each.connection, to) && !outdatedOf(each),
+  );
   const last = own.at(-1);
   if (!last) void terminals.open(to, null);
   else if (!own.some(({ id }) => id === terminals.active)) terminals.active = last.id;

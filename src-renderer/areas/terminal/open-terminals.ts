@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { TerminalInfo } from '@shared/contract/terminal';
+import { outdatedOf, type TerminalInfo } from '@shared/contract/terminal';
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowReactive, watch } from 'vue';
 import { t } from '../../i18n/text';
@@ -166,7 +166,7 @@ export const useTerminals = defineStore('terminals', () => {
    */
   async function type(connection: ConnectionRef, text: string): Promise<boolean> {
     const usable = terminals.value.filter(
-      (each) => each.exit === null && isSameConnection(each.connection, connection),
+      (each) => each.exit === null && isSameConnection(each.connection, connection) && !outdatedOf(each),
     );
     const id = (usable.find((each) => each.id === active.value) ?? usable.at(-1))?.id;
     const terminal = id ?? (await open(connection, null));

@@ -6,6 +6,7 @@ export default {
   hint: 'etcdctl asks all endpoints of {name}',
   hintMember: 'etcdctl asks {member} of {name}',
   gone: 'deleted connection',
+  outdated: '{name} (old settings)',
   input: 'Terminal {n}. All keys go to the shell; F6 leaves the terminal.',
   inputFor: 'Terminal {n}, {member}. All keys go to the shell; F6 leaves the terminal.',
   leaves: 'leaves the terminal',
@@ -27,6 +28,8 @@ export default {
       'etcdctl has no option for this connection’s server name, “{name}”, so it may reject the certificate.',
     portTaken:
       'Another program has a port of {nodes}, so etcdctl does not ask there. Open a new terminal once it runs.',
+    outdated:
+      'The connection was changed after this terminal was opened. etcdctl keeps the old settings and asks {endpoints}. Open a new terminal for the new settings.',
   },
   readable: 'Screen reader mode',
   readableHint: 'Reads out what programs write; F6 leaves the terminal',
