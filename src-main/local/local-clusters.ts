@@ -375,6 +375,7 @@ export class LocalClusters implements Disposable {
       write: (changed) => this.#store.write(changed),
       resolve: (path) => this.#resolve(path),
       reserved: () => this.#reserved(record.id),
+      inUse: () => this.#inUse(record.id),
       closing: () => this.#close !== null,
       did: (command) => {
         const connection = { kind: 'local', cluster: record.id } as const;
@@ -432,6 +433,14 @@ export class LocalClusters implements Disposable {
   #reserved(but: string | null = null): ReadonlyMap<number, string> {
     const others = [...this.#clusters.values()].filter(({ id }) => id !== but);
     return new Map(others.flatMap(({ record }) => [...portsOf(record)]));
+  }
+
+  /** As `#reserved`, but only of the clusters that have a process. */
+  #inUse(but: string): ReadonlyMap<number, string> {
+    const living = [...this.#clusters.values()].filter(
+      ({ id, nodes }) => id !== but && nodes.some(({ lives }) => lives),
+    );
+    return new Map(living.flatMap(({ record }) => [...portsOf(record)]));
   }
 
   #refuseTakenName(name: string, but: string | null): void {

@@ -121,6 +121,32 @@ describe('the record of a cluster', () => {
     await allNodes(clusters, basename(folder), 'up');
   });
 
+  /** A stopped cluster whose record is put back after `other`, which runs, got its ports. */
+  async function withSamePorts() {
+    const before = await fixture.open();
+    const id = await before.create(plan(3));
+    await allNodes(before, id, 'up');
+    const firstPort = nodeOf(before, id, 'n1').clientPort;
+    await fixture.close();
+    const file = join(fixture.folder, id, 'cluster.json');
+    await rename(file, `${file}.away`);
+    const clusters = await fixture.open();
+    const other = await clusters.create(plan(3, { name: 'other', firstPort }));
+    await allNodes(clusters, other, 'up');
+    await rename(`${file}.away`, file);
+    await clusters.reload();
+    const taken = { code: 'NODE_PORT_TAKEN', data: { by: 'other' } };
+    await expect(clusters.start(id)).rejects.toMatchObject(taken);
+    return { clusters, id, other };
+  }
+
+  it('that is repaired after a new cluster got its ports takes turns with that one', async () => {
+    const { clusters, id, other } = await withSamePorts();
+    await clusters.stop(other);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+  });
+
   it('that is damaged while its nodes run ends them when the app closes, unless they are to be kept', async () => {
     await damagedAndRunning(false);
     await fixture.close();

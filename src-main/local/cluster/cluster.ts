@@ -375,7 +375,7 @@ export class LocalCluster implements Disposable {
       if (isFailure(error)) for (const node of idle) node.fail(error);
       throw error;
     }
-    const [failure] = await this.#launch(idle, this.#around.reserved());
+    const [failure] = await this.#launch(idle, this.#around.inUse());
     if (failure) throw failure;
   }
 

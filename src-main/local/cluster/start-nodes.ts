@@ -30,7 +30,7 @@ export interface StartOptions {
   readonly alone?: boolean;
   /** Whether the app is closing; nothing is started then. */
   readonly closing: () => boolean;
-  /** The names of our clusters by the ports they reserve; null when the ports were already checked. */
+  /** The names of our other running clusters by their ports; null when the ports were already checked. */
   readonly reserved: ReadonlyMap<number, string> | null;
 }
 

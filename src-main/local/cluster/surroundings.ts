@@ -12,6 +12,11 @@ export interface ClusterSurroundings {
   readonly resolve: (path: string) => Promise<ClusterRecord['etcd']>;
   /** The names of our other clusters, by the ports they reserve. */
   readonly reserved: () => ReadonlyMap<number, string>;
+  /**
+   * As `reserved`, but only of the clusters that have a process. Two clusters have the same ports when one was created while
+   * the record of the other could not be read; they can then run in turns.
+   */
+  readonly inUse: () => ReadonlyMap<number, string>;
   readonly closing: () => boolean;
   /** Called with the etcdctl command for what was done to the members. */
   readonly did: (command: EtcdctlCommand) => void;

@@ -68,6 +68,7 @@ function clusterWith(fate: NodeFate, written: (record: ClusterRecord) => unknown
       },
       resolve: (path) => Promise.resolve({ path, version: '3.6.14', executable: path }),
       reserved: () => new Map(),
+      inUse: () => new Map(),
       did: () => undefined,
       closing: () => false,
       links: new Links({ thread: null, log: silentLog }),

@@ -98,7 +98,8 @@ export default {
     byProcess: 'Port {port} of node {node} is in use by another program (process {pid}).',
     byCluster: 'Port {port} of node {node} also belongs to the cluster “{by}”.',
     next: 'End that program, then start the node again.',
-    nextCluster: 'Delete one of the two clusters, or duplicate it: a copy gets its own ports, and no data.',
+    nextCluster:
+      'Stop that cluster, then start the node again. To run both at once, use “Change ports…” on each node.',
   },
   MEMBERS_NOT_CONNECTED: {
     what: 'etcd changes its members only while they have been connected to each other for 5 seconds.',
