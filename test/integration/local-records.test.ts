@@ -14,6 +14,7 @@ import {
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Failure } from '../../src-main/base/failure';
+import { portIsFree } from '../../src-main/local/process/ports';
 import { RecordStore } from '../../src-main/local/record/record-store';
 import { etcdFolders } from '../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeOf, pidOf, plan } from '../support/local-clusters';
@@ -145,6 +146,15 @@ describe('the record of a cluster', () => {
     await clusters.stop(other);
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
+  });
+
+  it('that is repaired leaves the links of the cluster with its ports open, when it is started or deleted', async () => {
+    const { clusters, id, other } = await withSamePorts();
+    const peerPorts = clusterOf(clusters, other).nodes.map(({ peerPort }) => peerPort);
+    const areFree = () => Promise.all(peerPorts.map((port) => portIsFree(port)));
+    expect(await areFree()).toEqual([false, false, false]);
+    await clusters.remove(id, 'local');
+    expect(await areFree()).toEqual([false, false, false]);
   });
 
   it('that is damaged while its nodes run ends them when the app closes, unless they are to be kept', async () => {

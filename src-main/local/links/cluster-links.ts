@@ -32,6 +32,8 @@ interface Linked {
 export class ClusterLinks {
   readonly #links: Links;
   readonly #cluster: Linked;
+  /** The peer ports that this cluster has opened. Another cluster may have the same ports, and its links must stay. */
+  readonly #ports = new Set<number>();
   #faults: readonly LastingFault[] = [];
 
   constructor(links: Links, cluster: Linked) {
@@ -52,14 +54,14 @@ export class ClusterLinks {
     const listensAt = takesPeerSocket(node.folder) ? 'socket' : await this.#links.choosePort();
     // Rules go by ports, and it may be new or have other ones.
     await this.#rule();
-    void this.#links.open(node.record.peerPort, placeOf(node, listensAt));
+    this.#open(node, listensAt);
     return listensAt;
   }
 
   /** Leads the links of a node that runs since an earlier app through this one: they have led nowhere since that ended. */
   adopt(node: LocalNode): void {
-    const { peerPort, listensAt } = node.record;
-    if (listensAt !== undefined) void this.#links.open(peerPort, placeOf(node, listensAt));
+    const { listensAt } = node.record;
+    if (listensAt !== undefined) this.#open(node, listensAt);
   }
 
   /** The failure of a node that runs while another program has its peer port; null when it has none. A single node needs no port. */
@@ -74,7 +76,7 @@ export class ClusterLinks {
     // It may have another one soon.
     const { peerPort } = node.record;
     if (!this.#cluster.nodes.some(({ lives }) => lives)) await this.heal(null);
-    await this.#links.close(peerPort);
+    await (this.#ports.delete(peerPort) ? this.#links.close(peerPort) : this.#links.closed(peerPort));
   }
 
   closeSoon(node: LocalNode): void {
@@ -109,6 +111,12 @@ export class ClusterLinks {
   async drop(one: string, other: string): Promise<void> {
     const [from, to] = this.#led([one, other]);
     if (from && to) await this.#links.drop(from.record.peerPort, to.record.peerPort);
+  }
+
+  #open(node: LocalNode, listensAt: ListensAt): void {
+    const { peerPort } = node.record;
+    this.#ports.add(peerPort);
+    void this.#links.open(peerPort, placeOf(node, listensAt));
   }
 
   /** The nodes with these names, when all links can be disturbed. Throws NOT_FOUND, LINKS_DIRECT. */

@@ -124,6 +124,11 @@ export class Links implements Disposable {
       const closed = this.#do({ kind: 'close', port }).finally(() => this.#closing.delete(port));
       this.#closing.set(port, closed);
     }
+    await this.closed(port);
+  }
+
+  /** Waits for a port that is being closed, and closes none. */
+  async closed(port: number): Promise<void> {
     await this.#closing.get(port);
   }
 
