@@ -91,7 +91,9 @@ export async function attempts<T>(
     } catch (error) {
       const failure = asFailure(error);
       const verdict = verdictOf(failure);
-      if (verdict !== 'elsewhere' && verdict !== 'final' && !read)
+      // The caller did not cancel it: its endpoint was dropped or dialled again, and the member may have the write.
+      const isDropped = failure.code === 'CANCELLED' && signal?.aborted !== true;
+      if (!read && (isDropped || (verdict !== 'elsewhere' && verdict !== 'final')))
         throw outcomeUnknown(failure, link.endpoint, task.action);
       if (verdict === 'final' || verdict === 'answered') throw failure;
       learners = failure.code === 'LEARNER' ? learners + 1 : 0;

@@ -84,6 +84,15 @@ describe('a server that lies', () => {
     });
   });
 
+  it('that has a write when the connection is changed leaves open whether it was done', async () => {
+    const { server, client } = await connect([KV.method.put, () => undefined]);
+    const write = put(client, { key: text('k'), value: text('v') });
+    await until('it has the write', () => server.calls.has('Put'));
+    client.reconnect({ endpoints: [server.endpoint] });
+    await expect(write).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+    expect(server.calls.get('Put')).toBe(1);
+  });
+
   it('that grants a lease without an ID leaves open whether there is one', async () => {
     const { leaseGrant } = Lease.method;
     const { client } = await connect([leaseGrant, answering(encoded(leaseGrant.output, { TTL: 60n }))]);
