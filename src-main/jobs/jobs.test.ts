@@ -147,6 +147,15 @@ describe('cancelling a job', () => {
     expect(error).not.toHaveBeenCalled();
   });
 
+  it('does not hide a write whose outcome is unknown', async () => {
+    const unknown = new Failure('OUTCOME_UNKNOWN', { endpoint: 'http://a:2379', action: 'Txn', because: [] });
+    const { id, ended } = start(({ signal }) => {
+      return new Promise((_, reject) => signal.addEventListener('abort', () => reject(unknown)));
+    });
+    await jobs.cancel(id);
+    expect(await ended).toMatchObject({ state: 'failed', trouble: { failure: unknown.value } });
+  });
+
   it('does nothing to one that has ended, nor for an ID that is not there', async () => {
     const { id, ended } = start(() => Promise.resolve(result));
     await ended;

@@ -120,7 +120,8 @@ export class RunningJob<K extends JobKind> {
     } catch (error) {
       const endedAt = this.#now();
       const failure = error instanceof Failure ? error : null;
-      if (this.#abort.signal.aborted) {
+      // A cancelled job says exactly how far it came, which a write without an answer leaves open.
+      if (this.#abort.signal.aborted && failure?.code !== 'OUTCOME_UNKNOWN') {
         this.log.info('a job was cancelled', { ...fields, reason: failure?.code ?? errorText(error) });
         return { state: 'cancelled', endedAt };
       }

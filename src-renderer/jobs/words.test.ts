@@ -1,4 +1,4 @@
-import { type Job, jobKinds, type JobProgress, type JobStatus } from '@shared/contract/jobs';
+import { type Job, jobKinds, type JobProgress, type JobStatus, type JobTrouble } from '@shared/contract/jobs';
 import { describe, expect, it, test } from 'vitest';
 import en from '../i18n/en/jobs';
 import { bytesOf, jobOf } from './job.fixture';
@@ -44,6 +44,11 @@ test('a removal says how much of it was done, however it ended', () => {
   const cut = removal({ state: 'failed', endedAt, trouble });
   expect(titleOf(cut)).toBe('Deleting app/ was cut short. Some of its keys may still be there.');
   expect(tookText(cut)).toBe('');
+  const data = { endpoint: 'http://a:2379', action: 'Txn', because: [] };
+  const unknown = { kind: 'failure', failure: { code: 'OUTCOME_UNKNOWN', data } } satisfies JobTrouble;
+  expect(titleOf(removal({ state: 'failed', endedAt, trouble: unknown }))).toBe(
+    'Deleting app/ stopped: at least 2,000 of 300,000 keys deleted. Count again to see what is left.',
+  );
   expect(titleOf(removal({ state: 'cancelled', endedAt }))).toBe(
     'Deleting app/ was cancelled: 2,000 of 300,000 keys deleted. The rest is still there.',
   );

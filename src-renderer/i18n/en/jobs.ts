@@ -73,7 +73,7 @@ export default {
     removePrefix: {
       running: 'Deleting the keys that start with {prefix}',
       done: 'Deleted {deleted} keys that started with {prefix}. None is left to delete. | Deleted {deleted} keys that started with {prefix}. One newer key is there now. | Deleted {deleted} keys that started with {prefix}. {count} newer keys are there now.',
-      failed: 'Deleting {prefix} stopped: {progress} deleted. The rest is still there.',
+      failed: 'Deleting {prefix} stopped: at least {progress} deleted. Count again to see what is left.',
       cancelled: 'Deleting {prefix} was cancelled: {progress} deleted. The rest is still there.',
       cutShort: 'Deleting {prefix} was cut short. Some of its keys may still be there.',
       step: {
