@@ -25,6 +25,12 @@ test('the data stands in the sentence', () => {
   expect(failureText(failure).what).toBe('Port 2379 is in use by another program.');
 });
 
+test('a cluster that does not answer promises no repeat of a deletion or a save that has stopped', () => {
+  const late: FailureValue = { code: 'DEADLINE_EXCEEDED', data: { endpoint: 'a', afterMs: 1000 } };
+  const away: FailureValue = { code: 'NO_ENDPOINT', data: { endpoints: ['a', 'b'], because: [] } };
+  for (const failure of [late, away]) expect(failureText(failure).next).toContain('a failed action is not');
+});
+
 test('the sentence fits what is known', () => {
   const owned: FailureValue = { code: 'PORT_TAKEN', data: { port: 2379, by: 'demo' } };
   expect(failureText(owned).what).toContain('“demo”');

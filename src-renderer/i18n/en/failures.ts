@@ -139,7 +139,7 @@ export default {
   },
   DEADLINE_EXCEEDED: {
     what: '{endpoint} did not answer within {afterMs} ms.',
-    next: 'The member may be paused, overloaded or without a leader. Quorate retries automatically.',
+    next: 'The member may be paused, overloaded or without a leader. Live views are retried automatically; a failed action is not.',
   },
   ETCD_ERROR: {
     what: '{endpoint} answered with an error: {message} ({code}).',
@@ -149,7 +149,7 @@ export default {
   NO_ENDPOINT: {
     what: 'None of the endpoints can be used: {endpoints}. {because}',
     none: 'There is no endpoint to ask.',
-    next: 'Check that the cluster is running and that its addresses are right. Quorate retries automatically.',
+    next: 'Check that the cluster is running and that its addresses are right. Live views are retried automatically; a failed action is not.',
   },
   OUTCOME_UNKNOWN: {
     what: 'It is not known whether this took effect ({action}). {because}',
