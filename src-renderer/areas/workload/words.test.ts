@@ -47,16 +47,22 @@ describe('a workload', () => {
   it('says why it ended when nobody stopped it, and what becomes of keys that are left', () => {
     const ended = { kind: 'ended', why: { kind: 'stopped' }, check: null, removed: true } as const;
     expect(headlineOf({ phase: ended, figures }).text).toBe('12,345 operations acknowledged in 1 min 5 s');
-    expect(endText({ phase: ended })).toBeNull();
-    expect(endText({ phase: { ...ended, why: { kind: 'size' }, removed: false } })).toBe(
+    expect(endText({ figures, phase: ended })).toBeNull();
+    expect(endText({ figures, phase: { ...ended, why: { kind: 'size' }, removed: false } })).toBe(
       'It ended early: it has written as much as a workload may. Its keys could not be removed. etcd removes them within a minute, once it has a leader.',
     );
+  });
+
+  it('says nothing about its writes when none was acknowledged', () => {
+    const check = { missing: null, wrong: 0 };
+    const phase = { kind: 'ended', why: { kind: 'other-history' }, check, removed: true } as const;
+    expect(endText({ figures: { ...figures, acknowledged: 0 }, phase })).toMatch(/^It ended early/);
   });
 
   it('says that a restore may have lost writes', () => {
     const check = { missing: null, wrong: 0 };
     expect(
-      endText({ phase: { kind: 'ended', why: { kind: 'other-history' }, check, removed: true } }),
+      endText({ figures, phase: { kind: 'ended', why: { kind: 'other-history' }, check, removed: true } }),
     ).toMatch(/^Acknowledged writes may be lost\. It ended early: the cluster went back/);
   });
 
@@ -70,7 +76,7 @@ describe('a workload', () => {
     ],
   ])('says whether etcd kept its promises: %o', (check, text) => {
     const phase = { kind: 'ended', why: { kind: 'stopped' }, check, removed: true } as const;
-    expect(endText({ phase })).toBe(text);
+    expect(endText({ figures, phase })).toBe(text);
     expect(isBroken({ phase })).toBe(check.missing === 1 || check.wrong === 2);
   });
 });

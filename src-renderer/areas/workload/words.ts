@@ -68,11 +68,12 @@ function checkSentences({ missing, wrong }: WorkloadCheck, why: WorkloadEnd): re
 }
 
 /** What to know about a workload that has ended; null when there is nothing. */
-export function endText({ phase }: Pick<WorkloadRun, 'phase'>): string | null {
+export function endText({ phase, figures }: Pick<WorkloadRun, 'phase' | 'figures'>): string | null {
   if (phase.kind !== 'ended') return null;
   const { why, check, removed } = phase;
   const sentences = [
-    ...(check ? checkSentences(check, why) : []),
+    // Without an acknowledged operation, etcd has promised nothing.
+    ...(check && figures?.acknowledged !== 0 ? checkSentences(check, why) : []),
     ...(why.kind === 'failed' ? [failureSentence(why.failure)] : []),
     ...(why.kind === 'size' || why.kind === 'crashed' || why.kind === 'other-history'
       ? [t(`workload.ended.${why.kind}`)]
