@@ -1,5 +1,4 @@
 import type { FailureData } from '@shared/contract/base/failures';
-import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import { MOST_NODES } from '@shared/contract/local';
 import { quorumOf } from '@shared/etcd/quorum';
 import { errorText, Failure, isFailure } from '../../base/failure';
@@ -15,7 +14,7 @@ import {
   removeMember,
   updateMember,
 } from '../../etcd/calls/cluster';
-import { EtcdChannel } from '../../etcd/links/channel';
+import type { EtcdChannel } from '../../etcd/links/channel';
 import { Auth } from '../../etcd/gen/auth_pb';
 import { hexId } from '../../etcd/ids';
 import type { MemberObserver } from '../../members/observer';
@@ -26,6 +25,7 @@ import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import type { NodeProcess } from '../process/node-process';
 import { checkPorts, consecutive, findPorts, firstPort } from '../process/ports';
 import type { NodeRecord } from '../record/record';
+import { AGAIN_MS, MemberCalls, memberOf } from './member-calls';
 
 /** What it needs of its cluster. */
 export interface MembersOf {
@@ -55,21 +55,8 @@ export interface MembersOf {
   readonly log: Log;
 }
 
-/**
- * etcd changes who its members are only when they have been connected for 5 s, and while somebody leads, so that is waited for.
- * Milliseconds.
- */
-const CONNECTS_WITHIN_MS = 10_000;
-/** How a change fails while the members elect a leader. */
-const ofElections: ReadonlySet<string> = new Set([
-  'NODE_NOT_JOINED',
-  'NO_LEADER',
-  'DEADLINE_EXCEEDED',
-  'ENDPOINT_UNREACHABLE',
-]);
 /** Why a learner has to wait for its vote. */
 const waiting: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'MEMBERS_NEED_USER']);
-const AGAIN_MS = 250;
 
 /**
  * Who the members of a local cluster are. A new node joins as a learner, which costs no quorum, and gets its vote when it has
@@ -77,6 +64,7 @@ const AGAIN_MS = 250;
  */
 export class Membership {
   readonly #cluster: MembersOf;
+  readonly #members: MemberCalls;
   readonly #settling = new Set<LocalNode>();
   /** Since whose start the members know where their node listens. */
   readonly #placed = new WeakSet<NodeProcess>();
@@ -84,6 +72,7 @@ export class Membership {
 
   constructor(cluster: MembersOf) {
     this.#cluster = cluster;
+    this.#members = new MemberCalls(cluster);
   }
 
   /** Adds a node and starts it; returns its name. Leaves nothing behind when the members do not take it in. */
@@ -122,7 +111,7 @@ export class Membership {
    */
   async join(node: LocalNode): Promise<void> {
     const url = peerUrl(node.record);
-    await this.#change(node, async (channel, member) => {
+    await this.#members.change(node, async (channel, member) => {
       if (member) return this.#tellPort(channel, member, url);
       await addLearner(channel, url);
       this.#cluster.did({
@@ -173,9 +162,9 @@ export class Membership {
 
   /** Makes the leader hand over to a node. Throws NODE_NOT_RUNNING for one that does not serve. */
   async lead(node: LocalNode): Promise<void> {
-    const target = this.#row(node)?.status?.memberId;
+    const target = this.#members.row(node)?.status?.memberId;
     if (!node.serves || target === undefined) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
-    await this.#ask(null, (channel) => moveLeader(channel, BigInt(`0x${target}`)));
+    await this.#members.ask(null, (channel) => moveLeader(channel, BigInt(`0x${target}`)));
     this.#cluster.did({ words: ['move-leader'], args: [target] });
   }
 
@@ -210,7 +199,7 @@ export class Membership {
   look(): void {
     for (const node of this.#cluster.nodes) {
       const { process, record, serves } = node;
-      const status = this.#row(node)?.status;
+      const status = this.#members.row(node)?.status;
       if (serves && status) node.noteLearner(status.isLearner);
       if (!process || this.#settling.has(node)) continue;
       if (serves && record.joins) void this.#settle(node);
@@ -230,7 +219,7 @@ export class Membership {
     if (!first) return;
     try {
       // Only root may list the users, too.
-      await this.#ask(null, (channel) => channel.unary(Auth.method.userList, {}));
+      await this.#members.ask(null, (channel) => channel.unary(Auth.method.userList, {}));
     } catch (error) {
       if (!isFailure(error) || error.code === 'MEMBERS_NEED_USER') throw error;
       // No member answered, so the data must tell.
@@ -246,7 +235,7 @@ export class Membership {
     this.#placed.add(process);
     const url = peerUrl(node.record);
     try {
-      await this.#ask(null, async (channel) => {
+      await this.#members.ask(null, async (channel) => {
         const member = memberOf(node, await memberList(channel));
         if (member) await this.#tellPort(channel, member, url);
       });
@@ -254,7 +243,8 @@ export class Membership {
     } catch (error) {
       const waitsForUser =
         isFailure(error) && error.code === 'MEMBERS_NEED_USER' && node.record.movedFrom !== undefined;
-      if (waitsForUser || (isFailure(error) && this.#mayPass(error, node))) this.#placed.delete(process);
+      if (waitsForUser || (isFailure(error) && this.#members.mayPass(error, node)))
+        this.#placed.delete(process);
       else
         this.#cluster.log.warn('the members were not told a port', {
           node: node.name,
@@ -277,7 +267,7 @@ export class Membership {
   async #settle(node: LocalNode): Promise<void> {
     this.#settling.add(node);
     try {
-      await this.#ask(node, async (channel) => {
+      await this.#members.ask(node, async (channel) => {
         const member = memberOf(node, await memberList(channel));
         if (member?.isLearner && node.record.joins === 'voter') {
           await promoteMember(channel, member.ID);
@@ -287,7 +277,7 @@ export class Membership {
       });
       await this.#cluster.observer().refresh(node.name);
     } catch (error) {
-      const isEarly = isFailure(error) && (waiting.has(error.code) || this.#mayPass(error, node));
+      const isEarly = isFailure(error) && (waiting.has(error.code) || this.#members.mayPass(error, node));
       if (!isEarly)
         this.#cluster.log.warn('a learner got no vote', { node: node.name, reason: errorText(error) });
       await pause(AGAIN_MS);
@@ -325,7 +315,7 @@ export class Membership {
     node: LocalNode,
     check?: (members: readonly NamedMember[], endpoint: string) => void,
   ): Promise<void> {
-    await this.#change(node, async (channel, member, members) => {
+    await this.#members.change(node, async (channel, member, members) => {
       if (!member) return;
       this.#refuseNeeded(node, members);
       check?.(members, channel.endpoint);
@@ -340,7 +330,7 @@ export class Membership {
   async #handOver({ ID }: NamedMember): Promise<void> {
     if (this.#cluster.observer().state.value.leader?.memberId !== hexId(ID)) return;
     const next = this.#cluster.nodes.find((node) => {
-      const status = this.#row(node)?.status;
+      const status = this.#members.row(node)?.status;
       return node.serves && status?.isLearner === false && status.memberId !== hexId(ID);
     });
     if (next) await this.lead(next);
@@ -357,101 +347,11 @@ export class Membership {
       throw new Failure('QUORUM_NEEDS_NODE', { node: node.name, left: up.length, needed });
   }
 
-  /**
-   * Does something about a node at the members, with what they know of it; again while they are not connected for long enough.
-   * `work` can run again after it was done.
-   */
-  async #change(
-    node: LocalNode,
-    work: (
-      channel: EtcdChannel,
-      member: NamedMember | undefined,
-      members: readonly NamedMember[],
-    ) => Promise<void>,
-  ): Promise<void> {
-    const until = performance.now() + CONNECTS_WITHIN_MS;
-    let members: readonly NamedMember[] = [];
-    for (;;) {
-      try {
-        await this.#ask(node, async (channel) => {
-          members = await memberList(channel);
-          await work(channel, memberOf(node, members), members);
-        });
-        return;
-      } catch (error) {
-        if (!isFailure(error) || !this.#mayPass(error, node)) throw error;
-        if (performance.now() > until) throw this.#blamed(error, members);
-        await pause(AGAIN_MS);
-      }
-    }
-  }
-
-  /** Why the members are not connected although all nodes serve: the one that is missing is none of them. */
-  #blamed(failure: Failure, members: readonly NamedMember[]): Failure {
-    const { nodes } = this.#cluster;
-    const other = members.find((member) => nodes.every((node) => !memberOf(node, [member])));
-    if (!isUnconnected(failure) || !other) return failure;
-    const data = { member: hexId(other.ID), url: other.peerUrls[0] ?? '' };
-    return new Failure('MEMBER_ELSEWHERE_AWAY', data, { cause: failure });
-  }
-
-  /** Whether a change of that node may work in a moment. What was changed all the same is found out by the next try. */
-  #mayPass(failure: Failure, node: LocalNode): boolean {
-    const others = this.#cluster.nodes.filter((each) => each !== node);
-    // One that is still to join is no member that has to be connected.
-    if (isUnconnected(failure)) return others.every(({ serves, record }) => serves || record.joins);
-    // A follower that passed the change on to a dead leader may give up before we do.
-    const { value } = failure;
-    const isUnavailable = value.code === 'ETCD_ERROR' && value.data.code === 'UNAVAILABLE';
-    return (isUnavailable || ofElections.has(failure.code)) && others.some(({ lives }) => lives);
-  }
-
-  /**
-   * Asks the leader, where that is another node than `but`; else a voter. Throws NODE_NOT_JOINED when none serves, and
-   * MEMBERS_NEED_USER.
-   */
-  async #ask<T>(but: LocalNode | null, work: (channel: EtcdChannel) => Promise<T>): Promise<T> {
-    const leader = this.#cluster.observer().state.value.leader?.memberId;
-    const voters = this.#cluster.nodes.filter((node) => {
-      const row = this.#row(node);
-      if (node === but || !node.serves || !row) return false;
-      return keepsStatus(row) || (row.status?.isLearner === false && !row.failure);
-    });
-    const asked = voters.find((node) => this.#row(node)?.status?.memberId === leader) ?? voters[0];
-    if (!asked) throw new Failure('NODE_NOT_JOINED', { node: but?.name ?? '' });
-    const channel = new EtcdChannel(clientUrl(asked.record));
-    try {
-      return await work(channel);
-    } catch (error) {
-      if (!isFailure(error) || error.code !== 'AUTH_REQUIRED') throw error;
-      throw new Failure('MEMBERS_NEED_USER', { endpoint: channel.endpoint }, { cause: error });
-    } finally {
-      channel.dispose();
-    }
-  }
-
   /** The role in its last answer. A joining node is a learner for now, so its intended role counts. */
   roleOf(node: LocalNode): 'voter' | 'learner' {
-    const isLearner = this.#row(node)?.status?.isLearner ?? node.record.isLearner;
+    const isLearner = this.#members.row(node)?.status?.isLearner ?? node.record.isLearner;
     return node.record.joins ?? (isLearner ? 'learner' : 'voter');
   }
-
-  #row(node: LocalNode): MemberRow | undefined {
-    const url = clientUrl(node.record);
-    return this.#cluster.observer().state.value.rows.find(({ endpoint }) => endpoint === url);
-  }
-}
-
-/** They may not know its new port yet. One that is still to join has no name among them, but another member could have the same. */
-function memberOf({ record }: LocalNode, members: readonly NamedMember[]): NamedMember | undefined {
-  const at = (peerPort: number) =>
-    members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
-  const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
-  return known ?? (record.joins ? undefined : members.find(({ name }) => name === record.name));
-}
-
-function isUnconnected({ code }: Failure): boolean {
-  return code === 'MEMBERS_NOT_CONNECTED';
 }
 
 /** The first of n1, n2 and so on that no node has. */

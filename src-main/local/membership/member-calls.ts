@@ -1,0 +1,130 @@
+import { keepsStatus, type MemberRow } from '@shared/contract/members';
+import { Failure, isFailure } from '../../base/failure';
+import { pause } from '../../base/live';
+import { memberList, type NamedMember } from '../../etcd/calls/cluster';
+import { hexId } from '../../etcd/ids';
+import { EtcdChannel } from '../../etcd/links/channel';
+import type { MemberObserver } from '../../members/observer';
+import type { LocalNode } from '../node/node';
+import { clientUrl, peerUrl } from '../process/plan';
+
+/** What it needs of its cluster. */
+interface Called {
+  readonly nodes: readonly LocalNode[];
+  readonly observer: () => MemberObserver;
+}
+
+/**
+ * etcd changes who its members are only when they have been connected for 5 s, and while somebody leads, so that is waited for.
+ * Milliseconds.
+ */
+const CONNECTS_WITHIN_MS = 10_000;
+/** How a change fails while the members elect a leader. */
+const ofElections: ReadonlySet<string> = new Set([
+  'NODE_NOT_JOINED',
+  'NO_LEADER',
+  'DEADLINE_EXCEEDED',
+  'ENDPOINT_UNREACHABLE',
+]);
+/** The pause before another try. Milliseconds. */
+export const AGAIN_MS = 250;
+
+/** Calls to the members of a local cluster: which one to ask, and when to try again. */
+export class MemberCalls {
+  readonly #cluster: Called;
+
+  constructor(cluster: Called) {
+    this.#cluster = cluster;
+  }
+
+  /**
+   * Does something about a node at the members, with what they know of it; again while they are not connected for long enough.
+   * `work` can run again after it was done.
+   */
+  async change(
+    node: LocalNode,
+    work: (
+      channel: EtcdChannel,
+      member: NamedMember | undefined,
+      members: readonly NamedMember[],
+    ) => Promise<void>,
+  ): Promise<void> {
+    const until = performance.now() + CONNECTS_WITHIN_MS;
+    let members: readonly NamedMember[] = [];
+    for (;;) {
+      try {
+        await this.ask(node, async (channel) => {
+          members = await memberList(channel);
+          await work(channel, memberOf(node, members), members);
+        });
+        return;
+      } catch (error) {
+        if (!isFailure(error) || !this.mayPass(error, node)) throw error;
+        if (performance.now() > until) throw this.#blamed(error, members);
+        await pause(AGAIN_MS);
+      }
+    }
+  }
+
+  /** Why the members are not connected although all nodes serve: the one that is missing is none of them. */
+  #blamed(failure: Failure, members: readonly NamedMember[]): Failure {
+    const { nodes } = this.#cluster;
+    const other = members.find((member) => nodes.every((node) => !memberOf(node, [member])));
+    if (!isUnconnected(failure) || !other) return failure;
+    const data = { member: hexId(other.ID), url: other.peerUrls[0] ?? '' };
+    return new Failure('MEMBER_ELSEWHERE_AWAY', data, { cause: failure });
+  }
+
+  /** Whether a change of that node may work in a moment. What was changed all the same is found out by the next try. */
+  mayPass(failure: Failure, node: LocalNode): boolean {
+    const others = this.#cluster.nodes.filter((each) => each !== node);
+    // One that is still to join is no member that has to be connected.
+    if (isUnconnected(failure)) return others.every(({ serves, record }) => serves || record.joins);
+    // A follower that passed the change on to a dead leader may give up before we do.
+    const { value } = failure;
+    const isUnavailable = value.code === 'ETCD_ERROR' && value.data.code === 'UNAVAILABLE';
+    return (isUnavailable || ofElections.has(failure.code)) && others.some(({ lives }) => lives);
+  }
+
+  /**
+   * Asks the leader, where that is another node than `but`; else a voter. Throws NODE_NOT_JOINED when none serves, and
+   * MEMBERS_NEED_USER.
+   */
+  async ask<T>(but: LocalNode | null, work: (channel: EtcdChannel) => Promise<T>): Promise<T> {
+    const leader = this.#cluster.observer().state.value.leader?.memberId;
+    const voters = this.#cluster.nodes.filter((node) => {
+      const row = this.row(node);
+      if (node === but || !node.serves || !row) return false;
+      return keepsStatus(row) || (row.status?.isLearner === false && !row.failure);
+    });
+    const asked = voters.find((node) => this.row(node)?.status?.memberId === leader) ?? voters[0];
+    if (!asked) throw new Failure('NODE_NOT_JOINED', { node: but?.name ?? '' });
+    const channel = new EtcdChannel(clientUrl(asked.record));
+    try {
+      return await work(channel);
+    } catch (error) {
+      if (!isFailure(error) || error.code !== 'AUTH_REQUIRED') throw error;
+      throw new Failure('MEMBERS_NEED_USER', { endpoint: channel.endpoint }, { cause: error });
+    } finally {
+      channel.dispose();
+    }
+  }
+
+  /** What the observer knows of a node. */
+  row(node: LocalNode): MemberRow | undefined {
+    const url = clientUrl(node.record);
+    return this.#cluster.observer().state.value.rows.find(({ endpoint }) => endpoint === url);
+  }
+}
+
+/** They may not know its new port yet. One that is still to join has no name among them, but another member could have the same. */
+export function memberOf({ record }: LocalNode, members: readonly NamedMember[]): NamedMember | undefined {
+  const at = (peerPort: number) =>
+    members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
+  const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
+  return known ?? (record.joins ? undefined : members.find(({ name }) => name === record.name));
+}
+
+function isUnconnected({ code }: Failure): boolean {
+  return code === 'MEMBERS_NOT_CONNECTED';
+}
