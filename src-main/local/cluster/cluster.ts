@@ -8,6 +8,7 @@ import { LiveValue, pause } from '../../base/live';
 import { Busy, type NodeBusy } from './busy';
 import { ChosenEtcd } from './chosen-etcd';
 import { ClusterWatch } from './cluster-watch';
+import { KeepRunning } from './keep-running';
 import { livingNodes } from './living-nodes';
 import { refuseFor } from './data-version';
 import { mustLive, refuseOnWindows } from './refusals';
@@ -23,17 +24,14 @@ import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
 import { mostLearners } from '../record/tuning';
-import { joinedCluster, restartable } from './lost-data';
+import { joinedCluster } from './lost-data';
 import { startNodes } from './start-nodes';
-import { allServe, untilServing } from '../node/until-serving';
 import { stateOf } from './state';
 import { stopNodes } from './stop-nodes';
 import type { ClusterSurroundings } from './surroundings';
 
 /** How long a stop waits until it is saved. Milliseconds. */
 const SAVE_FIRST_MS = 200;
-/** How long a close waits for actions that are under way. The app has 5 s in all. Milliseconds. */
-const FINISH_MS = 3000;
 
 /** A local cluster: its nodes, what is observed of them, and the actions on one node or all. */
 export class LocalCluster implements Disposable {
@@ -66,10 +64,9 @@ export class LocalCluster implements Disposable {
   readonly #saver: Saver;
   readonly #busy: Busy;
   readonly #etcd: ChosenEtcd;
+  readonly #keepRunning: KeepRunning;
   readonly #state: LiveValue<Cluster>;
   #record: ClusterRecord;
-  /** The app closes, but actions under way may still start nodes. */
-  #isFinishing = false;
 
   constructor(record: ClusterRecord, around: ClusterSurroundings) {
     this.id = record.id;
@@ -110,6 +107,14 @@ export class LocalCluster implements Disposable {
       record: () => this.record,
       note: (change) => (this.#record = { ...this.#record, ...change }),
       resolve: around.resolve,
+    });
+    this.#keepRunning = new KeepRunning({
+      nodes: this.nodes,
+      busy: this.#busy,
+      isKept: () => this.#record.keepRunning,
+      restart: (node) => this.restartNode(node.name),
+      stop: (nodes) => this.#stop(nodes).catch((error: unknown) => this.#notStopped(error)),
+      launch: (nodes) => this.#launch(nodes, null, { closing: () => false }),
     });
     this.watch = new ClusterWatch(this.nodes, {
       ...around,
@@ -283,36 +288,13 @@ export class LocalCluster implements Disposable {
   async setKeepRunning(keepRunning: boolean): Promise<void> {
     await this.change({ keepRunning });
     await this.links.heal(null);
-    for (const node of this.nodes) {
-      if (!(await allServe(this.nodes))) return;
-      if (this.#linkedNodes().includes(node) !== this.#hasDirectLinks) continue;
-      await this.restartNode(node.name);
-      await untilServing(node);
-    }
+    await this.#keepRunning.relink();
   }
 
-  /** The running nodes whose links go through the app. */
-  #linkedNodes(): readonly LocalNode[] {
-    return this.nodes.filter(({ lives, record }) => lives && record.listensAt !== undefined);
-  }
-
-  /**
-   * Called when the app closes: stops the nodes unless the cluster is set to keep running. A node of such a cluster whose
-   * links still go through the app starts again with direct ones, if it can. Actions under way get 3 s to finish.
-   */
+  /** Called when the app closes; see `KeepRunning`. */
   async close(): Promise<void> {
-    const finished = this.#busy.untilIdle(FINISH_MS);
     try {
-      if (this.#record.keepRunning) {
-        this.#isFinishing = true;
-        await finished;
-        this.#isFinishing = false;
-      }
-      const toRestart = this.#hasDirectLinks ? await restartable(this.#linkedNodes(), this.nodes) : [];
-      const ending = this.#record.keepRunning ? toRestart : this.nodes;
-      await this.#stop(ending).catch((error: unknown) => this.#notStopped(error));
-      if (this.#hasDirectLinks) await this.#launch(ending, null, { closing: () => false });
-      await finished;
+      await this.#keepRunning.close();
     } finally {
       // From here on nothing else is saved, so this is the last write.
       await this.dispose();
@@ -389,7 +371,7 @@ export class LocalCluster implements Disposable {
   async #launch(
     nodes: readonly LocalNode[],
     reserved: ReadonlyMap<number, string> | null,
-    { closing = () => this.#around.closing() && !this.#isFinishing, alone = false } = {},
+    { closing = () => this.#around.closing() && !this.#keepRunning.isFinishing, alone = false } = {},
   ): Promise<Failure[]> {
     if (!this.nodes.some((node) => node.lives)) this.watch.begin(new Date());
     for (const node of nodes) this.watch.nodeStarts(node);
@@ -398,7 +380,8 @@ export class LocalCluster implements Disposable {
     const record = () => this.record;
     const save = () => this.#saver.save();
     const join = (node: LocalNode) => this.membership.join(node);
-    const lead = (node: LocalNode) => (this.#hasDirectLinks ? Promise.resolve(null) : this.links.lead(node));
+    const lead = (node: LocalNode) =>
+      this.#keepRunning.hasDirectLinks ? Promise.resolve(null) : this.links.lead(node);
     try {
       // The port of a node that has ended just now may still be ours.
       await Promise.all(nodes.map((node) => this.links.close(node)));
@@ -416,11 +399,6 @@ export class LocalCluster implements Disposable {
     } finally {
       if (nodes.some((node) => !node.lives)) this.#saveSoon();
     }
-  }
-
-  /** Nodes that are to live without the app must reach each other without it. A single node needs no other. */
-  get #hasDirectLinks(): boolean {
-    return this.#record.keepRunning && this.nodes.length > 1;
   }
 
   async #stop(nodes = this.nodes): Promise<void> {

@@ -1,0 +1,75 @@
+import type { LocalNode } from '../node/node';
+import { allServe, untilServing } from '../node/until-serving';
+import type { Busy } from './busy';
+import { restartable } from './lost-data';
+
+/** How long a close waits for actions that are under way. The app has 5 s in all. Milliseconds. */
+const FINISH_MS = 3000;
+
+/** What it needs of its cluster. */
+interface Kept {
+  readonly nodes: readonly LocalNode[];
+  readonly busy: Busy;
+  /** Whether it is set to keep running. */
+  readonly isKept: () => boolean;
+  readonly restart: (node: LocalNode) => Promise<void>;
+  /** Never fails. */
+  readonly stop: (nodes: readonly LocalNode[]) => Promise<void>;
+  /** Starts nodes although the app closes. */
+  readonly launch: (nodes: readonly LocalNode[]) => Promise<unknown>;
+}
+
+/** What becomes of a cluster's nodes when the app closes: they stop, or keep running with direct links. */
+export class KeepRunning {
+  readonly #cluster: Kept;
+  #isFinishing = false;
+
+  constructor(cluster: Kept) {
+    this.#cluster = cluster;
+  }
+
+  /** Nodes that are to live without the app must reach each other without it. A single node needs no other. */
+  get hasDirectLinks(): boolean {
+    return this.#cluster.isKept() && this.#cluster.nodes.length > 1;
+  }
+
+  /** Whether the app closes, but actions under way may still start nodes. */
+  get isFinishing(): boolean {
+    return this.#isFinishing;
+  }
+
+  /** Restarts the nodes whose links are of the other kind, one after the other, as long as all of them serve. */
+  async relink(): Promise<void> {
+    const { nodes, restart } = this.#cluster;
+    for (const node of nodes) {
+      if (!(await allServe(nodes))) return;
+      if (isLinked(node) !== this.hasDirectLinks) continue;
+      await restart(node);
+      await untilServing(node);
+    }
+  }
+
+  /**
+   * Stops the nodes, unless they are to keep running. Then a node whose links still go through the app starts again with direct
+   * ones, if it can. Actions under way get 3 s to finish.
+   */
+  async close(): Promise<void> {
+    const { busy, isKept, launch, nodes, stop } = this.#cluster;
+    const finished = busy.untilIdle(FINISH_MS);
+    if (!isKept()) {
+      await stop(nodes);
+      return finished;
+    }
+    this.#isFinishing = true;
+    await finished;
+    this.#isFinishing = false;
+    const toRestart = this.hasDirectLinks ? await restartable(nodes.filter(isLinked), nodes) : [];
+    await stop(toRestart);
+    if (this.hasDirectLinks) await launch(toRestart);
+  }
+}
+
+/** Whether it runs with links that go through the app. */
+function isLinked({ lives, record }: LocalNode): boolean {
+  return lives && record.listensAt !== undefined;
+}
