@@ -7,6 +7,7 @@ import { errorText } from '../../base/failure';
 import { type DialTarget, dialTarget } from '../endpoint';
 import { shown } from '../../base/large-parts';
 import { type Place, placeFor, type Route } from '../route';
+import { refuseRenegotiation } from './renegotiation';
 
 /** The TLS settings to try a connection with. */
 export interface TlsAttempt {
@@ -156,7 +157,10 @@ function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt): Promi
     rejectUnauthorized: false,
     checkServerIdentity: (_, certificate) => tls.checkServerIdentity(name, certificate),
   });
-  socket.once('secureConnect', () => socket.write(PREFACE));
+  socket.once('secureConnect', () => {
+    refuseRenegotiation(socket);
+    socket.write(PREFACE);
+  });
   return outcomeOf(socket, (settle) =>
     socket.once('secureConnect', () => {
       const problem: unknown = socket.authorizationError;

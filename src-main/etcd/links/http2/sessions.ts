@@ -1,5 +1,7 @@
 import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session } from 'node:http2';
+import type { Socket } from 'node:net';
+import { refuseRenegotiation } from '../../tls/renegotiation';
 import { whileUploading } from './uploads';
 
 /** The option of a channel that holds a function to call whenever a part of an answer arrives, and while a long request is on its way. */
@@ -9,6 +11,15 @@ export const ON_DATA = 'quorate.on_data';
 export function prepareSessions(): void {
   const connector = Http2SubchannelConnector.prototype;
   const connect = Reflect.get(connector, 'connect');
+  const create = Reflect.get(connector, 'createSession') as (...from: unknown[]) => unknown;
+  Reflect.set(
+    connector,
+    'createSession',
+    function (this: object, made: { socket: Socket }, ...to: unknown[]) {
+      refuseRenegotiation(made.socket);
+      return create.call(this, made, ...to);
+    },
+  );
   connector.connect = async function (...to) {
     const transport = await connect.apply(this, to);
     const session = Reflect.get(transport, 'session') as ClientHttp2Session;

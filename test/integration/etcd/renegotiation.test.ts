@@ -1,0 +1,69 @@
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createServer, type TLSSocket } from 'node:tls';
+import { afterEach, expect, it } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { getKey } from '../../../src-main/etcd/calls/kv';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { direct } from '../../../src-main/etcd/route';
+import { diagnose } from '../../../src-main/etcd/tls/diagnosis';
+import { openSecurity, systemTls } from '../../../src-main/etcd/tls/security';
+import { TestCa } from '../../support/etcd/certificates';
+import { until } from '../../support/until';
+
+const tls = { ...systemTls, skipVerify: true };
+/** An empty SETTINGS frame, with which a server of HTTP/2 begins. */
+const SETTINGS = Uint8Array.of(0, 0, 0, 4, 0, 0, 0, 0, 0);
+
+const ends: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const end of ends.splice(0).reverse()) await end();
+});
+
+/** Starts a server that asks for one handshake after another. `ended` has their number for each closed connection. */
+async function renegotiating(greeting: Uint8Array): Promise<{ endpoint: string; ended: number[] }> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-renegotiation-'));
+  ends.push(() => rm(folder, { recursive: true }));
+  const files = new TestCa(folder).issue('server', { name: 'etcd' });
+  const identity = { cert: await readFile(files.certificate), key: await readFile(files.key) };
+  const ended: number[] = [];
+  const serve = (socket: TLSSocket) => {
+    let asked = 0;
+    const ask = (error?: Error | null) => {
+      if (error || socket.destroyed) return;
+      asked++;
+      socket.renegotiate({}, (error) => setImmediate(ask, error));
+    };
+    ends.push(() => socket.destroy());
+    socket.on('error', () => undefined).once('close', () => ended.push(asked));
+    socket.once('data', () => socket.write(greeting, () => setImmediate(ask))).resume();
+  };
+  const server = createServer({ ...identity, maxVersion: 'TLSv1.2', ALPNProtocols: ['h2'] }, serve);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  ends.push(() => server.close());
+  return { endpoint: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, ended };
+}
+
+it.each([
+  ['before it speaks', new Uint8Array()],
+  ['after it has begun HTTP/2', SETTINGS],
+])('a server that repeats the TLS handshake %s loses its connection', async (_when, greeting) => {
+  const { endpoint, ended } = await renegotiating(greeting);
+  const credentials = openCredentials({ user: null, tls });
+  const client = new EtcdClient({ endpoints: [endpoint], credentials, log: silentLog });
+  ends.push(() => client.dispose());
+  getKey(client, Uint8Array.of(1)).catch(() => undefined);
+  await until('the connection is closed', () => ended.length > 0);
+  expect(ended[0]).toBeLessThanOrEqual(2);
+});
+
+it('a diagnosis ends when its server repeats the TLS handshake', async () => {
+  const { endpoint, ended } = await renegotiating(new Uint8Array());
+  await diagnose(endpoint, openSecurity(tls).attempt(), direct);
+  await until('the connection is closed', () => ended.length > 0);
+  expect(ended[0]).toBeLessThanOrEqual(2);
+});
