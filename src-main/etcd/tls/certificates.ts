@@ -5,7 +5,7 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
-import { usableKeyIn } from './private-key';
+import { checkKey, usableKeyIn } from './private-key';
 
 /** Paths of PEM files; null for an unused one. */
 export interface CertificateFiles {
@@ -98,10 +98,6 @@ function pemProblem(part: Part, pem: string): PemReason {
  */
 function tlsProblem(error: unknown): string {
   return (errorText(error).split(':').at(-1) ?? '').trim().toLowerCase().replaceAll('_', ' ');
-}
-
-function checkKey(pem: string): void {
-  createPrivateKey(usableKeyIn(pem));
 }
 
 /** Fails unless there is at least one certificate and each can be read; TLS itself skips some that it cannot read. */

@@ -108,7 +108,7 @@ export default {
     folder: 'it is a folder, a pipe or a device',
     encrypted: 'it is encrypted; only keys without a passphrase work',
     partly: 'not every certificate in it can be read',
-    'no-key': 'it is not an RSA, ECDSA or Ed25519 private key in PEM form',
+    'no-key': 'it is not an RSA (up to 8,192 bits), ECDSA or Ed25519 private key in PEM form',
     'no-certificate': 'it is not a certificate in PEM form',
     tls: 'TLS rejects it: {detail}',
     said: '{detail}',
