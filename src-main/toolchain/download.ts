@@ -115,7 +115,10 @@ async function transfer<T>(
         kind: 'status',
         status: `${status} ${response.statusMessage ?? ''}`.trim(),
       });
-    return await use(response, () => void timer.refresh());
+    const result = await use(response, () => void timer.refresh());
+    // A body without a length ends with its connection, so it looks whole after we have closed that.
+    stop.signal.throwIfAborted();
+    return result;
   } catch (error) {
     if (signal.aborted) throw new Failure('CANCELLED', { action: 'download' }, { cause: error });
     if (error instanceof Failure) throw error;

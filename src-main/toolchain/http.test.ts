@@ -1,9 +1,12 @@
+import { mkdtemp, rm } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import { createServer } from 'node:http';
-import { afterEach, expect, it } from 'vitest';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { until } from '../../test/support/until';
 import type { Network } from './download';
-import { downloadText, isThere } from './download';
+import { downloadFile, downloadText, isThere } from './download';
 
 const servers: Server[] = [];
 afterEach(async () => {
@@ -54,6 +57,25 @@ it('a proxy is asked for a tunnel to a secure address, and its refusal is told',
     data: { url, reason: { kind: 'proxy-status', proxy, status: 407 } },
   });
   expect(asked).toEqual(['releases.invalid:443']);
+});
+
+it('a download without a length is not taken as whole when it is cancelled', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-http-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const host = await serve(createServer(({ socket }) => socket.write('HTTP/1.1 200 OK\r\n\r\nhalf')));
+  const cancel = new AbortController();
+  const progress = (received: number) => received > 0 && cancel.abort();
+  const download = downloadFile(`http://${host}/x`, join(folder, 'x'), network(), progress, cancel.signal);
+  await expect(download).rejects.toMatchObject({ code: 'CANCELLED' });
+});
+
+it('a download without a length is not taken as whole when it stalls', async () => {
+  const host = await serve(createServer(({ socket }) => socket.write('HTTP/1.1 200 OK\r\n\r\nhalf')));
+  await expect(
+    downloadText(`http://${host}/x`, { ...network(), stallMs: 200 }, signal),
+  ).rejects.toMatchObject({
+    data: { reason: { kind: 'stalled' } },
+  });
 });
 
 it('a proxy of another kind is refused with a word about it', async () => {
