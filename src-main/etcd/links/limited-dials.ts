@@ -1,5 +1,6 @@
 import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
-import { globalAgent } from 'node:http';
+import { subscribe } from 'node:diagnostics_channel';
+import { type ClientRequest, globalAgent } from 'node:http';
 import type { Socket } from 'node:net';
 
 /** The option of a channel that says how long a dial may take. Milliseconds. */
@@ -43,4 +44,18 @@ export function limitDials(): void {
       clearTimeout(timer);
     }
   };
+}
+
+/**
+ * Closes the connection to a proxy that refuses a tunnel. gRPC leaves it open and without listeners: each dial would leak a socket,
+ * and its reset would be an uncaught error.
+ */
+export function closeRefusedTunnels(): void {
+  subscribe('http.client.request.start', (message) => {
+    const { request } = message as { request: ClientRequest };
+    if (request.method !== 'CONNECT') return;
+    request.once('connect', ({ statusCode }, socket) => {
+      if (statusCode !== 200) socket.destroy();
+    });
+  });
 }

@@ -30,7 +30,7 @@ import { answerOf } from './answer';
 import { boundAnswers } from './bounded-answers';
 import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
-import { DIAL_MS, limitDials } from './limited-dials';
+import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
 import { ON_DATA, prepareSessions } from './http2/sessions';
 
@@ -39,6 +39,7 @@ joinSmallFrames();
 boundAnswers();
 prepareSessions();
 limitDials();
+closeRefusedTunnels();
 
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
 export interface WireOptions {

@@ -101,3 +101,17 @@ describe('while the environment names a proxy that works', () => {
     expect(asked).toEqual([]);
   });
 });
+
+it('a connection to a proxy that refuses the tunnel is closed', async () => {
+  let isClosed = false;
+  const server = createServer().on('connect', (_request, socket: Socket) => {
+    open.add({ dispose: () => void socket.destroy() });
+    socket.once('end', () => (isClosed = true)).resume();
+    socket.write('HTTP/1.1 403 Forbidden\r\n\r\n');
+  });
+  open.add({ dispose: () => void server.close() });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  setProxy(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  await expect(getKey(clientOf('system'), key)).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
+  await until('the connection is closed', () => isClosed);
+});
