@@ -26,6 +26,7 @@ it.each([
   ['not across the end of a line', '12345678ke\r\ny key', 'key', '1,2,3'],
   ['behind wide letters and accents', '\u4e2de\u0301\u{1d49c}key', 'key', '0,4,3'],
   ['with a wide letter that had no room', '12345678a\u4e2d', 'a\u4e2d', '0,8,4'],
+  ['with a sigma at the end of a row', '12345678\u0391\u03a3\u0391', '\u0391\u03a3\u0391', '0,8,3'],
 ])('finds each hit in both directions, %s', async (_, printed, term, told) => {
   const hits = told.split(' ');
   for (const find of ['findNext', 'findPrevious'] as const) {

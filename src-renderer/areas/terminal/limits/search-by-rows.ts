@@ -24,7 +24,7 @@ interface Hit {
 export function searchByRows(terminal: Terminal, search: SearchAddon): void {
   const engine = Reflect.get(search, '_engine') as Engine;
   engine._findInLine = (term, { startRow: row, startCol }, _options, isBackward = false) => {
-    const wanted = term.toLowerCase();
+    const wanted = lowered(term);
     const { rows, text } = rowsFrom(terminal.buffer.active, row, wanted.length);
     if (!text.includes(wanted)) return undefined;
     const cells = cellsOf(rows, terminal.cols);
@@ -35,6 +35,11 @@ export function searchByRows(terminal: Terminal, search: SearchAddon): void {
     const last = first && cells.findLast(({ at }) => at < first.at + wanted.length);
     return last && { term, row, col: first.col, size: last.col + last.width - first.col };
   };
+}
+
+/** In lower case, with one form of sigma: `toLowerCase` takes the end of a row or of a search for the end of a word. */
+function lowered(text: string): string {
+  return text.toLowerCase().replaceAll('\u03c2', '\u03c3');
 }
 
 interface Row {
@@ -51,7 +56,7 @@ function rowsFrom(buffer: IBuffer, first: number, more: number): { rows: Row[]; 
     const index = first + rows.length + 1;
     // Beyond the end of a full scrollback, xterm gives its first line again.
     const next = index < buffer.length ? buffer.getLine(index) : undefined;
-    const row = { line, text: line.translateToString(true).toLowerCase() };
+    const row = { line, text: lowered(line.translateToString(true)) };
     rows.push(row);
     text += row.text;
     line = next?.isWrapped ? next : undefined;
