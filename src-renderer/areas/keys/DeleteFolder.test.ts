@@ -213,6 +213,25 @@ describe('the deletion of a folder', () => {
     expect(removed).not.toHaveBeenCalled();
   });
 
+  it('offers the permitted ranges when its job is refused', async () => {
+    const { wrapper, button, submit } = await show(20_000);
+    calls.removePrefixInBatches.mockResolvedValue({ job: 'j1' });
+    await wrapper.get('input').setValue('/app/');
+    await submit();
+    const part = { key: new TextEncoder().encode('/app/a'), rangeEnd: new TextEncoder().encode('/app/b') };
+    const permitted = [{ ...part, access: 'readwrite' as const }];
+    const data = { user: 'ann', action: 'Txn', key: '[/app/, /app0)', permitted };
+    const trouble = { kind: 'failure', failure: { code: 'PERMISSION_DENIED', data } } as const;
+    await tell(jobOf({ status: { state: 'failed', endedAt: '2026-11-27T12:00:09.000Z', trouble } }));
+    calls.countPrefix.mockResolvedValue({ count: 7, revision: '1300' });
+    await button(/^Only the.* permitted range/)?.trigger('click');
+    await flushPromises();
+    expect(wrapper.text()).toContain('7 keys are in these ranges.');
+    await submit();
+    const confirmed = { count: 7, revision: '1300' };
+    expect(calls.removePrefix).toHaveBeenLastCalledWith({ connection, prefix, within: [part], confirmed });
+  });
+
   it('shows a job that is deleting the folder already, and leaves the folder when it is done', async () => {
     await tell(jobOf({}), jobOf({ id: 'j2', connection: null }));
     const { wrapper, removed } = await show(200_000);

@@ -7,6 +7,7 @@ import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { partsFor, rangeText } from '../../i18n/range-text';
 import { t } from '../../i18n/text';
 import JobProgress from '../../jobs/JobProgress.vue';
+import { troubleOf } from '../../jobs/words';
 import KeyText from '../../values/KeyText.vue';
 import { withMarks } from '../../values/key-text';
 import { showToast } from '../../ui/overlays/toast';
@@ -70,7 +71,11 @@ const { busy, error, attempt } = useAttempt(announceFailure);
 const { job, starting, start, forget } = useRemovalJob(connection, prefix);
 const refusal = computed(() => error.value ?? countError.value);
 /** What can be deleted instead of all that was refused. */
-const parts = computed(() => partsFor(failureOf(refusal.value), 'readwrite'));
+const parts = computed(() => {
+  const status = job.value?.status;
+  const refused = status?.state === 'failed' ? troubleOf(status.trouble) : refusal.value;
+  return partsFor(failureOf(refused), 'readwrite');
+});
 const gone = computed(() => counted.value?.count === 0);
 const ended = computed(() => job.value !== null && job.value.status.state !== 'running');
 const many = computed(() => (counted.value?.count ?? 0) > MAX_CHECKED_KEYS);
@@ -132,6 +137,7 @@ async function removeInBatches({ count, revision, clusterId }: Counted): Promise
 /** Limits it to what is permitted. */
 async function limit(): Promise<void> {
   within.value = parts.value;
+  forget();
   await countAgain();
 }
 /** Asks anew after a refusal: what was confirmed may not be what is there. */
@@ -173,6 +179,9 @@ watch(
     <div v-if="job" class="flex flex-col gap-3">
       <JobProgress :job="job">
         <template #again>
+          <UiButton v-if="parts.length > 0" size="sm" @click="limit">
+            {{ t('keys.range.onlyPermitted', { n: formatNumber(parts.length) }, parts.length) }}
+          </UiButton>
           <UiButton size="sm" @click="again">{{ t('keys.removeFolder.retry') }}</UiButton>
         </template>
       </JobProgress>
