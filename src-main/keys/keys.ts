@@ -181,7 +181,7 @@ export class Keys implements Disposable {
     const action = { connection, area: 'keys', command: removePrefixCommand(removal) } as const;
     const { id } = this.#options.jobs.run({
       kind: 'removePrefix',
-      about: { prefix: toText(prefix) },
+      about: { prefix: toText(prefix), ...(removal.within && { only: 'permitted' as const }) },
       connection,
       work: ({ signal, step, progress }) => {
         step(scope === 'all' ? 'removingAll' : 'removingExisting', {});

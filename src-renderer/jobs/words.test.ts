@@ -40,6 +40,10 @@ test('a removal says how much of it was done, however it ended', () => {
   expect(done(0)).toBe('Deleted 300,000 keys that started with app/. None is left to delete.');
   expect(done(1)).toBe('Deleted 300,000 keys that started with app/. One newer key is there now.');
   expect(done(1200)).toBe('Deleted 300,000 keys that started with app/. 1,200 newer keys are there now.');
+  const all = removal({ state: 'done', endedAt, result: { deleted: 7, count: 0 } });
+  expect(titleOf({ ...all, about: { prefix: 'app/', only: 'permitted' } } as Job)).toBe(
+    'Deleted 7 keys that started with app/ (in the permitted ranges only). None is left to delete.',
+  );
   const trouble = { kind: 'failure', failure: { code: 'CUT_SHORT', data: {} } } as const;
   const cut = removal({ state: 'failed', endedAt, trouble });
   expect(titleOf(cut)).toBe('Deleting app/ was cut short. Some of its keys may still be there.');

@@ -8,13 +8,19 @@ export function titleOf({ kind, about, status, progress }: Job): string {
   const result: TextData = status.state === 'done' ? status.result : {};
   const named = written({
     ...about,
-    ...('prefix' in about && { prefix: withMarks(about.prefix) }),
+    ...('prefix' in about && { prefix: prefixText(about) }),
     ...result,
     progress: progress ? amountText(progress) : '',
   });
   const count = result['count'];
   const ending = isCutShort(status) ? 'cutShort' : status.state;
   return t(`jobs.kind.${kind}.${ending}`, named, typeof count === 'number' ? count : undefined);
+}
+
+/** The prefix, and whether the job is limited to a part of it. */
+function prefixText(about: { readonly prefix: string; readonly only?: 'permitted' }): string {
+  const prefix = withMarks(about.prefix);
+  return about.only ? t('jobs.onlyPermitted', { prefix }) : prefix;
 }
 
 /** Whether the app was killed meanwhile, so that nobody knows how far the job came and when it ended. */

@@ -254,9 +254,10 @@ export const keysJobs = {
   /**
    * Deletes the keys that begin with a prefix, in batches. Its progress counts the keys that were deleted, also when it
    * failed or was cancelled. `prefix` is escaped, as shown; `count` is how many keys of the folder are there afterwards.
+   * With `only`, the job deletes and counts in the permitted ranges alone.
    */
   removePrefix: {
-    about: v.object({ prefix: v.string() }),
+    about: v.object({ prefix: v.string(), only: v.exactOptional(v.literal('permitted')) }),
     steps: {
       removingExisting: v.object({}),
       removingAll: v.object({}),

@@ -143,6 +143,7 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
       return job?.status.state === 'done' ? job.status : null;
     });
     expect(done).toMatchObject({ result: { deleted: 3, count: 0 } });
+    expect(jobs.state.value.jobs.find((each) => each.id === id)?.about).toMatchObject({ only: 'permitted' });
     expect(await left()).toEqual(['dir/b1', 'dir/e1', 'dir/g1', 'dir/m1', 'dir/z']);
   });
 

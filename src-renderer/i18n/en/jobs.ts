@@ -23,6 +23,7 @@ export default {
   noSteps: 'No steps yet',
   droppedSteps: '{n} earlier step is no longer kept | {n} earlier steps are no longer kept',
   /** For each kind of job: its title in each state, and its steps. */
+  onlyPermitted: '{prefix} (in the permitted ranges only)',
   kind: {
     installEtcd: {
       running: 'Installing etcd {version}',
