@@ -133,7 +133,7 @@ export const MOST_ASKED = 50;
 export const patterns = {
   /**
    * Looks for known conventions. Lists the names of the first million keys that the user may read, and reads one key of each
-   * prefix that looks like one. `isWhole` is false when it left some out.
+   * prefix that looks like one. `isWhole` is false when it left some out, or the user may not read all keys.
    */
   find: procedure
     .input(v.object(connection))

@@ -27,7 +27,8 @@ export async function findSites(client: EtcdClient, signal: AbortSignal) {
   const { samples, isWhole } = await scan(client, [{ key: ALL_KEYS, rangeEnd: ALL_KEYS }], signal).catch(
     async (error: unknown) => {
       if (!isRefusal(error) || client.user === null) throw error;
-      return scan(client, (await grantsOf(client, client.user, signal)).read, signal);
+      const { read } = await grantsOf(client, client.user, signal);
+      return { ...(await scan(client, read, signal)), isWhole: false };
     },
   );
   const check = async (

@@ -181,10 +181,13 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     ]);
   });
 
-  it('a user who may read a part finds what is there', async () => {
+  it('a user who may read a part finds what is there, and is told that keys were left out', async () => {
     await enableAuth(cluster);
     const alice = connect({ name: 'alice', password: 'wonder land' });
     onTestFinished(() => alice.dispose());
-    expect((await findSites(alice, signal)).sites).toMatchObject([{ prefix: '/alice/config/' }]);
+    expect(await findSites(alice, signal)).toMatchObject({
+      sites: [{ prefix: '/alice/config/' }],
+      isWhole: false,
+    });
   });
 });
