@@ -36,7 +36,7 @@ const PAGE_DEADLINE_MS = 30_000;
 /**
  * Reads the keys of ranges (merged, in order) with their values and leases, all at one revision. Holds one page at a
  * time, and asks for the next when the caller does. PERMISSION_DENIED; SCAN_COMPACTED, also between two pages;
- * ANSWER_UNREADABLE when a server sends more keys than it has counted.
+ * ANSWER_UNREADABLE when a server sends more keys than it has counted; OTHER_CLUSTER when another cluster sends a page.
  */
 export async function* scan(
   client: EtcdClient,
@@ -44,6 +44,7 @@ export async function* scan(
   { signal, index, revision = 0n }: ScanOptions,
 ): AsyncGenerator<ScanPage, void, void> {
   let limit = FIRST_KEYS;
+  let clusterId = 0n;
   for (const whole of ranges) {
     const end = endOf(whole);
     let key: Uint8Array | null = whole.key.length > 0 ? whole.key : allKeys.key;
@@ -58,6 +59,11 @@ export async function* scan(
         limit = 1;
         continue;
       }
+      // Some proxies leave the ID out.
+      const answering = page.header?.clusterId ?? 0n;
+      clusterId ||= answering;
+      if (answering !== 0n && answering !== clusterId)
+        throw new Failure('OTHER_CLUSTER', { endpoint: client.endpoints.join(', '), action: 'Range' });
       const most: bigint = left && bytesEqual(left.rangeEnd, rangeEnd) ? left.count : page.count;
       left = { rangeEnd, count: most - BigInt(page.kvs.length) };
       if (left.count < 0n) throw miscounted(client);

@@ -1,5 +1,8 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { rangesOf } from '../../../src-main/keys/folder';
 import { scan } from '../../../src-main/keys/source/scan';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
@@ -44,6 +47,29 @@ it('a second duplicate into the folder itself adds the rest, and copies no copy'
   await cluster.etcdctl(['del', '/app/old/2']);
   expect(await copy('/app/', '/app/old/')).toMatchObject({ result: { copied: 1, count: 2 } });
   expect(await cluster.etcdctl(['get', '--prefix', '/app/old/old/'])).toBe('');
+});
+
+it('a copy stops when its source turns into another cluster, and has no key of that one', async () => {
+  const other = await startCluster({ size: 1 });
+  const source = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
+  onTestFinished(async () => {
+    source.dispose();
+    await other.dispose();
+  });
+  await putAll(other.node('n1').clientUrl, folder('/small/', 40, 'foreign'));
+  // The other cluster must have reached the revision of the copy.
+  await putAll(other.node('n1').clientUrl, folder('/later/', 300, 'x'));
+  const { signal } = new AbortController();
+  const from = Buffer.from('/small/');
+  const copying = duplicate(scan(source, rangesOf({ prefix: from }), { signal }), served.client, {
+    from,
+    to: Buffer.from('/mixed/'),
+    signal,
+    progress: () => source.reconnect({ endpoints: other.endpoints }),
+  });
+  const outcome: unknown = await copying.catch((error: unknown) => error);
+  expect(await cluster.etcdctl(['get', '--prefix', '/mixed/'])).not.toContain('foreign');
+  expect(outcome).toMatchObject({ code: 'OTHER_CLUSTER' });
 });
 
 it('a read that a compaction overtakes does not ask the user for another revision', async () => {
