@@ -22,8 +22,8 @@ export default {
   steps: 'Steps',
   noSteps: 'No steps yet',
   droppedSteps: '{n} earlier step is no longer kept | {n} earlier steps are no longer kept',
-  /** For each kind of job: its title in each state, and its steps. */
   onlyPermitted: '{prefix} (in the permitted ranges only)',
+  /** For each kind of job: its title in each state, and its steps. */
   kind: {
     installEtcd: {
       running: 'Installing etcd {version}',
@@ -50,7 +50,8 @@ export default {
     duplicateFolder: {
       running: 'Copying {prefix} to {target}',
       done: 'Keys copied to {target}: {copied}. | Keys copied to {target}: {copied}. One more existed there, and was not overwritten. | Keys copied to {target}: {copied}. {count} more existed there, and were not overwritten.',
-      failed: 'Copying to {target} stopped after {progress}. Duplicate the folder again to add the rest.',
+      failed:
+        'Copying to {target} stopped after {progress}. Fix the cause, then duplicate the folder again to add the rest.',
       cancelled: 'Copying to {target} was cancelled after {progress}. The copies so far stay.',
       cutShort: 'Copying to {target} was cut short. Duplicate the folder again to add the rest.',
       step: { copying: 'Copying the keys as they were at the start' },
