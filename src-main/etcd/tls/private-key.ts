@@ -35,8 +35,7 @@ export function usableKeyIn(pem: string): string {
 export function checkKey(pem: string): void {
   const key = createPrivateKey(usableKeyIn(pem));
   if (key.asymmetricKeyType !== 'rsa') return;
-  if (longestNumberIn(key.export({ type: 'pkcs1', format: 'der' })) > LONGEST_NUMBER)
-    throw new Error('The key has a number of more than 8,192 bits');
+  if (longestNumberIn(key.export({ type: 'pkcs1', format: 'der' })) > LONGEST_NUMBER) throw new RangeError();
 }
 
 const SEQUENCE = 0x30;
