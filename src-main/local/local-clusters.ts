@@ -374,8 +374,8 @@ export class LocalClusters implements Disposable {
       folder: this.#store.folderOf(record.id),
       write: (changed) => this.#store.write(changed),
       resolve: (path) => this.#resolve(path),
-      reserved: () => this.#reserved(record.id),
-      inUse: () => this.#inUse(record.id),
+      reserved: () => this.#reserved(({ id }) => id !== record.id),
+      inUse: () => this.#reserved(({ id, nodes }) => id !== record.id && nodes.some(({ lives }) => lives)),
       closing: () => this.#close !== null,
       did: (command) => {
         const connection = { kind: 'local', cluster: record.id } as const;
@@ -429,18 +429,9 @@ export class LocalClusters implements Disposable {
     return found;
   }
 
-  /** The names of our clusters by the ports they reserve, without those of cluster `but`. */
-  #reserved(but: string | null = null): ReadonlyMap<number, string> {
-    const others = [...this.#clusters.values()].filter(({ id }) => id !== but);
-    return new Map(others.flatMap(({ record }) => [...portsOf(record)]));
-  }
-
-  /** As `#reserved`, but only of the clusters that have a process. */
-  #inUse(but: string): ReadonlyMap<number, string> {
-    const living = [...this.#clusters.values()].filter(
-      ({ id, nodes }) => id !== but && nodes.some(({ lives }) => lives),
-    );
-    return new Map(living.flatMap(({ record }) => [...portsOf(record)]));
+  /** The names of our clusters by the ports they reserve; only of those that `counts` accepts. */
+  #reserved(counts: (cluster: LocalCluster) => boolean = () => true): ReadonlyMap<number, string> {
+    return new Map([...this.#clusters.values()].filter(counts).flatMap(({ record }) => [...portsOf(record)]));
   }
 
   #refuseTakenName(name: string, but: string | null): void {
