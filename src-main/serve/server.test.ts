@@ -7,13 +7,17 @@ import { expect, it, onTestFinished } from 'vitest';
 import { until } from '../../test/support/until';
 import type { ServedRouter } from '../areas';
 import { silentLog } from '../base/log';
-import { startServer } from './server';
+import { type ServerOptions, startServer } from './server';
 import { MOST_STRANGERS } from './strangers';
 
-it('whoever opens connections without end keeps so many, and keeps no page out', async () => {
+/** Starts a server whose procedures are never called. */
+function serve(site: ServerOptions['site'] = new Map()) {
   const router = {} as unknown as ServedRouter;
-  const options = { router, site: new Map(), host: '127.0.0.1', port: 0, log: silentLog };
-  const server = await startServer(options);
+  return startServer({ router, site, host: '127.0.0.1', port: 0, log: silentLog });
+}
+
+it('whoever opens connections without end keeps so many, and keeps no page out', async () => {
+  const server = await serve();
   let dropped = 0;
   const sockets = Array.from({ length: MOST_STRANGERS + 500 }, () =>
     connect(server.port, '127.0.0.1')
@@ -33,8 +37,7 @@ it('whoever opens connections without end keeps so many, and keeps no page out',
 });
 
 it('a browser that another server has filled with cookies is told what to do', async () => {
-  const router = {} as unknown as ServedRouter;
-  const server = await startServer({ router, site: new Map(), host: '127.0.0.1', port: 0, log: silentLog });
+  const server = await serve();
   onTestFinished(() => server.dispose());
   const page = await fetch(server.url, { headers: { cookie: `a=${'b'.repeat(200_000)}` } });
   expect(page.status).toBe(431);
@@ -47,8 +50,7 @@ it('whoever asks for a file again and again, and reads no answer, takes no memor
   const file = join(folder, 'large.js');
   await writeFile(file, Buffer.alloc(2 ** 20));
   const site = new Map([['/large.js', { file, type: 'text/javascript', hashed: true }]]);
-  const router = {} as unknown as ServedRouter;
-  const server = await startServer({ router, site, host: '127.0.0.1', port: 0, log: silentLog });
+  const server = await serve(site);
   onTestFinished(() => server.dispose());
   const { host, origin } = new URL(server.url);
   const [cookie = ''] = (await fetch(server.url)).headers.get('set-cookie')?.split(';') ?? [];
