@@ -39,7 +39,7 @@ it('2,000 leases are asked for once each, a few at a time, and then left alone',
   expect(source.listed).toBeLessThanOrEqual(71);
 });
 
-it('a server that tells of a new leader in each listing does not have its leases asked for at full speed for ever', async () => {
+it('lease calls slow down when a server reports a new leader in every listing', async () => {
   for (let id = 1n; id <= 5000n; id++) source.add(id, 600);
   source.latencyMs = 0;
   open();

@@ -109,7 +109,7 @@ it('a name of others cannot write into the terminal by the prompt, and leaves ro
   expect(env['QUORATE_KEPT_PROMPT']).toHaveLength(60);
 });
 
-it('a name of others cannot write into the terminal by the prompt of cmd', () => {
+it('a member name cannot send escape sequences through the cmd prompt', () => {
   const prompt = { name: `\u001b[2J${'x'.repeat(1000)}`, colour: 1 };
   const shell = { kind: 'cmd', path: 'cmd.exe', name: 'cmd' } as const;
   const { env } = shellStart(shell, '/start', { ...setting, prompt }, { login: false, env: {} });

@@ -298,7 +298,7 @@ export const local = {
    * Extra flags that its version dropped are replaced by their successors, or removed.
    */
   setEtcd: procedure.input(v.object({ cluster: v.string(), etcdPath: v.string() })).output(done),
-  /** Reads `dataVersion` off the data of a stopped cluster again, because the user may have put a backup there. */
+  /** Reads a stopped cluster's `dataVersion` again, because the user may have replaced its data with a backup. */
   lookAtData: procedure.input(ofCluster).output(done),
   startNode: procedure.input(ofNode).output(done),
   /** SIGTERM; SIGKILL after 4 s. */

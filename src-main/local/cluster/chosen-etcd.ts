@@ -16,7 +16,7 @@ interface ChosenFor {
   readonly resolve: ClusterSurroundings['resolve'];
 }
 
-/** The etcd of a cluster, and the version of the data, which decides what other etcd it may get. */
+/** A cluster's etcd and its data version, which limits the versions it can change to. */
 export class ChosenEtcd {
   readonly #cluster: ChosenFor;
   #written: string | null;
@@ -31,7 +31,7 @@ export class ChosenEtcd {
     return this.#written;
   }
 
-  /** Reads the version off the data, unless a process has it open. */
+  /** Reads the version from the data, unless a process has it open. */
   lookAtData(): void {
     const { nodes, note, record } = this.#cluster;
     if (nodes.some(({ lives }) => lives)) return;
@@ -49,7 +49,7 @@ export class ChosenEtcd {
     return withEtcd(record(), etcd, this.#written);
   }
 
-  /** Checks before a start that the etcd is there and may have the data. Throws as `ownEtcd` and `refuseFor`. */
+  /** Checks before a start that the etcd exists and can read the data. Throws as `ownEtcd` and `refuseFor`. */
   async check(): Promise<void> {
     const { note, record, resolve } = this.#cluster;
     const etcd = await ownEtcd(record().etcd, resolve);
@@ -59,7 +59,7 @@ export class ChosenEtcd {
     note(withOther(record(), etcd));
   }
 
-  /** Members serve, so their data is what their etcd makes of it from now on. Returns whether the record changed. */
+  /** Records the data version that the serving members report. Returns whether the record changed. */
   served(statuses: readonly MemberStatus[]): boolean {
     const record = this.#cluster.record();
     const dataVersion = servedVersion(record, statuses);

@@ -38,7 +38,7 @@ export class MemberCalls {
   }
 
   /**
-   * Does something about a node at the members, with what they know of it; again while they are not connected for long enough.
+   * Runs a membership change for a node, and retries while the members connect or elect a leader.
    * `work` can run again after it was done.
    */
   async change(
@@ -75,7 +75,7 @@ export class MemberCalls {
     return new Failure('MEMBER_ELSEWHERE_AWAY', data, { cause: failure });
   }
 
-  /** Whether a change of that node may work in a moment. What was changed all the same is found out by the next try. */
+  /** Whether a change of that node may work in a moment. The next try finds out what the failed one has changed. */
   mayPass(failure: Failure, node: LocalNode): boolean {
     const others = this.#cluster.nodes.filter((each) => each !== node);
     // One that is still to join is no member that has to be connected.

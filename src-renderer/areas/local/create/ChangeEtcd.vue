@@ -35,7 +35,7 @@ watch(
   (isOpen) => {
     chosen.value = '';
     failed.value = null;
-    // The user may have put a backup in the place of the data.
+    // The user may have replaced the data with a backup.
     if (isOpen) void clusters.lookAtData(cluster.id);
   },
   { immediate: true },

@@ -3,7 +3,7 @@ import { t } from '../../../i18n/text';
 import UiBanner from '../../../ui/UiBanner.vue';
 import { useClusters } from '../state/clusters';
 
-/** Tells that the shown cluster has its old data, although the user began to replace it. */
+/** Warns that a restore was interrupted, so the current cluster still has its old data. */
 const clusters = useClusters();
 </script>
 

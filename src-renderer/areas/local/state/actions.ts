@@ -140,7 +140,7 @@ export function actions({ act, run, select, serves }: Runner) {
     /** Gives a stopped cluster another etcd, by its path. */
     setEtcd: (cluster: string, etcdPath: string) =>
       act(`etcd ${cluster}`, () => engine.local.setEtcd({ cluster, etcdPath })),
-    /** When that fails, the version that was read before stays. */
+    /** Reads the data version again. A failure keeps the last known version. */
     lookAtData: (cluster: string) => act(`data ${cluster}`, () => engine.local.lookAtData({ cluster })),
     duplicate: async (cluster: string, name: string) => {
       const outcome = await act(`duplicate ${cluster}`, () => engine.local.duplicate({ cluster, name }));
