@@ -189,6 +189,7 @@ async function* paged(
   } finally {
     asking.abort();
     await asking.dispose();
+    await Promise.allSettled(later.map(({ answer }) => answer));
   }
 }
 

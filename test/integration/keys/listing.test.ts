@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { setImmediate } from 'node:timers/promises';
 import { prefixEnd } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -86,6 +88,26 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
       expect([most > 1, most <= 3, underWay]).toEqual([true, true, 0]);
     },
   );
+
+  it('leaves no call under way when it ends before a page that was asked for', async () => {
+    vi.spyOn(client, 'receive').mockImplementation(() => {
+      throw new Failure('CANCELLED', { action: 'RangeStream' });
+    });
+    const call = client.call.bind(client);
+    let underWay = 0;
+    vi.spyOn(client, 'call').mockImplementation(async (rpc, request, options) => {
+      // A page that is asked for before its turn never arrives.
+      if (++underWay > 1 && options?.signal) {
+        await once(options.signal, 'abort');
+        await setImmediate();
+      }
+      return call(rpc, request, options).finally(() => underWay--);
+    });
+    const pages = keyPages(client, slash, null, never, 400);
+    while (underWay === 0) expect((await pages.next()).done).toBe(false);
+    await pages.return();
+    expect(underWay).toBe(0);
+  });
 
   it.each([
     ['from the first one on', 1, new Failure('DEADLINE_EXCEEDED', { endpoint: '', afterMs: 60_000 })],
