@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer, type TLSSocket } from 'node:tls';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -12,6 +12,7 @@ import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { direct } from '../../../src-main/etcd/route';
 import { diagnose } from '../../../src-main/etcd/tls/diagnosis';
 import { openSecurity, systemTls } from '../../../src-main/etcd/tls/security';
+import { get } from '../../../src-main/toolchain/http';
 import { TestCa } from '../../support/etcd/certificates';
 import { until } from '../../support/until';
 
@@ -25,7 +26,10 @@ afterEach(async () => {
 });
 
 /** Starts a server that asks for one handshake after another. `ended` has their number for each closed connection. */
-async function renegotiating(greeting: Uint8Array): Promise<{ endpoint: string; ended: number[] }> {
+async function renegotiating(
+  greeting: Uint8Array,
+  protocol = 'h2',
+): Promise<{ endpoint: string; ended: number[] }> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-renegotiation-'));
   ends.push(() => rm(folder, { recursive: true }));
   const files = new TestCa(folder).issue('server', { name: 'etcd' });
@@ -42,7 +46,7 @@ async function renegotiating(greeting: Uint8Array): Promise<{ endpoint: string; 
     socket.on('error', () => undefined).once('close', () => ended.push(asked));
     socket.once('data', () => socket.write(greeting, () => setImmediate(ask))).resume();
   };
-  const server = createServer({ ...identity, maxVersion: 'TLSv1.2', ALPNProtocols: ['h2'] }, serve);
+  const server = createServer({ ...identity, maxVersion: 'TLSv1.2', ALPNProtocols: [protocol] }, serve);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   ends.push(() => server.close());
   return { endpoint: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, ended };
@@ -57,6 +61,17 @@ it.each([
   const client = new EtcdClient({ endpoints: [endpoint], credentials, log: silentLog });
   ends.push(() => client.dispose());
   getKey(client, Uint8Array.of(1)).catch(() => undefined);
+  await until('the connection is closed', () => ended.length > 0);
+  expect(ended[0]).toBeLessThanOrEqual(2);
+});
+
+it('a download ends when its server repeats the TLS handshake', async () => {
+  const { endpoint, ended } = await renegotiating(new Uint8Array(), 'http/1.1');
+  vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
+  ends.push(() => vi.unstubAllEnvs());
+  await expect(get(new URL(endpoint), {}, AbortSignal.timeout(30_000))).rejects.toMatchObject({
+    code: 'ECONNRESET',
+  });
   await until('the connection is closed', () => ended.length > 0);
   expect(ended[0]).toBeLessThanOrEqual(2);
 });
