@@ -144,6 +144,11 @@ describe.each([
   });
 });
 
+it('a .tar.gz whose etcd lies in dozens of folders is refused', async () => {
+  const etcd = { name: `${'a/'.repeat(40)}etcd`, body: program(LINUX, '') };
+  await expect(unpacked([etcd], LINUX)).rejects.toMatchObject({ code: 'ARCHIVE_UNUSABLE' });
+});
+
 describe('a .tar.gz with 3 GB of zeros in 3 MB', () => {
   it('is refused before they are unpacked', async () => {
     const archive = join(folder, 'bomb');

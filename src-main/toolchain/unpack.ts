@@ -23,6 +23,8 @@ const MAX_PROGRAM_BYTES = 256 * 1024 * 1024;
 const MAX_BYTES = 1024 * 1024 * 1024;
 /** A compiled program shrinks to about a third; a file that shrinks to a hundredth is not a program. */
 const MAX_RATIO = 100;
+/** A release has its programs in one folder. A path of 1,000 folders took 5 s to unpack. */
+const MAX_DEPTH = 8;
 
 /**
  * Extracts etcd, etcdctl and etcdutl from an archive into `folder`, which must exist and be empty, and checks from
@@ -108,6 +110,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
     cwd: raw,
     strict: true,
     preserveOwner: false,
+    maxDepth: MAX_DEPTH,
     // It would unpack a second layer by itself, past our limits.
     maxDecompressionRatio: 0,
     zstd: false,
