@@ -16,8 +16,8 @@ export interface CertificateFiles {
   readonly key: string | null;
 }
 
-/** A bundle of all public CAs takes about 0.2 MiB. Bytes. */
-const MOST_BYTES = 16 * 1024 * 1024;
+/** A bundle of all public CAs takes about 0.2 MiB. Checking 3,000 certificates blocks the engine for a second. Bytes. */
+const MOST_BYTES = 1024 * 1024;
 
 type Part = FailureData<'CERTIFICATE_UNREADABLE'>['part'];
 
@@ -137,7 +137,7 @@ function ofTheSystem(): readonly string[] {
   const named = process.env['SSL_CERT_FILE'];
   for (const path of named === undefined ? bundles : [named]) {
     try {
-      return [readRegularSync(path, MOST_BYTES)];
+      return [readRegularSync(path)];
     } catch {
       // Not on this distribution.
     }

@@ -216,6 +216,11 @@ describe('certificate files', () => {
     await expect(open({ ca: chain })).rejects.toMatchObject({
       data: { part: 'ca', path: chain, reason: { kind: 'partly' } },
     });
+    const bundle = join(folder, 'bundle.pem');
+    await writeFile(bundle, (await readFile(ca.file, 'utf8')).repeat(3000));
+    await expect(open({ ca: bundle })).rejects.toMatchObject({
+      data: { part: 'ca', reason: { kind: 'said', detail: expect.stringContaining('too large') as string } },
+    });
     const keys = join(folder, 'keys.pem');
     await writeFile(keys, (await readFile(ours.key, 'utf8')).repeat(2));
     await expect(open({ certificate: keys, key: ours.key })).rejects.toMatchObject({
