@@ -36,7 +36,9 @@ export async function storeKind(
   }
   if (!(await isEmpty(client, revision, signal))) return 'other';
   const { version } = await client.call(Maintenance.method.status, {}, { signal });
-  return /^3\.[0-5]\./.test(version) && (await hasV2Keys(await access(), signal)) ? 'v2' : 'other';
+  if (!/^3\.[0-5]\./.test(version)) return 'other';
+  // The client leaves out stopped nodes, whose addresses may lead to another etcd.
+  return (await hasV2Keys({ ...(await access()), endpoints: client.endpoints }, signal)) ? 'v2' : 'other';
 }
 
 /** A count makes etcd walk all keys, so a store with more writes than this is taken to have some. */

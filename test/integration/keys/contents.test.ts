@@ -1,10 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { prefixEnd } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
 import { putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { duplicate } from '../../../src-main/keys/contents/duplicate';
+import { storeKind } from '../../../src-main/keys/contents/store-kind';
 import { rangesOf } from '../../../src-main/keys/folder';
 import { scan } from '../../../src-main/keys/source/scan';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
@@ -57,6 +60,13 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder, version
     expect(await kind()).toBe('other');
     await (await fetch(`${cluster.node('n1').clientUrl}/v2/keys/routes?value=x`, { method: 'PUT' })).text();
     expect(await kind()).toBe(hasV2 ? 'v2' : 'other');
+    // The address of a node that is stopped may lead to another etcd.
+    const empty = await startCluster({ folder, size: 1 });
+    onTestFinished(() => empty.dispose());
+    const client = new EtcdClient({ endpoints: empty.endpoints, log: silentLog });
+    onTestFinished(() => client.dispose());
+    const all = { endpoints: [...empty.endpoints, ...cluster.endpoints], user: null, tls: null };
+    expect(await storeKind(client, () => Promise.resolve(all), new AbortController().signal)).toBe('other');
     await write(['/registry/namespaces/shop', 'of a service registry']);
     expect(await kind()).toBe('other');
     await write(['compact_rev_key', '12']);
