@@ -6,6 +6,7 @@ import ConfigForm from './ConfigForm.vue';
 import { useConfigEditor } from './editor';
 
 vi.mock('../../../rpc/engine', () => ({ engine: {} }));
+vi.mock('../../../connection/current', () => ({ useConnection: () => ({ isRemoved: () => false }) }));
 
 const LONG = 'x'.repeat(50_000);
 const rest = { service: '', who: '', metadata: '', term: null, lease: null, since: null };

@@ -1,11 +1,16 @@
 import type { SiteEntry, SiteState } from '@shared/contract/patterns';
-import { createPinia, setActivePinia } from 'pinia';
-import { expect, it, vi } from 'vitest';
+import { createPinia, disposePinia, setActivePinia } from 'pinia';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { shallowRef } from 'vue';
 import { useConfigEditor } from './editor';
 
 vi.mock('../../../rpc/engine', () => ({
   engine: { patterns: { change: () => Promise.resolve({ kind: 'saved', revision: '9' }) } },
+}));
+
+const isRemoved = shallowRef(false);
+vi.mock('../../../connection/current', () => ({
+  useConnection: () => ({ isRemoved: () => isRemoved.value }),
 }));
 
 const entry: SiteEntry = {
@@ -42,6 +47,19 @@ it.each(['old', 'other'])(
     expect(editor.drafts).toMatchObject([{ value, modRevision: '9' }]);
   },
 );
+
+it('the page asks about an edit before it goes, unless its connection is deleted', () => {
+  const pinia = setActivePinia(createPinia());
+  onTestFinished(() => {
+    isRemoved.value = false;
+    disposePinia(pinia);
+  });
+  const asks = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state).set('a', 'new');
+  expect(asks()).toBe(true);
+  isRemoved.value = true;
+  expect(asks()).toBe(false);
+});
 
 it('an edit is not saved over another value with the same mod revision, as after a restore', async () => {
   setActivePinia(createPinia());

@@ -3,6 +3,7 @@ import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
 import { computed, reactive, shallowReactive, shallowRef } from 'vue';
+import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../rpc/attempt';
 import { engine } from '../../../rpc/engine';
@@ -17,12 +18,22 @@ export const LONGEST_VALUE = 20_000;
 /** An edit, the cluster that its key was read from, and the value that it had there. */
 type Draft = Edit & { readonly clusterId: string; readonly read: string | null };
 
+interface Drafts {
+  readonly connection: ConnectionRef;
+  readonly prefix: string;
+  readonly drafts: readonly Draft[];
+}
+
 /** The edits of each configuration, which stay while the user looks at something else. */
 const useDrafts = defineStore('patterns.drafts', () => {
-  const all = shallowReactive(new Map<string, readonly Draft[]>());
-  // A playground's settings are not worth a question, and its form goes when it stops.
+  const all = shallowReactive(new Map<string, Drafts>());
+  const current = useConnection();
+  // A playground's settings are not worth a question, and the form of a deleted connection cannot be opened any more.
   askBeforeLeaving(() =>
-    [...all].some(([name, drafts]) => drafts.length > 0 && !name.startsWith(PLAYGROUND_PREFIX)),
+    [...all.values()].some(
+      ({ connection, prefix, drafts }) =>
+        drafts.length > 0 && !prefix.startsWith(PLAYGROUND_PREFIX) && !current.isRemoved(connection),
+    ),
   );
   return { all };
 });
@@ -33,7 +44,10 @@ export type ConfigEditor = ReturnType<typeof useConfigEditor>;
 export function useConfigEditor(connection: ConnectionRef, prefix: string, state: () => SiteState) {
   const { all } = useDrafts();
   const id = prefix + JSON.stringify(connection);
-  const drafts = computed({ get: () => all.get(id) ?? [], set: (now) => all.set(id, now) });
+  const drafts = computed({
+    get: () => all.get(id)?.drafts ?? [],
+    set: (now) => all.set(id, { connection, prefix, drafts: now }),
+  });
   const entries = computed(() => new Map(state().entries.map((entry) => [entry.name, entry])));
   const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
   const { busy, error, attempt } = useAttempt(announceFailure);
