@@ -356,7 +356,7 @@ export default {
     next: 'Use a connection that allows writes.',
   },
   OTHER_CLUSTER: {
-    what: 'Another cluster answers at {endpoint} than the one this was meant for ({action}). Nothing was sent.',
+    what: 'Another cluster answers at {endpoint} than the one this was meant for ({action}). Nothing was changed there.',
     next: 'Compare with what this cluster has, or connect to the first cluster again.',
   },
   WENT_BACK: {
