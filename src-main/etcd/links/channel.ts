@@ -349,10 +349,13 @@ export class EtcdChannel implements Disposable {
     const { endpoint } = this;
     const { value } = failure;
     if (!isAboutUser(value)) return failure;
+    const { userGet } = Auth.method;
     try {
-      await this.unary(Auth.method.userGet, { name: user });
+      // Not `unary`, which would look the user up again when this call is refused, without end.
+      await this.#once(userGet, create(userGet.input, { name: user }), {}, null);
     } catch (error) {
-      if (saysNoSuchUser(error))
+      const call = { endpoint, method: userGet.name, deadlineMs: this.#deadlineMs, cancelled: false };
+      if (saysNoSuchUser(callFailure(error, call)))
         return new Failure('CERTIFICATE_USER_UNKNOWN', { endpoint, user }, { cause: failure });
     }
     if (value.code !== 'PERMISSION_DENIED') return failure;
@@ -362,7 +365,7 @@ export class EtcdChannel implements Disposable {
 
 /**
  * Whether the user of a certificate is worth looking up. Not for Status, which is asked every second, and which many
- * users may not see; and not for the look-up itself.
+ * users may not see; and not for the calls that ask for users and roles.
  */
 function isAboutUser(failure: FailureValue): boolean {
   if (failure.code === 'AUTH_REQUIRED') return true;
@@ -371,9 +374,7 @@ function isAboutUser(failure: FailureValue): boolean {
   );
 }
 
-function saysNoSuchUser(error: unknown): boolean {
-  if (!isFailure(error)) return false;
-  const { value } = error;
+function saysNoSuchUser({ value }: Failure): boolean {
   return value.code === 'ETCD_ERROR' && value.data.message === 'user name not found';
 }
 

@@ -1,0 +1,59 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { DisposableStore } from '../../../src-main/base/lifecycle';
+import { silentLog } from '../../../src-main/base/log';
+import { getKey } from '../../../src-main/etcd/calls/kv';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { systemTls } from '../../../src-main/etcd/tls/security';
+import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
+import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { enableAuth } from '../../support/etcd/secured';
+import { freePorts } from '../../support/ports';
+
+const key = new Uint8Array(Buffer.from('/alice/key'));
+
+describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder }) => {
+  let store: DisposableStore;
+  let ca: TestCa;
+  beforeEach(async () => {
+    store = new DisposableStore();
+    const files = await mkdtemp(join(tmpdir(), 'quorate-test-certificates-'));
+    store.defer(() => rm(files, { recursive: true }));
+    ca = new TestCa(files);
+  });
+  afterEach(() => store.dispose());
+
+  /** Starts a node with authentication on. Returns its endpoints without and with TLS. */
+  async function start(...flags: readonly string[]): Promise<{ plain: string; secure: string }> {
+    const server = ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
+    const [port = 0] = await freePorts(1);
+    const secure = `https://127.0.0.1:${port}`;
+    const cluster = await startCluster({
+      folder,
+      size: 1,
+      flags: ({ clientPort }) => [
+        `--listen-client-urls=http://127.0.0.1:${clientPort},${secure}`,
+        `--cert-file=${server.certificate}`,
+        `--key-file=${server.key}`,
+        '--bcrypt-cost=4',
+        ...flags,
+      ],
+    });
+    await enableAuth(store.add(cluster));
+    return { plain: cluster.node('n1').clientUrl, secure };
+  }
+
+  function clientOf(endpoint: string, files: CertificateFiles): EtcdClient {
+    const credentials = openCredentials({ user: null, tls: { ...systemTls, ca: ca.file, ...files } });
+    return store.add(new EtcdClient({ endpoints: [endpoint], credentials, log: silentLog }));
+  }
+
+  it('that the endpoint does not take for a user ends in a request for a password', async () => {
+    const files = ca.issue('alice', { name: 'alice' });
+    for (const endpoint of Object.values(await start()))
+      await expect(getKey(clientOf(endpoint, files), key)).rejects.toMatchObject({ code: 'AUTH_REQUIRED' });
+  });
+});
