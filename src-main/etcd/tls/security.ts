@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import type { SecureContext, SecureContextOptions } from 'node:tls';
 import { createSecureContext } from 'node:tls';
 import type { FailureValue } from '@shared/contract/base/failures';
@@ -8,7 +9,7 @@ import { diagnose, type TlsAttempt } from './diagnosis';
 
 /** How endpoints prove their identity, and how we prove ours. Shared by all channels of a connection. */
 export interface Security {
-  /** The TLS settings for an `https` endpoint. */
+  /** The TLS settings for a dial to an `https` endpoint. Files that were renewed since the last dial are read again. */
   attempt(): TlsAttempt;
   /** The user that our certificate names to `https` endpoints; null without a certificate. */
   readonly certificateUser: string | null;
@@ -40,19 +41,22 @@ const DIAGNOSIS_STANDS_MS = 3000;
 
 /** Reads the certificates. Fails with CERTIFICATE_UNREADABLE or CERTIFICATE_KEY_MISMATCH. */
 export function openSecurity(settings: TlsSettings = systemTls): Security {
-  return new ContextSecurity(settings, readCertificates(settings));
+  return new ContextSecurity(settings);
 }
 
 class ContextSecurity implements Security {
   readonly #settings: TlsSettings;
-  readonly #certificates: SecureContextOptions;
+  /** Of the files when they were last read. */
+  #stamp: string;
+  #certificates: SecureContextOptions;
   #made: SecureContext | null = null;
   /** By endpoint. */
   readonly #diagnoses = new Map<string, Diagnosis>();
 
-  constructor(settings: TlsSettings, certificates: SecureContextOptions) {
+  constructor(settings: TlsSettings) {
     this.#settings = settings;
-    this.#certificates = certificates;
+    this.#stamp = stampOf(settings);
+    this.#certificates = readCertificates(settings);
   }
 
   get certificateUser(): string | null {
@@ -61,8 +65,21 @@ class ContextSecurity implements Security {
   }
 
   attempt(): TlsAttempt {
+    this.#renew();
     const { serverName, skipVerify, certificate } = this.#settings;
     return { context: this.#context, serverName, skipVerify, hasCertificate: certificate !== null };
+  }
+
+  #renew(): void {
+    const stamp = stampOf(this.#settings);
+    if (stamp === this.#stamp) return;
+    this.#stamp = stamp;
+    try {
+      this.#certificates = readCertificates(this.#settings);
+      this.#made = null;
+    } catch {
+      // A renewal writes one file after the other. The old certificates stay until all files fit.
+    }
   }
 
   /** Created at first use: reading the system's CAs takes a while, and plain endpoints need none. */
@@ -90,6 +107,20 @@ class ContextSecurity implements Security {
     const found = diagnose(endpoint, this.attempt(), route);
     this.#diagnoses.set(endpoint, { found, until: now + DIAGNOSIS_STANDS_MS });
     return found;
+  }
+}
+
+/** A text that changes when one of the files is written or replaced. */
+function stampOf({ ca, certificate, key }: CertificateFiles): string {
+  return [ca, certificate, key].map((path) => path && fileStamp(path)).join();
+}
+
+function fileStamp(path: string): string {
+  try {
+    const { ino, size, ctimeMs } = statSync(path);
+    return `${ino} ${size} ${ctimeMs}`;
+  } catch {
+    return '';
   }
 }
 

@@ -12,6 +12,7 @@ import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
 import { freePorts } from '../../support/ports';
+import { until } from '../../support/until';
 
 const key = new Uint8Array(Buffer.from('/alice/key'));
 
@@ -55,5 +56,19 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
     const files = ca.issue('alice', { name: 'alice' });
     for (const endpoint of Object.values(await start()))
       await expect(getKey(clientOf(endpoint, files), key)).rejects.toMatchObject({ code: 'AUTH_REQUIRED' });
+  });
+
+  it('that has expired works again once its files are renewed', async () => {
+    const { secure } = await start('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
+    const expired = { from: new Date('2020-01-01'), until: new Date('2021-01-01') };
+    const client = clientOf(secure, ca.issue('alice', { name: 'alice', ...expired }));
+    await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CLIENT_CERTIFICATE_REFUSED' });
+    ca.issue('alice', { name: 'alice' });
+    await until('a read is answered', () =>
+      getKey(client, key).then(
+        () => true,
+        () => false,
+      ),
+    );
   });
 });
