@@ -1,5 +1,7 @@
 import type { LogLevel, LogRow } from '@shared/contract/logs';
+import { microsOf } from '@shared/micros';
 import type { Page } from '../base/memory/page';
+import { CLOCK_STEP, setBack } from '../base/pace/set-back';
 import { fieldsText } from './record';
 
 /** A line as stored and searched. What lists need of every line is at hand; the rest may be packed. */
@@ -7,6 +9,9 @@ export class Entry {
   readonly seq: number;
   readonly node: string;
   readonly level: LogLevel;
+  /** Whether its own time is not its position, because a clock was set back around it. */
+  readonly isDisplaced: boolean;
+  readonly #order: number;
   readonly #place: Page<LogRow> | LogRow;
   readonly #index: number;
   #haystack: string | null = null;
@@ -14,18 +19,21 @@ export class Entry {
   /**
    * `order` is the line's position in time, in microseconds since 1970. A line without a time, or with an earlier
    * one, takes that of the line before it, so that a node's lines keep the order of its file (etcd's threads write
-   * a few microseconds apart). With a `page`, the row is kept there.
+   * a few microseconds apart). A line of a live log has a `page`, where its row is kept.
    */
-  constructor(
-    row: LogRow,
-    readonly order: number,
-    page: Page<LogRow> | null = null,
-  ) {
+  constructor(row: LogRow, order: number, page: Page<LogRow> | null = null) {
+    this.#order = page ? order + setBack.total : order;
+    this.isDisplaced = row.at !== null && isDisplaced(microsOf(row.at), order);
     this.seq = row.seq;
     this.node = row.node;
     this.level = row.level;
     this.#place = page ?? row;
     this.#index = page?.add(row, bytesOf(row)) ?? 0;
+  }
+
+  /** The position in time. That of a live log moves back when the clock is set back. */
+  get order(): number {
+    return 'items' in this.#place ? this.#order - setBack.total : this.#order;
   }
 
   get row(): LogRow {
@@ -41,6 +49,11 @@ export class Entry {
   get haystack(): string {
     return (this.#haystack ??= haystackOf(this.row));
   }
+}
+
+/** A line of this run may also be late because its process was paused before it wrote the line. */
+function isDisplaced(own: number, order: number): boolean {
+  return own - order > CLOCK_STEP || (order - own > CLOCK_STEP && own < performance.timeOrigin * 1000);
 }
 
 /** About what the row takes as JSON. */

@@ -5,6 +5,7 @@ import type { Disposable } from '../base/lifecycle';
 import { DisposableStore } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { Page } from '../base/memory/page';
+import { CLOCK_STEP, setBack } from '../base/pace/set-back';
 import { Breather } from '../base/pace/slices';
 import { Entry } from './entry';
 import type { Line } from './line-splitter';
@@ -53,8 +54,7 @@ export class NodeLog implements Disposable {
   #next = 0;
   #skipped = 0;
   #context: LogLevel = 'info';
-  /** Latest time of a line, microseconds since 1970; 0 before the first line with a time. */
-  #order = 0;
+  #hasTime = false;
   /** The position of lines before the first one with a time. */
   #undated = Date.now() * 1000;
   #unreadable = false;
@@ -167,9 +167,10 @@ export class NodeLog implements Disposable {
 
   #append(lines: readonly Line[]): void {
     const records = lines.map((line) => this.#parse(line));
+    const now = timeOfDay();
     // Lines before the first time are placed with the one that follows them, or at the time they were read.
-    if (this.#order === 0) this.#undated = firstTime(records) ?? Date.now() * 1000;
-    for (const record of records) this.#add(record);
+    if (!this.#hasTime) this.#undated = firstTime(records) ?? now;
+    for (const record of records) this.#add(record, now);
     if (this.#raw.length > 2 * TAIL_LINES) this.#raw.splice(0, this.#raw.length - TAIL_LINES);
     this.#changed();
     // Only now, or the listeners would unpack it again at once.
@@ -192,14 +193,22 @@ export class NodeLog implements Disposable {
     this.#changed();
   }
 
-  #add(record: LogRecord): void {
+  #add(record: LogRecord, now = timeOfDay()): void {
     const row: LogRow = { seq: this.#next++, node: this.node, ...record };
-    if (row.at !== null) this.#order = Math.max(this.#order, microsOf(row.at) || 0);
-    this.#entries.push(new Entry(row, this.#order || this.#undated, this.#page));
+    this.#entries.push(new Entry(row, this.#orderOf(row, now), this.#page));
     if (this.#entries.length > this.#capacity * 1.1) {
       this.#entries.splice(0, this.#entries.length - this.#capacity);
     }
     this.#recordListeners.tell(row);
+  }
+
+  /** A line from a clock that was ahead counts as written now; otherwise it would hold all later lines at its time. */
+  #orderOf({ at }: LogRecord, now: number): number {
+    const latest = this.#hasTime ? (this.#entries.at(-1)?.order ?? 0) : 0;
+    const own = at === null ? 0 : microsOf(at) || 0;
+    this.#hasTime ||= own > 0;
+    const order = Math.max(latest, own) || this.#undated;
+    return order > now + CLOCK_STEP ? Math.max(latest, now) : order;
   }
 
   #changed(): void {
@@ -211,6 +220,12 @@ export class NodeLog implements Disposable {
 function contextAfter(record: LogRecord): LogLevel {
   const goesOn = record.at === null ? ['error', 'fatal'] : ['fatal'];
   return goesOn.includes(record.level) ? 'error' : 'info';
+}
+
+/** Microseconds since 1970. If the clock was set back, the lines that are held move back first. */
+function timeOfDay(): number {
+  setBack.look();
+  return Date.now() * 1000;
 }
 
 function firstTime(records: readonly LogRecord[]): number | null {

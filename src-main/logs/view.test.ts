@@ -30,7 +30,7 @@ interface Written {
 function text(lines: readonly Written[]): string {
   return lines
     .map(({ second, message, level = 'info', more = {} }) => {
-      const ts = new Date(Date.UTC(2026, 10, 23) + second * 1000).toISOString();
+      const ts = new Date(Date.UTC(2020, 10, 23) + second * 1000).toISOString();
       return `${JSON.stringify({ level, ts, caller: 'raft/raft.go:1', msg: message, ...more })}\n`;
     })
     .join('');

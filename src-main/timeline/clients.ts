@@ -27,6 +27,11 @@ export class Clients implements ClientNews {
       if (kept.length > CAPACITY) kept.splice(0, CAPACITY / 10);
   }
 
+  /** Moves all times back by `step`, in microseconds. */
+  moveBack(step: number): void {
+    this.add(earlier({ samples: this.samples.splice(0), outages: this.outages.splice(0) }, step));
+  }
+
   /** Null when no workload ever ran. */
   bars({ from, to, pixels }: Frame): ClientBar[] | null {
     if (this.samples.length === 0) return null;
@@ -53,6 +58,14 @@ export class Clients implements ClientNews {
   #within({ from, to }: Period): readonly ClientSample[] {
     return this.samples.slice(countUpTo(this.samples, from - SAMPLE), countUpTo(this.samples, to));
   }
+}
+
+/** The same news, `step` microseconds earlier. */
+export function earlier({ samples, outages }: ClientNews, step: number): ClientNews {
+  return {
+    samples: samples.map((sample) => ({ ...sample, at: sample.at - step })),
+    outages: outages.map(({ from, to }) => ({ from: from - step, to: to - step })),
+  };
 }
 
 function barOf(samples: readonly ClientSample[]): ClientBar {

@@ -1,5 +1,6 @@
 import { CLUSTER } from '@shared/contract/moments';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { setBack } from '../base/pace/set-back';
 import { killed, momentsOf, type Scene, wins } from '../raft/moments.fixture';
 import { Timeline } from './timeline';
 
@@ -91,4 +92,19 @@ it('a full timeline counts what it drops, and still knows what a quiet node is',
   expect(timeline.moments.length + timeline.dropped).toBe(FAILOVER.length + 60_000);
   const { lanes } = timeline.picture({ from: 70e6, to: 71e6, pixels: 10 });
   expect(lanes.map(({ spans }) => spans[0]?.phase)).toEqual(['down', 'leader', 'follower']);
+});
+
+it('a clock that is set back during an election changes neither its story nor what the clients saw', () => {
+  const clock = vi.spyOn(Date, 'now');
+  vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => void vi.restoreAllMocks());
+  clock.mockReturnValue(61_500);
+  const timeline = timelineOf([...wins(60_000, 'a', 'b', 2), [61_000, 'a', killed]]);
+  const atStart = setBack.look();
+  timeline.addClients({ samples: [], outages: [{ from: 61e6, to: 61.5e6 }] }, atStart);
+  clock.mockReturnValue(1500);
+  for (const moment of momentsOf(wins(2200, 'b', 'c', 3))) timeline.add(moment);
+  timeline.addClients({ samples: [], outages: [{ from: 61e6, to: 62.3e6 }] }, atStart);
+  expect(timeline.stories).toEqual(timelineOf(FAILOVER).stories);
+  expect(timeline.clients.outages).toEqual([{ from: 1e6, to: 2.3e6 }]);
 });

@@ -3,9 +3,10 @@ import type { Story, StoryPart } from '@shared/contract/stories';
 import { type Frame, MOST_LANES, type MomentRow, type Picture } from '@shared/contract/timeline';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
+import { setBack } from '../base/pace/set-back';
 import { withName } from '../raft/log-reader';
 import { Narrator } from '../raft/narrator';
-import { Clients } from './clients';
+import { Clients, earlier } from './clients';
 import { countUpTo, insert } from './in-order';
 import { Lane } from './lane';
 
@@ -26,6 +27,8 @@ export class Timeline {
   readonly #lanes = new Map<string, Lane>();
   readonly #names = new Map<string, string>();
   #moments: Moment[] = [];
+  /** How far the moments were moved back with the clock. */
+  #setBack = setBack.look();
   /** Has heard all moments; null after one came late. */
   #narrator: Narrator | null = new Narrator();
 
@@ -44,6 +47,7 @@ export class Timeline {
 
   /** Moments may come in any order. Those of nodes beyond `MOST_LANES` are left out. */
   add(told: Moment): void {
+    this.#followClock();
     const moment = withName(told, this.#names);
     const lane = this.#laneOf(moment.node);
     if (!lane) return;
@@ -54,8 +58,10 @@ export class Timeline {
     this.#changed();
   }
 
-  addClients(news: ClientNews): void {
-    this.clients.add(news);
+  /** A workload counts on from its start; `setBackThen` is what `setBack` said at that time. */
+  addClients(news: ClientNews, setBackThen = this.#setBack): void {
+    this.#followClock();
+    this.clients.add(earlier(news, this.#setBack - setBackThen));
     this.#changed();
   }
 
@@ -79,6 +85,7 @@ export class Timeline {
   }
 
   picture(frame: Frame): Picture {
+    this.#followClock();
     const [first, last] = [countUpTo(this.#moments, frame.from), countUpTo(this.#moments, frame.to)];
     const isDetailed = last - first <= MOST_DETAILED;
     const votes = isDetailed ? this.#moments.slice(first, last).filter(isVote) : [];
@@ -122,6 +129,16 @@ export class Timeline {
     return { ...story, parts };
   }
 
+  /** When the clock was set back, a live timeline moves its past back too, so that what happens next comes after it. */
+  #followClock(): void {
+    const step = this.#end === null ? setBack.look() - this.#setBack : 0;
+    if (step === 0) return;
+    this.#setBack += step;
+    this.clients.moveBack(step);
+    this.#replace(this.#moments.map((moment) => movedBack(moment, step)));
+    this.#changed();
+  }
+
   #laneOf(node: string): Lane | undefined {
     if (!this.#lanes.has(node) && this.#lanes.size <= MOST_LANES) this.#lanes.set(node, new Lane());
     return this.#lanes.get(node);
@@ -148,6 +165,12 @@ export class Timeline {
     this.version++;
     this.#listeners.tell();
   }
+}
+
+function movedBack(moment: Moment, step: number): Moment {
+  const { at, what } = moment;
+  if (what.kind !== 'starts' || what.quietSince === null) return { ...moment, at: at - step };
+  return { ...moment, at: at - step, what: { ...what, quietSince: what.quietSince - step } };
 }
 
 function isVote({ what }: Moment): boolean {

@@ -5,6 +5,7 @@ import { Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
+import { setBack } from '../base/pace/set-back';
 import { grantLease, revokeLease } from '../etcd/calls/lease';
 import type { EtcdClient } from '../etcd/links/client';
 import type { Access } from '../etcd/links/credentials';
@@ -99,8 +100,9 @@ export class Workload implements Disposable {
     this.#state.value = {
       run: { id, plan, startedAt, phase: { kind: 'running' }, figures: null, history },
     };
+    const setBackThen = setBack.look();
     const tell = ({ figures, news }: Progress) => {
-      timeline.addClients(news);
+      timeline.addClients(news, setBackThen);
       this.#tell({ figures });
     };
     this.#mark({ kind: 'load-starts' });

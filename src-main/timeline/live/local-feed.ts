@@ -5,6 +5,7 @@ import { CLUSTER, type Happening } from '@shared/contract/moments';
 import { quorumOf } from '@shared/etcd/quorum';
 import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
+import type { Entry } from '../../logs/entry';
 import type { NodeLog } from '../../logs/node-log';
 import { LogReader } from '../../raft/log-reader';
 import { followLags, type Tell, type Told, teller } from './status-feed';
@@ -67,12 +68,18 @@ export class LocalFeed implements Disposable {
     if (this.#logs.get(node) === log) return;
     this.#logs.set(node, log);
     const reader = new LogReader(node);
+    let before: Entry | undefined;
     const read = (seq: number) => {
       const entry = log.entry(seq);
-      const moment = entry && reader.read(entry.row, entry.order);
+      if (!entry) return;
+      const moment = reader.read(entry.row, entry.order);
       if (reader.memberId !== null) this.#timeline.name(reader.memberId, node);
+      // Nobody knows when such a line was written, so it tells nothing.
+      if (entry.isDisplaced && before?.isDisplaced === false)
+        this.#tell(node, { kind: 'unseen', why: 'log-ends' }, before.order);
+      if (entry.row.at !== null) before = entry;
       // The app knows why a connection broke, and tells that instead.
-      if (moment && moment.what.kind !== 'disconnects') this.#timeline.add(moment);
+      if (moment && !entry.isDisplaced && moment.what.kind !== 'disconnects') this.#timeline.add(moment);
     };
     for (let seq = log.first; seq < log.next; seq++) read(seq);
     this.#store.add(log.onRecord(({ seq }) => read(seq)));
