@@ -29,6 +29,8 @@ export interface Reply {
   push(): void;
   /** Sends headers that say that an answer will follow. */
   inform(): void;
+  /** Adds these to the headers of the answer, and to its trailers. Call it first. */
+  add(headers: Readonly<Record<string, string>>): void;
   /** Calls `listener` for whatever else the client sends in the call. */
   hears(listener: () => void): void;
   /** The connection of the call. */
@@ -103,10 +105,11 @@ const refuse: Lie = (reply) => reply.end({ code: 12, message: 'unknown method' }
 
 function answer(stream: ServerHttp2Stream, lie: Lie): void {
   let [trailers, received, told]: [Record<string, string>, Buffer, boolean] = [{}, Buffer.alloc(0), false];
+  const added: Record<string, string> = {};
   const begin = (encoding = {}) => {
     if (stream.headersSent || stream.destroyed) return;
     stream.respond(
-      { ':status': 200, 'content-type': 'application/grpc', ...encoding },
+      { ':status': 200, 'content-type': 'application/grpc', ...encoding, ...added },
       { waitForTrailers: true },
     );
   };
@@ -126,6 +129,7 @@ function answer(stream: ServerHttp2Stream, lie: Lie): void {
       });
     },
     inform: () => stream.additionalHeaders({ ':status': 103 }),
+    add: (headers) => void Object.assign(added, headers),
     hears: (listener) => void stream.on('data', listener),
     send: (message) => {
       begin();
@@ -148,7 +152,7 @@ function answer(stream: ServerHttp2Stream, lie: Lie): void {
       stream.end();
     },
   };
-  stream.on('wantTrailers', () => stream.sendTrailers(trailers));
+  stream.on('wantTrailers', () => stream.sendTrailers({ ...trailers, ...added }));
   stream.on('error', () => undefined);
   stream.on('data', (chunk: Buffer) => {
     received = Buffer.concat([received, chunk]);

@@ -1,0 +1,21 @@
+import type { ClientHttp2Session, IncomingHttpHeaders } from 'node:http2';
+
+/** The headers and trailers of an answer that are read, and the values that gRPC takes without complaint. */
+const READ = new Set([':status', 'grpc-status', 'grpc-message']);
+const PRINTABLE = /^[ -~]*$/;
+
+/**
+ * Drops all other headers before gRPC sees them. It makes a buffer for each comma in a binary header, and 4 kB that are
+ * compressed can hold half a million. It also prints each value that it refuses, control characters included.
+ */
+export function dropUnreadHeaders(session: ClientHttp2Session): void {
+  const drop = (headers: IncomingHttpHeaders) => {
+    for (const [name, value] of Object.entries(headers))
+      if (!READ.has(name) || !PRINTABLE.test(String(value))) Reflect.deleteProperty(headers, name);
+  };
+  const request = session.request.bind(session);
+  session.request = (...asked) =>
+    request(...asked)
+      .on('response', drop)
+      .on('trailers', drop);
+}
