@@ -1,4 +1,5 @@
 import { Metadata } from '@grpc/grpc-js';
+import { StreamDecoder } from '@grpc/grpc-js/build/src/stream-decoder';
 import { afterEach, expect, it, vi } from 'vitest';
 import { status } from '../../../src-main/etcd/calls/maintenance';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
@@ -35,4 +36,12 @@ it.each(['x-note', 'grpc-message'])('a header %s with control characters is not 
   const print = vi.spyOn(console, 'error').mockReturnValue();
   await askStatus((reply) => reply.add({ [name]: '\u009b2J' }));
   expect(print).not.toHaveBeenCalled();
+});
+
+it('a small piece of an answer does not keep what arrived with it in memory', async () => {
+  const write = vi.spyOn(StreamDecoder.prototype, 'write');
+  await askStatus(() => undefined);
+  expect(write).toHaveBeenCalled();
+  for (const [piece] of write.mock.calls)
+    expect(piece.buffer.byteLength).toBeLessThanOrEqual(2 * piece.length);
 });

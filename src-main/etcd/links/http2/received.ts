@@ -19,3 +19,25 @@ export function dropUnreadHeaders(session: ClientHttp2Session): void {
       .on('response', drop)
       .on('trailers', drop);
 }
+
+/**
+ * Copies each piece of an answer that is a small part of what was read with it. Node hands out views on up to 64 KiB, and a
+ * server can fill the rest with frames that no limit counts: an answer would take up many times its size until it is whole.
+ */
+export function copySmallPieces(session: ClientHttp2Session): void {
+  const request = session.request.bind(session);
+  session.request = (...asked) => {
+    const stream = request(...asked);
+    const push = stream.push.bind(stream);
+    stream.push = (piece: Buffer | null) => push(piece && alone(piece));
+    return stream;
+  };
+}
+
+function alone(piece: Buffer): Buffer {
+  if (piece.buffer.byteLength <= 2 * piece.length) return piece;
+  // Not Buffer.from, whose small buffers share a pool.
+  const copy = Buffer.allocUnsafeSlow(piece.length);
+  copy.set(piece);
+  return copy;
+}

@@ -2,7 +2,7 @@ import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session } from 'node:http2';
 import type { Socket } from 'node:net';
 import { refuseRenegotiation } from '../../tls/renegotiation';
-import { dropUnreadHeaders } from './received';
+import { copySmallPieces, dropUnreadHeaders } from './received';
 import { whileUploading } from './uploads';
 
 /** The option of a channel that holds a function to call whenever a part of an answer arrives, and while a long request is on its way. */
@@ -26,6 +26,7 @@ export function prepareSessions(): void {
     const session = Reflect.get(transport, 'session') as ClientHttp2Session;
     refuseUnasked(session);
     dropUnreadHeaders(session);
+    copySmallPieces(session);
     onData(session, windowWidener(session));
     const [, , options] = to;
     const answerPing = pingAnswerer(session);
