@@ -40,10 +40,13 @@ export function prepareSessions(): void {
   };
 }
 
+/** A proxy may name the origins that it serves (RFC 8336), in a frame or a few. Node keeps all of them. */
+const MOST_ORIGIN_FRAMES = 16;
+
 /**
  * Ends a connection whose server pushes streams or sends informational headers. No etcd does, and gRPC limits
  * neither: pushed streams fill the memory, and each of them fails on its own when the connection ends; headers without end
- * keep the event loop from everything else.
+ * keep the event loop from everything else. A server that goes on naming origins loses its connection, too.
  */
 function refuseUnasked(session: ClientHttp2Session): void {
   const end = () => session.destroy();
@@ -51,6 +54,10 @@ function refuseUnasked(session: ClientHttp2Session): void {
     // Without a listener, the end of the connection would be an uncaught error for each of them.
     pushed.on('error', () => undefined);
     end();
+  });
+  let originFrames = 0;
+  session.on('origin', () => {
+    if (++originFrames > MOST_ORIGIN_FRAMES) end();
   });
   const request = session.request.bind(session);
   session.request = (...asked) => request(...asked).once('headers', end);
