@@ -1,3 +1,4 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
@@ -7,6 +8,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { until } from '../../test/support/until';
 import type { ServedRouter } from '../areas';
 import { silentLog } from '../base/log';
+import { MOST_UNANSWERED } from './floods';
 import { type ServerOptions, startServer } from './server';
 import { MOST_STRANGERS } from './strangers';
 
@@ -55,11 +57,42 @@ it('whoever asks for a file again and again, and reads no answer, takes no memor
   const { host, origin } = new URL(server.url);
   const [cookie = ''] = (await fetch(server.url)).headers.get('set-cookie')?.split(';') ?? [];
   const before = process.memoryUsage().arrayBuffers;
-  const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
-  onTestFinished(() => void socket.destroy());
-  socket.write(`GET /large.js HTTP/1.1\r\nHost: ${host}\r\nCookie: ${cookie}\r\n\r\n`.repeat(200));
-  await once(socket, 'readable');
+  const request = `GET /large.js HTTP/1.1\r\nHost: ${host}\r\nCookie: ${cookie}\r\n\r\n`;
+  for (let count = 0; count < 20; count++) {
+    const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
+    onTestFinished(() => void socket.destroy());
+    socket.write(request.repeat(MOST_UNANSWERED));
+    await once(socket, 'readable');
+  }
   // It is answered after those before it.
   await (await fetch(`${origin}/large.js`, { headers: { cookie } })).arrayBuffer();
   expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(50 * 2 ** 20);
+});
+
+it.each([
+  ['requests without waiting for answers', 'GET / HTTP/1.1\r\nHost: a\r\n\r\n'.repeat(1000)],
+  ['such requests without a host', 'GET / HTTP/1.1\r\n\r\n'.repeat(1000)],
+  ['such requests with an expectation', 'GET / HTTP/1.1\r\nHost: a\r\nExpect: a\r\n\r\n'.repeat(1000)],
+])('whoever sends %s loses the connection before the rest is read', async (_what, text) => {
+  const server = await serve();
+  onTestFinished(() => server.dispose());
+  let read = 0;
+  const count = () => read++;
+  subscribe('http.server.request.start', count);
+  onTestFinished(() => void unsubscribe('http.server.request.start', count));
+  const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
+  onTestFinished(() => void socket.destroy());
+  socket.resume().write(text);
+  await until('the connection is closed', () => socket.closed);
+  expect(read).toBeLessThanOrEqual(MOST_UNANSWERED + 1);
+});
+
+it('whoever sends a body in chunks loses the connection without an answer', async () => {
+  const server = await serve();
+  onTestFinished(() => server.dispose());
+  const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
+  onTestFinished(() => void socket.destroy());
+  socket.resume().write('GET / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n');
+  await until('the connection is closed', () => socket.closed);
+  expect(socket.bytesRead).toBe(0);
 });

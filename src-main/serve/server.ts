@@ -5,6 +5,7 @@ import type { Log } from '../base/log';
 import type { SiteFile } from '../base/site';
 import type { ServedRouter } from '../areas';
 import { Access } from './access';
+import { refuseFloods } from './floods';
 import { refuseUnreadable, requestListener } from './http';
 import { Refusals } from './refusals';
 import { serveSockets } from './sockets';
@@ -38,7 +39,8 @@ const MOST_CONNECTIONS = 500;
  */
 export async function startServer({ router, site, host, port, log }: ServerOptions): Promise<RunningServer> {
   const store = new DisposableStore();
-  const server = createServer();
+  const server = createServer({ requireHostHeader: false });
+  refuseFloods(server);
   server.maxConnections = MOST_CONNECTIONS;
   server.listen(port, host);
   await once(server, 'listening');
