@@ -21,11 +21,11 @@ afterEach(async () => {
 });
 
 /** Serves the procedures on a port of its own, and opens a socket to them. */
-async function served(router: object) {
+async function served(router: object, { isAudience = false } = {}) {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   store.defer(() => void server.close());
-  const access = { isAudience: () => false, audienceLink: '', refusedUpgrade: () => null };
+  const access = { isAudience: () => isAudience, audienceLink: '', refusedUpgrade: () => null };
   const refusals = store.add(new Refusals(silentLog));
   store.add(serveSockets(server, router as unknown as ServedRouter, { access, refusals, log: silentLog }));
   const address = server.address();
@@ -87,6 +87,12 @@ it('many large requests at once wait in the page: few of them are in work togeth
   release();
   await all;
   expect(inWork).toBe(12);
+});
+
+it('a message of the audience in a hundred fragments ends its socket', async () => {
+  const { socket } = await served({}, { isAudience: true });
+  for (let count = 0; count < 100; count++) socket.send('', { fin: false });
+  await until('the socket is closed', () => socket.readyState === WebSocket.CLOSED);
 });
 
 it('refused upgrades are closed although the other side does not, and are logged once and counted', async () => {

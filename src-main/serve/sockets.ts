@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { RPCHandler } from '@orpc/server/ws';
 import { SOCKET_PROTOCOL } from '@shared/session-key';
 import { MAX_MESSAGE_BYTES } from '@shared/socket';
-import { type WebSocket, WebSocketServer } from 'ws';
+import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import type { Log } from '../base/log';
 import type { ServedRouter } from '../areas';
@@ -23,6 +23,9 @@ const CLOSE_MS = 1000;
 /** A request of the audience, and the answers that one of them has not read, at most. Bytes. */
 const [AUDIENCE_REQUEST, AUDIENCE_UNREAD] = [4096, 2 ** 20];
 
+/** Fragments of such a request, at most. All that have arrived are read in one turn, empty ones too. */
+const AUDIENCE_FRAGMENTS = 16;
+
 /** Serves the contract on the WebSocket at '/rpc', to our pages with a key. */
 export function serveSockets(
   server: Server,
@@ -34,17 +37,18 @@ export function serveSockets(
   }: { access: Pick<Access, 'refusedUpgrade' | 'isAudience' | 'audienceLink'>; refusals: Refusals; log: Log },
 ): Disposable {
   const store = new DisposableStore();
-  const taking = (maxPayload: number) =>
+  const taking = (limits: Pick<ServerOptions, 'maxPayload' | 'maxFragments'>) =>
     new WebSocketServer({
       noServer: true,
-      maxPayload,
+      ...limits,
       // One message a turn; otherwise an abort that is read together with its request would be handled first,
       // and lost.
       allowSynchronousEvents: false,
       // The other protocol that a page offers is its key, which no answer repeats.
       handleProtocols: (offered) => offered.has(SOCKET_PROTOCOL) && SOCKET_PROTOCOL,
     });
-  const [presenters, audience] = [taking(MAX_MESSAGE_BYTES), taking(AUDIENCE_REQUEST)];
+  const presenters = taking({ maxPayload: MAX_MESSAGE_BYTES });
+  const audience = taking({ maxPayload: AUDIENCE_REQUEST, maxFragments: AUDIENCE_FRAGMENTS });
   const everybody = () => [...presenters.clients, ...audience.clients];
   const handler = new RPCHandler(router, wire);
   const silent = new WeakSet<WebSocket>();
