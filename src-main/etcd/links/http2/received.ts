@@ -1,4 +1,4 @@
-import type { ClientHttp2Session, IncomingHttpHeaders } from 'node:http2';
+import type { ClientHttp2Stream, IncomingHttpHeaders } from 'node:http2';
 
 /** The headers and trailers of an answer that are read, and the values that gRPC takes without complaint. */
 const READ = new Set([':status', 'grpc-status', 'grpc-message']);
@@ -8,30 +8,21 @@ const PRINTABLE = /^[ -~]*$/;
  * Drops all other headers before gRPC sees them. It makes a buffer for each comma in a binary header, and 4 kB that are
  * compressed can hold half a million. It also prints each value that it refuses, control characters included.
  */
-export function dropUnreadHeaders(session: ClientHttp2Session): void {
+export function dropUnreadHeaders(stream: ClientHttp2Stream): void {
   const drop = (headers: IncomingHttpHeaders) => {
     for (const [name, value] of Object.entries(headers))
       if (!READ.has(name) || !PRINTABLE.test(String(value))) Reflect.deleteProperty(headers, name);
   };
-  const request = session.request.bind(session);
-  session.request = (...asked) =>
-    request(...asked)
-      .on('response', drop)
-      .on('trailers', drop);
+  stream.on('response', drop).on('trailers', drop);
 }
 
 /**
  * Copies each piece of an answer that is a small part of what was read with it. Node hands out views on up to 64 KiB, and a
  * server can fill the rest with frames that no limit counts: an answer would take up many times its size until it is whole.
  */
-export function copySmallPieces(session: ClientHttp2Session): void {
-  const request = session.request.bind(session);
-  session.request = (...asked) => {
-    const stream = request(...asked);
-    const push = stream.push.bind(stream);
-    stream.push = (piece: Buffer | null) => push(piece && alone(piece));
-    return stream;
-  };
+export function copySmallPieces(stream: ClientHttp2Stream): void {
+  const push = stream.push.bind(stream);
+  stream.push = (piece: Buffer | null) => push(piece && alone(piece));
 }
 
 function alone(piece: Buffer): Buffer {

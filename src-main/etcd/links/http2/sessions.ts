@@ -1,5 +1,5 @@
 import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
-import type { ClientHttp2Session } from 'node:http2';
+import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import { refuseRenegotiation } from '../../tls/renegotiation';
 import { copySmallPieces, dropUnreadHeaders } from './received';
@@ -25,17 +25,19 @@ export function prepareSessions(): void {
     const transport = await connect.apply(this, to);
     const session = Reflect.get(transport, 'session') as ClientHttp2Session;
     refuseUnasked(session);
-    dropUnreadHeaders(session);
-    copySmallPieces(session);
-    onData(session, windowWidener(session));
+    const widenWindow = windowWidener(session);
     const [, , options] = to;
     const answerPing = pingAnswerer(session);
     const moved = () => {
       answerPing();
       if (ON_DATA in options) (options[ON_DATA] as () => void)();
     };
-    onData(session, moved);
-    whileUploading(session, moved);
+    onStream(session, (stream) => {
+      dropUnreadHeaders(stream);
+      copySmallPieces(stream);
+      stream.on('data', widenWindow).on('data', moved);
+      whileUploading(session, stream, moved);
+    });
     return transport;
   };
 }
@@ -59,8 +61,7 @@ function refuseUnasked(session: ClientHttp2Session): void {
   session.on('origin', () => {
     if (++originFrames > MOST_ORIGIN_FRAMES) end();
   });
-  const request = session.request.bind(session);
-  session.request = (...asked) => request(...asked).once('headers', end);
+  onStream(session, (stream) => stream.once('headers', end));
 }
 
 /** How much a server may send ahead: by HTTP/2's default, and at most. Bytes. */
@@ -111,7 +112,12 @@ function pingAnswerer(session: ClientHttp2Session): () => void {
   return () => answer(null, 0, none);
 }
 
-function onData(session: ClientHttp2Session, listener: (data: Buffer) => void): void {
+/** Calls `prepare` with the stream of each call, before gRPC gets it. */
+function onStream(session: ClientHttp2Session, prepare: (stream: ClientHttp2Stream) => unknown): void {
   const request = session.request.bind(session);
-  session.request = (...asked) => request(...asked).on('data', listener);
+  session.request = (...asked) => {
+    const stream = request(...asked);
+    prepare(stream);
+    return stream;
+  };
 }

@@ -18,16 +18,15 @@ export function uploadMs(bytes: number): number {
  * Calls `listener` several times a second while a long request may still be on its way. Probes and pings wait behind it, so the
  * server's silence proves nothing until the sent bytes have had time to arrive.
  */
-export function whileUploading(session: ClientHttp2Session, listener: () => void): void {
-  const request = session.request.bind(session);
-  session.request = (...asked) => {
-    const stream = request(...asked);
-    const write = stream.write.bind(stream);
-    stream.write = (message: Uint8Array, ...rest: never[]) => {
-      if (message.length > SHORT) follow(session, stream, listener);
-      return write(message, ...rest);
-    };
-    return stream;
+export function whileUploading(
+  session: ClientHttp2Session,
+  stream: ClientHttp2Stream,
+  listener: () => void,
+): void {
+  const write = stream.write.bind(stream);
+  stream.write = (message: Uint8Array, ...rest: never[]) => {
+    if (message.length > SHORT) follow(session, stream, listener);
+    return write(message, ...rest);
   };
 }
 
