@@ -1,3 +1,4 @@
+import type { ClientRequest } from 'node:http';
 import type { Socket } from 'node:net';
 
 /**
@@ -7,4 +8,9 @@ import type { Socket } from 'node:net';
 export function refuseRenegotiation(socket: Socket): void {
   // The event works with any TLS library; SSL_OP_NO_RENEGOTIATION is OpenSSL's, and Electron has BoringSSL.
   socket.once('secure', () => socket.destroy());
+}
+
+/** `refuseRenegotiation` for the connection of an HTTP request, if it uses TLS. */
+export function refuseRenegotiationFor(request: ClientRequest): void {
+  request.once('socket', (socket) => socket.once('secureConnect', () => refuseRenegotiation(socket)));
 }

@@ -2,6 +2,7 @@ import * as http from 'node:http';
 import * as https from 'node:https';
 import { dialTarget } from '../../etcd/endpoint';
 import type { Access } from '../../etcd/links/credentials';
+import { refuseRenegotiationFor } from '../../etcd/tls/renegotiation';
 import { openSecurity } from '../../etcd/tls/security';
 
 const DEADLINE_MS = 3000;
@@ -18,6 +19,7 @@ function startOfRoot(endpoint: string, tls: Access['tls'], signal: AbortSignal):
   const { host, port, tls: isSecure } = dialTarget(endpoint);
   const options = { host, port, path: '/v2/keys', agent: false, signal };
   const request = isSecure ? https.get({ ...options, ...tlsOptions(tls) }) : http.get(options);
+  refuseRenegotiationFor(request);
   const deadline = setTimeout(() => request.destroy(), DEADLINE_MS);
   let start = '';
   request.on('response', (answer) =>

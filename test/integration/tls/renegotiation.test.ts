@@ -12,6 +12,7 @@ import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { direct } from '../../../src-main/etcd/route';
 import { diagnose } from '../../../src-main/etcd/tls/diagnosis';
 import { openSecurity, systemTls } from '../../../src-main/etcd/tls/security';
+import { hasV2Keys } from '../../../src-main/keys/contents/v2-store';
 import { get } from '../../../src-main/toolchain/http';
 import { TestCa } from '../../support/etcd/certificates';
 import { until } from '../../support/until';
@@ -72,6 +73,15 @@ it('a download ends when its server repeats the TLS handshake', async () => {
   await expect(get(new URL(endpoint), {}, AbortSignal.timeout(30_000))).rejects.toMatchObject({
     code: 'ECONNRESET',
   });
+  await until('the connection is closed', () => ended.length > 0);
+  expect(ended[0]).toBeLessThanOrEqual(2);
+});
+
+it('the check for v2 keys ends when its server repeats the TLS handshake', async () => {
+  const { endpoint, ended } = await renegotiating(new Uint8Array(), 'http/1.1');
+  expect(await hasV2Keys({ endpoints: [endpoint], user: null, tls }, new AbortController().signal)).toBe(
+    false,
+  );
   await until('the connection is closed', () => ended.length > 0);
   expect(ended[0]).toBeLessThanOrEqual(2);
 });
