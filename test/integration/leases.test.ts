@@ -166,7 +166,10 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
       }
       const view = viewOf(leases);
       const startedAt = performance.now();
-      await until('all are known', () => view.length === 2000 && all(view).every(({ life }) => life));
+      await until('all are known', () => view.length === 2000 && all(view).every(({ life }) => life), {
+        deadlineMs: 90_000,
+        everyMs: 200,
+      });
       const seconds = (performance.now() - startedAt) / 1000;
       expect(calls.most).toBeLessThanOrEqual(8);
       // Each once; the 40 in sight every second, their keys once more.

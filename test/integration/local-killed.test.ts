@@ -73,19 +73,19 @@ it(
   'an app that is killed while it deletes a cluster leaves all of it, in the list, or nothing',
   { timeout: LIMIT_MS },
   async () => {
-    const left = new Set<number>();
-    for (const afterMs of KILLS) {
+    let wasDeleted = false;
+    // A slow machine gets more and more time, until one deletion has gone through.
+    for (let round = 0; round < KILLS.length || !wasDeleted; round++) {
       await place();
-      await killed('delete', true, afterMs);
+      await killed('delete', true, KILLS[round] ?? 60 * 2 ** (round - KILLS.length));
       const { clusters, unreadable } = (await fixture.open()).state.value;
       await fixture.close();
       const isListed = clusters.some(({ id }) => id === ID);
       expect(unreadable).toEqual([]);
       expect(await files()).toHaveLength(isListed ? NAMES.length * FILES_OF_A_NODE : 0);
       if (!isListed) expect(await readdir(fixture.folder)).toEqual([]);
-      left.add(clusters.length);
+      wasDeleted ||= !isListed;
     }
-    expect(left).toContain(0);
   },
 );
 

@@ -116,7 +116,7 @@ describe('a watch log', () => {
     const leader = await leaderOf(cluster);
     await cluster.node(leader).kill();
     const atKill = received();
-    await until('events come again', () => received() > atKill + 1000, { deadlineMs: 30_000 });
+    await until('events come again', () => received() > atKill + 1000);
     stop.abort();
     await writing;
 

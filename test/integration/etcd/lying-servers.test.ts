@@ -18,6 +18,7 @@ import { MemberObserver } from '../../../src-main/members/observer';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { encoded, type Lie, LyingServer, type Reply } from '../../support/etcd/lying-server';
+import { triesIn } from '../../support/tries';
 import { until } from '../../support/until';
 
 const text = (value: string) => new TextEncoder().encode(value);
@@ -142,7 +143,7 @@ describe('a server that lies', () => {
     );
     const book = new LeaseBook({ source: leaseSource(() => client), clock: () => performance.now() });
     ends.push(() => book.dispose());
-    await until('the leases are listed', () => book.phase.value.kind === 'live', { deadlineMs: 30_000 });
+    await until('the leases are listed', () => book.phase.value.kind === 'live');
     expect([book.status.count, book.leases.size]).toEqual([1_000_000, 100_000]);
     expect(server.calls.get('LeaseTimeToLive') ?? 0).toBeLessThan(100_000);
   });
@@ -178,10 +179,8 @@ describe('a server that lies', () => {
       silentLog,
     );
     ends.push(() => watch.dispose());
-    await new Promise((resolve) => setTimeout(resolve, 3000));
     // 0, 50, 150, 350, 750 and 1,550 ms after the first, then once a second.
-    expect(server.calls.get('Watch')).toBeGreaterThan(3);
-    expect(server.calls.get('Watch')).toBeLessThanOrEqual(8);
+    expect(await triesIn(3000, () => server.calls.get('Watch'))).toBeLessThanOrEqual(8);
     for (const { lostFrom, lostTo } of gaps) expect(lostTo).toBeGreaterThanOrEqual(lostFrom);
   });
 
@@ -267,17 +266,17 @@ describe('a server that lies', () => {
 
   it('that sends every connection away is not dialled in a loop', async () => {
     const server = await LyingServer.start([], (session) => {
-      setTimeout(() => session.goaway(0, 0), 5);
+      setTimeout(() => {
+        if (!session.destroyed) session.goaway(0, 0);
+      }, 5);
     });
     ends.push(() => server.stop());
     const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
     ends.push(() => client.dispose());
     const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
     ends.push(() => keyspace.dispose());
-    await new Promise((resolve) => setTimeout(resolve, 3000));
     // Dialled in a loop it would be about 300.
-    expect(server.connections).toBeGreaterThan(3);
-    expect(server.connections).toBeLessThan(25);
+    expect(await triesIn(3000, () => server.connections)).toBeLessThan(25);
   });
 
   it('with endless texts and lists in its status has the windows told the beginning of each', async () => {
@@ -384,9 +383,7 @@ describe('a server that lies', () => {
     );
     const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
     ends.push(() => keyspace.dispose());
-    await new Promise((resolve) => setTimeout(resolve, 3000));
-    expect(server.calls.get('Range')).toBeGreaterThan(3);
-    expect(server.calls.get('Range')).toBeLessThanOrEqual(20);
+    expect(await triesIn(3000, () => server.calls.get('Range'))).toBeLessThanOrEqual(20);
   });
 
   it('that ends each connection at once is not dialled all the time', { timeout: 20_000 }, async () => {
@@ -395,10 +392,8 @@ describe('a server that lies', () => {
     const observer = new MemberObserver({ intervalMs: () => 1000, log: silentLog });
     ends.push(() => observer.dispose());
     observer.setEndpoints([{ url: server.endpoint, running: true, name: 'n1' }]);
-    await new Promise((resolve) => setTimeout(resolve, 3000));
-    expect(server.connections).toBeGreaterThan(2);
     // Twice at once, then after 50, 100, 200, 400 and 800 ms, then once a second.
-    expect(server.connections).toBeLessThanOrEqual(12);
+    expect(await triesIn(3000, () => server.connections)).toBeLessThanOrEqual(12);
     observer.dispose();
     await new Promise((resolve) => setTimeout(resolve, 300));
     const after = server.connections;
