@@ -21,7 +21,7 @@ async function openValues(): Promise<Values> {
   return values;
 }
 
-it('a value that ends its thread fails no other value of a list', { timeout: 60_000 }, async () => {
+it('a value that ends its thread fails no other value of a list', async () => {
   const values = await openValues();
   const pairs = [0, 0xff, 1].map((byte) => pairOf(Buffer.of(byte, 0)));
   const inHex = { steps: [], fact: null, line: 'ff 00' };

@@ -195,7 +195,7 @@ describe.each(transports)('over %s', (_name, serve) => {
     await until('nobody listens any more', () => engine.listeners() === 0);
   });
 
-  it('so many streams at once are refused, until some of them have ended', { timeout: 60_000 }, async () => {
+  it('so many streams at once are refused, until some of them have ended', async () => {
     const abort = new AbortController();
     const open = async (signal = abort.signal) => {
       const stream = await link.client.settings.watch({}, { signal });

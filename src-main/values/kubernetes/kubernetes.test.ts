@@ -23,7 +23,7 @@ const shown = (value: Buffer) => kubernetes.decode(value).toString();
 const saved = (yaml: string, before: Buffer) => kubernetes.encode(Buffer.from(yaml), before);
 const newest = samplesOf('v0.37.2');
 
-describe('the samples of k8s.io/api', { timeout: 60_000 }, () => {
+describe('the samples of k8s.io/api', () => {
   it('of 1.37 read as their YAML, letter for letter', () => {
     expect(newest.length).toBeGreaterThan(180);
     for (const { name, stored, yaml } of newest) expect.soft(shown(stored), name).toBe(yaml);

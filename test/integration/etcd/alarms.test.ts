@@ -19,7 +19,7 @@ afterEach(async () => {
 });
 
 describe.each(etcdFolders())('a full database of etcd $version', ({ folder }) => {
-  it('takes writes again after the steps that the window offers', { timeout: 60_000 }, async () => {
+  it('takes writes again after the steps that the window offers', async () => {
     const flags = [`--quota-backend-bytes=${8 * MIB}`];
     const cluster = store.add(await startCluster({ folder, size: 3, flags }));
     const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));

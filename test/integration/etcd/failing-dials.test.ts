@@ -51,7 +51,7 @@ describe.each(manners)('a server that %s', (_, greet) => {
     return { client, credentials };
   }
 
-  it('is dialled a few times a second while it is watched', { timeout: 30_000 }, async () => {
+  it('is dialled a few times a second while it is watched', async () => {
     const server = await listen();
     const { client, credentials } = connectTo(server.endpoint);
     const observer = new MemberObserver({ intervalMs: () => 1000, credentials, log: silentLog });
@@ -72,7 +72,7 @@ describe.each(manners)('a server that %s', (_, greet) => {
     expect(server.connections).toBe(watched);
   });
 
-  it('is not dialled when nobody asks', { timeout: 30_000 }, async () => {
+  it('is not dialled when nobody asks', async () => {
     const server = await listen();
     const { client } = connectTo(server.endpoint);
     await expect(getKey(client, Uint8Array.of(1))).rejects.toThrow();

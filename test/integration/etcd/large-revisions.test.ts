@@ -172,7 +172,7 @@ describe.each(etcdFolders())('300,000 keys of etcd $version', ({ folder, version
   }, 120_000);
   afterAll(() => cluster.dispose());
 
-  it('are deleted at once, which does not hold the event loop', { timeout: 60_000 }, async () => {
+  it('are deleted at once, which does not hold the event loop', async () => {
     const client = clientOf(cluster.endpoints);
     const keyspace = store.add(new Keyspace(etcdSource(client, silentLog), silentLog));
     await until('the keys are listed', () => keyspace.status.value.phase.kind === 'live');

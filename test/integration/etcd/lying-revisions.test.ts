@@ -59,27 +59,22 @@ describe('a member that lies about its revision', () => {
     return seen;
   };
 
-  it.each([1_000_000n, 2n ** 61n])(
-    'once, with %s, does not leave the keys behind for good',
-    { timeout: 20_000 },
-    async (lie) => {
-      let claimed = 5n;
-      const { client, status } = await connect({ claimed: () => claimed });
-      await until('the keys are live', () => status.value.phase.kind === 'live');
-      claimed = lie;
-      await client.check();
-      claimed = 5n;
-      const seen = kinds(status);
-      await until('the lie is found out', () => client.lineage.newest === 5n, { deadlineMs: 10_000 });
-      await until('the keys are live again', () => status.value.phase.kind === 'live');
-      expect(status.value.relisted).toBeNull();
-      expect(seen.length).toBeLessThanOrEqual(3);
-    },
-  );
+  it.each([1_000_000n, 2n ** 61n])('once, with %s, does not leave the keys behind for good', async (lie) => {
+    let claimed = 5n;
+    const { client, status } = await connect({ claimed: () => claimed });
+    await until('the keys are live', () => status.value.phase.kind === 'live');
+    claimed = lie;
+    await client.check();
+    claimed = 5n;
+    const seen = kinds(status);
+    await until('the lie is found out', () => client.lineage.newest === 5n, { deadlineMs: 10_000 });
+    await until('the keys are live again', () => status.value.phase.kind === 'live');
+    expect(status.value.relisted).toBeNull();
+    expect(seen.length).toBeLessThanOrEqual(3);
+  });
 
   it.each([1_000_000n, 2n ** 62n, 2n ** 63n - 1n, -1n])(
     'in each status, with %s, has the keys live, and is not asked for ever',
-    { timeout: 20_000 },
     async (lie) => {
       const { client, server, status } = await connect({ claimed: () => lie });
       const seen = kinds(status);
@@ -94,7 +89,7 @@ describe('a member that lies about its revision', () => {
     },
   );
 
-  it('in the listing of the keys has them listed again', { timeout: 20_000 }, async () => {
+  it('in the listing of the keys has them listed again', async () => {
     const { status } = await connect({ claimed: () => 5n, listed: 1_000_000n });
     await until('the keys are listed again', () => status.value.relisted?.kind === 'other-history');
     await until('the keys are live', () => status.value.phase.kind === 'live');

@@ -41,7 +41,7 @@ describe('a server that lies', () => {
     const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
     ends.push(() => keyspace.dispose());
     const phase = () => keyspace.status.value.phase;
-    await until('the keys have failed', () => phase().kind === 'failed', { deadlineMs: 15_000 });
+    await until('the keys have failed', () => phase().kind === 'failed');
     return phase();
   }
 
@@ -131,7 +131,7 @@ describe('a server that lies', () => {
     });
   });
 
-  it('with a million leases has 100,000 of them tracked, and all counted', { timeout: 60_000 }, async () => {
+  it('with a million leases has 100,000 of them tracked, and all counted', async () => {
     const leases = Array.from({ length: 1_000_000 }, (_, at) => ({ ID: BigInt(at + 1) }));
     const { output } = Lease.method.leaseLeases;
     const { server, client } = await connect(
@@ -386,7 +386,7 @@ describe('a server that lies', () => {
     expect(await triesIn(3000, () => server.calls.get('Range'))).toBeLessThanOrEqual(20);
   });
 
-  it('that ends each connection at once is not dialled all the time', { timeout: 20_000 }, async () => {
+  it('that ends each connection at once is not dialled all the time', async () => {
     const server = await LyingServer.start([], (session) => session.goaway());
     ends.push(() => server.stop());
     const observer = new MemberObserver({ intervalMs: () => 1000, log: silentLog });

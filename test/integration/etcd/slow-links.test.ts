@@ -96,7 +96,7 @@ describe.each([
   });
 });
 
-it('a link that gets slow stays usable, and keeps its lease', { timeout: 60_000 }, async () => {
+it('a link that gets slow stays usable, and keeps its lease', async () => {
   const cluster = await startCluster({ size: 1 });
   const proxy = await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0);
   const client = new EtcdClient({ endpoints: [proxy.url], credentials: credentials(), log: silentLog });
@@ -144,7 +144,7 @@ it('a member whose answer is still arriving does not count as hung, though probe
   }
 });
 
-describe.concurrent('a long value', { timeout: 90_000 }, () => {
+describe.concurrent('a long value', () => {
   const key = text('large');
   async function over(use: (client: EtcdClient, proxy: TcpProxy) => Promise<void>): Promise<void> {
     const cluster = await startCluster({ size: 1 });

@@ -43,12 +43,8 @@ it('previews read large values one at a time', async () => {
   expect(underWay.most).toBe(1);
 });
 
-it(
-  'a value that takes longer than other calls may is opened and previewed',
-  { timeout: 90_000 },
-  async () => {
-    const { keys, glance } = await sending(7000);
-    const read = await Promise.all([keys.get({ connection, key, revision: null }), glance(1)]);
-    expect(read).toMatchObject([{ current: { modRevision: '2' } }, [{ size: 40_000 }]]);
-  },
-);
+it('a value that takes longer than other calls may is opened and previewed', async () => {
+  const { keys, glance } = await sending(7000);
+  const read = await Promise.all([keys.get({ connection, key, revision: null }), glance(1)]);
+  expect(read).toMatchObject([{ current: { modRevision: '2' } }, [{ size: 40_000 }]]);
+});
