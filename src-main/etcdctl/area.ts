@@ -4,7 +4,7 @@ import type { Implementer } from '../rpc/implementer';
 import { ListViews } from '../rpc/streams';
 import type { CommandLog } from './command-log';
 import { CommandView } from './command-view';
-import { asCurl, asEtcdctl, asJson } from './key-forms';
+import { asCurl, asEtcdctl, asJson, curlNeeds } from './key-forms';
 
 interface Needs {
   readonly commands: CommandLog;
@@ -21,8 +21,7 @@ export function etcdctlArea({ commands: log, connections }: Needs, os: Implement
     keyAs: os.keyAs.handler(async ({ input: { form, connection, of } }) => {
       if (form !== 'curl') return { text: form === 'json' ? asJson(of) : asEtcdctl(of), needs: null };
       const access = await connections.access(connection);
-      const needs = connection.kind === 'local' ? 'gateway' : access.user && 'token';
-      return { text: asCurl(of, access), needs };
+      return { text: asCurl(of, access), needs: connection.kind === 'local' ? 'gateway' : curlNeeds(access) };
     }),
   };
   return { router };

@@ -42,6 +42,12 @@ export function asCurl(
   return body.length <= MAX_ARGUMENT ? `${call} -d ${body}` : `printf %s ${body} | ${call} -d @-`;
 }
 
+/** What may keep the line of `asCurl` from working on a remote cluster. The gateway takes no user from a certificate. */
+export function curlNeeds({ user, tls }: Pick<Access, 'user' | 'tls'>): 'token' | 'certificate' | null {
+  if (user) return 'token';
+  return tls?.certificate ? 'certificate' : null;
+}
+
 /** The URL, and the options that curl needs to reach it. */
 function targetOf(endpoint: string, tls: Access['tls']): readonly string[] {
   const { host, port, tls: isSecure } = dialTarget(endpoint);

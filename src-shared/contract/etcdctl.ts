@@ -62,5 +62,7 @@ export const etcdctl = {
   /** A key as text to copy, and what the user has to provide before it runs. Does not ask the cluster. */
   keyAs: procedure
     .input(v.object({ form: keyForm, connection: connectionRef, of: keyValue }))
-    .output(v.object({ text: v.string(), needs: v.nullable(v.picklist(['gateway', 'token'])) })),
+    .output(
+      v.object({ text: v.string(), needs: v.nullable(v.picklist(['gateway', 'token', 'certificate'])) }),
+    ),
 };

@@ -78,6 +78,8 @@ export default {
     form: { etcdctl: 'etcdctl put', json: 'JSON', curl: 'curl' },
     gateway: 'A local cluster answers it only with the flag --enable-grpc-gateway=true.',
     token: 'Set ETCD_TOKEN to a token from /v3/auth/authenticate first.',
+    certificate:
+      'While authentication is on, etcd’s gateway refuses a client certificate that has a common name. Use etcdctl then.',
   },
   ttl: {
     label: 'Or a new TTL',
