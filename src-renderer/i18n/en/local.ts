@@ -306,7 +306,7 @@ export default {
     compactionHint: { periodic: 'A time such as 1h or 30m', revision: 'A number of revisions such as 1000' },
     flags: 'Extra flags',
     flagsHint:
-      'One per line, as --name=value. etcd’s HTTP gateway is off, because every web page could write through it; --enable-grpc-gateway=true turns it on.',
+      'One per line, as --name=value. etcd’s HTTP gateway is off, because every web page could read and write through it; --enable-grpc-gateway=true turns it on.',
     firstPort: 'First port',
     firstPortHint: 'Leave empty to pick {n} free ports',
     range: 'Type a whole number from {min} to {max}.',
