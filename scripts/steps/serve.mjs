@@ -1,4 +1,6 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { browserFor, open } from './browser.mjs';
 import { show } from './process.mjs';
 import { say } from './say.mjs';
@@ -22,7 +24,7 @@ export async function serve(root, options) {
       const url = addressIn(output);
       if (url === null) return;
       opened = true;
-      void openBrowser(url);
+      void openBrowser(url, join(root, 'out'));
     },
   });
   return code;
@@ -37,8 +39,7 @@ export function addressIn(output) {
 }
 
 /**
- * The same address for a command line, which every user of the machine can read: it has a ticket instead of the
- * token, valid once and within a minute. null when the host gives none.
+ * The same address with a ticket instead of the token, valid once and within a minute. null when the host gives none.
  * @param {string} address
  */
 export async function addressForOnce(address) {
@@ -55,9 +56,30 @@ export async function addressForOnce(address) {
   }
 }
 
-/** @param {string} address */
-async function openBrowser(address) {
+/**
+ * What a browser is told to open; null when that cannot be had. Other users can read a command line, and would use a ticket
+ * before the browser has started. So the ticket is in a private page, which lasts as long as this process. On Windows
+ * it is the other way round: command lines are private, and a folder may not be.
+ * @param {string} address
+ * @param {string} folder gets the page. A browser from Snap reads neither the temporary folder nor hidden ones.
+ */
+export async function addressForBrowser(address, folder) {
   const url = await addressForOnce(address);
+  if (url === null || process.platform === 'win32') return url;
+  try {
+    const own = mkdtempSync(join(folder, 'open-'));
+    process.once('exit', () => rmSync(own, { recursive: true, force: true }));
+    const page = join(own, 'quorate.html');
+    writeFileSync(page, `<!doctype html><meta http-equiv="refresh" content="0;url=${url}">`, { mode: 0o600 });
+    return pathToFileURL(page).href;
+  } catch {
+    return null;
+  }
+}
+
+/** @param {string} address @param {string} folder */
+async function openBrowser(address, folder) {
+  const url = await addressForBrowser(address, folder);
   const browser = url === null ? null : await browserFor(url);
   if (browser === null) {
     say('browser', 'cannot be opened here; open the address above yourself');

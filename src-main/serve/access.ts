@@ -14,7 +14,7 @@ const TICKET_LIFE_MS = 60_000;
  * long as the server runs. The session is a cookie, which opens the window's files, and a key that the page keeps,
  * which opens the engine: browsers send the cookie to every server of this machine, whatever its port, but no page
  * of another port can read the key. Whoever has the token can also get a ticket instead, valid once and briefly: for
- * a command line, which every user of the machine can read.
+ * a browser that a program starts.
  *
  * Any web page can make a browser send requests to loopback. So the Host must be one of ours, which excludes an
  * attacker's name that points here, and a WebSocket must come from one of our pages.

@@ -106,7 +106,7 @@ describe('the door', () => {
     expect(answer.headers['set-cookie']).toBeUndefined();
   });
 
-  it('gives whoever has the token a ticket for a command line, which is good once', async () => {
+  it('gives whoever has the token a ticket for a browser, which is good once', async () => {
     const url = new URL((await addressForOnce(server.url)) ?? '');
     expect(url.origin).toBe(own());
     expect(url.searchParams.get('token')).not.toBe(token());

@@ -1,9 +1,13 @@
 import { once } from 'node:events';
+import { statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { addressForBrowser } from '../../scripts/steps/serve.mjs';
 import { ServedApp } from '../support/app/served-app';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
@@ -43,6 +47,17 @@ describe('the session of the headless host', () => {
     await second.goto(`${origin}/`);
     await connected(second);
     await second.close();
+  });
+
+  it('begins in a browser whose command line tells other users nothing', async () => {
+    const address = (await addressForBrowser(app.server.url, home.folder)) ?? '';
+    expect(address).toMatch(/^file:[^?#]+$/);
+    expect(statSync(dirname(fileURLToPath(address))).mode & 0o077).toBe(0);
+    const context = await app.browser.newContext();
+    const tab = await context.newPage();
+    await tab.goto(address, { waitUntil: 'commit' });
+    await connected(tab);
+    await context.close();
   });
 
   it('is of no use to another server of this machine, which gets its cookie', async () => {
