@@ -11,6 +11,8 @@ export class Entry {
   readonly level: LogLevel;
   /** Whether its own time is not its position, because a clock was set back around it. */
   readonly isDisplaced: boolean;
+  /** About what its row takes as JSON. */
+  readonly bytes: number;
   readonly #order: number;
   readonly #place: Page<LogRow> | LogRow;
   readonly #index: number;
@@ -28,7 +30,8 @@ export class Entry {
     this.node = row.node;
     this.level = row.level;
     this.#place = page ?? row;
-    this.#index = page?.add(row, bytesOf(row)) ?? 0;
+    this.bytes = bytesOf(row);
+    this.#index = page?.add(row, this.bytes) ?? 0;
   }
 
   /** The position in time. That of a live log moves back when the clock is set back. */
@@ -56,7 +59,6 @@ function isDisplaced(own: number, order: number): boolean {
   return own - order > CLOCK_STEP || (order - own > CLOCK_STEP && own < performance.timeOrigin * 1000);
 }
 
-/** About what the row takes as JSON. */
 function bytesOf({ message, fields }: LogRow): number {
   return fields.reduce((sum, { name, value }) => sum + name.length + value.length + 20, message.length + 130);
 }

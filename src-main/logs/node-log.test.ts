@@ -151,6 +151,17 @@ describe('a node log', () => {
     expect(log.entry(249)?.row).toMatchObject({ seq: 249, message: 'm249' });
   });
 
+  it('holds fewer lines when they are long, since any web page can make etcd log 64 kB at a time', async () => {
+    const log = follow({ startBytes: Infinity });
+    writeFileSync(file, json('x'.repeat(60_000)).repeat(500) + json('last'));
+    await log.flush();
+    expect(log.next).toBe(501);
+    expect(log.next - log.first).toBeGreaterThan(250);
+    expect(log.next - log.first).toBeLessThan(320);
+    expect(log.dropped).toBe(log.first);
+    expect(log.entry(500)?.row.message).toBe('last');
+  });
+
   it('reads only the end of a large file, from a whole line on, and counts the lines before it', async () => {
     const lines = Array.from({ length: 20_000 }, (_, i) => json(`message number ${i}`));
     writeFileSync(file, lines.join(''));

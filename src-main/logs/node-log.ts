@@ -26,6 +26,8 @@ export interface NodeLogOptions {
 
 /** 20,000 lines of etcd's log are about 6 MB of file. */
 const CAPACITY = 20_000;
+/** Fewer lines are held when they are long: etcd logs what any web page sends to `/readyz?exclude=`. */
+const MOST_BYTES = 16 * 1024 * 1024;
 const START_BYTES = 8 * 1024 * 1024;
 /** etcd truncates its own long fields; nobody reads a line longer than this. */
 const MAX_LINE_BYTES = 64 * 1024;
@@ -51,6 +53,7 @@ export class NodeLog implements Disposable {
   readonly #raw: string[] = [];
   readonly #entries: Entry[] = [];
   #page = new Page<LogRow>();
+  #bytes = 0;
   #next = 0;
   #skipped = 0;
   #context: LogLevel = 'info';
@@ -195,11 +198,18 @@ export class NodeLog implements Disposable {
 
   #add(record: LogRecord, now = timeOfDay()): void {
     const row: LogRow = { seq: this.#next++, node: this.node, ...record };
-    this.#entries.push(new Entry(row, this.#orderOf(row, now), this.#page));
-    if (this.#entries.length > this.#capacity * 1.1) {
-      this.#entries.splice(0, this.#entries.length - this.#capacity);
-    }
+    const entry = new Entry(row, this.#orderOf(row, now), this.#page);
+    this.#entries.push(entry);
+    this.#bytes += entry.bytes;
+    if (this.#entries.length > this.#capacity * 1.1 || this.#bytes > MOST_BYTES * 1.1) this.#dropOldest();
     this.#recordListeners.tell(row);
+  }
+
+  #dropOldest(): void {
+    let count = 0;
+    while (this.#entries.length - count > this.#capacity || this.#bytes > MOST_BYTES)
+      this.#bytes -= this.#entries[count++]?.bytes ?? 0;
+    this.#entries.splice(0, count);
   }
 
   /** A line from a clock that was ahead counts as written now; otherwise it would hold all later lines at its time. */

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { once } from 'node:events';
 import { createServer, request } from 'node:http';
@@ -12,6 +12,7 @@ import { openBrowser } from '../support/app/served-app';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { etcdFolders } from '../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, pidOf, plan } from '../support/local-clusters';
+import { until } from '../support/until';
 
 /** Key and value `page`, as etcd's gateway takes them. */
 const PUT = '{"key":"cGFnZQ==","value":"cGFnZQ=="}';
@@ -124,7 +125,19 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     );
   });
 
-  it('has the gateway when its user asks for it, still for no page to read and under no other name', async () => {
+  it('cuts the log of a running node, which a page can fill through /readyz', async () => {
+    const id = await create();
+    const { logFile } = nodeOf(clusters, id, 'n1');
+    appendFileSync(logFile, `${'x'.repeat(2 ** 20 - 1)}\n`.repeat(65));
+    await until('the log is cut', () => statSync(logFile).size < 2 ** 20);
+    expect(statSync(`${logFile}.1`).size).toBe(16 * 2 ** 20);
+
+    await clusters.stop(id);
+    expect(readFileSync(logFile, 'utf8')).toContain('received signal; shutting down');
+    expect(statSync(logFile).size).toBeLessThan(2 ** 20);
+  });
+
+  it('has the gateway when its user asks for it, still for no page to fetch from and under no other name', async () => {
     const id = await create('--enable-grpc-gateway=true');
     const { clientUrl, clientPort } = nodeOf(clusters, id, 'n1');
     expect((await fetch(`${clientUrl}/v3/kv/put`, { method: 'POST', body: PUT })).status).toBe(200);

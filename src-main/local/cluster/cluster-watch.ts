@@ -13,6 +13,7 @@ import type { ObservedEndpoint } from '../../members/row';
 import { folderHolder } from '../process/folder-holder';
 import type { Loss, Passing } from './leader-story';
 import { LeaderStory } from './leader-story';
+import { cutLargeLog } from '../node/log-file';
 import type { LocalNode } from '../node/node';
 import { clientUrl } from '../process/plan';
 import type { ProcessTable } from '../process/process-table';
@@ -80,6 +81,7 @@ export class ClusterWatch implements Disposable {
     const log = this.#store.add(new NodeLog({ file: node.logFile, node: node.name }));
     this.#logs.set(node, log);
     this.#store.add(log.onRecord((line) => this.#logged(node, line)));
+    this.#store.add(log.onChange(() => node.lives && cutLargeLog(node.logFile)));
     return log;
   }
 

@@ -1,10 +1,13 @@
-import { closeSync, fstatSync, readSync, renameSync, statSync } from 'node:fs';
+import { closeSync, fstatSync, readSync, renameSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { refuseForeign } from '../../base/files/own-folder';
 import { openRegularSync } from '../../base/files/regular-file';
 import { PRIVATE_FILE } from '../../base/private';
 import { fileFailure } from '../../base/files/file-failure';
 
 /** A log larger than this is rotated before the next run; one old file is kept. Bytes. */
 const ROTATE_BYTES = 16 * 1024 * 1024;
+/** A log larger than this is cut while its node runs: any web page can make etcd log a megabyte a request. Bytes. */
+const CUT_BYTES = 4 * ROTATE_BYTES;
 /** How much of the end of a run's log is searched for a reason; a Go panic with many goroutines is about 30 KiB. */
 const TAIL_BYTES = 64 * 1024;
 
@@ -54,6 +57,34 @@ export function runLines(file: string, offset: number): string[] {
     }
   } catch {
     return [];
+  }
+}
+
+/**
+ * Empties a log that has grown too large during a run, and keeps its end in `<file>.1`. Renaming would not help, because the process
+ * keeps the file open. Lines that it writes meanwhile are lost. Never fails.
+ */
+export function cutLargeLog(file: string): void {
+  try {
+    const { size } = statSync(file);
+    if (size <= CUT_BYTES) return;
+    refuseForeign(file);
+    const end = Buffer.alloc(ROTATE_BYTES);
+    withFile(file, 'read', (descriptor) => readSync(descriptor, end, 0, end.length, size - end.length));
+    // Before the copy, which a full disk would refuse.
+    truncateSync(file);
+    withFile(`${file}.1`, 'replace', (descriptor) => writeFileSync(descriptor, end));
+  } catch {
+    // The next line of the log tries again.
+  }
+}
+
+function withFile(file: string, use: 'read' | 'replace', work: (descriptor: number) => void): void {
+  const descriptor = openRegularSync(file, use, PRIVATE_FILE);
+  try {
+    work(descriptor);
+  } finally {
+    closeSync(descriptor);
   }
 }
 
