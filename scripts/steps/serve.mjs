@@ -58,14 +58,14 @@ export async function addressForOnce(address) {
 
 /**
  * What a browser is told to open; null when that cannot be had. Other users can read a command line, and would use a ticket
- * before the browser has started. So the ticket is in a private page, which lasts as long as this process. On Windows
- * it is the other way round: command lines are private, and a folder may not be.
+ * before the browser has started. So the ticket is in a private page, which lasts as long as this process. Windows gets
+ * the address itself: its command lines are private, and its browsers cannot open a path of WSL.
  * @param {string} address
  * @param {string} folder gets the page. A browser from Snap reads neither the temporary folder nor hidden ones.
  */
 export async function addressForBrowser(address, folder) {
   const url = await addressForOnce(address);
-  if (url === null || process.platform === 'win32') return url;
+  if (url === null || process.platform === 'win32' || process.env.WSL_DISTRO_NAME) return url;
   try {
     const own = mkdtempSync(join(folder, 'open-'));
     process.once('exit', () => rmSync(own, { recursive: true, force: true }));
