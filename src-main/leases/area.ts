@@ -47,10 +47,11 @@ export function leasesRouter(os: Implementer['leases'], leases: Leases) {
       leases.stopKeepAlive(connection, id),
     ),
     countKeys: os.countKeys.handler(async ({ input: { connection, id }, signal }) => ({
-      keys: await leases.countKeys(connection, id, signal),
+      keys: await leases.countKeys(connection, id, { signal }),
+      clusterId: leases.clusterOf(connection),
     })),
-    revoke: os.revoke.handler(({ input: { connection, id, confirmed }, signal }) =>
-      leases.revoke(connection, id, confirmed, signal),
+    revoke: os.revoke.handler(({ input: { connection, id, confirmed, clusterId }, signal }) =>
+      leases.revoke(connection, id, confirmed, { signal, clusterId }),
     ),
     mark: os.mark.handler(({ input }) => ({ count: leases.mark(input.list) })),
     countMarked: os.countMarked.handler(({ input, signal }) => leases.countMarked(input.list, signal)),

@@ -47,6 +47,12 @@ interface OpenList {
   marked: { readonly ids: readonly bigint[]; readonly clusterId: bigint } | null;
 }
 
+interface AskOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** In hex. OTHER_CLUSTER when another cluster answers, where the same ID is another lease. */
+  readonly clusterId?: string | undefined;
+}
+
 /** The etcdctl log gets only the first revocations of a job; thousands would push everything else out. */
 const RECORDED_REVOKES = 20;
 
@@ -132,10 +138,21 @@ export class Leases implements Disposable {
     this.#of(connection).stopKeepAlive(idOf(id));
   }
 
+  /** The ID of the cluster that answers, in hex; undefined while that is not known. */
+  clusterOf(connection: ConnectionRef): string | undefined {
+    const clusterId = this.#of(connection).source.clusterId();
+    return clusterId === 0n ? undefined : hexId(clusterId);
+  }
+
   /** The number of attached keys; null when the user may not read them all. LEASE_NOT_FOUND. */
-  async countKeys(connection: ConnectionRef, id: string, signal?: AbortSignal): Promise<number | null> {
+  async countKeys(
+    connection: ConnectionRef,
+    id: string,
+    { signal, clusterId }: AskOptions = {},
+  ): Promise<number | null> {
     try {
-      const life = await this.#of(connection).source.timeToLive(idOf(id), { keys: true, signal });
+      const options = { keys: true, signal, clusterId: clusterIdOf(clusterId) };
+      const life = await this.#of(connection).source.timeToLive(idOf(id), options);
       return life.keys.length;
     } catch (error) {
       if (error instanceof Failure && error.code === 'PERMISSION_DENIED') return null;
@@ -151,12 +168,14 @@ export class Leases implements Disposable {
     connection: ConnectionRef,
     id: string,
     confirmed: number | null,
-    signal?: AbortSignal,
+    options: AskOptions = {},
   ): Promise<RevokeResult> {
-    const keys = confirmed === null ? null : await this.countKeys(connection, id, signal);
+    const keys = confirmed === null ? null : await this.countKeys(connection, id, options);
     if (keys !== null && keys > (confirmed ?? 0)) return { kind: 'changed', keys };
     const leases = this.#of(connection);
-    await this.#recorded(connection, revokeCommand(id), () => leases.source.revoke(idOf(id), signal));
+    await this.#recorded(connection, revokeCommand(id), () =>
+      leases.source.revoke(idOf(id), options.signal, clusterIdOf(options.clusterId)),
+    );
     leases.stopKeepAlive(idOf(id));
     leases.ended(idOf(id));
     return { kind: 'revoked' };
@@ -174,7 +193,7 @@ export class Leases implements Disposable {
   countMarked(list: string, signal?: AbortSignal) {
     const open = this.#views.get(list);
     if (!open?.marked) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    return countAll(open.marked.ids, (id) => this.countKeys(open.connection, hexId(id), signal));
+    return countAll(open.marked.ids, (id) => this.countKeys(open.connection, hexId(id), { signal }));
   }
 
   /** Starts a job that revokes the marked leases, and returns its ID. NOT_FOUND. */
@@ -241,4 +260,9 @@ export class Leases implements Disposable {
 /** A signed 64-bit number, as in etcd. */
 function idOf(hex: string): bigint {
   return BigInt.asIntN(64, BigInt(`0x${hex}`));
+}
+
+/** An unsigned 64-bit number; 0 stands for any cluster. */
+function clusterIdOf(hex = '0'): bigint {
+  return BigInt(`0x${hex}`);
 }

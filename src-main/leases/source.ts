@@ -13,8 +13,11 @@ export interface LeaseSource {
   list(signal: AbortSignal): Promise<LeaseListing>;
   /** The leases of the keys that start with `prefix`. PERMISSION_DENIED, LEASE_SEARCH_TOO_WIDE. */
   ofKeys(prefix: Uint8Array, signal: AbortSignal): Promise<ReadonlySet<bigint>>;
-  /** LEASE_NOT_FOUND; with `keys` also PERMISSION_DENIED. */
-  timeToLive(id: bigint, options: { keys: boolean; signal?: AbortSignal | undefined }): Promise<LeaseLife>;
+  /** LEASE_NOT_FOUND; with `keys` also PERMISSION_DENIED; OTHER_CLUSTER as for `revoke`. */
+  timeToLive(
+    id: bigint,
+    options: { keys: boolean; signal?: AbortSignal | undefined; clusterId?: bigint },
+  ): Promise<LeaseLife>;
   grant(
     lease: { ttl: number; id: bigint },
     signal?: AbortSignal,
@@ -39,8 +42,8 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
   return {
     list: leaseLister(client),
     ofKeys: (prefix, signal) => leasesOfKeys(client(), prefix, signal),
-    async timeToLive(id, { keys, signal }) {
-      const options = signal ? { signal } : {};
+    async timeToLive(id, { keys, signal, clusterId = 0n }) {
+      const options = { clusterId, ...(signal && { signal }) };
       const answer = await client().call(Lease.method.leaseTimeToLive, { ID: id, keys }, options);
       const [ttl, grantedTtl] = [Number(answer.TTL), Number(answer.grantedTTL)];
       // etcd also reports a negative time for an overdue lease, but together with its granted TTL.

@@ -120,7 +120,12 @@ describe.each(transports)('leases over %s', (_name, serve) => {
     const view = await until('its keys are there', () => signals.value?.length === 1 && signals.value.view);
     const { rows } = await one.leases.attached.rows({ view, from: 0, to: 10 });
     expect(rows.map((row) => [toText(row.key), row.size])).toEqual([['\\x00\\xff/\\\\', 4]]);
-    expect(await one.leases.countKeys({ connection, id: 'beef' })).toEqual({ keys: 1 });
+    const { keys, clusterId } = await one.leases.countKeys({ connection, id: 'beef' });
+    expect(keys).toBe(1);
+    expect(clusterId).toBeDefined();
+    expect(
+      await refusal(one.leases.revoke({ connection, id: 'beef', confirmed: 1, clusterId: 'c1' })),
+    ).toMatchObject({ code: 'OTHER_CLUSTER' });
     const lease: { value: LeaseState | null } = latest(
       await two.leases.lease({ connection, id: 'beef' }, { signal }),
     );
@@ -129,7 +134,9 @@ describe.each(transports)('leases over %s', (_name, serve) => {
       kind: 'changed',
       keys: 1,
     });
-    expect(await one.leases.revoke({ connection, id: 'beef', confirmed: 1 })).toEqual({ kind: 'revoked' });
+    expect(await one.leases.revoke({ connection, id: 'beef', confirmed: 1, clusterId })).toEqual({
+      kind: 'revoked',
+    });
     await until('it is gone', () => lease.value?.kind === 'gone');
   });
 

@@ -354,8 +354,8 @@ describe('a new lease', () => {
 });
 
 describe('the end of a lease', () => {
-  async function asking(keys: number | null): Promise<Area> {
-    calls.countKeys.mockResolvedValue({ keys });
+  async function asking(keys: number | null, clusterId?: string): Promise<Area> {
+    calls.countKeys.mockResolvedValue({ keys, clusterId });
     const view = area();
     await choose(view);
     await view.find('[role=listbox]').trigger('keydown', { key: 'Delete' });
@@ -394,5 +394,14 @@ describe('the end of a lease', () => {
     expect(view.find('[role=dialog]').text()).toContain('Nothing was done');
     await submit(view);
     expect(calls.revoke).toHaveBeenLastCalledWith({ connection: shown.ref, id: '7b', confirmed: 5 });
+  });
+
+  it('is meant for the cluster where the keys were counted, also at a second confirmation', async () => {
+    calls.revoke.mockResolvedValue({ kind: 'changed', keys: 5 });
+    const view = await asking(3, 'c1');
+    for (const confirmed of [3, 5]) {
+      await submit(view);
+      expect(calls.revoke).toHaveBeenLastCalledWith(expect.objectContaining({ confirmed, clusterId: 'c1' }));
+    }
   });
 });

@@ -36,7 +36,9 @@ const abort = new AbortController();
 onScopeDispose(() => abort.abort());
 
 /** null while counting. */
-const counted = shallowRef<{ readonly keys: number | null } | null>(null);
+const counted = shallowRef<{ readonly keys: number | null; readonly clusterId?: string | undefined } | null>(
+  null,
+);
 const changed = ref(false);
 const typed = ref('');
 const { busy, error, attempt } = useAttempt(announceFailure);
@@ -68,11 +70,11 @@ readAgainWhenLinked(() => (counted.value ? null : error.value), count);
 
 async function confirm(): Promise<void> {
   if (!counted.value || !ready.value) return;
-  const { keys } = counted.value;
+  const { keys, clusterId } = counted.value;
   await attempt(async () => {
-    const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys });
+    const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys, clusterId });
     if (result.kind === 'changed') {
-      counted.value = { keys: result.keys };
+      counted.value = { keys: result.keys, clusterId };
       changed.value = true;
       typed.value = '';
       return;
