@@ -269,6 +269,25 @@ describe('a lease', () => {
     expect(view.text()).not.toContain('was revoked');
   });
 
+  it('that ran out names its keys as last seen, because they may have changed since', async () => {
+    const view = area();
+    const firstKey = { key: new TextEncoder().encode('/a'), size: 2 };
+    const ranOut = [0, 1, 3].map((keys) => ({
+      id: `7${keys}`,
+      at: '2026-11-23T10:00:00.000Z',
+      keys,
+      firstKey: keys === 0 ? null : firstKey,
+    }));
+    status.value = { ...noNews, phase: { kind: 'live' }, count: 0, keepAlives: [], ranOut };
+    await flushPromises();
+    const lines = view.findAll('[aria-label="Leases that ran out"] li');
+    expect(lines.map((line) => line.text().replace(/^.*ran out\. /s, ''))).toEqual([
+      'When last seen, it had no keys.',
+      'When last seen, it had the key /a',
+      'When last seen, it had the keys /a and 2 more',
+    ]);
+  });
+
   it('can have its ID copied by keyboard', async () => {
     copied.mockResolvedValue(true);
     const view = area();

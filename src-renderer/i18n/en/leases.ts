@@ -53,7 +53,7 @@ export default {
   },
   ranOut: {
     label: 'Leases that ran out',
-    keys: 'ran out. It had no keys. | ran out, and etcd deleted {key} | ran out, and etcd deleted {key} and {more} more',
+    keys: 'ran out. When last seen, it had no keys. | ran out. When last seen, it had the key {key} | ran out. When last seen, it had the keys {key} and {more} more',
   },
   action: {
     once: 'Keep alive once',
