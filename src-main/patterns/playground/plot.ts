@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Site } from '@shared/contract/patterns';
 import { type Pattern, PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { isFailure } from '../../base/failure';
+import { isRefusal } from '../../etcd/calls/grants';
 import { deleteOperation, deleteRange, putOperation, txn } from '../../etcd/calls/kv';
 import { grantLease, keepAliveOnce, revokeLease } from '../../etcd/calls/lease';
 import type { EtcdClient } from '../../etcd/links/client';
@@ -41,8 +42,14 @@ export async function claimPlot(client: EtcdClient, pattern: Pattern, signal: Ab
       lease,
     }),
   );
-  await txn(client, { success: pattern === 'config' ? settings : [deleteOperation(all)] }, { signal });
   const { clusterId } = client.lineage;
+  try {
+    await txn(client, { success: pattern === 'config' ? settings : [deleteOperation(all)] }, { signal });
+  } catch (error) {
+    // After other failures a revocation would hardly arrive either. The lease then runs out by itself.
+    if (isRefusal(error)) await revokeLease(client, lease, { signal, clusterId }).catch(() => undefined);
+    throw error;
+  }
   // The lease ends when somebody revokes it, or the machine sleeps. A configuration then begins again.
   const renew = () =>
     keepAliveOnce(client, lease).catch(async (error: unknown) => {

@@ -1,8 +1,12 @@
 import type { Belief } from '@shared/contract/playground';
 import { expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
-import { grantLease } from '../../../src-main/etcd/calls/lease';
+import { grantLease, listLeases } from '../../../src-main/etcd/calls/lease';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { Self } from '../../../src-main/patterns/client/self';
+import { claimPlot } from '../../../src-main/patterns/playground/plot';
 import { startCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
 import { until } from '../../support/until';
@@ -39,4 +43,17 @@ it('a client says that it is refused for as long as its role is revoked', async 
   await role('grant-role');
   await writing;
   await until('it is refused no more', () => belief.refusal === null);
+});
+
+it('a playground that is refused leaves no lease behind', async () => {
+  const cluster = await startCluster({ size: 1, flags: ['--bcrypt-cost=4'] });
+  onTestFinished(() => cluster.dispose());
+  await enableAuth(cluster);
+  const credentials = openCredentials({ user: { name: 'alice', password: 'wonder land' }, tls: null });
+  const client = new EtcdClient({ endpoints: cluster.endpoints, credentials, log: silentLog });
+  onTestFinished(() => client.dispose());
+
+  const claiming = claimPlot(client, 'lock', new AbortController().signal);
+  await expect(claiming).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
+  expect(await listLeases(client)).toEqual([]);
 });
