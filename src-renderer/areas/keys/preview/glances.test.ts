@@ -66,3 +66,29 @@ it('reads a row again after a change, and is never blank in between', async () =
   ]);
   expect(drawn.join()).toMatch(/^(,2)+,3$/);
 });
+
+it('shows no old value in a live list when its row cannot be read again', async () => {
+  const { drawn } = draw();
+  await vi.runAllTimersAsync();
+  const change = async (revision: string) => {
+    status.send({ phase: { kind: 'live' }, keys: 1, revision, scope: { kind: 'all' }, relisted: null });
+    await vi.runAllTimersAsync();
+  };
+  glance.mockRejectedValueOnce({ code: 'AUTH_FAILED', data: { user: 'alice' } });
+  await change('3');
+  expect(drawn.at(-1)).toBeUndefined();
+  await change('4');
+  expect(asked().at(-1)).toEqual([0, null]);
+  expect(drawn.at(-1)).toBe('2');
+});
+
+it('keeps what it has shown while the list says that it is not live', async () => {
+  const { drawn } = draw();
+  await vi.runAllTimersAsync();
+  glance.mockRejectedValueOnce({ code: 'NO_LEADER', data: { endpoint: '' } });
+  const phase = { kind: 'resuming', failure: null } as const;
+  status.send({ phase, keys: 1, revision: '2', scope: { kind: 'all' }, relisted: null });
+  await vi.runAllTimersAsync();
+  expect(asked()).toHaveLength(2);
+  expect(drawn.at(-1)).toBe('2');
+});

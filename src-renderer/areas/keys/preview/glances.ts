@@ -9,8 +9,8 @@ import { onBindingsChange } from '../../../values/bindings';
 
 export interface Glances {
   /**
-   * What a list shows of a row beside its name: undefined while it is read, null when it has no value. Reactive. Each
-   * drawing of the list must ask for all of its rows: only those are kept up to date.
+   * What a list shows of a row beside its name: undefined while it is read or cannot be, null when it has no value.
+   * Reactive. Each drawing of the list must ask for all of its rows: only those are kept up to date.
    */
   readonly of: (row: TreeRow) => KeyGlance | null | undefined;
   /** Reads any rows now, drawn or not. */
@@ -53,8 +53,13 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
     const wanted = reading === undefined ? [...drawn].filter(([id]) => !fresh.has(id)) : [];
     if (wanted.length === 0 || abort.signal.aborted) return;
     reading = setTimeout(() => {
-      void refresh(wanted.filter(([id]) => drawn.has(id)).slice(0, MAX_GLANCES))
-        .catch((failure: unknown) => (error.value = failure))
+      const batch = wanted.filter(([id]) => drawn.has(id)).slice(0, MAX_GLANCES);
+      void refresh(batch)
+        .catch((failure: unknown) => {
+          error.value = failure;
+          // A watch outlives its password, so a list can be live while its values are old.
+          if (state.value?.phase.kind === 'live') forget(batch.map(([id]) => id));
+        })
         .finally(() => {
           reading = undefined;
           schedule();
@@ -78,6 +83,12 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
     }
     const forgotten = next.size > MOST_KNOWN ? [...next.keys()].filter((id) => !drawn.has(id)) : [];
     for (const id of forgotten) for (const each of [next, fresh, revisions]) each.delete(id);
+    known.value = next;
+  }
+
+  function forget(ids: readonly string[]): void {
+    const next = new Map(known.value);
+    for (const id of ids) for (const each of [next, revisions]) each.delete(id);
     known.value = next;
   }
 
