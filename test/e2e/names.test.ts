@@ -93,21 +93,26 @@ describe('the window', () => {
     return etcdctlAt(etcd?.folder ?? '', endpoints)(...args);
   }
 
-  it('has a name for all that one works with, in every area, dialog and panel', async () => {
-    const nameless: Record<string, readonly string[]> = {};
-    const look = async ({ name, show }: Screen) => {
-      await show({ page: app.page, etcdctl });
-      const found = await namelessIn(app.page);
-      if (found.length > 0) nameless[name] = found;
-    };
-    for (const screen of screens) await look(screen);
-    const { page } = app;
-    for (const screen of more) {
-      await look(screen);
-      await page.keyboard.press('Escape');
-      await page.getByRole('dialog').or(page.getByRole('menu')).waitFor({ state: 'detached' });
-    }
-    for (const screen of largeClusterScreens) await look(screen);
-    expect(nameless).toEqual({});
-  });
+  // It takes two minutes on a quiet machine.
+  it(
+    'has a name for all that one works with, in every area, dialog and panel',
+    { timeout: 600_000 },
+    async () => {
+      const nameless: Record<string, readonly string[]> = {};
+      const look = async ({ name, show }: Screen) => {
+        await show({ page: app.page, etcdctl });
+        const found = await namelessIn(app.page);
+        if (found.length > 0) nameless[name] = found;
+      };
+      for (const screen of screens) await look(screen);
+      const { page } = app;
+      for (const screen of more) {
+        await look(screen);
+        await page.keyboard.press('Escape');
+        await page.getByRole('dialog').or(page.getByRole('menu')).waitFor({ state: 'detached' });
+      }
+      for (const screen of largeClusterScreens) await look(screen);
+      expect(nameless).toEqual({});
+    },
+  );
 });
