@@ -42,10 +42,10 @@ export function asCurl(
   return body.length <= MAX_ARGUMENT ? `${call} -d ${body}` : `printf %s ${body} | ${call} -d @-`;
 }
 
-/** What may keep the line of `asCurl` from working on a remote cluster. The gateway takes no user from a certificate. */
+/** What may keep the line of `asCurl` from working on a remote cluster. The gateway refuses a certificate with a common name, even with a token. */
 export function curlNeeds({ user, tls }: Pick<Access, 'user' | 'tls'>): 'token' | 'certificate' | null {
-  if (user) return 'token';
-  return tls?.certificate ? 'certificate' : null;
+  if (tls?.certificate) return 'certificate';
+  return user && 'token';
 }
 
 /** The URL, and the options that curl needs to reach it. */

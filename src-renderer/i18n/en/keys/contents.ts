@@ -79,7 +79,7 @@ export default {
     gateway: 'A local cluster answers it only with the flag --enable-grpc-gateway=true.',
     token: 'Set ETCD_TOKEN to a token from /v3/auth/authenticate first.',
     certificate:
-      'While authentication is on, etcd’s gateway refuses a client certificate that has a common name. Use etcdctl then.',
+      'While authentication is on, etcd’s gateway refuses a client certificate that has a common name. Use etcdctl in that case.',
   },
   ttl: {
     label: 'Or a new TTL',
