@@ -41,8 +41,7 @@ export function closeLog({ descriptor }: OpenLog): void {
 /** The last lines of the run that begins at `offset`, at most 64 KiB; empty when the file cannot be read. */
 export function runLines(file: string, offset: number): string[] {
   try {
-    const descriptor = openRegularSync(file, 'read');
-    try {
+    return withFile(file, 'read', (descriptor) => {
       const { size } = fstatSync(descriptor);
       const begin = offset <= size ? offset : 0;
       const from = Math.max(begin, size - TAIL_BYTES);
@@ -52,9 +51,7 @@ export function runLines(file: string, offset: number): string[] {
       // The first line is incomplete when the run is longer than that.
       if (from > begin) lines.shift();
       return lines.filter((line) => line.trim() !== '');
-    } finally {
-      closeSync(descriptor);
-    }
+    });
   } catch {
     return [];
   }
@@ -79,10 +76,10 @@ export function cutLargeLog(file: string): void {
   }
 }
 
-function withFile(file: string, use: 'read' | 'replace', work: (descriptor: number) => void): void {
+function withFile<T>(file: string, use: 'read' | 'replace', work: (descriptor: number) => T): T {
   const descriptor = openRegularSync(file, use, PRIVATE_FILE);
   try {
-    work(descriptor);
+    return work(descriptor);
   } finally {
     closeSync(descriptor);
   }
