@@ -57,7 +57,7 @@ export async function addressForOnce(address) {
 }
 
 /**
- * What a browser is told to open; null when that cannot be had. Other users can read a command line, and would use a ticket
+ * The address for the browser, or null on failure. Other users can read a command line, and would use a ticket
  * before the browser has started. So the ticket is in a private page, which lasts as long as this process. Windows gets
  * the address itself: its command lines are private, and its browsers cannot open a path of WSL.
  * @param {string} address

@@ -9,9 +9,9 @@ export class Entry {
   readonly seq: number;
   readonly node: string;
   readonly level: LogLevel;
-  /** Whether its own time is not its position, because a clock was set back around it. */
+  /** Whether its timestamp differs from its position because the clock was set back. */
   readonly isDisplaced: boolean;
-  /** About what its row takes as JSON. */
+  /** The approximate size of its row as JSON. */
   readonly bytes: number;
   readonly #order: number;
   readonly #place: Page<LogRow> | LogRow;

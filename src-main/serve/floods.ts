@@ -5,9 +5,9 @@ import type { Socket } from 'node:net';
 export const MOST_UNANSWERED = 16;
 
 /**
- * Ends a connection that sends what no page of ours does, and what Node reads without a rest: requests ahead of their answers,
- * or a body in chunks. Any user of the machine could hold the engine for seconds with them. The server must pass on requests
- * without a Host, too (`requireHostHeader`).
+ * Ends a connection that pipelines requests or sends a chunked body. Our pages do neither, and Node parses both without
+ * yielding, so any local user could block the engine for seconds. The server needs `requireHostHeader: false`, or requests
+ * without a Host would bypass this; `Access` still refuses them.
  */
 export function refuseFloods(server: Server): void {
   const unanswered = new WeakMap<Socket, Set<ServerResponse>>();
@@ -20,7 +20,7 @@ export function refuseFloods(server: Server): void {
   server.on('checkExpectation', ({ socket }: IncomingMessage) => end(socket));
 }
 
-/** Node parses all that it has read, even for a socket that is destroyed: up to 3,600 requests. Its parser is not published. */
+/** Node parses all that it has read, even for a socket that is destroyed: up to 3,600 requests. The parser is not a public API. */
 function end(socket: Socket): void {
   socket.destroy();
   // 2 tells the parser that no more HTTP follows, as after an upgrade.

@@ -58,7 +58,7 @@ export class Timeline {
     this.#changed();
   }
 
-  /** A workload counts on from its start; `setBackThen` is what `setBack` said at that time. */
+  /** A workload measures time from its start; `setBackThen` is `setBack.total` at that moment. */
   addClients(news: ClientNews, setBackThen = this.#setBack): void {
     this.#followClock();
     this.clients.add(earlier(news, this.#setBack - setBackThen));

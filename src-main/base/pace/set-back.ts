@@ -1,4 +1,4 @@
-/** Two times that differ by more do so because a clock was set. Microseconds. */
+/** A larger difference between two times means that a clock was set. Microseconds. */
 export const CLOCK_STEP = 1e6;
 
 /**
@@ -13,7 +13,7 @@ class SetBack {
 
   /** Compares the two clocks, and returns `total`. */
   look(): number {
-    // The process may be held up between two readings, which must not pass for a step.
+    // The process may be held up between two readings, which must not count as a step.
     const [before, wall, after] = [performance.now(), Date.now(), performance.now()];
     const step = Math.round((this.#ahead - (wall - before)) * 1000);
     if (step > CLOCK_STEP) this.total += step;

@@ -46,7 +46,7 @@ export function openSecurity(settings: TlsSettings = systemTls): Security {
 
 class ContextSecurity implements Security {
   readonly #settings: TlsSettings;
-  /** Of the files when they were last read. */
+  /** The `stampOf` the files when they were last read. */
   #stamp: string;
   #certificates: SecureContextOptions;
   #made: SecureContext | null = null;

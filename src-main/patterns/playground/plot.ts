@@ -46,7 +46,7 @@ export async function claimPlot(client: EtcdClient, pattern: Pattern, signal: Ab
   try {
     await txn(client, { success: pattern === 'config' ? settings : [deleteOperation(all)] }, { signal });
   } catch (error) {
-    // After other failures a revocation would hardly arrive either. The lease then runs out by itself.
+    // After other failures a revocation would probably fail too, so the lease is left to expire.
     if (isRefusal(error)) await revokeLease(client, lease, { signal, clusterId }).catch(() => undefined);
     throw error;
   }

@@ -5,8 +5,8 @@ const READ = new Set([':status', 'grpc-status', 'grpc-message']);
 const PRINTABLE = /^[ -~]*$/;
 
 /**
- * Drops all other headers before gRPC sees them. It makes a buffer for each comma in a binary header, and 4 kB that are
- * compressed can hold half a million. It also prints each value that it refuses, control characters included.
+ * Drops all other headers before gRPC sees them. It makes a buffer for each comma in a binary header, and 4 kB of
+ * compressed headers can hold half a million. It also prints each value that it refuses, control characters included.
  */
 export function dropUnreadHeaders(stream: ClientHttp2Stream): void {
   const drop = (headers: IncomingHttpHeaders) => {
