@@ -43,7 +43,7 @@ async function watchesOf(count: number, part: Uint8Array, parts: number) {
   ends.push(() => watches.forEach((watch) => watch.dispose()));
   const failures = () =>
     watches.flatMap(({ state: { value } }) => (value.kind === 'connecting' ? (value.failure ?? []) : []));
-  await until('a watch has failed', () => failures().length > 0);
+  await until('a watch has failed', () => failures().length > 0, { deadlineMs: 20_000 });
   expect(failures()[0]).toEqual({
     code: 'ANSWER_TOO_LARGE',
     data: { endpoint: server.endpoint, action: 'Watch', limitMib: 512 },

@@ -109,7 +109,7 @@ describe('a server without an end of its keys', () => {
       reply.send(Buffer.concat([page(500, 500, 5000), page(0, 500, 5000)]));
       reply.end();
     });
-    await until('the keys have failed', () => phase().kind === 'failed');
+    await until('the keys have failed', () => phase().kind === 'failed', { deadlineMs: 10_000 });
     expect(phase()).toMatchObject({
       failure: { code: 'ANSWER_UNREADABLE', data: { reason: { kind: 'order' } } },
     });

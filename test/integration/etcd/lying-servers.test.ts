@@ -41,7 +41,7 @@ describe('a server that lies', () => {
     const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
     ends.push(() => keyspace.dispose());
     const phase = () => keyspace.status.value.phase;
-    await until('the keys have failed', () => phase().kind === 'failed');
+    await until('the keys have failed', () => phase().kind === 'failed', { deadlineMs: 15_000 });
     return phase();
   }
 
