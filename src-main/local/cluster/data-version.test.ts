@@ -71,7 +71,9 @@ describe('the version of the data', () => {
     ['3.6.16', '3.5.30', '3.6.16', null, '3.5.30'],
     ['3.6.16', '3.5.30', '3.6.16', '3.5.0', '3.5.30'],
     ['3.6.16', '3.5.30', '3.6.16', '3.6.0', '3.6.16'],
-    ['3.6.16', '3.6.16', '3.6.16', '3.5.0', '3.5'],
+    ['3.6.16', '3.5.30', '3.6.16', '', '3.5.30'],
+    ['3.6.16', '3.6.16', '3.6.16', '3.5.0', '3.6.16'],
+    ['3.7.3', undefined, '3.7.3', '', undefined],
     ['3.7.3', undefined, '3.7.3', '3.5.0', undefined],
   ])(
     'under %s, known as %s, is after an answer of %s with storage %s: %s',
@@ -83,7 +85,8 @@ describe('the version of the data', () => {
 
   it('is the newest of its members, which move one after the other', () => {
     const known = record('3.7.3', { dataVersion: '3.7.3', nodes: [node('n1'), node('n2')] });
-    const at = (storageVersion: string) => ({ version: '3.7.3', storageVersion }) as MemberStatus;
+    const downgrade = { enabled: true, target: '3.6.0' };
+    const at = (storageVersion: string) => ({ version: '3.7.3', storageVersion, downgrade }) as MemberStatus;
     expect(servedVersion(known, [at('3.7.0'), at('3.5.0')])).toBe('3.7.3');
     expect(servedVersion(known, [at('3.5.0')])).toBe('3.7.3');
     expect(servedVersion(known, [at('3.6.0'), at('3.6.0')])).toBe('3.6');

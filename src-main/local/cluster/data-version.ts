@@ -31,13 +31,16 @@ export function withData(
 /**
  * The version to record for the data with which members serve: `statuses` has one for each node that does. etcd 3.6 and
  * later moves its data up, or down after `etcdctl downgrade`, only after it began to serve, and each member at a time of
- * its own. So the newest counts, and a lower one than was known only when no node is left that may have a newer one.
+ * its own. So the newest counts. A lower one than was known counts only during a downgrade, once every node has it.
  */
 export function servedVersion(
   { etcd, dataVersion, nodes }: ClusterRecord,
   statuses: readonly MemberStatus[],
 ): string | undefined {
-  const storage = statuses.flatMap(({ storageVersion }) => storageVersion ?? []).sort(compareMinors);
+  // A member with new data names no version at first.
+  const storage = statuses
+    .flatMap(({ storageVersion }) => (storageVersion ? [storageVersion] : []))
+    .sort(compareMinors);
   const newest = storage.at(-1);
   if (newest === undefined) {
     const tellsStorage = statuses.some(({ version }) => compareMinors(version, '3.6') >= 0);
@@ -47,7 +50,8 @@ export function servedVersion(
   // No other etcd is known to have had it: a new cluster has the lowest version for its first seconds.
   if (dataVersion === undefined) return undefined;
   const difference = compareMinors(newest, dataVersion);
-  if (difference === 0 || (difference < 0 && storage.length < nodes.length)) return dataVersion;
+  const wentDown = storage.length >= nodes.length && statuses.some(({ downgrade }) => downgrade?.enabled);
+  if (difference === 0 || (difference < 0 && !wentDown)) return dataVersion;
   const found = minorOf(newest);
   return found ? `${found.major}.${found.minor}` : dataVersion;
 }
