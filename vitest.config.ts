@@ -86,7 +86,10 @@ export default defineConfig({
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
-          setupFiles: isDesktop ? ['test/support/app/own-display.ts'] : [],
+          setupFiles: [
+            'test/support/app/report-screens.ts',
+            ...(isDesktop ? ['test/support/app/own-display.ts'] : []),
+          ],
           exclude: isDesktop ? PAGE_ALONE : ['test/e2e/desktop.test.ts'],
           ...DEADLINES,
           testTimeout: 240_000,

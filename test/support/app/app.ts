@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { DesktopApp } from './desktop-app';
 import type { TestHome } from './home';
+import { watchScreen } from './last-screen';
 import { ServedApp } from './served-app';
 
 /** The app as a user runs it, in one of its hosts, with a window open. */
@@ -29,5 +30,6 @@ export async function launch(home: TestHome, env: Readonly<Record<string, string
   const app: App =
     e2eHost === 'desktop' ? await DesktopApp.launch(environment) : await ServedApp.launch(environment);
   home.closeAtEnd(app);
+  watchScreen(app.page);
   return app;
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { EtcdFolder } from '../etcd/etcd';
 import { etcdFolders } from '../etcd/etcd';
+import { readScreens } from './last-screen';
 import { expectNothingRuns } from './leaks';
 import { freePorts } from '../ports';
 
@@ -51,6 +52,7 @@ export class TestHome {
   /** Closes the apps, checks that nothing runs here any more, and deletes the home. */
   async dispose(): Promise<void> {
     try {
+      await readScreens();
       await Promise.all(this.#apps.map((app) => app.close()));
       await expectNothingRuns(this.folder);
     } finally {
