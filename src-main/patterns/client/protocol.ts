@@ -17,7 +17,7 @@ export interface ClientOrder {
 /** What a client does when it is told to. A byte on its standard input ends a pause. */
 export type Told = Exclude<ClientAction, 'start' | 'kill' | 'remove' | 'resume'>;
 
-/** The first message is the order. `counter` answers a `read`. `access` replaces the one in the order. */
+/** The first message is the order. `counter` answers a `ResourceCall`. `access` replaces the one in the order. */
 export type ToClient =
   | { readonly kind: Told }
   | { readonly kind: 'counter'; readonly counter: number }
@@ -26,6 +26,9 @@ export type ToClient =
 export type FromClient =
   | { readonly kind: 'belief'; readonly belief: Partial<Belief> }
   | { readonly kind: 'event'; readonly event: ClientEvent }
-  /** Calls to the resource, which a client reaches even when it is cut off from etcd. */
+  | ResourceCall;
+
+/** A client reaches the resource even when it is cut off from etcd. */
+export type ResourceCall =
   | { readonly kind: 'read'; readonly token: bigint }
   | { readonly kind: 'write'; readonly token: bigint; readonly counter: number };

@@ -67,8 +67,7 @@ async function acquire(self: Self, session: Session, value: string): Promise<Own
 
 /** No check between the read and the write could make this safe: a pause can begin right after the check. */
 async function increment(self: Self, { token }: OwnKey, workMs: number): Promise<void> {
-  self.send({ kind: 'read', token });
-  const counter = await new Promise<number>((resolve) => self.told.once('counter', resolve));
+  const counter = await self.ask({ kind: 'read', token });
   await pause(workMs);
-  self.send({ kind: 'write', token, counter: counter + 1 });
+  await self.ask({ kind: 'write', token, counter: counter + 1 });
 }

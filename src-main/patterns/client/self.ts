@@ -9,7 +9,7 @@ import { Backoff } from '../../base/pace/backoff';
 import { EtcdClient } from '../../etcd/links/client';
 import { openCredentials } from '../../etcd/links/credentials';
 import { Mirror } from '../../etcd/watch/mirror';
-import type { ClientOrder, FromClient, Told } from './protocol';
+import type { ClientOrder, FromClient, ResourceCall, Told } from './protocol';
 
 /** Failures that last until a person acts. */
 const REFUSALS = new Set(['PERMISSION_DENIED', 'AUTH_FAILED', 'AUTH_REQUIRED', 'NO_SPACE']);
@@ -41,6 +41,12 @@ export class Self {
 
   report(event: ClientEvent): void {
     this.send({ kind: 'event', event });
+  }
+
+  /** Calls the resource, and returns what its counter reads afterwards. */
+  ask(call: ResourceCall): Promise<number> {
+    this.send(call);
+    return new Promise((resolve) => this.told.once('counter', resolve));
   }
 
   /** Repeats a call until etcd answers it, so the call must be safe to repeat. null when its lease has ended. */

@@ -39,9 +39,13 @@ export class ClientProcess {
   condition: PlayClient['condition'] = 'running';
   belief = AT_FIRST;
   pid: number | null;
+  /** Whether it has read the resource and not written it yet. */
+  isAtWork = false;
   /** Never rejects. */
   readonly ended: Promise<void>;
   readonly #child: ChildProcess;
+  /** Delivers a write that crossed the order to pause. That write stays on its way until the pause ends. */
+  #deliverLate: (() => void) | null = null;
 
   constructor(
     readonly order: ClientOrder,
@@ -61,7 +65,9 @@ export class ClientProcess {
     child.stderr?.on('data', note);
     child.on('message', (message: FromClient) => {
       if (message.kind === 'belief') this.belief = { ...this.belief, ...message.belief };
-      hear(message);
+      else if (message.kind !== 'event') this.isAtWork = message.kind === 'read';
+      if (message.kind === 'write' && this.condition === 'paused') this.#deliverLate = () => hear(message);
+      else hear(message);
     });
     this.ended = new Promise((resolve) =>
       child.once('close', () => {
@@ -81,7 +87,14 @@ export class ClientProcess {
   act(action: Exclude<ClientAction, 'start' | 'remove'>): void {
     this.condition = conditionAfter[action] ?? this.condition;
     if (action === 'kill') this.#child.kill('SIGKILL');
-    else if (action === 'resume') this.#child.stdin?.write('.');
+    else if (action === 'resume') this.#resume();
     else this.send({ kind: action });
+  }
+
+  #resume(): void {
+    this.#child.stdin?.write('.');
+    // The journal tells of the end of the pause first.
+    if (this.#deliverLate) queueMicrotask(this.#deliverLate);
+    this.#deliverLate = null;
   }
 }

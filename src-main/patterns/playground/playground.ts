@@ -168,6 +168,7 @@ export class Playground {
       client.send({ kind: 'counter', counter: this.#resource.read(message.token) });
     else if (message.kind === 'write') {
       const kind = this.#resource.write(message.token, message.counter);
+      client.send({ kind: 'counter', counter: this.#resource.state.counter });
       const token = String(message.token);
       if (kind)
         this.#reportOnce(token, {
@@ -183,9 +184,9 @@ export class Playground {
   #mainClient(): Promise<ClientProcess | undefined> {
     const find = () =>
       [...this.#clients.values()].find(
-        ({ condition, order: { role }, belief: { phase } }) =>
+        ({ condition, isAtWork, order: { role }, belief: { phase } }) =>
           condition === 'running' &&
-          (phase === 'holding' || phase === 'registered' || (phase === 'watching' && role === 'app')),
+          (isAtWork || phase === 'registered' || (phase === 'watching' && role === 'app')),
       );
     return this.#until(find);
   }

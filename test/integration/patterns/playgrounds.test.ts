@@ -154,6 +154,30 @@ it.each(inTurn(3))('a lock loses an update only when tokens are not checked, on 
 );
 
 describe.each(etcdFolders().filter(isLast))('the clients of a playground on etcd $version', (etcd) => {
+  /** Blocks the engine for longer than a worker's work takes. */
+  const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2500);
+
+  it('keep the lock until their write has arrived', () =>
+    withPlayground(etcd, 1, 'lock', async ({ playground, holder }) => {
+      let { name } = await holder();
+      for (let turn = 0; turn < 3; turn++) {
+        stall();
+        ({ name } = await holder(name));
+      }
+      expect(playground.state.resource.refused).toBe(0);
+    }));
+
+  it('write late after a pause that crosses their write', () =>
+    withPlayground(etcd, 1, 'lock', async ({ playground, holder, event, hit }) => {
+      await holder((await holder()).name);
+      stall();
+      const paused = await hit('pause');
+      await holder(paused);
+      expect(playground.state.resource.refused).toBe(0);
+      await playground.act(paused, 'resume');
+      await event('fenced', paused);
+    }));
+
   it('follow a node to its new port, also when they were away', () =>
     withPlayground(
       etcd,
