@@ -17,11 +17,13 @@ export function timelineArea({ timelines, recordings }: Needs, os: Implementer['
   const moments = new ListViews<MomentRow, MomentList>();
   const lines = new ListViews<LogLine, TimedList<LogLine>>();
   const upload = new Upload();
-  const hold = (source: TimelineSource) =>
-    source.kind === 'recording' ? recordings.hold(source.id) : timelines.hold(source);
+  const hold = (source: TimelineSource, signal?: AbortSignal) =>
+    source.kind === 'recording' ? recordings.hold(source.id, signal) : timelines.hold(source);
   const find = (list: TimedList<unknown>, at: number) => ({ index: Math.max(0, list.countUpTo(at) - 1) });
   const router = {
-    open: os.open.handler(async ({ input, signal }) => moments.open(momentsOf(await hold(input)), signal)),
+    open: os.open.handler(async ({ input, signal }) =>
+      moments.open(momentsOf(await hold(input, signal)), signal),
+    ),
     rows: os.rows.handler(({ input }) => moments.rows(input)),
     find: os.find.handler(({ input }) => find(moments.source(input.view), input.at)),
     picture: os.picture.handler(({ input }) => moments.source(input.view).timeline.picture(input)),
@@ -35,7 +37,7 @@ export function timelineArea({ timelines, recordings }: Needs, os: Implementer['
     }),
     lines: {
       open: os.lines.open.handler(async ({ input, signal }) =>
-        lines.open(linesOf(await hold(input)), signal),
+        lines.open(linesOf(await hold(input, signal)), signal),
       ),
       rows: os.lines.rows.handler(({ input }) => lines.rows(input)),
       find: os.lines.find.handler(({ input }) => find(lines.source(input.view), input.at)),

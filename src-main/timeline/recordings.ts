@@ -11,6 +11,7 @@ import { type Live, LiveValue } from '../base/live';
 import { eachInSlices } from '../base/pace/slices';
 import { PRIVATE_FOLDER } from '../base/private';
 import { type Lent, Shared } from '../base/shared';
+import { orCancelled } from '../etcd/signals';
 import { Entry } from '../logs/entry';
 import type { LineSource } from '../logs/view';
 import { postMortem } from './files/post-mortem';
@@ -88,8 +89,8 @@ export class Recordings implements Disposable {
     return this.#write(await parseRecording(recording.chunks, recording.name, signal));
   }
 
-  /** Throws NOT_FOUND, and as `readRecording`. */
-  async hold(id: string): Promise<Lent<Run>> {
+  /** Throws NOT_FOUND, CANCELLED, and as `readRecording`. */
+  async hold(id: string, signal?: AbortSignal): Promise<Lent<Run>> {
     const path = await this.#pathOf(id);
     const load = () => {
       const abort = new AbortController();
@@ -99,7 +100,7 @@ export class Recordings implements Disposable {
     this.#open.set(id, shared);
     const held = shared.hold();
     try {
-      return { ...held, value: await held.value.run };
+      return { ...held, value: await orCancelled(held.value.run, signal, 'read') };
     } catch (error) {
       await held.dispose();
       throw error;
