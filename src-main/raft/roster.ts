@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type LinkFault, reachedBy } from '@shared/contract/links';
+import { MOST_NODES } from '@shared/contract/local';
 import type { Moment } from '@shared/contract/moments';
 import type { Absence } from '@shared/contract/stories';
 import { quorumOf } from '@shared/etcd/quorum';
@@ -91,10 +92,9 @@ export class Roster {
   /** How many of these voters can work together at most, if that is known to be no majority. */
   shortOfQuorum(voters: ReadonlySet<string>): number | null {
     const running = [...voters].filter((node) => runs(this.#seats.get(node) ?? newSeat()));
-    const together = Math.max(
-      0,
-      ...[...reachedBy(this.#faults, running).values()].map(({ length }) => length),
-    );
+    // Only local clusters have faults. A recording may claim them of more nodes, and each is tried on each pair.
+    const groups = running.length > MOST_NODES ? [running] : [...reachedBy(this.#faults, running).values()];
+    const together = Math.max(0, ...groups.map(({ length }) => length));
     return together < quorumOf(voters.size) ? together : null;
   }
 
