@@ -39,8 +39,8 @@ export class Lane {
     if (!this.#isStale) this.#follow(moment);
   }
 
-  marks({ from, to, pixels }: Frame): readonly Moment[] {
-    return spaced(this.#marks, from, to, (MARKS_APART * Math.max(0, to - from)) / pixels);
+  marks({ from, to, pixels }: Frame, most = Infinity): readonly Moment[] {
+    return spaced(this.#marks, from, to, Math.max(0, to - from) / Math.min(most, pixels / MARKS_APART));
   }
 
   /**

@@ -55,6 +55,21 @@ it('a picture has only so many silences, however many stories begin at one momen
   expect(timeline.picture({ ...frame, to: 2e6 }).silences).toHaveLength(500);
 });
 
+it('a picture has only so many flags, however many lanes are full of them', () => {
+  const flagsOf = (lanes: number) => {
+    const scene: Scene = Array.from({ length: 400 * lanes }, (_, index) => [
+      1000 + 10 * Math.floor(index / lanes),
+      `n${index % lanes}`,
+      killed,
+    ]);
+    return timelineOf(scene).picture(frame).marks;
+  };
+  expect(flagsOf(3)).toHaveLength(1200);
+  const crowded = flagsOf(32);
+  expect(crowded.length).toBeLessThanOrEqual(1500);
+  expect(new Set(crowded.map(({ node }) => node)).size).toBe(32);
+});
+
 it('a story says that no write was lost only once the workload has checked that', () => {
   const timeline = timelineOf(FAILOVER);
   const told = () =>

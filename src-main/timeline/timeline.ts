@@ -14,6 +14,8 @@ import { Lane } from './lane';
 const CAPACITY = 50_000;
 /** With more moments in view, votes and silences are too many to tell apart. */
 const MOST_DETAILED = 500;
+/** Flags of all lanes together: the window draws each anew whenever the cursor moves. */
+const MOST_FLAGS = 1500;
 
 /** What happened to one cluster, in order, whoever tells it: its logs, the app, or a recording. Times are microseconds since 1970. */
 export class Timeline {
@@ -92,7 +94,8 @@ export class Timeline {
     const stories = isDetailed
       ? this.stories.filter(({ from, to }) => from < frame.to && (to ?? Infinity) > frame.from)
       : [];
-    const marks = [...[...this.#lanes.values()].flatMap((lane) => lane.marks(frame)), ...votes];
+    const most = Math.floor(MOST_FLAGS / this.#lanes.size);
+    const marks = [...[...this.#lanes.values()].flatMap((lane) => lane.marks(frame, most)), ...votes];
     return {
       lanes: [...this.#lanes]
         .filter(([node]) => node !== CLUSTER)
