@@ -10,7 +10,7 @@ const PREFIXES = [
   // journalctl and syslog
   /(\S+) [\w.@-]+(?:\[\d+\])?: $/,
 ];
-/** Characters of a prefix, at most. */
+/** Characters of a prefix, and of a source, at most. V8 gives very long texts of one length the same hash. */
 const LONGEST_PREFIX = 400;
 
 /**
@@ -26,5 +26,5 @@ export function foreignLine(text: string): { readonly source: string; readonly r
   if (record.at === null) return null;
   const prefix = stripVTControlCharacters(text.slice(0, start)).trimStart();
   const [source] = PREFIXES.flatMap((pattern) => pattern.exec(prefix)?.[1] ?? []);
-  return { source: source ?? fieldOf(outer, '_HOSTNAME') ?? '', record };
+  return { source: source ?? fieldOf(outer, '_HOSTNAME')?.slice(0, LONGEST_PREFIX) ?? '', record };
 }
