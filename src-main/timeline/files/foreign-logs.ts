@@ -97,7 +97,9 @@ export function writerOf(
   const own = names.get(memberId ?? '');
   if (own !== undefined) return own;
   const possible = [...new Set([...stream.memberIds].map((id) => names.get(id)))];
-  return (possible.length === 1 ? possible[0] : possible.find((name) => name === startedAs(record))) ?? null;
+  if (possible.length === 1) return possible[0] ?? null;
+  const started = startedAs(record);
+  return possible.find((name) => name === started) ?? null;
 }
 
 function startedAs(record: LogRecord): string | null {
