@@ -62,13 +62,16 @@ function goToEnd(): void {
       <slot name="end" />
       <UiListCount
         class="ml-auto"
-        :count="t('timeline.moments', { n: formatNumber(length) }, length)"
+        :count="opened ? t('timeline.moments', { n: formatNumber(length) }, length) : ''"
         :dropped="dropped > 0 ? t('timeline.dropped', { n: formatNumber(dropped) }) : null"
         :hint="t('timeline.droppedHint')"
       />
       <UiSegmented v-if="tabs.length > 1" v-model="tab" :options="tabs" :label="t('timeline.tab.label')" />
     </div>
     <UiFailure v-if="error !== null" class="m-3" :error="error" />
+    <p v-else-if="recorded && !opened" class="m-auto text-ink-muted" role="status">
+      {{ t('replay.opening') }}
+    </p>
     <div v-else class="flex min-h-0 flex-1" :class="recorded ? 'flex-col' : ''">
       <LaneChart
         class="overflow-y-auto border-line"

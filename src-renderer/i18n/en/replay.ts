@@ -11,6 +11,7 @@ export default {
   open: 'Open logs or a recording…',
   loading: 'Loading the files: {percent} %',
   reading: 'Reading the files…',
+  opening: 'Opening the recording…',
   recording: 'Recording',
   notLive: 'Recording, not live',
   fromLogs: 'From logs, not live',
