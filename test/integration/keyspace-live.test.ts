@@ -145,6 +145,20 @@ describe.each(etcdFolders())('the live keys of etcd $version', ({ folder }) => {
     expect(keyspace.status.value.scope).toEqual({ kind: 'all' });
   });
 
+  it('are refused once the user is deleted', async () => {
+    const cluster = await startCluster({ folder, size: 1 });
+    store.add(cluster);
+    const etcdctl = (...args: string[]) => cluster.etcdctl(args);
+    for (const user of ['root', 'ben']) await etcdctl('user', 'add', `${user}:secret`);
+    for (const user of ['root', 'ben']) await etcdctl('user', 'grant-role', user, 'root');
+    await etcdctl('auth', 'enable');
+    const keyspace = open(clientOf(cluster.endpoints, 'ben'));
+    await stateOf(keyspace, 'live');
+    await etcdctl('--user=root:secret', 'user', 'delete', 'ben');
+    await stateOf(keyspace, 'failed');
+    expect(keyspace.status.value.phase).toMatchObject({ failure: { code: 'AUTH_FAILED' } });
+  });
+
   it('are refused to a user without any role, until asked again', async () => {
     const cluster = await startCluster({ folder, size: 1 });
     store.add(cluster);

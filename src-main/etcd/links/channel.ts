@@ -374,7 +374,7 @@ function isAboutUser(failure: FailureValue): boolean {
   );
 }
 
-function saysNoSuchUser({ value }: Failure): boolean {
+export function saysNoSuchUser({ value }: Failure): boolean {
   return value.code === 'ETCD_ERROR' && value.data.message === 'user name not found';
 }
 

@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyRange } from '@shared/contract/keys';
-import { Failure } from '../../base/failure';
+import { Failure, isFailure } from '../../base/failure';
 import { type Disposable, toDisposable } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import { Maintenance } from '../../etcd/gen/maintenance_pb';
+import { saysNoSuchUser } from '../../etcd/links/channel';
 import type { EtcdClient } from '../../etcd/links/client';
 import { grantsOf, isRefusal } from '../../etcd/calls/grants';
 import { userRoles } from '../../etcd/calls/users';
@@ -67,8 +68,7 @@ export class GrantsWatch {
       const { user } = this.#client;
       if (user !== null && user !== ALL_POWERFUL) {
         const before: Seen | null = seen;
-        // A member that cannot be asked now is asked at the next look.
-        seen = await this.#look(user, before, signal).catch(() => before);
+        seen = await this.#look(user, before, signal).catch((error: unknown) => seenAfter(error, before));
         if (isAborted(signal)) return;
         if (before?.user === user && !isDeepStrictEqual(before.read, seen?.read)) changed();
       }
@@ -102,6 +102,13 @@ export class GrantsWatch {
     const { raftIndex, header } = await this.#client.call(Maintenance.method.status, {}, { signal });
     return raftIndex - (header?.revision ?? 0n);
   }
+}
+
+/** A user whom etcd no longer accepts may read nothing. A member that cannot be asked now is asked at the next look. */
+function seenAfter(error: unknown, before: Seen | null): Seen | null {
+  if (before === null || !isFailure(error)) return before;
+  const isShutOut = ['AUTH_FAILED', 'CERTIFICATE_USER_UNKNOWN'].includes(error.code) || saysNoSuchUser(error);
+  return isShutOut ? { ...before, read: [], entries: null } : before;
 }
 
 function nullIfTooMany(error: unknown): null {

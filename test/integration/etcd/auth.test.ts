@@ -306,6 +306,14 @@ it.each(etcdFolders())(
       open.add(tested);
       await until('the test is done', () => tested.state.value.done);
       expect(tested.state.value.reports[0]?.outcome).toEqual({ kind: 'failed', failure: unknown });
+
+      // etcd goes on with the watch of a user who is deleted.
+      await cluster.etcdctl(['--user=root:secret', 'user', 'delete', 'alice']);
+      await until('her keys are refused', () => keyspace.status.value.phase.kind === 'failed');
+      expect(keyspace.status.value.phase).toEqual({
+        kind: 'failed',
+        failure: { ...unknown, data: { endpoint, user: 'alice' } },
+      });
     } finally {
       await cluster.dispose();
       await rm(folder, { recursive: true, force: true });
