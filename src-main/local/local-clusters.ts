@@ -110,7 +110,7 @@ export class LocalClusters implements Disposable {
   async suggest(size: number, stem = 'demo'): Promise<{ name: string; firstPort: number | null }> {
     // Whoever asks is about to create a cluster.
     this.#links.warm();
-    const names = new Set([...this.#clusters.values()].map(({ name }) => sameName(name)));
+    const names = this.#takenNames(null);
     let name = `${stem}-1`;
     for (let number = 2; names.has(name); number++) name = `${stem}-${number}`;
     const first = await findPorts(firstPort(), { count: 2 * size, reserved: this.#reserved() }).catch(
@@ -434,11 +434,16 @@ export class LocalClusters implements Disposable {
     return new Map([...this.#clusters.values()].filter(counts).flatMap(({ record }) => [...portsOf(record)]));
   }
 
-  #refuseTakenName(name: string, but: string | null): void {
-    const taken = [...this.#clusters.values()].some(
-      (other) => other.id !== but && sameName(other.name) === sameName(name),
+  /** Also those of unreadable clusters, which come back once they are repaired. */
+  #takenNames(but: string | null): ReadonlySet<string> {
+    const others = [...this.#clusters.values()].filter(({ id }) => id !== but);
+    return new Set(
+      [...others, ...this.#unreadable].flatMap(({ name }) => (name === null ? [] : sameName(name))),
     );
-    if (taken) throw new Failure('NAME_TAKEN', { name });
+  }
+
+  #refuseTakenName(name: string, but: string | null): void {
+    if (this.#takenNames(but).has(sameName(name))) throw new Failure('NAME_TAKEN', { name });
   }
 
   /**

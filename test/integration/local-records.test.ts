@@ -84,7 +84,7 @@ describe('the record of a cluster', () => {
   /** A cluster that runs although no app does, with a record that is then damaged. */
   async function damagedAndRunning(keeps: boolean) {
     const before = await fixture.open();
-    const id = await before.create(plan(3));
+    const id = await before.create(plan(3, { name: keeps ? 'kept' : 'local' }));
     await allNodes(before, id, 'up');
     await before.setKeepRunning(id, true);
     const pids = clusterOf(before, id).nodes.map(pidOf);
@@ -120,6 +120,18 @@ describe('the record of a cluster', () => {
     await expect(clusters.reload()).resolves.toBe(0);
     expect(clusters.state.value).toMatchObject({ clusters: [{ id: other }, {}], unreadable: [] });
     await allNodes(clusters, basename(folder), 'up');
+  });
+
+  it('that is damaged keeps its name from other clusters', async () => {
+    const file = join(await place('e757cbb8', 'cluster-v1-all-settings.json'), 'cluster.json');
+    const text = (await readFile(file, 'utf8')).replace('Café five', 'Demo-1');
+    await writeFile(file, text.replace('"id"', 'id'));
+    await place('b32aa0a8', 'cluster-v1-first-apps.json');
+    const clusters = await fixture.open();
+    expect((await clusters.suggest(1)).name).toBe('demo-2');
+    const taken = { code: 'NAME_TAKEN', data: { name: 'demo-1' } };
+    await expect(clusters.create(plan(1, { name: 'demo-1' }))).rejects.toMatchObject(taken);
+    await expect(clusters.rename('b32aa0a8', 'demo-1')).rejects.toMatchObject(taken);
   });
 
   /** A stopped cluster whose record is put back after `other`, which runs, got its ports. */

@@ -11,6 +11,8 @@ import type { UnreadableRecord } from '../record/record-store';
 /** A cluster whose record cannot be used, with the processes that are provably its own. */
 export class UnreadableCluster {
   readonly folder: string;
+  /** Null when its record does not tell. */
+  readonly name: string | null;
   readonly nodes: readonly LocalNode[];
   /** What a supervisor asks of a cluster: nobody asks these members anything. */
   readonly watch = { observe: () => undefined };
@@ -23,6 +25,7 @@ export class UnreadableCluster {
     { table, changed }: { readonly table: ProcessTable; readonly changed: () => void },
   ) {
     this.folder = record.folder;
+    this.name = record.name ?? null;
     this.#record = record;
     const events = { changed, recordChanged: () => undefined, ended: () => undefined };
     this.nodes = nodesOf(record.folder, processes, table).map(({ entry, identity }) => {

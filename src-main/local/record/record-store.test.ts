@@ -167,6 +167,7 @@ describe('the records', () => {
         folder: store.folderOf('ef'),
         problem: { kind: 'other-cluster', cluster: 'ab' },
         keepRunning: false,
+        name: 'ab',
       },
       { folder: store.folderOf('gh'), problem: { kind: 'missing' }, keepRunning: false },
       { folder: store.folderOf('ij'), problem: { kind: 'unread', detail }, keepRunning: false },

@@ -24,6 +24,8 @@ export interface UnreadableRecord {
   readonly problem: RecordProblem;
   /** Whether its text says that its nodes keep running when the app closes. */
   readonly keepRunning: boolean;
+  /** The name of its cluster, if its text still has one. */
+  readonly name?: string;
 }
 
 export interface ReadRecords {
@@ -109,8 +111,7 @@ export class RecordStore {
   }
 }
 
-type ReadRecord =
-  { readonly record: ClusterRecord } | { readonly problem: RecordProblem; readonly keepRunning: boolean };
+type ReadRecord = { readonly record: ClusterRecord } | Omit<UnreadableRecord, 'folder'>;
 
 /** Reads the record of a folder in the store; null when it is not that of a cluster. */
 async function readOwn(entry: Dirent, folder: string): Promise<ReadRecord | null> {
@@ -160,12 +161,23 @@ async function readRecord(folder: string): Promise<ReadRecord> {
   }
   const read = recordFormat.parse(text);
   if (read.kind === 'read' && read.content.id === basename(folder)) return { record: read.content };
-  // Text that is no JSON may still have the line.
+  // Text that is no JSON may still have these lines.
   const keepRunning = /"keepRunning":\s*true\b/.test(text);
   return {
     problem: read.kind === 'read' ? { kind: 'other-cluster', cluster: read.content.id } : read,
     keepRunning,
+    ...nameIn(text),
   };
+}
+
+/** The name of a cluster is written before those of its nodes. */
+function nameIn(text: string): Pick<UnreadableRecord, 'name'> {
+  const quoted = /"name":\s*("(?:[^"\\]|\\.){1,1000}")/.exec(text)?.[1];
+  try {
+    return quoted === undefined ? {} : { name: JSON.parse(quoted) as string };
+  } catch {
+    return {};
+  }
 }
 
 /** If it cannot be erased now, the next start tries again; the cluster is gone either way. */
