@@ -68,6 +68,11 @@ describe('the cells of a member', () => {
     expect([shown('role', row, view), shown('health', row, view)]).toEqual(['answers', 'answers']);
   });
 
+  it('say since when the rest is out of date, once a member hides its status', () => {
+    const row = sampleRow(0, { ...asksForUser, status: sampleStatus(0) });
+    expect(shown('health', row)).toMatch(/^up, last status \d\d:\d\d:\d\d$/);
+  });
+
   it('say what became of a process, and since when the rest is out of date', () => {
     const row = sampleRow(1, unreachable);
     const [, view = null] = viewNodes(sampleCluster([killed, killed, killed]), sampleMembers([row]));

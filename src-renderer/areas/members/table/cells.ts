@@ -103,7 +103,7 @@ function healthCell(row: MemberRow, view: MemberView | null): Cell {
   const word = t(key, named);
   if (failure === null) return at === null && !node ? unknown : text(word);
   const reason = failureSentence(failure);
-  return at === null || !isSilent
+  return at === null || row.status === null
     ? text(word, reason)
     : text(t('members.health.asOf', { word, at: formatClock(at) }), reason);
 }
