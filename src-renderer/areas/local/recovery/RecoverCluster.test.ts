@@ -3,6 +3,7 @@ import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
 import { viewNodes } from '../../../members/nodes';
 import {
+  asksForUser,
   killed,
   sampleCluster,
   sampleMembers,
@@ -31,6 +32,18 @@ it('suggests a node that runs, and does not claim that the others still have the
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
   expect(text).toContain('Recover from n3');
   expect(text.match(/ha[sd] entries/g)).toEqual(['had entries', 'had entries', 'has entries']);
+});
+
+it('says when a node had its entries, unless it tells them now', () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, up]);
+  const members = sampleMembers(
+    [0, 1, 2].map((index) => sampleRow(index, { ...asksForUser, status: sampleStatus(index) })),
+  );
+  const props = { open: true, cluster, nodes: viewNodes(cluster, members, sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text.match(/had entries up to 1,204 at \d\d:\d\d:\d\d/g)).toHaveLength(3);
+  expect(text.match(/not running/g)).toHaveLength(2);
 });
 
 it('does not suggest a node whose data was deleted, although it was further', () => {

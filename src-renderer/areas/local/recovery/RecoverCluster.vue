@@ -9,7 +9,7 @@ import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { formatNumber } from '../../../words/format';
+import { formatClock, formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import RecoverySteps from './RecoverySteps.vue';
 
@@ -50,9 +50,10 @@ watch(
 function hintOf(view: NodeView): string {
   if (isDataGone(view)) return t('members.state.dataGone');
   const index = indexOf(view);
-  if (index === null) return t('local.recovery.node.unknown');
-  const key = isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex';
-  return t(key, { index: formatNumber(index) });
+  if (index === null || !view.row?.at) return t('local.recovery.node.unknown');
+  const named = { index: formatNumber(index), at: formatClock(view.row.at) };
+  if (!isAlive(view.node)) return t('local.recovery.node.lastIndex', named);
+  return t(view.row.failure === null ? 'local.recovery.node.index' : 'local.recovery.node.oldIndex', named);
 }
 const options = computed(() =>
   nodes.map((view) => ({ value: view.name, label: view.name, hint: hintOf(view) })),
