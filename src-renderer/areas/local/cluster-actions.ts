@@ -55,6 +55,7 @@ export function pausedNodes({ nodes }: Cluster): Cluster['nodes'] {
 }
 
 const hasLinks = ({ nodes }: Cluster) => nodes.length > 1;
+const hasNodesToJoin = ({ nodes }: Cluster) => nodes.some((node) => node.joins !== null && !isAlive(node));
 
 /** The actions on a local cluster as a whole. */
 export function useClusterActions(): Actions<Cluster> {
@@ -89,7 +90,11 @@ export function useClusterActions(): Actions<Cluster> {
       command: t('local.command.startRest'),
       icon: Play,
       applies: (cluster) => isRunning(cluster) && stoppedNodes(cluster).length > 0,
-      run: (cluster) => void clusters.startNodes(cluster.id, stoppedNodes(cluster)),
+      // etcd takes in one new member at a time, and the start of the whole cluster waits for each.
+      run: (cluster) =>
+        void (hasNodesToJoin(cluster)
+          ? clusters.start(cluster.id)
+          : clusters.startNodes(cluster.id, stoppedNodes(cluster))),
     },
     {
       id: 'resumeAll',
