@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { chmod, lstat, mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { lstatSync } from 'node:fs';
+import { chmod, mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
@@ -140,7 +141,8 @@ it.each(['new', 'there before, open to all'])(
     const open: string[] = [];
     for (const entry of await readdir(data, { recursive: true, withFileTypes: true })) {
       const path = join(entry.parentPath, entry.name);
-      const { mode } = await lstat(path);
+      // The app may be saving the cluster's record, which renames a file.
+      const mode = lstatSync(path, { throwIfNoEntry: false })?.mode ?? 0;
       // etcd makes its socket itself, and nobody else gets to it.
       if (!entry.isSymbolicLink() && !entry.isSocket() && (mode & 0o077) !== 0)
         open.push(`${path} ${mode.toString(8)}`);
