@@ -150,9 +150,11 @@ describe('a watch log', () => {
     await until('there is a leader', () => put(client, after, { deadlineMs: 1000 }));
     await until('it has come', () => eventsOf(watches, id).length >= 2);
     const [first, second] = eventsOf(watches, id);
-    const resumed = markersOf(watches, id).find((marker) => marker.kind === 'resumed');
+    const resumed = await until('it says that it goes on', () =>
+      markersOf(watches, id).find((marker) => marker.kind === 'resumed'),
+    );
     expect(resumed).toMatchObject({ complete: true, revision: `${Number(first?.revision) + 1}` });
-    expect(resumed?.endpoint).not.toBe(served);
+    expect(resumed.endpoint).not.toBe(served);
     expect(second && text(second.key.bytes)).toBe('after');
   });
 

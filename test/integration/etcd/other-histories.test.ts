@@ -205,6 +205,8 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     await hold.dispose();
     await put(client, { key: bytes('after'), value: bytes('') });
     await until('the watch shows what comes', () => keys().includes('after'));
+    // With etcd 3.4 the watch first checks its start, and events may come meanwhile.
+    await until('the watch says that it goes on', () => markers().some(({ kind }) => kind === 'resumed'));
     expect({ keys: keys(), markers: markers() }).toMatchObject({
       keys: ['a', 'after'],
       markers: [{ kind: 'started' }, { kind: 'other-cluster', revision: '4' }, { complete: false }],
