@@ -162,8 +162,10 @@ export class Narrator {
   /** Once a candidate has asked everybody, the voters are known, and so is whether enough of them are there. */
   #countVoters(moment: Evidence): void {
     const asking = this.#asking;
-    if (moment.what.kind === 'asks') this.#asking = moment;
-    if (moment.what.kind === 'asks' || asking?.node !== moment.node) return;
+    const { node, what } = moment;
+    // A count tries each fault on each pair of voters, so a request that is repeated does not start another.
+    if (what.kind === 'asks' && !this.#roster.of(node).round?.voters.has(what.peer)) this.#asking = moment;
+    if (what.kind === 'asks' || asking?.node !== node) return;
     this.#asking = null;
     const voters = this.#roster.of(asking.node).round?.voters;
     if (!this.#vacancy || !voters || voters.size > MOST_LANES) return;

@@ -1,6 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { killed, momentsOf, type Scene, stands, wins } from './moments.fixture';
 import { Narrator } from './narrator';
+import { Roster } from './roster';
 
 /** The kind of the last story, then those of its facts. At first, a leads. */
 function toldOf(scene: Scene): readonly string[] {
@@ -19,6 +20,15 @@ it.each([/received/, /sent/, /received|sent/])('no votes are counted in a log th
 it('rivals in the term that has a winner are no elections without one', () => {
   const rivals = [...stands(1000, 'c', 3), ...stands(1000, 'd', 3)];
   expect(toldOf([[10, 'a', killed], ...rivals, ...wins(1001, 'b', 'e', 3)])).not.toContain('in-vain');
+});
+
+it('the voters of a round are counted once, however often a log repeats its requests', () => {
+  const count = vi.spyOn(Roster.prototype, 'shortOfQuorum');
+  onTestFinished(() => count.mockRestore());
+  const round = stands(1000, 'b', 3);
+  const repeated = Array.from({ length: 100 }, () => round.slice(1)).flat();
+  expect(toldOf([[10, 'a', killed], [20, 'c', killed], ...round, ...repeated])).toContain('no-quorum');
+  expect(count).toHaveBeenCalledOnce();
 });
 
 const handsOver: Scene = [
