@@ -57,3 +57,13 @@ it('does not suggest a node whose data was deleted, although it was further', ()
   expect(text).toContain('Recover from n3');
   expect(text.match(/data deleted/g)).toHaveLength(2);
 });
+
+it('suggests the node that runs when authentication hides how far it has come', () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, up]);
+  const hidden = sampleRow(2, { ...asksForUser, status: sampleStatus(2, { raftIndex: '1200' }) });
+  const members = sampleMembers([sampleRow(0), sampleRow(1), hidden]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, members, sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('Recover from n3');
+});

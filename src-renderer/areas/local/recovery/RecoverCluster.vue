@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
+import { keepsStatus } from '@shared/contract/members';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { isAlive } from '../../../connection/running';
 import { t } from '../../../i18n/text';
@@ -27,9 +28,10 @@ const candidates = computed(() =>
     .filter((view) => !isDataGone(view))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
-/** The first node that is known to have the most. */
+/** A node that runs but hides its status may be far ahead of all known counts. Otherwise the first with the highest count. */
 const best = computed(
   () =>
+    candidates.value.find(({ node, row }) => isAlive(node) && row && keepsStatus(row))?.name ??
     candidates.value.reduce<NodeView | null>((most, node) => {
       const [has, other] = [indexOf(node), most && indexOf(most)];
       return has !== null && (other === null || BigInt(has) > BigInt(other)) ? node : most;
