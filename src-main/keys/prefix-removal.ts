@@ -3,6 +3,7 @@ import { Failure } from '../base/failure';
 import type { RangeResponse } from '../etcd/gen/kv_pb';
 import type { EtcdClient } from '../etcd/links/client';
 import { nextKey } from '../etcd/ranges';
+import { nextLimit } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
 import { countPrefix, createdUpTo, deletedBy, meantFor, PREFIX_DEADLINE_MS } from './edits';
@@ -13,7 +14,7 @@ import { rangesOf } from './folder';
  * took 6.5 s, 1,000 take about 20 ms. The guard also makes the server read their values.
  */
 const BATCH = 1000;
-/** Keys listed at once. The server walks all that are left for each page, so small pages of a large folder cost more. */
+/** Keys listed at once, at most: fewer at first, and over a narrow link. The server walks all that are left for each page, so small pages of a large folder cost more. */
 const PAGE = 20_000;
 
 export interface PrefixRemoval extends KeyFolder {
@@ -65,9 +66,11 @@ export async function removeInBatches(
   /** Halves the batches where newer keys keep appearing; what fails alone is newer itself. So it always ends. */
   async function removeWithin(whole: KeyRange, batch: number): Promise<void> {
     let { key } = whole;
-    for (;;) {
-      const request = { key, rangeEnd: whole.rangeEnd, keysOnly: true, limit: BigInt(PAGE) };
+    for (let limit = BATCH; ;) {
+      const request = { key, rangeEnd: whole.rangeEnd, keysOnly: true, limit: BigInt(limit) };
+      const askedAt = performance.now();
       const page = await range(client, request, { deadlineMs: PREFIX_DEADLINE_MS, signal, ...ofCluster });
+      limit = Math.min(nextLimit(limit, performance.now() - askedAt), PAGE);
       const spans = upTo === null ? allSpans(page, whole, batch) : spansUpTo(page, upTo, batch);
       for (const span of spans)
         if (!(await remove(span)) && batch > 1) await removeWithin(span, Math.ceil(batch / 2));
