@@ -18,7 +18,7 @@ import type { Desk, Order, Progress } from './protocol';
 import { Tally } from './tally';
 import { Trace } from './trace';
 
-/** How long an operation may wait to be sent, and then for its answer. Milliseconds. */
+/** How long an operation may wait to be sent, and then for its answer, unless the link is slow. Milliseconds. */
 const PATIENCE_MS = 2000;
 /**
  * Operations that wait for their answers while the rate is fixed; others wait to be sent. With so many, up to 750 operations a
@@ -89,6 +89,8 @@ class Load {
   #why: WorkloadEnd = { kind: 'time' };
   #written = 0;
   #isLeaseOver = false;
+  /** By the link as it was at the start: a cluster that gets slow under the load does not stretch it. */
+  #answerMs = PATIENCE_MS;
 
   constructor(order: Order, desk: Desk) {
     const { id, plan, access, history } = order;
@@ -116,6 +118,7 @@ class Load {
     const { minutes, perSecond } = plan;
     const auditors = isAudited ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`) : null;
     await this.#client.check();
+    this.#answerMs = this.#client.limitMs(PATIENCE_MS);
     this.#startedAt = performance.now();
     this.#trace = new Trace(Date.now());
     const timers = [
@@ -161,7 +164,7 @@ class Load {
     const prefix = Buffer.from(`${WORKLOAD_PREFIX}${id}/`);
     try {
       const all = { key: prefix, rangeEnd: prefixEnd(prefix), keysOnly: true };
-      const { kvs } = await range(this.#client, all, { deadlineMs: PATIENCE_MS });
+      const { kvs } = await range(this.#client, all, { deadlineMs: this.#answerMs });
       const found = kvs.map(({ key, modRevision }): [string, bigint] => [
         Buffer.from(key).toString().slice(prefix.length),
         modRevision,
@@ -259,7 +262,7 @@ class Load {
   async #ask(endpoint: string, { key: name, value }: Operation, expected: string | null): Promise<Answer> {
     const { id, plan, lease } = this.#order;
     const key = Buffer.from(`${WORKLOAD_PREFIX}${id}/${name}`);
-    const options = { deadlineMs: PATIENCE_MS, needsLeader: true };
+    const options = { deadlineMs: this.#answerMs, needsLeader: true };
     if (value === null) {
       const { header, kvs } = await this.#client.callAt(endpoint, kvCalls.range, { key }, options);
       return { operation: 'get', revision: header?.revision ?? 0n, value: nameIn(kvs[0]?.value) };

@@ -253,6 +253,12 @@ export class EtcdClient implements Disposable {
     return found;
   }
 
+  /** A limit in time for an answer: `fastMs`, or what the slowest link needs over which a member answers. Milliseconds. */
+  limitMs(fastMs: number): number {
+    const answering = this.#links.filter(({ health }) => health.state === 'answers');
+    return Math.ceil(Math.max(fastMs, ...answering.map(({ patience }) => patience.answerMs(0))));
+  }
+
   /** Probes every endpoint and waits until each has answered or failed: see `EndpointLink.probe`. */
   async check(): Promise<readonly EndpointHealth[]> {
     await Promise.all(this.#links.map((link) => link.probe().catch(() => undefined)));

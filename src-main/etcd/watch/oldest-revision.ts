@@ -32,7 +32,7 @@ export async function oldestRevision(
       };
       store.add(new WatchSession(client, { key, startRevision: revision }, listener, log));
     });
-    const found = await Promise.race([told, pause(TOLD_WITHIN_MS, wait.signal)]);
+    const found = await Promise.race([told, pause(client.limitMs(TOLD_WITHIN_MS), wait.signal)]);
     return typeof found === 'bigint' && found > revision ? found : null;
   } finally {
     await store.dispose();

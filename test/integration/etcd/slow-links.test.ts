@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { put, range } from '../../../src-main/etcd/calls/kv';
+import { compact, put, range } from '../../../src-main/etcd/calls/kv';
 import { grantLease, keepAliveOnce } from '../../../src-main/etcd/calls/lease';
+import { oldestRevision } from '../../../src-main/etcd/watch/oldest-revision';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
@@ -77,6 +78,13 @@ describe.each([
     } finally {
       watch.dispose();
     }
+  });
+
+  it('the oldest revision is named', async () => {
+    const key = text('/slow/four');
+    const revision = (await put(client, { key })).header?.revision ?? 0n;
+    await compact(client, { revision });
+    expect(await oldestRevision(client, { key, revision: 1n }, silentLog)).toBe(revision);
   });
 
   it('the member is shown as one that answers', async () => {

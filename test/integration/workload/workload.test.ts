@@ -19,6 +19,7 @@ import { Workload, type WorkloadNeeds } from '../../../src-main/workload/workloa
 import { endpointStatus } from '../../support/etcd/endpoint-status';
 import { etcdFolders, isLast, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { enableAuth, startTlsCluster } from '../../support/etcd/secured';
+import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
 
 let store = new DisposableStore();
@@ -254,4 +255,18 @@ it('a workload does not say that its keys are removed when the connection leads 
   client.reconnect({ endpoints: second.endpoints });
   await workload.stop();
   expect(await ended()).toMatchObject({ removed: false });
+});
+
+it('a workload is acknowledged and checked over a link with a round trip of 2 s', async () => {
+  const cluster = store.add(await startCluster({ size: 1 }));
+  const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
+  proxy.slow({ delayMs: 1000, bytesPerSecond: 10_000 });
+  const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
+  const access = () => Promise.resolve({ endpoints: [proxy.url], user: null, tls: null, roundTripMs: 2000 });
+  const { workload, figures, ended } = await workloadWith({ client: () => client, access, thread: null });
+  await workload.start({ ...plan, perSecond: 2 });
+  await until('an operation has ended', () => (figures()?.acknowledged ?? 0) + (figures()?.failed ?? 0) > 0);
+  await workload.stop();
+  expect(figures()).toMatchObject({ failed: 0 });
+  expect(await ended()).toMatchObject({ check: { missing: 0, wrong: 0 } });
 });
