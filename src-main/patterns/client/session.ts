@@ -1,5 +1,6 @@
 import { CLIENT_TTL } from '@shared/contract/playground';
 import { pause } from '../../base/live';
+import { Backoff } from '../../base/pace/backoff';
 import {
   createdAt,
   deleteOperation,
@@ -26,6 +27,7 @@ export interface Session {
 /** Runs `round` again and again, with a new lease whenever the last one has ended. */
 export async function inSessions(self: Self, round: (session: Session) => Promise<void>): Promise<never> {
   let stalledMs = 0;
+  const backoff = new Backoff();
   const keepAlive = async (lease: bigint) => {
     for (let isAlive = true; isAlive;) {
       await pause(RENEW_MS);
@@ -48,7 +50,10 @@ export async function inSessions(self: Self, round: (session: Session) => Promis
     self.lease = granted.id;
     self.believe({ lease: hexId(granted.id), isInTouch: true });
     void keepAlive(granted.id).then(() => ending.abort());
-    while (!ending.signal.aborted) await round({ lease: granted.id, lost: ending.signal });
+    while (!ending.signal.aborted) {
+      await round({ lease: granted.id, lost: ending.signal });
+      await pause(backoff.next());
+    }
   }
 }
 
