@@ -47,6 +47,7 @@ it.each([
 
 it.each([
   ['long values that are slow to lay out', many(5, 'a\u0628'.repeat(9000)), 1],
+  ['values of many lines', many(5, '\n'.repeat(4999)), 4],
   ['many choices', schemaOf(many(7, { enum: Array.from({ length: 100 }, (_, index) => index) })), 5],
 ])('of settings with %s the first are shown, and the filter finds the rest', (_what, values, rows) => {
   const form = formOf(values);

@@ -34,10 +34,11 @@ const filter = ref('');
 const matching = computed(() =>
   names.value.filter((name) => name.toLowerCase().includes(filter.value.toLowerCase())),
 );
-/** How slow a setting is to draw, in characters: see `shortened`. ASCII is quick, and a value that is too long is not drawn. */
+/** How slow a setting is to draw, in characters: see `shortened`. In ASCII only the lines count, and a value that is too long is not drawn. */
 function weightOf(name: string): number {
   const text = plainOf(editor.saved(name) ?? '') ?? '';
-  const characters = text.length <= LONGEST_VALUE && /\P{ASCII}/u.test(text) ? text.length : 0;
+  const drawn = text.length <= LONGEST_VALUE ? text : '';
+  const characters = /\P{ASCII}/u.test(drawn) ? drawn.length : drawn.split('\n').length - 1;
   return Math.max(characters, CHOICE * (properties.value.get(name)?.enum?.length ?? 0));
 }
 /** Together they are no slower to draw than the slowest setting can be. */
