@@ -11,7 +11,7 @@ import {
 import { Failure } from '../base/failure';
 import { kvCalls } from '../etcd/calls/kv-answers';
 import type { CallOptions } from '../etcd/links/channel';
-import { VALUE_DEADLINE_MS } from '../etcd/limits';
+import { VALUE_DEADLINE } from '../etcd/limits';
 import type { EtcdClient } from '../etcd/links/client';
 import type { ResponseHeader } from '../etcd/gen/header_pb';
 import type { RangeResponse, ResponseOp, TxnResponse } from '../etcd/gen/kv_pb';
@@ -50,7 +50,7 @@ export async function get(
   { log, ...options }: CallOptions & { readonly log: Log },
 ): Promise<{ current: KeyValue | null; revision: string }> {
   const request = { key: some(key), revision: BigInt(revision ?? 0) };
-  const patiently = { deadlineMs: VALUE_DEADLINE_MS, ...options };
+  const patiently = { ...VALUE_DEADLINE, ...options };
   const { kvs, header } = await range(client, request, patiently).catch(async (error: unknown) => {
     throw await namingOldest(client, request, error, log, options.signal);
   });

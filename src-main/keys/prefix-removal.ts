@@ -14,7 +14,10 @@ import { rangesOf } from './folder';
  * took 6.5 s, 1,000 take about 20 ms. The guard also makes the server read their values.
  */
 const BATCH = 1000;
-/** Keys listed at once, at most: fewer at first, and over a narrow link. The server walks all that are left for each page, so small pages of a large folder cost more. */
+/**
+ * The most keys that are listed at once. The first page and pages over a narrow link are smaller. The server walks all keys that are
+ * left for each page, so small pages of a large folder cost more.
+ */
 const PAGE = 20_000;
 
 export interface PrefixRemoval extends KeyFolder {

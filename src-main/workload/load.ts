@@ -89,7 +89,7 @@ class Load {
   #why: WorkloadEnd = { kind: 'time' };
   #written = 0;
   #isLeaseOver = false;
-  /** By the link as it was at the start: a cluster that gets slow under the load does not stretch it. */
+  /** Follows the round trip at the start, so a cluster that slows down under the load gets no more time. */
   #answerMs = PATIENCE_MS;
 
   constructor(order: Order, desk: Desk) {

@@ -50,6 +50,11 @@ export interface CallOptions {
   readonly unsent?: AbortSignal | undefined;
   /** Milliseconds; the channel's default when omitted. Every call has a deadline. */
   readonly deadlineMs?: number;
+  /**
+   * Lets a call go on past its deadline while its connection keeps bringing data, for 3 minutes at most, so that a long answer can
+   * cross a narrow link. A client's calls do so by default, unless they name a deadline.
+   */
+  readonly stretches?: boolean;
   /** The only cluster that the call may be sent to: OTHER_CLUSTER when another one is known to answer. Any when omitted. */
   readonly clusterId?: bigint;
 }
@@ -176,7 +181,7 @@ export class EtcdChannel implements Disposable {
   async *receive<I extends DescMessage, O extends DescMessage>(
     method: DescMethodServerStreaming<I, O>,
     request: MessageInitShape<I>,
-    options: Omit<ChannelCallOptions, 'deadlineMs'> = {},
+    options: Omit<ChannelCallOptions, 'deadlineMs' | 'stretches'> = {},
   ): AsyncGenerator<MessageShape<O>, void, undefined> {
     const message = create(method.input, request);
     this.#wire.admit(method, message);
@@ -261,7 +266,7 @@ export class EtcdChannel implements Disposable {
   #once<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     message: MessageShape<I>,
-    { signal, deadlineMs = this.#deadlineMs, needsLeader = false }: ChannelCallOptions,
+    { signal, deadlineMs = this.#deadlineMs, stretches = false, needsLeader = false }: ChannelCallOptions,
     token: string | null,
   ): Promise<MessageShape<O>> {
     return new Promise((resolve, reject) => {
@@ -273,7 +278,7 @@ export class EtcdChannel implements Disposable {
       const cancel = () => call.cancel();
       const sentAt = performance.now();
       const asked = this.#lineage.ask();
-      const fields = { token, needsLeader, deadline: Date.now() + deadlineMs };
+      const fields = { token, needsLeader, deadlineMs, stretches };
       const call = this.#wire.unary(method, message, fields, (error, answer) => {
         signal?.removeEventListener('abort', cancel);
         this.#calls.delete(call);

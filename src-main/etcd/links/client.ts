@@ -145,7 +145,7 @@ export class EtcdClient implements Disposable {
   }
 
   /**
-   * A unary call with a deadline (default 5 s; more on slow links and for long writes). Bytes in the answer are views on the whole
+   * A unary call with a deadline (default 5 s; more on slow links, for long writes and for long answers). Bytes in the answer are views on the whole
    * answer: copy what you keep. Fails with NO_ENDPOINT, or the only endpoint's failure, when none answers; NO_LEADER
    * for a read when the cluster has had none for 5 s, or until the deadline; LEARNER; OUTCOME_UNKNOWN for a write whose
    * outcome is not known; READ_ONLY for a write on a read-only connection; OTHER_CLUSTER; and with the server's own errors.
@@ -153,10 +153,11 @@ export class EtcdClient implements Disposable {
   async call<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     request: MessageInitShape<I>,
-    { signal, unsent, deadlineMs = this.#deadlineMs(), ...meant }: CallOptions = {},
+    { signal, unsent, deadlineMs, stretches = deadlineMs === undefined, ...meant }: CallOptions = {},
   ): Promise<MessageShape<O>> {
     const { clusterId } = this.lineage;
     const message = await this.#prepared(method, request, signal);
+    deadlineMs ??= this.#deadlineMs();
     if (writes(method, message)) deadlineMs += uploadMs(toBinary(method.input, message).length);
     const task = { action: method.name, read: mayRepeat(method), deadlineMs, signal, unsent };
     return attempts(this.#attempting, task, (link, attempt, leftMs) =>
@@ -166,6 +167,7 @@ export class EtcdClient implements Disposable {
           ...meant,
           signal: attempt,
           deadlineMs: leftMs,
+          stretches,
           needsLeader: true,
         }),
       ),
@@ -182,7 +184,8 @@ export class EtcdClient implements Disposable {
     request: MessageInitShape<I>,
     {
       signal,
-      deadlineMs = this.#deadlineMs(),
+      deadlineMs,
+      stretches = deadlineMs === undefined,
       needsLeader = false,
     }: Omit<ChannelCallOptions, 'clusterId'> = {},
   ): Promise<MessageShape<O>> {
@@ -191,8 +194,12 @@ export class EtcdClient implements Disposable {
     this.#refuseDivided();
     const link = this.#links.find((each) => each.endpoint === endpoint);
     if (!link) throw new Failure('NOT_FOUND', { what: 'node', name: endpoint });
-    const options = { ...(writes(method, message) && { clusterId }), ...(signal && { signal }), deadlineMs };
-    return link.call((channel) => channel.unary(method, message, { ...options, needsLeader }));
+    const options = {
+      ...(writes(method, message) && { clusterId }),
+      ...(signal && { signal }),
+      deadlineMs: deadlineMs ?? this.#deadlineMs(),
+    };
+    return link.call((channel) => channel.unary(method, message, { ...options, stretches, needsLeader }));
   }
 
   /** One request and its answer over a bidirectional call such as keep-alive. Fails as `call` does. */
@@ -253,7 +260,7 @@ export class EtcdClient implements Disposable {
     return found;
   }
 
-  /** A limit in time for an answer: `fastMs`, or what the slowest link needs over which a member answers. Milliseconds. */
+  /** How long to wait for an answer: `fastMs`, or longer when a member answers over a slow link. Milliseconds. */
   limitMs(fastMs: number): number {
     const answering = this.#links.filter(({ health }) => health.state === 'answers');
     return Math.ceil(Math.max(fastMs, ...answering.map(({ patience }) => patience.answerMs(0))));

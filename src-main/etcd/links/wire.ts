@@ -32,6 +32,7 @@ import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
+import { STRETCHED_MS, whenIdle } from './http2/downloads';
 import { ON_DATA, prepareSessions } from './http2/sessions';
 
 const { READY, TRANSIENT_FAILURE } = connectivityState;
@@ -40,6 +41,8 @@ boundAnswers();
 prepareSessions();
 limitDials();
 closeRefusedTunnels();
+
+const LATE = { code: status.DEADLINE_EXCEEDED, details: 'Deadline exceeded' };
 
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
 export interface WireOptions {
@@ -80,6 +83,7 @@ export class Wire implements Disposable {
   #failure: ServiceError | null = null;
   #failedAt = -Infinity;
   #receivedAt = -Infinity;
+  #receivedBytes = 0;
   #restMs = 0;
   #closed = false;
 
@@ -99,17 +103,35 @@ export class Wire implements Disposable {
     admit(this.#options.readOnly, method, request);
   }
 
+  /** For `stretches` see `CallOptions`. */
   unary<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     request: MessageShape<I>,
-    { deadline, ...fields }: CallFields & { readonly deadline: number },
+    {
+      deadlineMs,
+      stretches,
+      ...fields
+    }: CallFields & { readonly deadlineMs: number; readonly stretches: boolean },
     done: (error: ServiceError | null, answer?: MessageShape<O>) => void,
   ): ClientUnaryCall {
     const { path, encode, decode } = this.#admitted(method, request);
+    const client = this.#ready;
+    // Of a call that waits for a dial, only gRPC's own deadline can tell that it was never sent.
+    const isStretched = stretches && client.getChannel().getConnectivityState(false) === READY;
+    const deadline = Date.now() + (isStretched ? Math.max(deadlineMs, STRETCHED_MS) : deadlineMs);
+    let isLate = false;
     const told = (error: ServiceError | null, answer?: MessageShape<O>) => {
-      done(error && this.#reasonOf(error), answer);
+      void waiting?.dispose();
+      if (error && isLate) done(Object.assign(error, LATE));
+      else done(error && this.#reasonOf(error), answer);
     };
-    return this.#ready.makeUnaryRequest(path, encode, decode, request, metadata(fields), { deadline }, told);
+    const call = client.makeUnaryRequest(path, encode, decode, request, metadata(fields), { deadline }, told);
+    const giveUp = () => {
+      isLate = true;
+      call.cancel();
+    };
+    const waiting = isStretched ? whenIdle(() => this.#receivedBytes, deadlineMs, giveUp) : null;
+    return call;
   }
 
   /** Reads ahead by at most 16 answers; then the member waits for the caller. */
@@ -164,7 +186,10 @@ export class Wire implements Disposable {
     const options = {
       ...grpcOptions,
       [DIAL_MS]: dialMs,
-      [ON_DATA]: () => (this.#receivedAt = performance.now()),
+      [ON_DATA]: (bytes: number) => {
+        this.#receivedAt = performance.now();
+        this.#receivedBytes += bytes;
+      },
       ...way.options,
       ...tls.options,
     };

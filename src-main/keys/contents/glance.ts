@@ -1,6 +1,6 @@
 import type { GlancedKey, KeyGlance } from '@shared/contract/contents';
 import { range } from '../../etcd/calls/kv';
-import { VALUE_DEADLINE_MS } from '../../etcd/limits';
+import { VALUE_DEADLINE } from '../../etcd/limits';
 import type { EtcdClient } from '../../etcd/links/client';
 import { type Decoding, glanceOf } from './cells';
 
@@ -22,7 +22,7 @@ export async function glance(
   decoding: Decoding,
 ): Promise<(KeyGlance | 'unchanged' | null)[]> {
   const seen: (KeyGlance | 'unchanged' | null)[] = [];
-  const options = { signal: decoding.signal, deadlineMs: VALUE_DEADLINE_MS };
+  const options = { signal: decoding.signal, ...VALUE_DEADLINE };
   for (let width = 1; seen.length < keys.length;) {
     let largest = 1;
     const some = keys.slice(seen.length, seen.length + width).map(async ({ key, known }) => {

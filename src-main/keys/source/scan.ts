@@ -98,7 +98,9 @@ async function onePage(
   signal: AbortSignal,
 ) {
   try {
-    return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS });
+    // A page of one key cannot be made smaller.
+    const stretches = request.limit === 1n;
+    return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS, stretches });
   } catch (error) {
     const code = isFailure(error) ? error.code : null;
     if (code === 'REVISION_COMPACTED') throw new Failure('SCAN_COMPACTED', {}, { cause: error });

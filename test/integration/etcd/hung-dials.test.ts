@@ -36,7 +36,7 @@ it.each<[string, () => string, Route]>([
   const wire = new Wire(endpoint(), { security: openSecurity(), route, readOnly: false, dialMs: 200 });
   const call = () =>
     new Promise<string>((resolve) => {
-      const fields = { token: null, needsLeader: false, deadline: Date.now() + 1000 };
+      const fields = { token: null, needsLeader: false, deadlineMs: 1000, stretches: false };
       wire.unary(Maintenance.method.status, create(StatusRequestSchema), fields, (error) =>
         resolve(error?.details ?? ''),
       );

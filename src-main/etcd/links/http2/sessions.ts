@@ -5,7 +5,7 @@ import { refuseRenegotiation } from '../../tls/renegotiation';
 import { copySmallPieces, dropUnreadHeaders } from './received';
 import { whileUploading } from './uploads';
 
-/** The option of a channel that holds a function to call whenever a part of an answer arrives, and while a long request is on its way. */
+/** The option of a channel that holds a function to call with the size of each part of an answer, and with 0 while a long request is on its way. */
 export const ON_DATA = 'quorate.on_data';
 
 /** Prepares each HTTP/2 session that gRPC opens, before its first call. */
@@ -28,9 +28,9 @@ export function prepareSessions(): void {
     const widenWindow = windowWidener(session);
     const [, , options] = to;
     const answerPing = pingAnswerer(session);
-    const moved = () => {
+    const moved = (data?: Buffer) => {
       answerPing();
-      if (ON_DATA in options) (options[ON_DATA] as () => void)();
+      if (ON_DATA in options) (options[ON_DATA] as (bytes: number) => void)(data?.length ?? 0);
     };
     onStream(session, (stream) => {
       dropUnreadHeaders(stream);
