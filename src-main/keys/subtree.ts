@@ -2,7 +2,7 @@ import { prefixEnd } from '@shared/bytes';
 import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
 import type { EtcdctlCommand } from '../base/recorder';
 import { operation, quoted } from '../base/txn-text';
-import { deleteOperation, putOperation, range, txn, unchangedSince } from '../etcd/calls/kv';
+import { deleteOperation, hasValue, putOperation, range, txn, unchangedSince } from '../etcd/calls/kv';
 import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
 import { asKeyValue, meantFor } from './edits';
@@ -32,6 +32,16 @@ export async function readSubtree(
   }
 }
 
+/**
+ * The values that must still be there: after a restore the same mod revision can stand for another one. As many as a transaction has
+ * conditions left for.
+ */
+function valuesRead({ changes }: Pick<SubtreeEdit, 'changes'>) {
+  return changes
+    .flatMap(({ key, read }) => (read ? { key, read } : []))
+    .slice(0, MAX_SUBTREE.changes - changes.length);
+}
+
 /** Makes all changes in one transaction, or none if one of their keys has changed. Keys keep their leases. */
 export async function writeSubtree(
   client: EtcdClient,
@@ -39,6 +49,7 @@ export async function writeSubtree(
   options: CallOptions,
 ): Promise<{ saved: boolean }> {
   const compare = edit.changes.map(({ key, modRevision }) => unchangedSince(key, BigInt(modRevision)));
+  compare.push(...valuesRead(edit).map(({ key, read }) => hasValue(key, read)));
   const success = edit.changes.map(({ key, value, modRevision }) =>
     value ? putOperation({ key, value, ignoreLease: modRevision !== '0' }) : deleteOperation({ key }),
   );
@@ -49,6 +60,7 @@ export async function writeSubtree(
 /** The same transaction for etcdctl. */
 export function writeSubtreeCommand({ changes }: SubtreeEdit): EtcdctlCommand {
   const compare = changes.map(({ key, modRevision }) => `mod(${quoted(key)}) = "${modRevision}"`);
+  compare.push(...valuesRead({ changes }).map(({ key, read }) => `value(${quoted(key)}) = ${quoted(read)}`));
   const success = changes.map(({ key, value, modRevision }) =>
     value
       ? operation('put', modRevision === '0' ? [] : ['--ignore-lease'], [key, value])

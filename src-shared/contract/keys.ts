@@ -240,8 +240,13 @@ export type KeyFolder = v.InferOutput<typeof keyFolder>;
 /** What a folder may have to be edited as a whole. `changes` is etcd's default for --max-txn-ops. */
 export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
 
-/** A null `value` deletes the key. `modRevision` is the one that was read, or 0 for a new key. */
-const subtreeChange = v.object({ key: bytes, value: v.nullable(bytes), modRevision: decimal });
+/** A null `value` deletes the key. `modRevision` is the one that was read, or 0 for a new key; `read` is the value that was. */
+const subtreeChange = v.object({
+  key: bytes,
+  value: v.nullable(bytes),
+  modRevision: decimal,
+  read: v.optional(bytes),
+});
 const subtreeEdit = v.object({
   prefix: bytes,
   clusterId,

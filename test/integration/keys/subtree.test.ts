@@ -42,6 +42,25 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     ]);
   });
 
+  it('is not saved over another value at the same revision, as after a restore', async () => {
+    await put(client, { key: text('r/1'), value: text('theirs') });
+    const [one] = (await read('r/')) ?? [];
+    const over = (value: string) => [{ ...change('r/1', 'mine', one?.modRevision), read: text(value) }];
+    expect(await write('r/', over('old'))).toEqual({ saved: false });
+    expect(await write('r/', over('theirs'))).toEqual({ saved: true });
+  });
+
+  it('stays within the conditions that etcd allows when many keys change', async () => {
+    const keys = Array.from({ length: 100 }, (_, at) => `m/${at}`);
+    await write(
+      'm/',
+      keys.map((key) => change(key, '')),
+    );
+    const [one] = (await read('m/')) ?? [];
+    const changes = keys.map((key) => ({ ...change(key, 'new', one?.modRevision), read: text('') }));
+    expect(await write('m/', changes)).toEqual({ saved: true });
+  });
+
   it('is read only while it is small', async () => {
     const add = (name: string) =>
       write(

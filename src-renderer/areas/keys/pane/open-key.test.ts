@@ -166,3 +166,14 @@ it('an edit that is discarded during its check is not saved, even if a new one h
   open.type('new');
   expect(await cleared).toBeNull();
 });
+
+it('a save is a conflict when, after a restore, the same revisions stand for another value', async () => {
+  const open = await opened();
+  open.type('mine');
+  const theirs = { ...now, value: bytes('theirs') };
+  calls.get.mockResolvedValue({ current: theirs, revision: '2' });
+  await open.reload();
+  expect([await open.save(), await open.saveOver(now)]).toEqual(['conflict', 'conflict']);
+  expect(calls.put).not.toHaveBeenCalled();
+  expect(await open.saveOver(theirs)).toBe('saved');
+});

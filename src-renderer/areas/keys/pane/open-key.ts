@@ -12,6 +12,7 @@ import {
   guardOf,
   inMode,
   isOutdated,
+  isReplaced,
   isUnchanged,
   typed,
 } from '../state/drafts';
@@ -247,6 +248,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
 
   async function write(over: KeyValue | null, sent = draft.value): Promise<SaveOutcome> {
     if (!sent?.bytes || saving.value) return 'nothing';
+    if (over && current.value && isReplaced(over, current.value)) return 'conflict';
     saving.value = true;
     saveError.value = null;
     let outcome: SaveOutcome = 'failed';

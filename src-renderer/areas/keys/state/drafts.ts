@@ -116,6 +116,11 @@ export function isUnchanged(before: KeyValue, now: KeyValue): boolean {
   );
 }
 
+/** Whether the same mod revision stands for another value now, as after a restore. etcd's guard may then hold. */
+export function isReplaced(before: KeyValue, now: KeyValue): boolean {
+  return before.modRevision === now.modRevision && !bytesEqual(before.value, now.value);
+}
+
 /**
  * Whether what differs from `before` is of another history of the cluster, as after the restore of a snapshot, or of another
  * cluster: nobody changed the key then. `now` is the key, or the revision at which it is absent.

@@ -85,6 +85,7 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
         key: Uint8Array.from([...prefix, ...utf8(path)]),
         value: value === null ? null : utf8(value),
         modRevision: keys.get(path)?.modRevision ?? '0',
+        read: keys.get(path)?.value,
       })),
     });
     if (saved) drafts.delete(id);

@@ -1,0 +1,33 @@
+import { createPinia, setActivePinia } from 'pinia';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { useSubtreeEdit } from './subtree-edit';
+
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+
+const { readSubtree, writeSubtree } = fakeEngine.keys;
+const bytes = (text: string) => new TextEncoder().encode(text);
+const folder = (values: Record<string, string>) =>
+  Object.entries(values).map(([name, value]) => ({
+    key: bytes(`f/${name}`),
+    value: bytes(value),
+    createRevision: '2',
+    modRevision: '2',
+    version: '1',
+    lease: null,
+  }));
+
+beforeEach(() => {
+  setActivePinia(createPinia());
+  writeSubtree.mockResolvedValue({ saved: true });
+});
+
+it('a save names the value that each edited key had, because after a restore its revision can stand for another', async () => {
+  readSubtree.mockResolvedValue(folder({ a: 'old', b: 'old' }));
+  const edit = useSubtreeEdit({ kind: 'local', cluster: 'c' }, bytes('f/'), '/');
+  await edit.restart();
+  edit.text.value = 'a: mine\nb: old\nc: new\n';
+  edit.startReview();
+  if (edit.review.value) await edit.save(edit.review.value);
+  expect(writeSubtree.mock.calls[0]?.[0].changes.map(({ read }) => read)).toEqual([bytes('old'), undefined]);
+});
