@@ -1,4 +1,4 @@
-import type { Cluster } from '@shared/contract/local';
+import { type Cluster, isServing } from '@shared/contract/local';
 import { computed, type ComputedRef, watch } from 'vue';
 import { link } from '../rpc/engine';
 import { useConnection } from '../connection/current';
@@ -20,7 +20,7 @@ export function useStoppedCluster(): ComputedRef<Cluster | null> {
 export function readAgainWhenServed(error: () => unknown, read: () => unknown): void {
   const connection = useConnection();
   watch(
-    () => connection.cluster?.nodes.some(({ state }) => state.kind === 'up') ?? false,
+    () => connection.cluster?.nodes.some(({ state }) => isServing(state)) ?? false,
     (serves) => {
       if (serves && error() !== null) void read();
     },

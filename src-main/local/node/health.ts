@@ -40,11 +40,6 @@ export function nextHealth(health: Health, seen: Seen): Health {
   return { kind, since: same ? health.since : seen.now.toISOString(), reason, failure };
 }
 
-/** Whether nothing is wrong with the member but that etcd has raised an alarm, which stops writes. */
-export function isAlarm({ trouble }: Pick<Reason, 'trouble'>): boolean {
-  return trouble === 'alarm-nospace' || trouble === 'alarm-corrupt';
-}
-
 /** Null when the member serves: it has its data, answers, knows a leader, and shows no alarm. */
 function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | null {
   if (dataGone) return { trouble: 'data-gone', detail: '' };

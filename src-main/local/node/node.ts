@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FailureValue } from '@shared/contract/base/failures';
-import type { ClusterNode, NodeState } from '@shared/contract/local';
+import { type ClusterNode, isServing, type NodeState } from '@shared/contract/local';
 import type { MemberRow } from '@shared/contract/members';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { PRIVATE_FOLDER } from '../../base/private';
@@ -10,7 +10,7 @@ import { fileFailure } from '../../base/files/file-failure';
 import { refuseForeign } from '../../base/files/own-folder';
 import { missingData } from '../data/missing-data';
 import { DataPresence } from './data-presence';
-import { type Health, isAlarm, nextHealth } from './health';
+import { type Health, nextHealth } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
 import type { Ended, Intent } from './node-fate';
@@ -93,8 +93,7 @@ export class LocalNode {
 
   /** Whether its member answers and knows a leader. An alarm, such as that of a full database, does not keep it from that. */
   get serves(): boolean {
-    const state = this.#state();
-    return state.kind === 'up' || (state.kind === 'unhealthy' && isAlarm(state.reason));
+    return isServing(this.#state());
   }
 
   get process(): NodeProcess | null {

@@ -14,7 +14,7 @@ import {
   Trash2,
   Waypoints,
 } from '@lucide/vue';
-import { type Cluster, MOST_NODES } from '@shared/contract/local';
+import { type Cluster, isServing, MOST_NODES } from '@shared/contract/local';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { Action } from '../../actions/action';
@@ -141,8 +141,12 @@ export function useClusterActions(): Actions<Cluster> {
       hindrance: (cluster) => {
         if (!isRunning(cluster)) return t('local.header.notRunning');
         if (cluster.nodes.length >= MOST_NODES) return t('local.members.most', { n: MOST_NODES });
-        const down = cluster.nodes.filter(({ state }) => state.kind !== 'up').map(({ name }) => name);
-        return down.length > 0 ? t('local.members.down', { nodes: formatList(down) }, down.length) : null;
+        const down = cluster.nodes.filter((each) => !isAlive(each)).map(({ name }) => name);
+        if (down.length > 0) return t('local.members.down', { nodes: formatList(down) }, down.length);
+        const unwell = cluster.nodes.filter(({ state }) => !isServing(state)).map(({ name }) => name);
+        return unwell.length > 0
+          ? t('local.members.unwell', { nodes: formatList(unwell) }, unwell.length)
+          : null;
       },
     }),
     asks('recover', {

@@ -180,6 +180,8 @@ export default {
     needsOthers: 'Start another node first: only a running member can change the membership',
     most: 'A cluster has at most {n} nodes',
     down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
+    unwell:
+      '{nodes} does not serve now: etcd takes in a new member only while all others do | {nodes} do not serve now: etcd takes in a new member only while all others do',
     move: {
       title: 'Change the ports of {node}',
       restarts: '{node} restarts, and the other nodes learn its new address.',

@@ -1,4 +1,4 @@
-import type { Cluster, NodeState } from '@shared/contract/local';
+import { type Cluster, isServing, type NodeState } from '@shared/contract/local';
 
 /** The state of a cluster in a word or two, for lists: the worst that applies. */
 export type ClusterWord =
@@ -10,8 +10,8 @@ export function clusterWord(cluster: Cluster): ClusterWord {
   const total = cluster.nodes.length;
   const count = (...kinds: NodeState['kind'][]) =>
     cluster.nodes.filter((node) => kinds.includes(node.state.kind)).length;
-  const up = count('up');
-  if (up === total) return { kind: 'up', up, total };
+  const up = cluster.nodes.filter(({ state }) => isServing(state)).length;
+  if (count('up') === total) return { kind: 'up', up, total };
   if (cluster.busy === 'starting' || (up === 0 && count('starting') > 0)) return { kind: 'starting' };
   if (count('stopped') === total) return { kind: 'stopped' };
   return { kind: 'partly', up, total };

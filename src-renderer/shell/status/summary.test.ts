@@ -167,3 +167,11 @@ test.each([
 ])('a cluster in a word, case %#', (of, word) => {
   expect(clusterWord(of)).toEqual(word);
 });
+
+test('nodes that serve under an alarm count as up, but their cluster is not well', () => {
+  const reason = { trouble: 'alarm-nospace', detail: '' } as const;
+  const state = { kind: 'unhealthy', pid: 1, since: at, reason, failure: null } as const;
+  const well = cluster(['up', 'up']);
+  const nodes = well.nodes.map((node) => ({ ...node, state }));
+  expect(clusterWord({ ...well, nodes })).toEqual({ kind: 'partly', up: 2, total: 2 });
+});

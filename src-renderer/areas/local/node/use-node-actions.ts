@@ -13,6 +13,7 @@ import {
   Vote,
 } from '@lucide/vue';
 import type { LinkFault } from '@shared/contract/links';
+import { isServing } from '@shared/contract/local';
 import { isAlive } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import type { Action } from '../../../actions/action';
@@ -73,7 +74,7 @@ export function useNodeActions(): NodeActions {
   });
   const hasOthers = () => (clusters.current?.nodes.length ?? 0) > 1;
   const needsOthers = ({ node }: NodeView) =>
-    clusters.current?.nodes.some((other) => other.name !== node.name && other.state.kind === 'up')
+    clusters.current?.nodes.some((other) => other.name !== node.name && isServing(other.state))
       ? null
       : t('local.members.needsOthers');
   const isWhole = ({ node }: NodeView) => isAlive(node) && hasOthers() && cutOffOf(node) === null;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Cluster } from '@shared/contract/local';
+import { type Cluster, isServing } from '@shared/contract/local';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiProgress from '../../../ui/UiProgress.vue';
@@ -14,7 +14,7 @@ const { cluster, begins, lost, busy } = defineProps<{
   busy: boolean;
 }>();
 const up = computed(
-  () => cluster.nodes.filter(({ state, joins }) => state.kind === 'up' && joins === null).length,
+  () => cluster.nodes.filter(({ state, joins }) => isServing(state) && joins === null).length,
 );
 const progress = computed(() =>
   t('local.recovery.progress', { up: up.value, n: cluster.nodes.length }, cluster.nodes.length),

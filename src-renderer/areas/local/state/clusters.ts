@@ -1,3 +1,4 @@
+import { isServing } from '@shared/contract/local';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
@@ -62,8 +63,9 @@ export const useClusters = defineStore('clusters', () => {
   );
 
   const isUp = (id: string, name: string) =>
-    feed.clusters.find((each) => each.id === id)?.nodes.find((node) => node.name === name)?.state.kind ===
-    'up';
+    feed.clusters
+      .find((each) => each.id === id)
+      ?.nodes.some((node) => node.name === name && isServing(node.state));
   const serves = (id: string, name: string) =>
     new Promise<void>((resolve) => {
       const end = () => {

@@ -1,0 +1,77 @@
+import type { Cluster, NodeState, Trouble } from '@shared/contract/local';
+import { flushPromises } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
+import { describe, expect, it, vi } from 'vitest';
+import { effectScope } from 'vue';
+import { viewNodes } from '../../members/nodes';
+import { killed, sampleCluster, up } from '../../members/sample';
+import { readAgainWhenServed } from '../../members/stopped';
+import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../rpc/fake-live.fixture';
+import { useClusterActions } from './cluster-actions';
+import { useNodeActions } from './node/use-node-actions';
+import { useClusters } from './state/clusters';
+
+vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
+
+const clusters = fakeLive(fakeEngine.local.watch);
+const connections = fakeLive(fakeEngine.connections.watch);
+fakeLive(fakeEngine.members.watch);
+
+const unhealthy = (trouble: Trouble): NodeState => ({
+  ...up,
+  kind: 'unhealthy',
+  reason: { trouble, detail: '' },
+  failure: null,
+});
+
+async function becomes(states: readonly NodeState[]): Promise<Cluster> {
+  const cluster = sampleCluster(states);
+  clusters.send({ clusters: [cluster], unreadable: [] });
+  await flushPromises();
+  return cluster;
+}
+async function shown(states: readonly NodeState[]): Promise<Cluster> {
+  setActivePinia(createPinia());
+  useClusters();
+  await flushPromises();
+  connections.send({ connections: [], secretsKept: false, problem: null });
+  return becomes(states);
+}
+/** Why the last node cannot be replaced, and why not removed. */
+function whyNotLeave(cluster: Cluster) {
+  const { hindrance } = useNodeActions();
+  return viewNodes(cluster, null)
+    .slice(-1)
+    .flatMap((view) => [hindrance('replaceNode', view), hindrance('removeNode', view)]);
+}
+
+describe.each(['alarm-corrupt', 'alarm-nospace'] as const)('under %s', (trouble) => {
+  const alarmed = unhealthy(trouble);
+
+  it('a node can be replaced, removed and added', async () => {
+    const cluster = await shown([alarmed, alarmed, alarmed]);
+    expect(whyNotLeave(cluster)).toEqual([null, null]);
+    expect(useClusterActions().hindrance('addNode', cluster)).toBeNull();
+  });
+
+  it('what could not be read is read when the cluster has started', async () => {
+    await shown([killed]);
+    const [scope, read] = [effectScope(), vi.fn()];
+    scope.run(() => readAgainWhenServed(() => new Error('stopped'), read));
+    await becomes([alarmed]);
+    scope.stop();
+    expect(read).toHaveBeenCalledOnce();
+  });
+});
+
+it('without a leader the members stay as they are, and nobody is told to start a node that runs', async () => {
+  const cluster = await shown([unhealthy('no-leader'), { ...up, kind: 'paused' }, killed]);
+  expect(whyNotLeave(cluster)).not.toContain(null);
+  const { hindrance } = useClusterActions();
+  expect(hindrance('addNode', cluster)).toMatch(/^Start n3 or remove it/);
+  expect(hindrance('addNode', await becomes([up, up, { ...up, kind: 'paused' }]))).toMatch(
+    /^n3 does not serve/,
+  );
+});
