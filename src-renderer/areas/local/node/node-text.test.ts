@@ -82,3 +82,12 @@ describe('the account of a node', () => {
     expect(t(`local.trouble.${kind}.next`)).toMatch(/\S/);
   });
 });
+
+it('an alarm is told without etcd’s text, whose decimal member ID stands nowhere else', () => {
+  const alarm = { trouble: 'alarm-nospace', detail: 'memberID:1704761119157726888 alarm:NOSPACE ' } as const;
+  const { trouble: told } = accountOf(
+    { kind: 'unhealthy', pid: 1, since: at, reason: alarm, failure: null },
+    3,
+  );
+  expect(told).toMatchObject({ kind: 'alarm-nospace', detail: '' });
+});

@@ -1,5 +1,6 @@
 import type { NodeState, Trouble } from '@shared/contract/local';
 import type { FailureValue } from '@shared/contract/base/failures';
+import { alarmIn } from '@shared/contract/members';
 import type { Named, TextKey, TextsIn, Words } from '../../../i18n/text';
 import { formatClock } from '../../../words/format';
 
@@ -76,7 +77,8 @@ export function accountOf(state: NodeState, size: number, joining = false): Node
 
 function troubleOf({ trouble, detail }: { trouble: Trouble; detail: string }, size: number) {
   const next = (size === 1 ? alone[trouble] : undefined) ?? (`local.trouble.${trouble}.next` as const);
-  return { kind: trouble, next, detail, failure: null };
+  // etcd's text has the member's ID in decimal. The alarm's banner has its name.
+  return { kind: trouble, next, detail: alarmIn(detail) ? '' : detail, failure: null };
 }
 
 /** What to do about the trouble of a node that has no other members to get its data from. */
