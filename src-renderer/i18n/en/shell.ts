@@ -50,7 +50,10 @@ export default {
     label: 'Status',
     none: 'No cluster',
     up: '{up}/{total} up',
-    upHint: 'Members that answer, out of all members',
+    upHint: 'Members that answer, out of those that Quorate asks',
+    unasked: '{n} member not asked | {n} members not asked',
+    unaskedHint:
+      'The cluster has more voting members than Quorate has endpoints for. Whether they are up is not known',
     leader: 'leader',
     stranger: 'leader unknown: {id}',
     strangerHint: 'The members name a leader by an ID that no member of this cluster is known to have',

@@ -144,3 +144,16 @@ test('the characters in the name of a leader that would reorder the line are wri
   const leader = { memberId: memberIds[0], name: 'n1\u202e', term: '7' };
   expect(show({ ...sampleMembers(), leader }).text()).toContain('n1\\u202e');
 });
+
+test('members that no endpoint leads to are not passed over', () => {
+  const voters = ['n1', 'n2', 'n3'];
+  expect(show({ ...sampleMembers([sampleRow(0)]), voters }).text()).toMatch(/1\/1 up\s*2 members not asked/);
+  expect(show({ ...sampleMembers(), voters }).text()).not.toContain('not asked');
+});
+
+test('nor is a member that was added to a local cluster by hand', () => {
+  connection.remote = null;
+  connection.cluster = sampleCluster();
+  expect(show({ ...sampleMembers(), voters: ['n1', 'n2', ''] }).text()).toContain('1 member not asked');
+  expect(show({ ...sampleMembers(), voters: ['n1', 'n2'] }).text()).not.toContain('not asked');
+});

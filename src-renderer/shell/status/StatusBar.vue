@@ -28,13 +28,20 @@ const summary = computed(() => {
   // For a remote cluster, the endpoints show how many members it has; only newer servers report their quota.
   return summarise({ total: viewRemoteMembers(members.state).length, quota: null }, members.state);
 });
+/** How many voting members are none of the nodes, or have no endpoint in the connection. */
+const unasked = computed(() => {
+  const voters = members.state?.voters ?? [];
+  const nodes = connection.cluster?.nodes;
+  if (nodes) return voters.filter((name) => nodes.every((node) => node.name !== name)).length;
+  return voters.length - viewRemoteMembers(members.state).filter(({ row }) => !row.status?.isLearner).length;
+});
 /** etcd's names of the alarms that are raised; empty for none. */
 const alarms = computed(() => {
   const kinds = new Set(alarmsOf(members.state).map(({ alarm }) => alarm.kind.toUpperCase()));
   return formatList([...kinds]);
 });
 /**
- * Green: every member answers and follows a leader. Red: half of them or fewer answer, or an alarm is raised.
+ * Green: every member that is asked answers and follows a leader. Red: half of them or fewer answer, or an alarm is raised.
  */
 const upTone = computed(() => {
   const { up, total, led } = summary.value ?? { up: 0, total: 0, led: false };
@@ -89,6 +96,9 @@ const db = computed(() => {
         {{ t('shell.status.up', { up: summary.up, total: summary.total }) }}
       </StatusFigure>
       <template v-if="link !== 'lost' && running && !silence">
+        <StatusFigure v-if="unasked > 0" :hint="t('shell.status.unaskedHint')">
+          {{ t('shell.status.unasked', { n: formatNumber(unasked) }, unasked) }}
+        </StatusFigure>
         <StatusFigure v-if="alarms" :hint="t('shell.status.alarmHint')">
           <b class="font-medium text-danger">{{ t('shell.status.alarm', { alarms }) }}</b>
         </StatusFigure>
