@@ -13,9 +13,10 @@ import type { ObservedEndpoint } from '../../members/row';
 import { folderHolder } from '../process/folder-holder';
 import type { Loss, Passing } from './leader-story';
 import { LeaderStory } from './leader-story';
-import { cutLargeLog } from '../node/log-file';
+import { cutLargeLog, runBegin } from '../node/log-file';
 import type { LocalNode } from '../node/node';
 import { clientUrl } from '../process/plan';
+import type { ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import { reasonOf } from '../node/trouble';
 
@@ -90,9 +91,17 @@ export class ClusterWatch implements Disposable {
     this.#story.begin(since.toISOString());
   }
 
-  /** As `begin`, for processes found running: their start time is only as exact as the system's. */
-  beginBefore(startedAt: string): void {
-    this.begin(new Date(Date.parse(startedAt) - START_TOLERANCE_MS));
+  /**
+   * As `begin`, for processes found running. The system's start time is not exact, and the run before may have ended just then, in a
+   * higher term if the cluster was recovered. So the first line of a run counts, where it fits that time.
+   */
+  beginBefore(living: readonly { readonly node: LocalNode; readonly entry: ProcessEntry }[]): void {
+    const starts = living.map(({ node, entry }) => {
+      const started = Date.parse(entry.startedAt);
+      const logged = Date.parse(runBegin(node.logFile, node.record.logOffset) ?? '');
+      return Math.abs(logged - started) <= START_TOLERANCE_MS ? logged : started - START_TOLERANCE_MS;
+    });
+    if (starts.length > 0) this.begin(new Date(Math.min(...starts)));
   }
 
   nodeStarts(node: LocalNode): void {

@@ -155,8 +155,7 @@ export class LocalCluster implements Disposable {
   adopt(processes: readonly ProcessEntry[]): void {
     const living = livingNodes(this.nodes, processes, { etcd: this.#record.etcd, table: this.#around.table });
     const wasStopping = living.length > 0 && living.every(({ node }) => node.isStopping);
-    const [earliest] = living.map(({ entry }) => entry.startedAt).sort();
-    if (earliest !== undefined) this.watch.beginBefore(earliest);
+    this.watch.beginBefore(living);
     for (const { node, entry, identity } of living) {
       node.adopt(entry, identity);
       this.links.adopt(node);

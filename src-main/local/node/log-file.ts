@@ -3,6 +3,7 @@ import { refuseForeign } from '../../base/files/own-folder';
 import { openRegularSync } from '../../base/files/regular-file';
 import { PRIVATE_FILE } from '../../base/private';
 import { fileFailure } from '../../base/files/file-failure';
+import { parseLogLine } from '../../logs/record';
 
 /** A log larger than this is rotated before the next run; one old file is kept. Bytes. */
 const ROTATE_BYTES = 16 * 1024 * 1024;
@@ -10,6 +11,8 @@ const ROTATE_BYTES = 16 * 1024 * 1024;
 const CUT_BYTES = 4 * ROTATE_BYTES;
 /** How much of the end of a run's log is searched for a reason; a Go panic with many goroutines is about 30 KiB. */
 const TAIL_BYTES = 64 * 1024;
+/** How much of its beginning is searched for a time. */
+const HEAD_BYTES = 8 * 1024;
 
 /** A log opened for one run. */
 export interface OpenLog {
@@ -54,6 +57,20 @@ export function runLines(file: string, offset: number): string[] {
     });
   } catch {
     return [];
+  }
+}
+
+/** The time in the first line that has one, of the run that begins at `offset`; null when there is none or it cannot be read. */
+export function runBegin(file: string, offset: number): string | null {
+  try {
+    const buffer = Buffer.alloc(HEAD_BYTES);
+    const read = withFile(file, 'read', (descriptor) =>
+      readSync(descriptor, buffer, 0, buffer.length, offset),
+    );
+    const lines = buffer.toString('utf8', 0, read).split('\n');
+    return lines.map((line) => parseLogLine(line).at).find((at) => at !== null) ?? null;
+  } catch {
+    return null;
   }
 }
 

@@ -1,0 +1,27 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { defaultTuning } from '../../../src-shared/contract/local';
+import { etcdFolders } from '../../support/etcd/etcd';
+import { clusterOf, leader, LocalFixture, plan } from '../../support/local-clusters';
+import { until } from '../../support/until';
+
+it.each(etcdFolders())(
+  'the next app tells of a recovered cluster no election of the one before, with etcd $version',
+  async (etcd) => {
+    const fixture = await LocalFixture.make(etcd);
+    onTestFinished(() => fixture.dispose());
+    const first = await fixture.open();
+    const tuning = { ...defaultTuning, heartbeatMs: 40, electionMs: 200 };
+    const id = await first.create(plan(1, { tuning }));
+    await leader(first, id);
+    await first.recoverFrom(id, 'n1');
+    await first.setKeepRunning(id, true);
+    await first.close();
+
+    const next = await fixture.open();
+    await next.setKeepRunning(id, false);
+    await leader(next, id);
+    await until('the story is known', () => clusterOf(next, id).leaderChange !== null);
+    const { term } = next.observer(id).state.value.leader ?? {};
+    expect(clusterOf(next, id).leaderChange).toMatchObject({ leader: 'n1', term, lost: null });
+  },
+);
