@@ -64,3 +64,15 @@ test('data that differs is told as such, with the way to repair it', () => {
   expect(wrapper.get('[role="alert"]').text()).toContain('The data of n2 differs');
   expect(wrapper.findAll('li')).toEqual([]);
 });
+
+test('once the member that differed is replaced, only disarming is left', async () => {
+  const wrapper = show();
+  const errors = ['memberID:1 alarm:CORRUPT '];
+  const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { errors }) }));
+  const among = async (voters: string[]) => {
+    await wrapper.setProps({ state: { ...sampleMembers(rows), voters } });
+    return wrapper.text();
+  };
+  expect(await among(['n1', 'n2', 'n3', 'not asked'])).toContain('Replace that member');
+  expect(await among(['n1', 'n2', 'n3'])).not.toContain('Replace that member');
+});

@@ -38,6 +38,12 @@ const members = computed(() =>
     status && failure === null ? [{ endpoint, name, ...status }] : [],
   ),
 );
+/** Whether all voters answer, and none of them is a member whose data differs. */
+const hasLeft = computed(
+  () =>
+    state?.voters?.every((voter) => members.value.some(({ name }) => name === voter)) === true &&
+    corrupt.value.every(({ alarm }) => members.value.every(({ memberId }) => memberId !== alarm.memberId)),
+);
 const space = computed(() => {
   const inUse = Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? []));
   const quota = members.value.map(({ dbSizeQuota }) => dbSizeQuota ?? 0).find((bytes) => bytes > 0) ?? null;
@@ -72,7 +78,7 @@ function disarm(): void {
       v-if="corrupt.length > 0"
       tone="danger"
       :title="t('members.alarm.corrupt', { members: namesOf(corrupt) }, corrupt.length)"
-      :text="t('members.alarm.corruptText')"
+      :text="t(hasLeft ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText')"
     >
       <template #actions>
         <UiButton size="sm" :busy="busy('alarm disarm')" @click="disarm">{{
