@@ -83,7 +83,7 @@ watch([open, () => theirs?.modRevision], ([now], [before]) => {
       <p class="text-xs text-ink-faint">
         {{
           revision === null ? t('keys.conflict.keepMineNew') : t('keys.conflict.keepMineHint', { revision })
-        }}.
+        }}
       </p>
     </div>
     <template #footer>
