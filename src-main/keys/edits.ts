@@ -22,6 +22,7 @@ import {
   type Compare,
   deleteOperation,
   deleteRange,
+  hasValue,
   put as putKey,
   putOperation,
   range,
@@ -225,7 +226,7 @@ export function meantFor({ clusterId }: Pick<Counted, 'clusterId'>): Pick<CallOp
 
 function comparesOf(key: Uint8Array, guard: Exclude<Guard, { kind: 'none' }>): Compare[] {
   if (guard.kind === 'absent') return [unchangedSince(key, 0n)];
-  const { modRevision, createRevision, version } = guard;
+  const { modRevision, createRevision, version, value } = guard;
   const result = Compare_CompareResult.EQUAL;
   const { CREATE, VERSION } = Compare_CompareTarget;
   const compares: Compare[] = [unchangedSince(key, BigInt(modRevision))];
@@ -237,6 +238,7 @@ function comparesOf(key: Uint8Array, guard: Exclude<Guard, { kind: 'none' }>): C
     const targetUnion = { case: 'version', value: BigInt(version) } as const;
     compares.push({ key, target: VERSION, result, targetUnion });
   }
+  if (value !== undefined) compares.push(hasValue(key, value));
   return compares;
 }
 

@@ -96,6 +96,7 @@ function txn(condition: string, success: string, failure: string): EtcdctlComman
   return { words: ['txn'], stdin: `${condition}\n\n${success}\n\n${failure}\n\n` };
 }
 
+/** Leaves out the condition on the old value, which may be a secret that the window has never shown. */
 function held(key: Uint8Array, guard: Exclude<Guard, { kind: 'none' }>): string {
   const of = quoted(key);
   if (guard.kind === 'absent') return `mod(${of}) = "0"`;

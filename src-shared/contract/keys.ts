@@ -164,8 +164,8 @@ const asRead = {
   version: v.optional(decimal),
   clusterId,
 };
-const unchanged = v.object({ kind: v.literal('unchanged'), ...asRead });
-export type KeyAsRead = Omit<v.InferOutput<typeof unchanged>, 'kind'>;
+const unchanged = v.object({ kind: v.literal('unchanged'), ...asRead, value: v.optional(bytes) });
+export type KeyAsRead = Omit<v.InferOutput<typeof unchanged>, 'kind' | 'value'>;
 
 /** The condition of a write; etcd checks it in the same transaction. */
 export const guard = v.variant('kind', [
@@ -240,7 +240,7 @@ export type KeyFolder = v.InferOutput<typeof keyFolder>;
 /** What a folder may have to be edited as a whole. `changes` is etcd's default for --max-txn-ops. */
 export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
 
-/** A null `value` deletes the key. `modRevision` is the one that was read, or 0 for a new key; `read` is the value that was. */
+/** A null `value` deletes the key. `modRevision` is the one that was read, or 0 for a new key; `read` is the old value. */
 const subtreeChange = v.object({
   key: bytes,
   value: v.nullable(bytes),

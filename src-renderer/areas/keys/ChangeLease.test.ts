@@ -54,7 +54,7 @@ it('shows the lease of a key, and attaches the key to another with exactly the v
     key: key.key,
     value: key.value,
     lease: { kind: 'lease', id: '7c' },
-    guard: { kind: 'unchanged', createRevision: '2', modRevision: '2', version: '1' },
+    guard: { kind: 'unchanged', createRevision: '2', modRevision: '2', version: '1', value: key.value },
   });
   expect(isOpen()).toBe(false);
 });

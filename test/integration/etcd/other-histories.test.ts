@@ -349,6 +349,13 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
       expect(await edits.remove(client, bytes('k'), guard)).toMatchObject({ kind: 'conflict' });
       expect(await edits.isAt(client, bytes('k'), { modRevision, ...other })).toBe(false);
     }
+    const over = (value: string) => ({ kind: 'unchanged', modRevision, value: bytes(value) }) as const;
+    const edit = { key: bytes('k'), value: bytes(''), lease: { kind: 'keep' } } as const;
+    expect(await edits.put(client, { ...edit, guard: over('lost') })).toMatchObject({ kind: 'conflict' });
+    expect(await edits.remove(client, bytes('k'), over(''))).toMatchObject({ kind: 'conflict' });
+    const saved = await edits.put(client, { ...edit, guard: over('two') });
+    const empty = { ...over(''), modRevision: saved.kind === 'saved' ? saved.revision : '' };
+    expect(await edits.remove(client, bytes('k'), empty)).toMatchObject({ kind: 'removed' });
   });
 
   it('a deletion at the very revision of a compaction is not missed in silence', async () => {

@@ -76,11 +76,12 @@ test('a text that stands for no bytes stays in its mode', () => {
 });
 
 test('a save wants the key as it was when the typing began', () => {
-  const { createRevision, modRevision, version } = base;
+  const { createRevision, modRevision, version, value } = base;
   expect(guardOf({ ...base, clusterId: 'a1' })).toEqual({
     kind: 'unchanged',
-    ...{ createRevision, modRevision, version, clusterId: 'a1' },
+    ...{ createRevision, modRevision, version, value, clusterId: 'a1' },
   });
+  expect(guardOf({ ...base, value: new Uint8Array(2 ** 20) })).not.toHaveProperty('value');
   expect(guardOf(null)).toEqual({ kind: 'absent' });
 });
 

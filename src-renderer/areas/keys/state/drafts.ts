@@ -95,9 +95,14 @@ export function shownOf({ bytes, mode, text, reformats }: Draft): ValueText {
   return { text, as: reformats ? 'reformatted' : 'exact' };
 }
 
+/** A guard has the old value only up to this size, because it adds to the request. Bytes. */
+const LARGEST_COMPARED = 16 * 1024;
+
 /** The condition for saving a draft over `base`; null for a key that does not exist in the cluster with that ID. */
 export function guardOf(base: KeyValue | null, clusterId?: string): Guard {
-  return base ? { kind: 'unchanged', ...asReadOf(base) } : { kind: 'absent', clusterId };
+  if (!base) return { kind: 'absent', clusterId };
+  const { value } = base;
+  return { kind: 'unchanged', ...asReadOf(base), ...(value.length <= LARGEST_COMPARED && { value }) };
 }
 
 /** By what the engine tells whether a key is still as it was read. */
