@@ -141,9 +141,12 @@ export function useClusterActions(): Actions<Cluster> {
       hindrance: (cluster) => {
         if (!isRunning(cluster)) return t('local.header.notRunning');
         if (cluster.nodes.length >= MOST_NODES) return t('local.members.most', { n: MOST_NODES });
-        const down = cluster.nodes.filter((each) => !isAlive(each)).map(({ name }) => name);
+        const members = cluster.nodes.filter(
+          ({ state }) => state.kind !== 'exited' || state.reason?.trouble !== 'removed-from-cluster',
+        );
+        const down = members.filter((each) => !isAlive(each)).map(({ name }) => name);
         if (down.length > 0) return t('local.members.down', { nodes: formatList(down) }, down.length);
-        const unwell = cluster.nodes.filter(({ state }) => !isServing(state)).map(({ name }) => name);
+        const unwell = members.filter(({ state }) => !isServing(state)).map(({ name }) => name);
         return unwell.length > 0
           ? t('local.members.unwell', { nodes: formatList(unwell) }, unwell.length)
           : null;

@@ -75,3 +75,10 @@ it('without a leader the members stay as they are, and nobody is told to start a
     /^n3 does not serve/,
   );
 });
+
+it('a node that is no member any more does not keep another from being added', async () => {
+  const reason = { trouble: 'removed-from-cluster', detail: '' } as const;
+  const removed: NodeState = { kind: 'exited', how: 'itself', code: 0, at: up.since, reason, tail: [] };
+  const cluster = await shown([up, removed, up]);
+  expect(useClusterActions().hindrance('addNode', cluster)).toBeNull();
+});
