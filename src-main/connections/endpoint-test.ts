@@ -14,8 +14,8 @@ import { status } from '../etcd/calls/maintenance';
 
 type Outcome = EndpointReport['outcome'];
 
-/** The time limit for testing one endpoint. Milliseconds. */
-const TEST_MS = 5000;
+/** The time limit for each call of a test: at least, and what it has beyond the round trips of its link. Milliseconds. */
+const [LEAST_MS, SPARE_MS] = [5000, 1000];
 
 /**
  * Tests all endpoints at once, each by itself, the way a connection would use them. Reports each result as it
@@ -54,13 +54,12 @@ export class EndpointTest implements Disposable {
 }
 
 async function ask(channel: EtcdChannel, log: Log): Promise<Outcome> {
-  const until = performance.now() + TEST_MS;
-  const left = () => ({ deadlineMs: Math.max(1, Math.ceil(until - performance.now())) });
+  const limit = () => ({ deadlineMs: Math.max(LEAST_MS, Math.ceil(channel.patience.answerMs(SPARE_MS))) });
   try {
-    const told = await unlessDenied(status(channel, left()));
-    await unlessDenied(readNothing(channel, left()));
+    const told = await unlessDenied(status(channel, limit()));
+    await unlessDenied(readNothing(channel, limit()));
     const startedAt = performance.now();
-    const { header, members } = await channel.unary(Cluster.method.memberList, {}, left());
+    const { header, members } = await channel.unary(Cluster.method.memberList, {}, limit());
     const roundTripMs = performance.now() - startedAt;
     const memberId = header?.memberId ?? 0n;
     const name = shown(members.find(({ ID }) => ID === memberId)?.name ?? '');

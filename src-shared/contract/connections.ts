@@ -147,8 +147,8 @@ export const connections = {
   /** Deletes a connection with its password, and ends everything that uses it. */
   remove: procedure.input(v.object({ id: v.string() })).output(v.void()),
   /**
-   * Tests each endpoint of a draft by itself, all at once, within 5 s; saves nothing. Ends after the state with
-   * `done`; ending the stream cancels the calls.
+   * Tests each endpoint of a draft by itself, all at once, with the patience of its `roundTripMs`; saves nothing.
+   * Ends after the state with `done`; ending the stream cancels the calls.
    */
   test: live(draftOf, connectionTest),
   /**

@@ -107,6 +107,12 @@ describe('three nodes elsewhere', () => {
     await cluster.healthy();
   });
 
+  it('a test passes over a link with a round trip of 2 s, as the connection works there', async () => {
+    const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
+    proxy.slow({ delayMs: 1000, bytesPerSecond: 10_000 });
+    expect(await tested(draftOf([proxy.url]))).toMatchObject([{ kind: 'ok', memberName: 'n1' }]);
+  });
+
   it('a test tells the log what lies behind a failure, and no password', async () => {
     const [dead = 0] = await freePorts(1);
     const told: string[] = [];
