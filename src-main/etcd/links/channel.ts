@@ -17,6 +17,7 @@ import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
 import { direct, type Route } from '../route';
 import { type Subject, subjectOf } from '../subject';
+import { TRY_MS } from '../tls/diagnosis';
 import { plainSecurity, type Security } from '../tls/security';
 import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
@@ -344,7 +345,8 @@ export class EtcdChannel implements Disposable {
   }
 
   async #why(failure: Failure): Promise<Failure> {
-    const explained = await this.#security.explain(this.endpoint, failure, this.#route);
+    const tryMs = this.patience.answerMs(TRY_MS);
+    const explained = await this.#security.explain(this.endpoint, failure, this.#route, tryMs);
     const name = this.#tokens.user === null ? this.#security.certificateUser : null;
     return name === null ? explained : this.#aboutUser(name, explained);
   }

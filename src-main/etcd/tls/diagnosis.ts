@@ -20,8 +20,8 @@ export interface TlsAttempt {
   readonly hasCertificate: boolean;
 }
 
-/** The limit for each of two tries; a healthy answer takes one to three round trips. Milliseconds. */
-const TRY_MS = 1500;
+/** The limit for each of two tries on a link without delay. Milliseconds. */
+export const TRY_MS = 1500;
 
 /** The start of HTTP/2, and an empty SETTINGS frame (RFC 9113, 3.4). */
 const PREFACE = Buffer.concat([
@@ -40,18 +40,19 @@ type Outcome =
 /**
  * Finds out why gRPC could not connect. Uses sockets of its own, because gRPC's errors are not reliable about it:
  * wrong protocol, or which certificate was refused and why. The sockets take the same route. null when the cause
- * is unclear, or it works by now. Fails when the route leads nowhere.
+ * is unclear, or it works by now. Fails when the route leads nowhere. `tryMs` limits each of two tries.
  */
 export async function diagnose(
   endpoint: string,
   attempt: TlsAttempt,
   route: Route,
+  tryMs = TRY_MS,
 ): Promise<FailureValue | null> {
   const target = dialTarget(endpoint);
   const place = await placeFor(route, target);
   if (!place) return null;
-  const plain = () => tryPlain(place);
-  const secure = () => trySecure(place, target, attempt);
+  const plain = () => tryPlain(place, tryMs);
+  const secure = () => trySecure(place, target, attempt, tryMs);
   return target.tls
     ? ofSecure(endpoint, await secure(), attempt, plain)
     : ofPlain(endpoint, await plain(), secure);
@@ -138,13 +139,13 @@ function kindOf(bytes: Buffer): OtherServer {
   return /^HTTP\/1/.test(line) ? { kind: 'web', line: shown(line) } : { kind: 'unknown' };
 }
 
-function tryPlain({ host, port }: Place): Promise<Outcome> {
+function tryPlain({ host, port }: Place, tryMs: number): Promise<Outcome> {
   const socket = net.connect({ host, port });
   socket.once('connect', () => socket.write(PREFACE));
-  return outcomeOf(socket);
+  return outcomeOf(socket, tryMs);
 }
 
-function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt): Promise<Outcome> {
+function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt, tryMs: number): Promise<Outcome> {
   const { context, serverName, skipVerify } = attempt;
   const name = serverName ?? target.host;
   const socket = tls.connect({
@@ -161,7 +162,7 @@ function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt): Promi
     refuseRenegotiation(socket);
     socket.write(PREFACE);
   });
-  return outcomeOf(socket, (settle) =>
+  return outcomeOf(socket, tryMs, (settle) =>
     socket.once('secureConnect', () => {
       const problem: unknown = socket.authorizationError;
       if (skipVerify || !problem) return;
@@ -176,14 +177,18 @@ function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt): Promi
 }
 
 /** Waits for the first event on the socket, then closes it. */
-function outcomeOf(socket: Socket, more?: (settle: (outcome: Outcome) => void) => void): Promise<Outcome> {
+function outcomeOf(
+  socket: Socket,
+  tryMs: number,
+  more?: (settle: (outcome: Outcome) => void) => void,
+): Promise<Outcome> {
   return new Promise((resolve) => {
     const settle = (outcome: Outcome) => {
       clearTimeout(timer);
       resolve(outcome);
       socket.destroy();
     };
-    const timer = setTimeout(() => settle({ kind: 'silent' }), TRY_MS);
+    const timer = setTimeout(() => settle({ kind: 'silent' }), tryMs);
     more?.(settle);
     socket.once('data', (bytes: Buffer) => settle({ kind: 'spoke', bytes }));
     socket.on('error', (error) => settle({ kind: 'ended', code: 'code' in error ? String(error.code) : '' }));

@@ -15,9 +15,9 @@ export interface Security {
   readonly certificateUser: string | null;
   /**
    * Refines a failure with the exact reason why there is no connection by `route`, if it can be found out; never
-   * fails.
+   * fails. For `tryMs` see `diagnose`.
    */
-  explain(endpoint: string, failure: Failure, route: Route): Promise<Failure>;
+  explain(endpoint: string, failure: Failure, route: Route, tryMs?: number): Promise<Failure>;
 }
 
 export interface TlsSettings extends CertificateFiles {
@@ -36,7 +36,7 @@ export const systemTls: TlsSettings = {
   skipVerify: false,
 };
 
-/** Long enough for a diagnosis, which takes up to 3 s, to end before the next one begins. Milliseconds. */
+/** From the start of a diagnosis to that of the next, at least; it also stands while it runs. Milliseconds. */
 const DIAGNOSIS_STANDS_MS = 3000;
 
 /** Reads the certificates. Fails with CERTIFICATE_UNREADABLE or CERTIFICATE_KEY_MISMATCH. */
@@ -88,10 +88,10 @@ class ContextSecurity implements Security {
     return this.#made;
   }
 
-  async explain(endpoint: string, failure: Failure, route: Route): Promise<Failure> {
+  async explain(endpoint: string, failure: Failure, route: Route, tryMs?: number): Promise<Failure> {
     if (!isUnclear(failure)) return failure;
     try {
-      const found = await this.#diagnose(endpoint, route);
+      const found = await this.#diagnose(endpoint, route, tryMs);
       return found ? new Failure(found.code, found.data, { cause: failure }) : failure;
     } catch {
       // When nothing is found out, the original failure stands.
@@ -100,13 +100,13 @@ class ContextSecurity implements Security {
   }
 
   /** Calls fail many times a second, and each diagnosis dials once or twice: one stands for a while. */
-  #diagnose(endpoint: string, route: Route): Promise<FailureValue | null> {
+  #diagnose(endpoint: string, route: Route, tryMs?: number): Promise<FailureValue | null> {
     const now = performance.now();
     const last = this.#diagnoses.get(endpoint);
     if (last && now < last.until) return last.found;
-    const found = diagnose(endpoint, this.attempt(), route);
-    this.#diagnoses.set(endpoint, { found, until: now + DIAGNOSIS_STANDS_MS });
-    return found;
+    const found = diagnose(endpoint, this.attempt(), route, tryMs);
+    this.#diagnoses.set(endpoint, { found, until: Infinity });
+    return found.finally(() => this.#diagnoses.set(endpoint, { found, until: now + DIAGNOSIS_STANDS_MS }));
   }
 }
 

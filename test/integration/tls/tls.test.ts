@@ -18,6 +18,7 @@ import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
 import { integer, sequence } from '../../support/etcd/der';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { freePorts } from '../../support/ports';
+import { TcpProxy } from '../../support/tcp-proxy';
 
 const clients = new Set<EtcdClient>();
 let folder: string;
@@ -103,6 +104,25 @@ describe.each(etcdFolders())('etcd $version that wants client certificates', ({ 
       const client = clientOf(endpoint, { ca: ca.file, ...files });
       await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CLIENT_CERTIFICATE_REFUSED' });
     }
+  });
+
+  it('is known to be untrusted over a link with a round trip of 2 s, too', async () => {
+    const proxy = await TcpProxy.open(Number(new URL(endpoint).port));
+    proxy.slow({ delayMs: 1000, bytesPerSecond: 10_000 });
+    const credentials = openCredentials({
+      user: null,
+      tls: { ...systemTls, ca: otherCa.file },
+      roundTripMs: 2000,
+    });
+    const client = new EtcdClient({
+      endpoints: [proxy.url.replace('http', 'https')],
+      credentials,
+      log: silentLog,
+    });
+    clients.add(client);
+    await expect(getKey(client, key).finally(() => proxy.dispose())).rejects.toMatchObject({
+      code: 'CERTIFICATE_UNTRUSTED',
+    });
   });
 
   it('is refused when nobody whom we trust has signed its certificate', async () => {
