@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from 'node:crypto';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -131,6 +132,28 @@ describe('a connection made in the window', () => {
     await keys.open();
     await keys.expandAll();
     await keys.row('/under/tls').waitFor();
+  });
+
+  it.each([
+    ['Ed25519', generateKeyPairSync('ed25519')],
+    ['P-521', generateKeyPairSync('ec', { namedCurve: 'P-521' })],
+  ])('reaches a cluster whose certificates have keys of %s', async (_, pair) => {
+    const folder = await mkdtemp(join(tmpdir(), 'quorate-e2e-keys-'));
+    opened.push({ dispose: () => rm(folder, { recursive: true, force: true }) });
+    const { cluster: secure, endpoint, ca, client } = await startTlsCluster(folder, pair);
+    opened.push(secure);
+
+    await connections.openNew();
+    await connections.type({
+      Endpoints: endpoint,
+      'CA certificate': ca,
+      'Client certificate': client.certificate,
+      'Client key': client.key,
+    });
+    await connections.test('of 1 endpoint answers');
+    expect(await connections.report(endpoint)).toContain('n1');
+    await connections.dialog.getByRole('button', { name: 'Cancel' }).click();
+    await connections.dialog.waitFor({ state: 'detached' });
   });
 
   it('is filled in by a paste and a drop: variables are named, PEM files sorted, and the connection works', async () => {

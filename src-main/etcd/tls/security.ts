@@ -39,6 +39,19 @@ export const systemTls: TlsSettings = {
 /** From the start of a diagnosis to that of the next, at least; it also stands while it runs. Milliseconds. */
 const DIAGNOSIS_STANDS_MS = 3000;
 
+/** Electron's BoringSSL accepts P-521 and Ed25519, which etcd and Node's OpenSSL take, only when told. The others are its defaults. */
+const SIGNATURES: SecureContextOptions =
+  'electron' in process.versions
+    ? {
+        sigalgs: [
+          ...['ecdsa_secp256r1_sha256', 'rsa_pss_rsae_sha256', 'rsa_pkcs1_sha256'],
+          ...['ecdsa_secp384r1_sha384', 'rsa_pss_rsae_sha384', 'rsa_pkcs1_sha384'],
+          ...['ecdsa_secp521r1_sha512', 'rsa_pss_rsae_sha512', 'rsa_pkcs1_sha512'],
+          ...['ed25519', 'rsa_pkcs1_sha1'],
+        ].join(':'),
+      }
+    : {};
+
 /** Reads the certificates. Fails with CERTIFICATE_UNREADABLE or CERTIFICATE_KEY_MISMATCH. */
 export function openSecurity(settings: TlsSettings = systemTls): Security {
   return new ContextSecurity(settings);
@@ -84,7 +97,11 @@ class ContextSecurity implements Security {
 
   /** Created at first use: reading the system's CAs takes a while, and plain endpoints need none. */
   get #context(): SecureContext {
-    this.#made ??= createSecureContext({ ...this.#certificates, ca: this.#certificates.ca ?? systemCas() });
+    this.#made ??= createSecureContext({
+      ...SIGNATURES,
+      ...this.#certificates,
+      ca: this.#certificates.ca ?? systemCas(),
+    });
     return this.#made;
   }
 

@@ -1,3 +1,4 @@
+import type { KeyPairKeyObjectResult } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CertificateFiles, TestCa } from './certificates';
@@ -16,10 +17,14 @@ export interface TlsCluster {
 }
 
 /** Starts a cluster whose certificate is for 127.0.0.1 and etcd.example; all its files are in `folder`. */
-export async function startTlsCluster(folder: string): Promise<TlsCluster> {
+export async function startTlsCluster(folder: string, keys?: KeyPairKeyObjectResult): Promise<TlsCluster> {
   const ca = new TestCa(folder);
-  const server = ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1', 'etcd.example'] });
-  const client = ca.issue('client', { name: 'somebody' });
+  const server = ca.issue('server', {
+    name: 'etcd',
+    hosts: ['127.0.0.1', 'etcd.example'],
+    ...(keys && { keys }),
+  });
+  const client = ca.issue('client', { name: 'somebody', ...(keys && { keys }) });
   const notACa = join(folder, 'not-a-ca.pem');
   await writeFile(notACa, 'This is no certificate.\n');
   const [port = 0] = await freePorts(1);
