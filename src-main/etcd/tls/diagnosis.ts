@@ -30,6 +30,9 @@ const PREFACE = Buffer.concat([
 ]);
 const SETTINGS = 4;
 
+/** The alerts by which a server refuses a client's certificate, or its absence (RFC 8446, 6.2; RFC 5246, 7.4.6). */
+const ABOUT_THE_CLIENT = /CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED|DECRYPT_ERROR|HANDSHAKE_FAILURE/;
+
 /** The outcome of a try: the first bytes, or how it ended without any. */
 type Outcome =
   | { readonly kind: 'spoke'; readonly bytes: Buffer }
@@ -93,12 +96,13 @@ async function ofSecure(
   // We offer HTTP/2 alone, which every etcd speaks.
   if (alert === 'NO_APPLICATION_PROTOCOL')
     return { code: 'NOT_ETCD', data: { endpoint, found: { kind: 'unknown' } } };
-  if (alert !== undefined) {
+  if (alert !== undefined && ABOUT_THE_CLIENT.test(alert)) {
     if (!hasCertificate) return { code: 'CLIENT_CERTIFICATE_REQUIRED', data: { endpoint } };
     return { code: 'CLIENT_CERTIFICATE_REFUSED', data: { endpoint, detail: words(alert) } };
   }
+  if (alert !== undefined) return null;
   const other = await plain();
-  if (other.kind !== 'spoke') return null;
+  if (other.kind !== 'spoke' || isTlsAlert(other.bytes)) return null;
   return isHttp2(other.bytes)
     ? { code: 'TLS_MISMATCH', data: { endpoint, speaks: 'plain' } }
     : { code: 'NOT_ETCD', data: { endpoint, found: kindOf(other.bytes) } };
