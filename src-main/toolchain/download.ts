@@ -11,12 +11,15 @@ import type { Environment } from './proxy';
 export interface Network {
   /** Names the proxy; see `proxyFor`. */
   readonly environment: Environment;
-  /** A transfer without a byte for this long has stalled. */
+  /** A transfer that brings next to nothing for this long has stalled: see `FLOWING`. */
   readonly stallMs: number;
 }
 
 /** Long enough for a slow proxy that scans first, short enough that nobody thinks the app hangs. */
 export const STALL_MS = 30_000;
+
+/** At less, an archive would take seven hours, and a server that drips could keep `npm start` waiting for ever. Bytes a second. */
+const FLOWING = 1000;
 
 /** A list of checksums is 1 kB, an archive about 25 MB; anything far larger is something else. */
 const MAX_TEXT_BYTES = 1024 * 1024;
@@ -32,11 +35,11 @@ export interface Downloaded {
 
 /** Downloads a small text; null when the server does not have it. Throws DOWNLOAD_FAILED, CANCELLED. */
 export function downloadText(url: string, network: Network, signal: AbortSignal): Promise<string | null> {
-  return transfer(url, network, signal, async (response, alive) => {
+  return transfer(url, network, signal, async (response, arrived) => {
     const chunks: Buffer[] = [];
     let received = 0;
     for await (const chunk of body(response)) {
-      alive();
+      arrived(chunk.length);
       received += chunk.length;
       if (received > MAX_TEXT_BYTES) throw new DownloadError({ kind: 'too-long' });
       chunks.push(chunk);
@@ -63,7 +66,7 @@ export function downloadFile(
   progress: (received: number, total: number | null) => void,
   signal: AbortSignal,
 ): Promise<Downloaded | null> {
-  return transfer(url, network, signal, async (response, alive) => {
+  return transfer(url, network, signal, async (response, arrived) => {
     const total = announcedLength(response);
     const hash = createHash('sha256');
     let received = 0;
@@ -75,7 +78,7 @@ export function downloadFile(
         if (received > MAX_FILE_BYTES) throw new DownloadError({ kind: 'too-long' });
         hash.update(chunk);
         await onDisk(file, 'write', () => target.writeFile(chunk));
-        alive();
+        arrived(chunk.length);
         progress(received, total);
       }
     } catch (error) {
@@ -91,18 +94,25 @@ export function downloadFile(
 }
 
 /**
- * Requests `url` and hands over the answer; null for "not found". Aborts with `signal`, or when nothing arrived
- * for `stallMs` since the start or the last `alive()`. Turns every other error into DOWNLOAD_FAILED.
+ * Requests `url` and hands over the answer; null for "not found". Aborts with `signal`, or when `arrived` was told of
+ * next to nothing for `stallMs`. Turns every other error into DOWNLOAD_FAILED.
  */
 async function transfer<T>(
   url: string,
   { environment, stallMs }: Network,
   signal: AbortSignal,
-  use: (response: IncomingMessage, alive: () => void) => Promise<T>,
+  use: (response: IncomingMessage, arrived: (bytes: number) => void) => Promise<T>,
 ): Promise<T | null> {
   const stop = new AbortController();
   const end = () => stop.abort();
   const timer = setTimeout(() => stop.abort(STALLED), stallMs);
+  let brought = 0;
+  const arrived = (bytes: number) => {
+    brought += bytes;
+    if (brought < (FLOWING * stallMs) / 1000) return;
+    brought = 0;
+    timer.refresh();
+  };
   if (signal.aborted) end();
   signal.addEventListener('abort', end);
   let response: IncomingMessage | null = null;
@@ -115,7 +125,7 @@ async function transfer<T>(
         kind: 'status',
         status: `${status} ${response.statusMessage ?? ''}`.trim(),
       });
-    const result = await use(response, () => void timer.refresh());
+    const result = await use(response, arrived);
     // A body without a length ends with its connection, so it looks whole after we have closed that.
     stop.signal.throwIfAborted();
     return result;

@@ -78,6 +78,21 @@ it('a download without a length is not taken as whole when it stalls', async () 
   });
 });
 
+it('a download that only drips has stalled', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-http-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const dripping = createServer((_, response) => {
+    const drip = setInterval(() => response.write('a'), 20);
+    response.on('close', () => clearInterval(drip));
+  });
+  const [url, impatient] = [`http://${await serve(dripping)}/x`, { ...network(), stallMs: 200 }];
+  const stalled = { data: { reason: { kind: 'stalled' } } };
+  await expect(downloadText(url, impatient, signal)).rejects.toMatchObject(stalled);
+  await expect(
+    downloadFile(url, join(folder, 'x'), impatient, () => undefined, signal),
+  ).rejects.toMatchObject(stalled);
+});
+
 it('a proxy of another kind is refused with a word about it', async () => {
   const through = network({ https_proxy: 'socks5://proxy.invalid:1080' });
   await expect(downloadText('https://releases.invalid/x', through, signal)).rejects.toMatchObject({

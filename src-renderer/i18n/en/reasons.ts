@@ -49,7 +49,7 @@ export default {
     'host-not-found': 'the server’s name was not found, perhaps because there is no network',
     refused: 'the server refused the connection',
     untrusted: 'the server’s certificate is not trusted, perhaps because a proxy inspects the traffic',
-    stalled: 'nothing arrived for {seconds} s',
+    stalled: 'next to nothing arrived for {seconds} s',
     status: 'the server answered {status}',
     insecure: 'a release is taken only over https, or from this machine: correct QUORATE_RELEASE_BASE',
     'insecure-redirect': 'the server redirects to an insecure address, {url}',
