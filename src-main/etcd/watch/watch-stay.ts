@@ -1,8 +1,9 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
+import { Allowance } from '../../base/allowance';
 import { Failure, isFailure } from '../../base/failure';
 import { DisposableStore } from '../../base/lifecycle';
-import type { Live } from '../../base/live';
+import { type Live, pause } from '../../base/live';
 import { atOnceOrInSlices } from '../../base/pace/slices';
 import { Damaged } from '../fields';
 import type { WatchRequestSchema } from '../gen/watch_pb';
@@ -17,6 +18,12 @@ import { Silence } from './silence';
 import { UnfinishedRevision } from './unfinished-revision';
 import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
+
+/**
+ * Responses without events that are read at once, and the milliseconds between further ones. etcd sends one when it is asked;
+ * a server that sends them without end would take a whole core.
+ */
+const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
 
 export interface Stay {
   readonly link: EndpointLink;
@@ -58,10 +65,13 @@ export async function watchAt({
   store.add(health.onChange(() => endIfDown(link, end)));
   const order = new WatchOrder(stay.lineage);
   const unfinished = store.add(new UnfinishedRevision(stay.lineage));
+  const idle = new Allowance(IDLE_AT_ONCE, IDLE_EVERY_MS);
+  let restMs = 0;
   try {
     function* taken(bytes: Uint8Array): Generator<void, void> {
       silence.heard();
       const response = yield* read(bytes);
+      restMs = response instanceof Damaged || response.events ? 0 : idle.spend();
       if (response instanceof Damaged) stream.fail(response);
       else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response)) {
         void stream.dispose();
@@ -80,7 +90,7 @@ export async function watchAt({
         message: ({ value }) => {
           const work = taken(value);
           const step = () => !signal.aborted && work.next().done !== true;
-          return atOnceOrInSlices(undefined, step) ?? undefined;
+          return atOnceOrInSlices(undefined, step) ?? (restMs > 0 ? pause(restMs, signal) : undefined);
         },
         ended: end,
       },
