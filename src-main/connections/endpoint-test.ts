@@ -14,7 +14,7 @@ import { status } from '../etcd/calls/maintenance';
 
 type Outcome = EndpointReport['outcome'];
 
-/** The time limit for each call of a test: at least, and what it has beyond the round trips of its link. Milliseconds. */
+/** The shortest deadline of a call, and the time that a call gets on top of its round trips. Milliseconds. */
 const [LEAST_MS, SPARE_MS] = [5000, 1000];
 
 /**

@@ -18,7 +18,7 @@ export interface Network {
 /** Long enough for a slow proxy that scans first, short enough that nobody thinks the app hangs. */
 export const STALL_MS = 30_000;
 
-/** At less, an archive would take seven hours, and a server that drips could keep `npm start` waiting for ever. Bytes a second. */
+/** A slower download has stalled: an archive would take over seven hours, and `npm start` waits for it. Bytes a second. */
 const FLOWING = 1000;
 
 /** A list of checksums is 1 kB, an archive about 25 MB; anything far larger is something else. */

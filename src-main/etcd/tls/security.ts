@@ -36,7 +36,7 @@ export const systemTls: TlsSettings = {
   skipVerify: false,
 };
 
-/** From the start of a diagnosis to that of the next, at least; it also stands while it runs. Milliseconds. */
+/** The shortest time between the starts of two diagnoses. They never overlap. Milliseconds. */
 const DIAGNOSIS_STANDS_MS = 3000;
 
 /** Electron's BoringSSL accepts P-521 and Ed25519, which etcd and Node's OpenSSL take, only when told. The others are its defaults. */

@@ -209,7 +209,7 @@ describe('a server that lies', () => {
     return watch;
   };
 
-  it('with a flood of watch responses without events is read at a walk', async () => {
+  it('with a flood of watch responses without events is read slowly', async () => {
     const header = { revision: 5n, clusterId: 1n, memberId: 1n };
     const flood: Lie = (reply) => {
       reply.send(encoded(WatchResponseSchema, { header, created: true }));
