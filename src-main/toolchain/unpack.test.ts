@@ -187,3 +187,26 @@ describe('a .tar.gz', () => {
     expect(await readdir(folder)).toContain('etcd');
   });
 });
+
+describe('a .tar.gz with odd entries', () => {
+  const etcd = { name: 'etcd', body: program(LINUX, '') };
+  /** A record of pax begins with its own length. */
+  const pax = (record: string): ArchiveEntry => {
+    const length = record.length + 2 + String(record.length).length;
+    return { name: 'pax', kind: 'pax', body: Buffer.from(`${length} ${record}\n`) };
+  };
+
+  it.each([
+    ['a folder with the name of its etcd', [etcd, { ...etcd, name: 'etcd/etcdctl' }]],
+    ['a name that is too long', [pax(`path=${'a'.repeat(9000)}/etcd`), etcd]],
+    ['a long name that leads out', [pax(`path=../${'a'.repeat(9000)}/etcd`), etcd]],
+  ])('is blamed itself, in few words, for %s', async (_, entries) => {
+    const failure = await unpacked(entries, LINUX).catch((error: unknown) => error);
+    expect(failure).toMatchObject({ code: 'ARCHIVE_UNUSABLE' });
+    expect(JSON.stringify(failure).length).toBeLessThan(2000);
+  });
+
+  it('is unpacked whatever time its files claim', async () => {
+    expect(await unpacked([pax('mtime=99999999999999999999'), etcd], LINUX)).toEqual(['etcd']);
+  });
+});

@@ -8,8 +8,9 @@ import { extract } from 'tar';
 import type { Entry } from 'yauzl';
 import { openPromise } from 'yauzl';
 import type { ArchiveReason } from '@shared/contract/base/reasons';
-import { errorText, Failure } from '../base/failure';
+import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { fileFailure } from '../base/files/file-failure';
+import { shown } from '../base/large-parts';
 import { headerOf, wrongArchitecture } from './probe';
 import type { Release } from './release';
 import type { Target } from './target';
@@ -25,6 +26,8 @@ const MAX_BYTES = 1024 * 1024 * 1024;
 const MAX_RATIO = 100;
 /** A release has its programs in one folder. A path of 1,000 folders took 5 s to unpack. */
 const MAX_DEPTH = 8;
+/** The folder is ours and empty, so only the names in an archive can cause these errors. */
+const OF_NAMES: ReadonlySet<string | null> = new Set(['EEXIST', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
 
 /**
  * Extracts etcd, etcdctl and etcdutl from an archive into `folder`, which must exist and be empty, and checks from
@@ -46,7 +49,7 @@ export async function unpack(
     for (const name of taken) await accept(join(folder, name), name, target);
   } catch (error) {
     if (error instanceof Failure) throw error;
-    const failure = fileFailure(error, folder, 'write');
+    const failure = OF_NAMES.has(systemErrorCode(error)) ? error : fileFailure(error, folder, 'write');
     throw failure instanceof Failure ? failure : unusable(release, reasonOf(error), error);
   }
 }
@@ -66,7 +69,7 @@ class ArchiveError extends Error {
 }
 
 function reasonOf(error: unknown): ArchiveReason {
-  return error instanceof ArchiveError ? error.reason : { kind: 'said', detail: errorText(error) };
+  return error instanceof ArchiveError ? error.reason : { kind: 'said', detail: shown(errorText(error)) };
 }
 
 function unusable(release: Release, reason: ArchiveReason, cause?: unknown): Failure {
@@ -90,7 +93,7 @@ interface ArchiveEntry {
 function judge(entry: ArchiveEntry, wanted: readonly string[], taken: readonly string[]): boolean {
   const parts = entry.path.split(/[/\\]/);
   if (parts.includes('..') || parts[0] === '' || /^[a-z]:/i.test(entry.path))
-    throw new ArchiveError({ kind: 'leads-out', name: entry.path });
+    throw new ArchiveError({ kind: 'leads-out', name: shown(entry.path) });
   const name = basename(entry.path);
   if (!wanted.includes(name) || entry.kind === 'folder') return false;
   if (entry.kind !== 'file') throw new ArchiveError({ kind: 'no-file', name });
@@ -110,6 +113,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
     cwd: raw,
     strict: true,
     preserveOwner: false,
+    noMtime: true,
     maxDepth: MAX_DEPTH,
     // It would unpack a second layer by itself, past our limits.
     maxDecompressionRatio: 0,
@@ -149,7 +153,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
       const part = chunk as Buffer;
       bytes += part.length;
       if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead)
-        throw new ArchiveError({ kind: 'too-large', name: basename(latest) });
+        throw new ArchiveError({ kind: 'too-large', name: shown(basename(latest)) });
       const hasRoom = write(part);
       if (refusals.length > 0) throw refusals[0];
       if (!hasRoom) await once(parser, 'drain');
