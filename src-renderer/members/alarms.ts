@@ -1,4 +1,4 @@
-import { type Alarm, alarmIn, type MemberRow, type MembersState } from '@shared/contract/members';
+import { type Alarm, alarmIn, type MemberRow, type MembersState, NO_MEMBER } from '@shared/contract/members';
 import { t } from '../i18n/text';
 import { shortened } from '../words/format';
 
@@ -23,7 +23,7 @@ function nameOf(memberId: string, rows: readonly MemberRow[]): string {
 /** An error of a member's status. An alarm has its member's ID in hex, as everywhere else. */
 function errorWords(error: string): string {
   const alarm = alarmIn(error);
-  return alarm
+  return alarm && alarm.memberId !== NO_MEMBER
     ? t('members.alarm.named', { member: alarm.memberId, alarm: alarm.kind.toUpperCase() })
     : error.trim();
 }

@@ -83,12 +83,15 @@ export const alarm = v.object({ memberId: hexId, kind: v.picklist(['nospace', 'c
 export type Alarm = v.InferOutput<typeof alarm>;
 
 /** etcd's text for it, such as `memberID:10276657743932975437 alarm:NOSPACE `; from 3.7 on with one space or two. */
-const ALARM = /memberID:(\d+)\s+alarm:(NOSPACE|CORRUPT)/;
+const ALARM = /(?:memberID:(\d+)\s+|^)alarm:(NOSPACE|CORRUPT)/;
+
+/** The member of an alarm when etcd cannot tell whose data is wrong, as when no majority agrees. Its text then has no ID. */
+export const NO_MEMBER = '0';
 
 /** The alarm that an error in a member's status tells of; null for another error. */
 export function alarmIn(error: string): Alarm | null {
-  const [, memberId, kind] = ALARM.exec(error) ?? [];
-  if (memberId === undefined) return null;
+  const [, memberId = NO_MEMBER, kind] = ALARM.exec(error) ?? [];
+  if (kind === undefined) return null;
   return { memberId: BigInt(memberId).toString(16), kind: kind === 'NOSPACE' ? 'nospace' : 'corrupt' };
 }
 

@@ -16,11 +16,15 @@ enableAutoUnmount(afterEach);
 const MB = 1_000_000;
 const raised = (kind: string) => `memberID:${BigInt(`0x${memberIds[1]}`)} alarm:${kind} `;
 
-function show(...errors: string[]) {
-  setActivePinia(createPinia());
+function stateWith(...errors: string[]) {
   const full = { errors, dbSize: 9 * MB, dbSizeInUse: 8 * MB, dbSizeQuota: 8 * MB };
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, full) }));
-  return mount(AlarmBanner, { props: { state: sampleMembers(rows) } });
+  return sampleMembers(rows);
+}
+
+function show(...errors: string[]) {
+  setActivePinia(createPinia());
+  return mount(AlarmBanner, { props: { state: stateWith(...errors) } });
 }
 
 test('without an alarm there is no banner', () => {
@@ -63,6 +67,21 @@ test('data that differs is told as such, with the way to repair it', () => {
   const wrapper = show(raised('CORRUPT'));
   expect(wrapper.get('[role="alert"]').text()).toContain('The data of n2 differs');
   expect(wrapper.findAll('li')).toEqual([]);
+});
+
+test('data that differs is told, too, when etcd cannot say whose is wrong', async () => {
+  const wrapper = show('alarm:CORRUPT ');
+  await wrapper.setProps({
+    state: { ...stateWith('alarm:CORRUPT '), voters: ['n1', 'n2', 'n3'] },
+  });
+  expect(wrapper.get('[role="alert"]').text()).toContain('etcd does not say whose data is wrong');
+  expect(wrapper.text()).not.toContain('no longer among');
+  fakeEngine.members.disarm.mockResolvedValue();
+  fakeEngine.members.refresh.mockResolvedValue();
+  await wrapper.get('button').trigger('click');
+  await flushPromises();
+  const alarm = { memberId: '0', kind: 'corrupt' };
+  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, alarm });
 });
 
 test('once the member that differed is replaced, only disarming is left', async () => {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CircleCheck, CircleDashed } from '@lucide/vue';
-import type { MembersState } from '@shared/contract/members';
+import { type MembersState, NO_MEMBER } from '@shared/contract/members';
 import { computed, reactive, watch } from 'vue';
 import { useUnderWay } from '../../actions/under-way';
 import { useConnection } from '../../connection/current';
@@ -44,6 +44,14 @@ const hasLeft = computed(
     state?.voters?.every((voter) => members.value.some(({ name }) => name === voter)) === true &&
     corrupt.value.every(({ alarm }) => members.value.every(({ memberId }) => memberId !== alarm.memberId)),
 );
+const corruptWords = computed(() =>
+  corrupt.value.some(({ alarm }) => alarm.memberId === NO_MEMBER)
+    ? { title: t('members.alarm.corruptUnnamed'), text: t('members.alarm.corruptUnnamedText') }
+    : {
+        title: t('members.alarm.corrupt', { members: namesOf(corrupt.value) }, corrupt.value.length),
+        text: t(hasLeft.value ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText'),
+      },
+);
 const space = computed(() => {
   const inUse = Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? []));
   const quota = members.value.map(({ dbSizeQuota }) => dbSizeQuota ?? 0).find((bytes) => bytes > 0) ?? null;
@@ -74,12 +82,7 @@ function disarm(): void {
 
 <template>
   <div v-if="alarms.length > 0" class="flex shrink-0 flex-col gap-2 px-3 pb-2">
-    <UiBanner
-      v-if="corrupt.length > 0"
-      tone="danger"
-      :title="t('members.alarm.corrupt', { members: namesOf(corrupt) }, corrupt.length)"
-      :text="t(hasLeft ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText')"
-    >
+    <UiBanner v-if="corrupt.length > 0" tone="danger" :title="corruptWords.title" :text="corruptWords.text">
       <template #actions>
         <UiButton size="sm" :busy="busy('alarm disarm')" @click="disarm">{{
           t('members.alarm.disarm')
