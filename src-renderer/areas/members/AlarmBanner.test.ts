@@ -84,6 +84,15 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
   expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, alarm });
 });
 
+test('the steps for a full database do not disarm the alarm of data that differs', async () => {
+  const wrapper = show(raised('NOSPACE'), raised('CORRUPT'));
+  const last = wrapper.get('li:last-child');
+  expect(last.find('button').exists()).toBe(false);
+  expect(last.text()).toContain('End the alarm CORRUPT first');
+  await wrapper.setProps({ state: stateWith(raised('NOSPACE')) });
+  expect(last.get('button').text()).toBe('Disarm alarms');
+});
+
 test('once the member that differed is replaced, only disarming is left', async () => {
   const wrapper = show();
   const errors = ['memberID:1 alarm:CORRUPT '];

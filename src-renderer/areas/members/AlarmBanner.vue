@@ -140,8 +140,16 @@ function disarm(): void {
         </li>
         <li class="flex flex-wrap items-center gap-2">
           <CircleDashed class="size-4 shrink-0 text-ink-faint" aria-hidden="true" />
-          <span class="min-w-0 flex-1">{{ t('members.alarm.disarmStep') }}</span>
-          <UiButton size="sm" variant="primary" :busy="busy('alarm disarm')" @click="disarm">
+          <span class="min-w-0 flex-1">{{
+            t(corrupt.length > 0 ? 'members.alarm.corruptFirst' : 'members.alarm.disarmStep')
+          }}</span>
+          <UiButton
+            v-if="corrupt.length === 0"
+            size="sm"
+            variant="primary"
+            :busy="busy('alarm disarm')"
+            @click="disarm"
+          >
             {{ t('members.alarm.disarm') }}
           </UiButton>
         </li>

@@ -18,6 +18,7 @@ export default {
     size: '{size} allocated, {inUse} in use.',
     disarmStep:
       'Accept writes again. If there is still too little space, the next write raises the alarm again.',
+    corruptFirst: 'End the alarm CORRUPT first, as told above. Disarming there ends both alarms.',
     disarm: 'Disarm alarms',
     disarmed: 'The alarms are disarmed',
     taken: 'Done',
