@@ -1,4 +1,5 @@
 import type { Alarm } from '@shared/contract/members';
+import { isFailure } from '../base/failure';
 import type { EtcdctlCommand } from '../base/recorder';
 import { compact, range } from '../etcd/calls/kv';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../etcd/gen/maintenance_pb';
@@ -16,14 +17,18 @@ export async function presentRevision(client: EtcdClient, options: CallOptions =
 
 /**
  * Discards the history of all keys up to a revision, and waits until its space is free for reuse. Keeps the values of
- * that revision. Through Raft: every member does it. REVISION_COMPACTED when that was done already.
+ * that revision. Through Raft: every member does it. Does nothing when that was done already.
  */
 export async function compactTo(
   client: EtcdClient,
   revision: bigint,
   options: CallOptions = {},
 ): Promise<void> {
-  await compact(client, { revision, physical: true }, { deadlineMs: LONG_MS, ...options });
+  try {
+    await compact(client, { revision, physical: true }, { deadlineMs: LONG_MS, ...options });
+  } catch (error) {
+    if (!isFailure(error) || error.code !== 'REVISION_COMPACTED') throw error;
+  }
 }
 
 /** Gives free space of one member's database back to its disk. The member does not answer meanwhile. */

@@ -44,6 +44,8 @@ describe.each(etcdFolders())('a full database of etcd $version', ({ folder }) =>
     });
 
     await compactTo(client, await presentRevision(client));
+    // Somebody else may have been first, and without writes the revision stays the same.
+    await compactTo(client, await presentRevision(client));
     const full = (await statusOf(first)).dbSize;
     for (const endpoint of cluster.endpoints) await defragment(client, endpoint);
     expect((await statusOf(first)).dbSize).toBeLessThan(Number(full) / 2);
