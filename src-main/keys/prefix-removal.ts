@@ -55,7 +55,7 @@ export async function removeInBatches(
   /** Deletes one span; false when a newer key is in it, and nothing was deleted. */
   async function remove(span: KeyRange): Promise<boolean> {
     if (signal.aborted) throw new Failure('CANCELLED', { action: 'removePrefix' });
-    const options = { deadlineMs: PREFIX_DEADLINE_MS, ...ofCluster };
+    const options = { deadlineMs: PREFIX_DEADLINE_MS, unsent: signal, ...ofCluster };
     const compare: Compare[] = upTo === null ? [] : [createdUpTo(span, upTo)];
     const since = { key: span.key, revision: reached };
     const answer = await txnSince(client, since, { compare, success: [deleteOperation(span)] }, options);

@@ -6,6 +6,7 @@ import { countPrefix } from '../../src-main/keys/edits';
 import { type RemovalReport, removeInBatches } from '../../src-main/keys/prefix-removal';
 import { allKeys } from '../../src-main/keys/source/source';
 import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
+import { until } from '../support/until';
 
 const text = (string: string) => new TextEncoder().encode(string);
 const folder = text('dir/');
@@ -111,6 +112,25 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     const done = await removeInBatches(client, { prefix: folder, confirmed, scope: 'all' }, report);
     expect(done).toEqual({ deleted: 1503, left: 0 });
     expect(await left()).toEqual([]);
+  });
+
+  it('takes back a batch that waits for a leader when it is cancelled', async () => {
+    await putMany(2500);
+    const confirmed = await countPrefix(client, { prefix: folder });
+    let isLost = false;
+    const own = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog, leaderLost: () => isLost });
+    try {
+      const abort = new AbortController();
+      const report: RemovalReport = { signal: abort.signal, deleted: (count) => (isLost = count === 1000) };
+      const cancelled = removeInBatches(own, { prefix: folder, confirmed, scope: 'existing' }, report);
+      await until('a batch is held', () => own.held.state.value.length > 0);
+      abort.abort();
+      isLost = false;
+      await expect(cancelled).rejects.toMatchObject({ value: { code: 'CANCELLED' } });
+      expect((await countPrefix(client, { prefix: folder })).count).toBe(1500);
+    } finally {
+      own.dispose();
+    }
   });
 
   it('ends before the next batch when it is cancelled, and its count is right', async () => {
