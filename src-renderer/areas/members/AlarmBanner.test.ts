@@ -63,6 +63,15 @@ test('a full database names the member, and each step is one button that says wh
   expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, alarm });
 });
 
+test('the steps name the members that no endpoint leads to, which need their space back as well', async () => {
+  const wrapper = show();
+  const rows = [sampleRow(0, { status: sampleStatus(0, { errors: [raised('NOSPACE')] }) })];
+  await wrapper.setProps({ state: { ...sampleMembers(rows), voters: ['n1', 'n2', 'n3'] } });
+  expect(wrapper.findAll('li')[2]?.text()).toMatch(/^Defragment n2.* n3 as well/);
+  await wrapper.setProps({ state: { ...sampleMembers(rows), voters: ['n1'] } });
+  expect(wrapper.text()).not.toContain('as well');
+});
+
 test('data that differs is told as such, with the way to repair it', () => {
   const wrapper = show(raised('CORRUPT'));
   expect(wrapper.get('[role="alert"]').text()).toContain('The data of n2 differs');

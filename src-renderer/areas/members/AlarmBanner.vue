@@ -38,6 +38,12 @@ const members = computed(() =>
     status && failure === null ? [{ endpoint, name, ...status }] : [],
   ),
 );
+/** The voters that do not answer, or that no endpoint leads to. */
+const unreached = computed(() =>
+  (state?.voters ?? [])
+    .filter((voter) => voter !== '' && members.value.every(({ name }) => name !== voter))
+    .map((name) => ({ name })),
+);
 /** Whether all voters answer, and none of them is a member whose data differs. */
 const hasLeft = computed(
   () =>
@@ -137,6 +143,12 @@ function disarm(): void {
           >
             {{ t('members.alarm.defragment') }}
           </UiButton>
+        </li>
+        <li v-if="unreached.length > 0" class="flex flex-wrap items-center gap-2">
+          <CircleDashed class="size-4 shrink-0 text-ink-faint" aria-hidden="true" />
+          <span class="min-w-0 flex-1">{{
+            t('members.alarm.unreachedStep', { members: namesOf(unreached) })
+          }}</span>
         </li>
         <li class="flex flex-wrap items-center gap-2">
           <CircleDashed class="size-4 shrink-0 text-ink-faint" aria-hidden="true" />

@@ -16,6 +16,8 @@ export default {
     defragmentStep: 'Give free space of {member} back. It does not answer meanwhile.',
     defragment: 'Defragment',
     size: '{size} allocated, {inUse} in use.',
+    unreachedStep:
+      'Defragment {members} as well, or the alarm may come back. That takes an endpoint of each that answers.',
     disarmStep:
       'Accept writes again. If there is still too little space, the next write raises the alarm again.',
     corruptFirst: 'End the alarm CORRUPT first, as told above. Disarming there ends both alarms.',
