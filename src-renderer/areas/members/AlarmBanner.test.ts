@@ -72,6 +72,21 @@ test('the steps name the members that no endpoint leads to, which need their spa
   expect(wrapper.text()).not.toContain('as well');
 });
 
+test('a step stays done while no member answers, and until the alarm has ended', async () => {
+  const wrapper = show(raised('NOSPACE'));
+  const state = stateWith(raised('NOSPACE'));
+  fakeEngine.members.compact.mockResolvedValue({ revision: '9' });
+  await wrapper.get('button').trigger('click');
+  await flushPromises();
+  const failure = { code: 'NO_LEADER', data: { endpoint: '' } } as const;
+  await wrapper.setProps({ state: sampleMembers([sampleRow(0, { failure })]) });
+  await wrapper.setProps({ state });
+  expect(wrapper.text()).toContain('Done');
+  await wrapper.setProps({ state: sampleMembers([sampleRow(0)]) });
+  await wrapper.setProps({ state });
+  expect(wrapper.text()).not.toContain('Done');
+});
+
 test('data that differs is told as such, with the way to repair it', () => {
   const wrapper = show(raised('CORRUPT'));
   expect(wrapper.get('[role="alert"]').text()).toContain('The data of n2 differs');

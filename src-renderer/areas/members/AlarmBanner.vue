@@ -25,19 +25,22 @@ const corrupt = computed(() => alarms.value.filter(({ alarm }) => alarm.kind ===
 const namesOf = (some: readonly { readonly name: string }[]) =>
   shortened(formatList(some.map(({ name }) => name)), 500);
 
-/** Steps that were taken here since the alarm was raised. */
-const taken = reactive(new Set<string>());
-watch(
-  () => `${JSON.stringify(connection.ref)} ${noSpace.value.length > 0}`,
-  () => taken.clear(),
-);
-
 /** The members that answer, with the space that they have taken. */
 const members = computed(() =>
   (state?.rows ?? []).flatMap(({ endpoint, name, status, failure }) =>
     status && failure === null ? [{ endpoint, name, ...status }] : [],
   ),
 );
+
+/** Steps that were taken here since the alarm was raised. */
+const taken = reactive(new Set<string>());
+/** Silence does not tell that: a member that is defragmented does not answer. */
+const hasEnded = computed(() => members.value.length > 0 && noSpace.value.length === 0);
+watch(
+  () => `${JSON.stringify(connection.ref)} ${hasEnded.value}`,
+  () => taken.clear(),
+);
+
 /** The voters that do not answer, or that no endpoint leads to. */
 const unreached = computed(() =>
   (state?.voters ?? [])
