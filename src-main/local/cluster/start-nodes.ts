@@ -11,6 +11,7 @@ import { takenPort } from '../process/ports';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord, ListensAt } from '../record/record';
 import { databaseOf, minorIn } from '../data/data-says';
+import { eraseBlankLog } from '../data/missing-data';
 import { peerUrlsIn } from '../data/whose-data';
 import { joinedCluster } from './lost-data';
 
@@ -65,6 +66,7 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
           await options.join(node);
         }
         const joins = await joinedCluster(node, options.all);
+        await eraseBlankLog(node.dataFolder);
         const listensAt = await options.lead(node);
         ready.push({ node, log: node.prepare(listensAt), joins });
       } catch (error) {
