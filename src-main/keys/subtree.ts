@@ -33,8 +33,8 @@ export async function readSubtree(
 }
 
 /**
- * The values that must still be there: after a restore the same mod revision can stand for another one. As many as a transaction has
- * conditions left for.
+ * The old values to compare, because after a restore the same mod revision can stand for another value. A transaction has a limited
+ * number of conditions, so with more than 64 changes some are left out.
  */
 function valuesRead({ changes }: Pick<SubtreeEdit, 'changes'>) {
   return changes

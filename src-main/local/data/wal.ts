@@ -32,7 +32,7 @@ export function isBlank(log: string): boolean {
   }
 }
 
-/** In hex. See etcd's `server/storage/wal` for the format. */
+/** The ID of the member that a log belongs to, in hex. See etcd's `server/storage/wal` for the format. */
 export function memberIdIn(log: string): string | null {
   const name = readdirSync(log).find((each) => each.endsWith('.wal'));
   if (name === undefined) return null;

@@ -60,7 +60,7 @@ export function runLines(file: string, offset: number): string[] {
   }
 }
 
-/** The time in the first line that has one, of the run that begins at `offset`; null when there is none or it cannot be read. */
+/** The first time that the run at `offset` has logged; null when it has logged none, or the file cannot be read. */
 export function runBegin(file: string, offset: number): string | null {
   try {
     const buffer = Buffer.alloc(HEAD_BYTES);

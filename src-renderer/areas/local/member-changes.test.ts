@@ -71,9 +71,7 @@ it('without a leader the members stay as they are, and nobody is told to start a
   expect(whyNotLeave(cluster)).not.toContain(null);
   const { hindrance } = useClusterActions();
   expect(hindrance('addNode', cluster)).toMatch(/^Start n3 or remove it/);
-  expect(hindrance('addNode', await becomes([up, up, { ...up, kind: 'paused' }]))).toMatch(
-    /^n3 does not serve/,
-  );
+  expect(hindrance('addNode', await becomes([up, up, { ...up, kind: 'paused' }]))).toMatch(/^n3 is not up/);
 });
 
 it('a node that is no member any more does not keep another from being added', async () => {

@@ -112,7 +112,7 @@ test('the steps for a full database do not disarm the alarm of data that differs
   const wrapper = show(raised('NOSPACE'), raised('CORRUPT'));
   const last = wrapper.get('li:last-child');
   expect(last.find('button').exists()).toBe(false);
-  expect(last.text()).toContain('End the alarm CORRUPT first');
+  expect(last.text()).toContain('Deal with the CORRUPT alarm above first');
   await wrapper.setProps({ state: stateWith(raised('NOSPACE')) });
   expect(last.get('button').text()).toBe('Disarm alarms');
 });

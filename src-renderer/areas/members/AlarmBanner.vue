@@ -34,7 +34,7 @@ const members = computed(() =>
 
 /** Steps that were taken here since the alarm was raised. */
 const taken = reactive(new Set<string>());
-/** Silence does not tell that: a member that is defragmented does not answer. */
+/** Only a member that answers can show that the alarm has ended; during its defragmentation it does not answer. */
 const hasEnded = computed(() => members.value.length > 0 && noSpace.value.length === 0);
 watch(
   () => `${JSON.stringify(connection.ref)} ${hasEnded.value}`,

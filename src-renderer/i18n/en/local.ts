@@ -181,7 +181,7 @@ export default {
     most: 'A cluster has at most {n} nodes',
     down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
     unwell:
-      '{nodes} does not serve now: etcd takes in a new member only while all others do | {nodes} do not serve now: etcd takes in a new member only while all others do',
+      '{nodes} is not up: etcd takes in a new member only while all others are | {nodes} are not up: etcd takes in a new member only while all others are',
     move: {
       title: 'Change the ports of {node}',
       restarts: '{node} restarts, and the other nodes learn its new address.',

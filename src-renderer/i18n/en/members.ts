@@ -17,10 +17,10 @@ export default {
     defragment: 'Defragment',
     size: '{size} allocated, {inUse} in use.',
     unreachedStep:
-      'Defragment {members} as well, or the alarm may come back. That takes an endpoint of each that answers.',
+      'Defragment {members} as well, or the alarm may come back. Quorate can only defragment members that it reaches.',
     disarmStep:
       'Accept writes again. If there is still too little space, the next write raises the alarm again.',
-    corruptFirst: 'End the alarm CORRUPT first, as told above. Disarming there ends both alarms.',
+    corruptFirst: 'Deal with the CORRUPT alarm above first. Disarming it ends both alarms.',
     disarm: 'Disarm alarms',
     disarmed: 'The alarms are disarmed',
     taken: 'Done',
