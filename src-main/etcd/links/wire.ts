@@ -42,8 +42,6 @@ prepareSessions();
 limitDials();
 closeRefusedTunnels();
 
-const LATE = { code: status.DEADLINE_EXCEEDED, details: 'Deadline exceeded' };
-
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
 export interface WireOptions {
   readonly security: Security;
@@ -122,7 +120,7 @@ export class Wire implements Disposable {
     let isLate = false;
     const told = (error: ServiceError | null, answer?: MessageShape<O>) => {
       void waiting?.dispose();
-      if (error && isLate) done(Object.assign(error, LATE));
+      if (error && isLate) done(Object.assign(error, { code: status.DEADLINE_EXCEEDED }));
       else done(error && this.#reasonOf(error), answer);
     };
     const call = client.makeUnaryRequest(path, encode, decode, request, metadata(fields), { deadline }, told);
