@@ -49,5 +49,5 @@ export const MOST_ERRORS = 100;
 /** Revisions, terms and indexes count up by one and stay below this: a million a second would take 146,000 years. */
 export const COUNT_LIMIT: bigint = 2n ** 62n;
 
-/** The time that a member which answers its probes has to send one value; see `CallOptions`. */
+/** How long a member that answers its probes may take to send one value; see `CallOptions`. */
 export const VALUE_DEADLINE = { deadlineMs: 60_000, stretches: true } as const;

@@ -94,8 +94,8 @@ export function downloadFile(
 }
 
 /**
- * Requests `url` and hands over the answer; null for "not found". Aborts with `signal`, or when `arrived` was told of
- * next to nothing for `stallMs`. Turns every other error into DOWNLOAD_FAILED.
+ * Requests `url` and hands over the answer; null for "not found". Aborts with `signal`, or when next to nothing has
+ * `arrived` for `stallMs`. Turns every other error into DOWNLOAD_FAILED.
  */
 async function transfer<T>(
   url: string,

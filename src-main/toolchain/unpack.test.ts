@@ -200,7 +200,7 @@ describe('a .tar.gz with odd entries', () => {
     ['a folder with the name of its etcd', [etcd, { ...etcd, name: 'etcd/etcdctl' }]],
     ['a name that is too long', [pax(`path=${'a'.repeat(9000)}/etcd`), etcd]],
     ['a long name that leads out', [pax(`path=../${'a'.repeat(9000)}/etcd`), etcd]],
-  ])('is blamed itself, in few words, for %s', async (_, entries) => {
+  ])('is refused as unusable, with a short reason, when it has %s', async (_, entries) => {
     const failure = await unpacked(entries, LINUX).catch((error: unknown) => error);
     expect(failure).toMatchObject({ code: 'ARCHIVE_UNUSABLE' });
     expect(JSON.stringify(failure).length).toBeLessThan(2000);

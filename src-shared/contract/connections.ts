@@ -147,7 +147,7 @@ export const connections = {
   /** Deletes a connection with its password, and ends everything that uses it. */
   remove: procedure.input(v.object({ id: v.string() })).output(v.void()),
   /**
-   * Tests each endpoint of a draft by itself, all at once, with the patience of its `roundTripMs`; saves nothing.
+   * Tests each endpoint of a draft by itself, all at once, with deadlines that follow its `roundTripMs`; saves nothing.
    * Ends after the state with `done`; ending the stream cancels the calls.
    */
   test: live(draftOf, connectionTest),

@@ -118,7 +118,7 @@ export const nodeState = v.variant('kind', [
 ]);
 export type NodeState = v.InferOutput<typeof nodeState>;
 
-/** Whether its member answers and follows a leader. An alarm stops writes, but not that. */
+/** Whether its member answers and follows a leader. That stays true under an alarm. */
 export function isServing(state: NodeState): boolean {
   if (state.kind !== 'unhealthy') return state.kind === 'up';
   return state.reason.trouble === 'alarm-nospace' || state.reason.trouble === 'alarm-corrupt';

@@ -114,7 +114,7 @@ export class Wire implements Disposable {
   ): ClientUnaryCall {
     const { path, encode, decode } = this.#admitted(method, request);
     const client = this.#ready;
-    // Of a call that waits for a dial, only gRPC's own deadline can tell that it was never sent.
+    // A call that waits for a dial keeps gRPC's deadline, whose error says whether the call was ever sent.
     const isStretched = stretches && client.getChannel().getConnectivityState(false) === READY;
     const deadline = Date.now() + (isStretched ? Math.max(deadlineMs, STRETCHED_MS) : deadlineMs);
     let isLate = false;

@@ -39,7 +39,7 @@ export const systemTls: TlsSettings = {
 /** The shortest time between the starts of two diagnoses. They never overlap. Milliseconds. */
 const DIAGNOSIS_STANDS_MS = 3000;
 
-/** Electron's BoringSSL accepts P-521 and Ed25519, which etcd and Node's OpenSSL take, only when told. The others are its defaults. */
+/** etcd accepts P-521 and Ed25519 keys, but Electron's BoringSSL does not offer them by default. The rest of the list is its default. */
 const SIGNATURES: SecureContextOptions =
   'electron' in process.versions
     ? {

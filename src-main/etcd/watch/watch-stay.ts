@@ -20,8 +20,8 @@ import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
 
 /**
- * Responses without events that are read at once, and the milliseconds between further ones. etcd sends one when it is asked;
- * a server that sends them without end would take a whole core.
+ * How many responses without events are read at once, and the pause before each further one, in milliseconds. etcd sends few of
+ * them, but an endless flood would take a whole core.
  */
 const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
 

@@ -93,7 +93,7 @@ export class ClusterWatch implements Disposable {
 
   /**
    * As `begin`, for processes found running. The system's start time is not exact, and the run before may have ended just then, in a
-   * higher term if the cluster was recovered. So the first line of a run counts, where it fits that time.
+   * higher term if the cluster was recovered. So the time of a run's first log line is used when it is close to the start time.
    */
   beginBefore(living: readonly { readonly node: LocalNode; readonly entry: ProcessEntry }[]): void {
     const starts = living.map(({ node, entry }) => {

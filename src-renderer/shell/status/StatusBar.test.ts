@@ -145,13 +145,13 @@ test('the characters in the name of a leader that would reorder the line are wri
   expect(show({ ...sampleMembers(), leader }).text()).toContain('n1\\u202e');
 });
 
-test('members that no endpoint leads to are not passed over', () => {
+test('members without an endpoint count as not asked', () => {
   const voters = ['n1', 'n2', 'n3'];
   expect(show({ ...sampleMembers([sampleRow(0)]), voters }).text()).toMatch(/1\/1 up\s*2 members not asked/);
   expect(show({ ...sampleMembers(), voters }).text()).not.toContain('not asked');
 });
 
-test('nor is a member that was added to a local cluster by hand', () => {
+test('a member that was added to a local cluster by hand counts as not asked', () => {
   connection.remote = null;
   connection.cluster = sampleCluster();
   expect(show({ ...sampleMembers(), voters: ['n1', 'n2', ''] }).text()).toContain('1 member not asked');

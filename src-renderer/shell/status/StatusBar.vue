@@ -28,7 +28,7 @@ const summary = computed(() => {
   // For a remote cluster, the endpoints show how many members it has; only newer servers report their quota.
   return summarise({ total: viewRemoteMembers(members.state).length, quota: null }, members.state);
 });
-/** How many voting members are none of the nodes, or have no endpoint in the connection. */
+/** How many voting members are not nodes of the local cluster, or have no endpoint in the connection. */
 const unasked = computed(() => {
   const voters = members.state?.voters ?? [];
   const nodes = connection.cluster?.nodes;

@@ -1,6 +1,6 @@
 import { type Disposable, toDisposable } from '../../../base/lifecycle';
 
-/** A connection that brings less has no long answer on its way: probes bring a tenth of it. Bytes a second. */
+/** Below this rate a connection counts as idle. It is a tenth of the narrowest link that must work. Bytes a second. */
 const FLOWING = 1000;
 
 /** How long a stretched call may take in all. etcd's largest value by default, 1.5 MiB, takes 157 s at 10 kB a second. Milliseconds. */

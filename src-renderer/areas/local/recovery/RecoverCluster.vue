@@ -28,7 +28,7 @@ const candidates = computed(() =>
     .filter((view) => !isDataGone(view))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
-/** A node that runs but hides its status may be far ahead of all known counts. Otherwise the first with the highest count. */
+/** A running node that hides its status comes first, since it may be far ahead. Otherwise the node with the highest count. */
 const best = computed(
   () =>
     candidates.value.find(({ node, row }) => isAlive(node) && row && keepsStatus(row))?.name ??
