@@ -72,11 +72,15 @@ async function start({ clusters, connections, patterns, timelines }: Ground, siz
     event,
     client: (name: string, isSo: (client: PlayClient) => boolean = () => true) =>
       sees(({ clients }) => clients.find((each) => each.name === name && isSo(each))),
+    /** The holder that the resource has seen last. One that has just woken up may still believe that it holds, too. */
     holder: (not = '') =>
-      sees(({ clients }) =>
+      sees(({ clients, resource }) =>
         clients.find(
           ({ name, condition, belief }) =>
-            name !== not && condition === 'running' && belief.phase === 'holding',
+            name !== not &&
+            condition === 'running' &&
+            belief.phase === 'holding' &&
+            belief.key?.token === resource.newest,
         ),
       ),
     /** Acts on the holder, or on the first client, and returns its name. */
