@@ -18,6 +18,7 @@ import { isSameConnection } from '../../connection/choice';
 import { useConnection } from '../../connection/current';
 import { useDock } from '../../navigation/dock';
 import FollowLink from './FollowLink.vue';
+import PasteLines from './PasteLines.vue';
 import { useNewMenu } from './new-menu';
 import { useTerminals } from './open-terminals';
 import TerminalEnd from './TerminalEnd.vue';
@@ -229,6 +230,7 @@ watch(
       </template>
     </UiTabs>
     <FollowLink />
+    <PasteLines />
     <UiConfirm
       :open="asked !== undefined"
       :title="t('terminal.closing.title', { n: asked?.number ?? 0 })"

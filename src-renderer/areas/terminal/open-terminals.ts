@@ -12,7 +12,7 @@ import { formatNumber } from '../../words/format';
 import { isSameConnection } from '../../connection/choice';
 import { Input } from './input';
 import { followOutput, type OutputSource } from './output';
-import type { Screen, ScreenSize } from './screen';
+import type { HeldPaste, Screen, ScreenSize } from './screen';
 import { when } from './when';
 
 const READABLE = 'quorate.terminal.readable';
@@ -50,15 +50,16 @@ export const useTerminals = defineStore('terminals', () => {
   const views = shallowReactive(new Map<string, View>());
   const states = reactive(new Map<string, ScreenState>());
   /**
-   * What the user asked for: `follow` is a link in a screen that waits for an answer, `see` the terminal that the panel
+   * What the user asked for: `follow` is a link and `paste` a text that wait for an answer, `see` the terminal that the panel
    * shows next, of whatever connection.
    */
   const wishes = shallowReactive<{
     leave: number;
     search: number;
     follow: string | null;
+    paste: HeldPaste | null;
     see: string | null;
-  }>({ leave: 0, search: 0, follow: null, see: null });
+  }>({ leave: 0, search: 0, follow: null, paste: null, see: null });
   const readable = ref(localStorage.getItem(READABLE) === 'on');
   let size: ScreenSize = { columns: 80, rows: 24 };
 
@@ -97,6 +98,7 @@ export const useTerminals = defineStore('terminals', () => {
       left: () => wishes.leave++,
       search: () => wishes.search++,
       follow: (uri) => (wishes.follow = uri),
+      held: (paste) => (wishes.paste = paste),
       found: (result) => (state.found = result),
     });
     screen.readable = readable.value;

@@ -63,6 +63,7 @@ beforeEach(() => {
       titled: nothing,
       left: nothing,
       search: nothing,
+      held: nothing,
       found: nothing,
       follow,
     },

@@ -23,6 +23,12 @@ export interface ScreenSize {
   readonly rows: number;
 }
 
+/** Pasted text that the terminal gets only when `send` is called. */
+export interface HeldPaste {
+  readonly text: string;
+  readonly send: () => void;
+}
+
 export interface ScreenEvents {
   /** Bytes the user typed or pasted. */
   typed(data: Uint8Array): void;
@@ -35,6 +41,8 @@ export interface ScreenEvents {
   search(): void;
   /** The user clicked a web link whose text may be anything. */
   follow(uri: string): void;
+  /** The user pasted lines that would run at once. */
+  held(paste: HeldPaste): void;
   found(result: { index: number; count: number }): void;
 }
 
@@ -220,13 +228,16 @@ export class Screen implements OutputSink {
 
   /**
    * Pastes without control characters, which xterm would pass on. Shells run nothing that is pasted until Enter is pressed, but
-   * an escape sequence in the text ends what counts as pasted.
+   * an escape sequence in the text ends what counts as pasted. Without bracketed paste (while a command runs, in `sh`, in the bash
+   * of macOS) every line break is Enter, so the user is asked first.
    */
   #paste(event: ClipboardEvent): void {
     event.preventDefault();
     event.stopPropagation();
-    const text = event.clipboardData?.getData('text/plain') ?? '';
-    this.#terminal.paste(text.replaceAll(/[^\P{Cc}\t\r\n]/gu, ''));
+    const text = (event.clipboardData?.getData('text/plain') ?? '').replaceAll(/[^\P{Cc}\t\r\n]/gu, '');
+    const send = () => this.#terminal.paste(text);
+    if (this.#terminal.modes.bracketedPasteMode || !/[\r\n]/.test(text)) send();
+    else this.#events.held({ text, send });
   }
 
   /** Returning false leaves a key to the page. */

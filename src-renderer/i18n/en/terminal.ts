@@ -45,6 +45,11 @@ export default {
     text: 'A program in the terminal wrote it. It leads to:',
     submit: 'Open link',
   },
+  paste: {
+    title: 'Paste these lines?',
+    text: 'The terminal takes every line break as Enter right now, so the lines may run as commands:',
+    submit: 'Paste',
+  },
   copyAll: 'Copy all output',
   copied: 'Output copied: one line | Output copied: {n} lines',
   restart: 'Restart the shell',

@@ -32,11 +32,10 @@ describe('the terminal in the dock', () => {
   });
 
   it('runs nothing that is pasted until Enter is pressed, even if an escape sequence in it says that the pasted text is over', async () => {
-    await terminal.input.evaluate((element) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', 'a value\u001b[201~\necho "It r""an."\n');
-      element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-    });
+    // What is typed without Enter shows behind the prompt only when the shell reads a line.
+    await app.page.keyboard.type(': ready ');
+    await terminal.shows(/[#$]\s:\sready/);
+    await terminal.pasteText('a value\u001b[201~\necho "It r""an."\n');
     await terminal.shows('a value');
     await app.page.keyboard.press('Control+C');
     await terminal.type('echo "It is o""ver."');
@@ -52,6 +51,20 @@ describe('the terminal in the dock', () => {
     await terminal.shows('HELLO FROM THE TERMINAL');
     await terminal.type('echo "It is $NOTE."');
     await terminal.shows('It is still the same shell.');
+  });
+
+  it('asks before it pastes lines while a command runs', async () => {
+    const dialog = app.page.getByRole('dialog', { name: 'Paste these lines?' });
+    await terminal.type('echo "It r""eads."; read -r word; echo "It read $word."');
+    await terminal.shows('It reads.');
+    await terminal.pasteText('no\n');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await terminal.pasteText('yes\n');
+    await dialog.getByText('yes').waitFor();
+    await dialog.getByRole('button', { name: 'Paste' }).click();
+    await terminal.shows('It read yes.');
+    await expect.poll(() => terminal.input.evaluate((input) => input === document.activeElement)).toBe(true);
   });
 
   it('is opened for one member alone', async () => {
@@ -86,6 +99,6 @@ describe('the terminal in the dock', () => {
     await command.getByRole('button', { name: 'Type it in the terminal, without pressing Enter' }).click();
     await terminal.shows('etcdctl endpoint status --write-out=table');
     await app.page.keyboard.press('Enter');
-    await terminal.shows('| http://127.0.0.1:');
+    await terminal.shows(/[|│]\shttp:\/\/127\.0\.0\.1:/);
   });
 });

@@ -41,8 +41,18 @@ export class TerminalView {
     await this.page.keyboard.press('Control+Shift+V');
   }
 
+  /** Pastes a text, and leaves the clipboard alone. */
+  async pasteText(text: string): Promise<void> {
+    await this.input.focus();
+    await this.input.evaluate((element, pasted) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', pasted);
+      element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }, text);
+  }
+
   /** Waits until one of its lines contains the text. */
-  async shows(text: string): Promise<void> {
+  async shows(text: string | RegExp): Promise<void> {
     await this.page.getByRole('listitem').filter({ hasText: text }).last().waitFor();
   }
 }

@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { t } from '../../i18n/text';
+import UiButton from '../../ui/buttons/UiButton.vue';
+import UiDialog from '../../ui/overlays/UiDialog.vue';
+import { useTerminals } from './open-terminals';
+
+/** Asks before lines are pasted that would run at once, and shows the first of them. */
+const { wishes } = useTerminals();
+/** Characters. */
+const SHOWN = 2000;
+const open = computed({
+  get: () => wishes.paste !== null,
+  set: (on) => {
+    if (!on) wishes.paste = null;
+  },
+});
+const start = computed(() => {
+  const text = wishes.paste?.text ?? '';
+  return text.slice(0, SHOWN).replaceAll(/\r\n?/g, '\n') + (text.length > SHOWN ? '…' : '');
+});
+
+function paste(): void {
+  wishes.paste?.send();
+  open.value = false;
+}
+</script>
+
+<template>
+  <UiDialog v-model:open="open" size="sm" :title="t('terminal.paste.title')">
+    <p>{{ t('terminal.paste.text') }}</p>
+    <p class="mt-2 max-h-32 overflow-y-auto font-mono text-xs break-all whitespace-pre-wrap select-text">
+      {{ start }}
+    </p>
+    <template #footer>
+      <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
+      <UiButton variant="primary" @click="paste">{{ t('terminal.paste.submit') }}</UiButton>
+    </template>
+  </UiDialog>
+</template>
