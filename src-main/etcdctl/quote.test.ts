@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { printfOf, quoteWord } from './quote';
+import { printfOf, quotedFormat, quoteWord } from './quote';
 
 /** Runs `script` in a shell from a file, so that it may have any length. */
 function run(shell: string, script: string): Buffer {
@@ -14,7 +14,7 @@ function run(shell: string, script: string): Buffer {
   return stdout;
 }
 
-const special = ' \'"\\$`!#~*?[]{}()<>|&;=%-\n\t\r\u0000\u007fax0é😀';
+const special = ' \'"\\$`!#~*?[]{}()<>|&;=%-\n\t\r\u0000\u007fax0é😀@\u2018\u2019\u201a\u201b';
 /** Random bytes, and texts that shells treat specially. */
 const anyBytes = fc.oneof(
   fc.uint8Array({ maxLength: 30 }),
@@ -57,8 +57,9 @@ describe('a quoted word', () => {
     ['=cat', "'=cat'"],
     ['', "''"],
     ['{"a": 1}', `'{"a": 1}'`],
-    ['it is 5 o\u2019clock', "'it is 5 o\u2019clock'"],
-    ["it's\n\\n", "$'it\\x27s\\n\\\\n'"],
+    ['it is 5 o\u2019clock', "$'it is 5 o\\xe2\\x80\\x99clock'"],
+    ['@x', "'@x'"],
+    ["it's\n\\n", "$'it\\x27s\\n\\x5cn'"],
     ['~', "'~'"],
   ])('of %j is %s', (word, line) => {
     expect(quoteWord(word)).toBe(line);
@@ -67,6 +68,16 @@ describe('a quoted word', () => {
   it('is none for bytes with a NUL', () => {
     expect(quoteWord(Uint8Array.of(0x61, 0, 0x62))).toBeNull();
   });
+});
+
+it('nothing in quotes is special to fish or PowerShell', () => {
+  fc.assert(
+    fc.property(anyBytes, (bytes) => {
+      for (const word of [quoteWord(bytes) ?? '', quotedFormat(bytes)])
+        expect(word.replace(/^\$?'(.*)'$/su, '$1')).not.toMatch(/['\u2018-\u201b]|\\\\|\\$/);
+    }),
+    { numRuns: 1000 },
+  );
 });
 
 describe('a printf of bytes', () => {

@@ -6,15 +6,15 @@ import { toText } from '@shared/bytes';
  * hold.
  *
  * It means the same at a prompt and in a script: it has no quotes inside quotes, which some shells miscount when
- * they look for a `!` of their history.
+ * they look for a `!` of their history. Pasted into fish or PowerShell it may mean other bytes, but its quotes end in the same place.
  */
 export function quoteWord(word: string | Uint8Array): string | null {
   const bytes = bytesOf(word);
   if (bytes.includes(0)) return null;
   const text = toText(bytes);
   if (plain.test(text)) return text;
-  if (!/[\\']/.test(text)) return `'${text}'`;
-  return `$'${escaped(text, (byte) => short.get(byte) ?? `\\x${hex(byte)}`)}'`;
+  const inner = escaped(text, (byte) => short.get(byte) ?? `\\x${hex(byte)}`);
+  return inner.includes('\\') ? `$'${inner}'` : `'${inner}'`;
 }
 
 /**
@@ -38,8 +38,8 @@ export function bytesOf(data: string | Uint8Array): Uint8Array {
   return typeof data === 'string' ? new TextEncoder().encode(data) : data;
 }
 
-/** Words that no shell treats specially; zsh would take a leading `=` for a path. */
-const plain = /^[a-z\d_./:,@+-][a-z\d_./:,@+=-]*$/i;
+/** Words that no shell treats specially; zsh would take a leading `=` for a path, and PowerShell a leading `@` for a variable. */
+const plain = /^[a-z\d_./:,+-][a-z\d_./:,@+=-]*$/i;
 
 const short = new Map([
   [0x09, '\\t'],
@@ -47,11 +47,14 @@ const short = new Map([
   [0x0d, '\\r'],
 ]);
 
-/** Rewrites a text of `toText`: escaped bytes and quotes as `write` returns them; a doubled backslash stays. */
+/**
+ * Rewrites a text of `toText`: its escaped bytes, backslashes and quotes become what `write` returns for their bytes. PowerShell
+ * also ends a string at a typographic quote, and fish reads a doubled backslash as one.
+ */
 function escaped(text: string, write: (byte: number) => string): string {
-  return text.replace(/\\x([\da-f]{2})|\\\\|'/g, (found: string, code?: string) => {
-    if (found === "'") return write(0x27);
-    return code === undefined ? found : write(Number.parseInt(code, 16));
+  return text.replace(/\\x([\da-f]{2})|\\\\|['\u2018-\u201b]/g, (found: string, code?: string) => {
+    if (code !== undefined) return write(Number.parseInt(code, 16));
+    return Array.from(bytesOf(found.charAt(0)), write).join('');
   });
 }
 

@@ -16,7 +16,7 @@ describe('the line of a command', () => {
 
   it('says a key with a NUL in a transaction', () => {
     expect(shellLine({ words: ['del'], flags: ['--prefix'], args: [nul] })).toEqual({
-      line: `printf '\\ndel --prefix "a\\\\x00"\\n\\n\\n' | etcdctl txn`,
+      line: `printf '\\ndel --prefix "a\\134x00"\\n\\n\\n' | etcdctl txn`,
       hindrance: null,
     });
   });
