@@ -94,6 +94,17 @@ describe('a shell with its setting', () => {
   });
 });
 
+it('PowerShell starts with a typographic quote in the path of its programs', () => {
+  const shell = { kind: 'powershell', path: '/x', name: 'pwsh' } as const;
+  const { args } = shellStart(
+    shell,
+    '/start',
+    { ...setting, bin: '/O’Brien/bin' },
+    { login: false, env: {} },
+  );
+  expect(args.at(-1)).toContain("'/O’’Brien/bin'");
+});
+
 it('a name of others cannot write into the terminal by the prompt, and leaves room in it', () => {
   const name = `\u001b]0;title\u0007\u001b[6nroot\u202e${'x'.repeat(1000)}`;
   const { env } = shellStart(

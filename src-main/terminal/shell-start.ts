@@ -143,7 +143,8 @@ function powershell({ bin, env, unset }: ShellSetting): string {
   return [
     ...unset.map(remove),
     ...Object.keys(env).map((name) => `$Env:${name} = $Env:${kept(name)}; ${remove(kept(name))}`),
-    `$Env:Path = '${bin.replaceAll("'", "''")}' + [IO.Path]::PathSeparator + $Env:Path`,
+    // PowerShell also ends a string at a typographic quote.
+    `$Env:Path = '${bin.replaceAll(/['\u2018-\u201b]/g, '$&$&')}' + [IO.Path]::PathSeparator + $Env:Path`,
     powershellPrompt,
   ].join('; ');
 }
