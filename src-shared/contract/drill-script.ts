@@ -95,7 +95,8 @@ const [tuning, plan] = [clusterTuning.entries, workloadPlan.entries];
 export const drillCluster = v.strictObject({
   heartbeatMs: v.optional(tuning.heartbeatMs, defaultTuning.heartbeatMs),
   electionMs: v.optional(between(50, 5000), defaultTuning.electionMs),
-  quotaBytes: v.optional(tuning.quotaBytes, defaultTuning.quotaBytes),
+  /** At most etcd's default, so that a drill from somebody else cannot fill the disk. */
+  quotaBytes: v.optional(between(0, 2 ** 31), defaultTuning.quotaBytes),
   snapshotCount: v.optional(tuning.snapshotCount, null),
   /** The only flag that a drill may set: others can write files, and drills are passed around. */
   preVote: v.optional(v.boolean()),
