@@ -149,6 +149,12 @@ it('a .tar.gz whose etcd lies in dozens of folders is refused', async () => {
   await expect(unpacked([etcd], LINUX)).rejects.toMatchObject({ code: 'ARCHIVE_UNUSABLE' });
 });
 
+it('a .zip with thousands of files is refused', async () => {
+  const others = Array.from({ length: 3000 }, (_, at) => ({ name: `${at}`, body: Buffer.alloc(0) }));
+  const unpacking = unpacked([{ name: 'etcd', body: program(MAC, '') }, ...others], MAC);
+  await expect(unpacking).rejects.toMatchObject({ value: { data: { reason: { kind: 'too-many' } } } });
+});
+
 describe('a .tar.gz with 3 GB of zeros in 3 MB', () => {
   it('is refused before they are unpacked', async () => {
     const archive = join(folder, 'bomb');

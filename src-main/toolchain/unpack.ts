@@ -26,6 +26,8 @@ const MAX_BYTES = 1024 * 1024 * 1024;
 const MAX_RATIO = 100;
 /** A release has its programs in one folder. A path of 1,000 folders took 5 s to unpack. */
 const MAX_DEPTH = 8;
+/** Far more than a release has. A zip with 60,000 empty files took more than 12 s to read. */
+const MAX_ZIP_ENTRIES = 2000;
 /** The folder is ours and empty, so only the names in an archive can cause these errors. */
 const OF_NAMES: ReadonlySet<string | null> = new Set(['EEXIST', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
 
@@ -179,6 +181,7 @@ async function unzip(archive: string, wanted: readonly string[], folder: string)
   const zip = await openPromise(archive, { autoClose: false });
   const taken: string[] = [];
   try {
+    if (zip.entryCount > MAX_ZIP_ENTRIES) throw new ArchiveError({ kind: 'too-many' });
     for await (const entry of zip.eachEntry()) {
       if (!judge(zipEntry(entry), wanted, taken)) continue;
       const name = basename(entry.fileName);

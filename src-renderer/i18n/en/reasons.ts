@@ -62,6 +62,7 @@ export default {
   },
   archive: {
     'no-etcd': 'it does not contain etcd',
+    'too-many': 'it has far more files than a release of etcd',
     'no-program': '{name} in it is not a program',
     'leads-out': 'it contains a path that leads out of it, “{name}”',
     'no-file': '{name} in it is not a file',

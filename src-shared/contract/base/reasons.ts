@@ -102,6 +102,7 @@ export type DownloadReason = v.InferOutput<typeof downloadReason>;
 /** Why an archive of etcd is not taken. `name` is of something in it. */
 export const archiveReason = v.variant('kind', [
   v.object({ kind: v.literal('no-etcd') }),
+  v.object({ kind: v.literal('too-many') }),
   v.object({ kind: v.literal('no-program'), name: v.string() }),
   v.object({ kind: v.literal('leads-out'), name: v.string() }),
   v.object({ kind: v.literal('no-file'), name: v.string() }),
