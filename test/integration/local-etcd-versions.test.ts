@@ -159,6 +159,34 @@ describe('a change of etcd', () => {
     },
   );
 
+  const downgrades = of('older').filter(
+    ([from, to]) => compareMinors(from, '3.6') >= 0 && updateOf(to, from).kind !== 'stepwise',
+  );
+  it.for(downgrades.slice(-1))(
+    'from %s down to %s lets no node join until the downgrade is cancelled',
+    async ([, , from, to]) => {
+      const id = await made(from, 3);
+      const downgrade = async (isEnabled: boolean, ...words: string[]) => {
+        await fixture.etcdctl(clusterOf(clusters, id), 'downgrade', ...words);
+        await until('all members tell it', () =>
+          clusters
+            .observer(id)
+            .state.value.rows.every(({ status }) => status?.downgrade?.enabled === isEnabled),
+        );
+      };
+      await downgrade(true, 'enable', to.version);
+      await dataOf(id, to.version.replace(/^(\d+\.\d+).*/, '$1'));
+      await expect(clusters.addNode(id, true)).rejects.toMatchObject({ code: 'DOWNGRADE_ENABLED' });
+      await expect(clusters.replaceNode(id, 'n1')).rejects.toMatchObject({ code: 'DOWNGRADE_ENABLED' });
+      expect(clusterOf(clusters, id).nodes).toHaveLength(3);
+      await allNodes(clusters, id, 'up');
+
+      await downgrade(false, 'cancel');
+      await dataOf(id, from.version);
+      await nodeState(clusters, id, await clusters.addNode(id, true), 'up');
+    },
+  );
+
   /** A program that claims to be the next minor version, and ends like an etcd that cannot read its data. */
   async function failing(): Promise<{ path: string; version: string }> {
     const path = join(fixture.folder, '.failing');

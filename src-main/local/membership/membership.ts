@@ -1,6 +1,7 @@
 import type { FailureData } from '@shared/contract/base/failures';
 import { MOST_NODES } from '@shared/contract/local';
 import { quorumOf } from '@shared/etcd/quorum';
+import { compareMinors } from '@shared/etcd/versions';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
@@ -107,12 +108,13 @@ export class Membership {
 
   /**
    * Makes sure that the members list a node that is to join them, at its present port. Throws NODE_NOT_JOINED while no voter serves,
-   * MEMBERS_NOT_CONNECTED, MEMBER_ELSEWHERE_AWAY, TOO_MANY_LEARNERS, MEMBERS_NEED_USER.
+   * MEMBERS_NOT_CONNECTED, MEMBER_ELSEWHERE_AWAY, TOO_MANY_LEARNERS, MEMBERS_NEED_USER, DOWNGRADE_ENABLED.
    */
   async join(node: LocalNode): Promise<void> {
     const url = peerUrl(node.record);
     await this.#members.change(node, async (channel, member) => {
       if (member) return this.#tellPort(channel, member, url);
+      this.#refuseDowngrade();
       await addLearner(channel, url);
       this.#cluster.did({
         words: ['member', 'add'],
@@ -302,12 +304,22 @@ export class Membership {
    * down, or two lost nodes would keep each other from being replaced.
    */
   #refuseNoWayBack(node: LocalNode, members: readonly NamedMember[], endpoint: string): void {
+    this.#refuseDowngrade();
     const others = members.filter((member) => member !== memberOf(node, members));
     if (others.filter(({ isLearner }) => isLearner).length >= this.#cluster.mostLearners())
       throw new Failure('TOO_MANY_LEARNERS', { endpoint });
     const voters = others.filter(({ isLearner }) => !isLearner);
     if (node.serves && this.#cluster.nodes.some((each) => !each.serves && memberOf(each, voters)))
       throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
+  }
+
+  /** During a downgrade the members list a new node, but its etcd ends at once: it is too new for them. */
+  #refuseDowngrade(): void {
+    for (const { status, failure } of this.#cluster.observer().state.value.rows) {
+      if (failure || !status?.downgrade?.enabled) continue;
+      const { target } = status.downgrade;
+      if (compareMinors(status.version, target) > 0) throw new Failure('DOWNGRADE_ENABLED', { target });
+    }
   }
 
   /** Takes a node out of the members, if they list it and `check` does not throw, and ends it. */

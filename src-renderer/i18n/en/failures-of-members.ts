@@ -109,6 +109,10 @@ export default {
     what: 'etcd refuses to change its members while too few are connected. The member {member} at {url} is not, and Quorate does not run it.',
     next: 'Start it where it runs. If it was added by mistake, open a terminal and type: etcdctl member remove {member}. Then try again.',
   },
+  DOWNGRADE_ENABLED: {
+    what: 'The cluster is being downgraded to etcd {target}, so no node with its present etcd can join.',
+    next: 'Finish the downgrade with “Change etcd…”, or run “etcdctl downgrade cancel” in its terminal. Then try again.',
+  },
   TOO_MANY_LEARNERS: {
     what: 'The cluster has as many learners as etcd allows: one, unless --max-learners says otherwise.',
     next: 'Promote the learner or remove it, then try again.',

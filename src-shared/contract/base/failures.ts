@@ -247,6 +247,8 @@ const single = {
   MEMBER_ELSEWHERE_AWAY: v.object({ member: v.string(), url: v.string() }),
   /** The cluster has as many learners as its etcd allows, which is one by default. */
   TOO_MANY_LEARNERS: v.object({ endpoint: v.string() }),
+  /** After `etcdctl downgrade enable`, no node with a newer etcd than `target` can join. */
+  DOWNGRADE_ENABLED: v.object({ target: v.string() }),
   /** The learner has not caught up with the leader yet, so it gets no vote. */
   LEARNER_BEHIND: v.object({ endpoint: v.string() }),
   /** The asked member is a learner, which answers hardly any calls before it is promoted. */
