@@ -39,7 +39,7 @@ const sentences: readonly Sentence[] = [
       new Failure('AUTH_FAILED', { endpoint, user: subject.user ?? user ?? '' }, cause),
   ],
   [
-    /^(?:user name is empty|invalid auth token|revision of auth store is old)$/,
+    /^(?:user name is empty|invalid auth token)$/,
     ({ endpoint, user }, cause) =>
       user === null
         ? new Failure('AUTH_REQUIRED', { endpoint }, cause)

@@ -33,6 +33,8 @@ export function verdictOf(explained: Failure): Verdict {
   const { message } = failure.data;
   // An overloaded member refuses before it proposes anything.
   if (message.startsWith('too many requests')) return 'elsewhere';
+  // Users or roles changed since the token was issued, so the member did nothing. The next attempt gets a new token.
+  if (message === 'revision of auth store is old') return 'elsewhere';
   // The member handed the proposal to Raft and then stopped waiting for it.
   return /^request timed out|^leader changed|^server stopped|^not leader/.test(message) ? 'unclear' : 'final';
 }

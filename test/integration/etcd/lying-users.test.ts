@@ -1,7 +1,7 @@
 import type { DescMethod } from '@bufbuild/protobuf';
 import { afterEach, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { getKey } from '../../../src-main/etcd/calls/kv';
+import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { Auth } from '../../../src-main/etcd/gen/auth_pb';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -107,5 +107,27 @@ describe('a server that lies about a user', () => {
       value: { code: 'ANSWER_UNREADABLE', data: { action: 'Authenticate', reason: { kind: 'token' } } },
     });
     expect(await getKey(client, key)).toBe(null);
+  });
+
+  it('with roles that change again after each sign-in is asked again, and does not blame the password', async () => {
+    const outdated = refusing('etcdserver: revision of auth store is old', 3);
+    let asked = 0;
+    const { client } = await connect(
+      [Auth.method.authenticate, token('a.1')],
+      [KV.method.range, outdated],
+      [
+        KV.method.put,
+        (...call) =>
+          (++asked <= 3 ? outdated : answering(encoded(KV.method.put.output, { header: { revision: 2n } })))(
+            ...call,
+          ),
+      ],
+    );
+    const key = Buffer.from('k');
+    await put(client, { key }, { deadlineMs: 30_000 });
+    expect(asked).toBe(4);
+    await expect(client.callAt(client.endpoints[0] ?? '', KV.method.range, { key })).rejects.toMatchObject({
+      value: { code: 'ETCD_ERROR', data: { message: 'revision of auth store is old' } },
+    });
   });
 });
