@@ -137,7 +137,7 @@ function closeDetails(): void {
           :list="list"
           :label="t('leases.list')"
           :columns="columns"
-          :cell-of="(lease, column) => leaseCell(lease, column, remainingOf(lease))"
+          :cell-of="(lease, column) => leaseCell(lease, column, remainingOf(lease), leases.isUnanswered)"
           :copy-row="(lease) => actions.run('copyId', lease)"
           :menu-of="actions.menu"
           @update:active="choose"
@@ -145,7 +145,12 @@ function closeDetails(): void {
           @keydown="onKeydown"
         >
           <template #row="{ row, columns: shown }">
-            <LeaseLine :row="row" :remaining-ms="remainingOf(row)" :columns="shown" />
+            <LeaseLine
+              :row="row"
+              :remaining-ms="remainingOf(row)"
+              :is-unanswered="leases.isUnanswered"
+              :columns="shown"
+            />
           </template>
         </ListView>
         <UiEmpty

@@ -80,7 +80,7 @@ const keepAliveWords = computed(() => {
     <template v-if="row">
       <div class="flex flex-col gap-2 px-3 pt-3">
         <p class="flex items-baseline gap-2">
-          <span class="text-xl font-semibold">{{ timeLeft(remaining) }}</span>
+          <span class="text-xl font-semibold">{{ timeLeft(remaining, leases.isUnanswered) }}</span>
           <span v-if="row.life" class="text-ink-muted">{{
             t('leases.details.of', { time: formatSeconds(row.life.grantedTtl) })
           }}</span>

@@ -48,7 +48,7 @@ const options = computed<readonly ComboboxOption[]>(() => [
   { value: 'grant', label: t('leases.field.grant'), icon: Plus, pinned: true },
 ]);
 function hintOf(lease: LeaseRow): string {
-  const left = leftText(clock.remaining(lease));
+  const left = leftText(clock.remaining(lease), leases.isUnanswered);
   if (typeof lease.keys !== 'number') return left;
   const keys = t('leases.spoken.keys', { n: formatNumber(lease.keys) }, lease.keys);
   return t('leases.field.hint', { left, keys });

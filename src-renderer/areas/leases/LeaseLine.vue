@@ -6,14 +6,15 @@ import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { firstKeyText, keysWords, type LeaseColumn } from './columns';
 import KeepAliveBadge from './KeepAliveBadge.vue';
-import { formatSeconds, timeLeft } from './time/lease-time';
+import { formatSeconds, isInDoubt, timeLeft } from './time/lease-time';
 import TimeBar from '../../values/TimeBar.vue';
 
 /** A lease as a row; undefined while it loads. */
-const { row, remainingMs, columns } = defineProps<{
+const { row, remainingMs, isUnanswered, columns } = defineProps<{
   row: LeaseRow | undefined;
   /** Time left now; null when unknown. */
   remainingMs: number | null;
+  isUnanswered: boolean;
   columns: readonly LeaseColumn[];
 }>();
 
@@ -21,7 +22,8 @@ const { row, remainingMs, columns } = defineProps<{
 const spoken = computed(() => {
   if (!row) return '';
   const parts = [t('leases.spoken.lease', { id: leaseText(row.id) })];
-  if (row.life) {
+  if (isInDoubt(remainingMs, isUnanswered)) parts.push(t('leases.timeUnknown'));
+  else if (row.life) {
     const granted = formatSeconds(row.life.grantedTtl);
     parts.push(t('leases.spoken.left', { left: timeLeft(remainingMs), granted }));
   }
@@ -39,7 +41,7 @@ const spoken = computed(() => {
       <template v-for="column in columns" :key="column">
         <span v-if="column === 'id'" class="cell font-mono text-xs">{{ leaseText(row.id) }}</span>
         <span v-else-if="column === 'remaining'" class="cell flex items-center gap-2.5">
-          <span class="w-[84px] shrink-0 text-right">{{ timeLeft(remainingMs) }}</span>
+          <span class="w-[84px] shrink-0 text-right">{{ timeLeft(remainingMs, isUnanswered) }}</span>
           <TimeBar
             v-if="row.life"
             class="min-w-0 flex-1"

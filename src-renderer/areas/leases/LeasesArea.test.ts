@@ -187,6 +187,17 @@ describe('the list', () => {
     expect(optionTexts(view)).toHaveLength(2);
   });
 
+  it('does not say that a lease ends while no member can be asked', async () => {
+    const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
+    const phase = { kind: 'failing', since: '2026-11-23T10:00:00.000Z', failure } as const;
+    status.value = { ...noNews, phase, count: 2, keepAlives: [] };
+    const view = area();
+    vi.advanceTimersByTime(43_200);
+    await nextTick();
+    expect(optionTexts(view)[0]).toContain('Lease 000000000000007b, time left unknown, 3 keys');
+    expect(view.text()).not.toContain('ending…');
+  });
+
   it('says how many of very many leases it shows', () => {
     status.value = { ...noNews, phase: { kind: 'live' }, count: 1_000_000, keepAlives: [] };
     expect(area().find('[role=toolbar]').text()).toContain('the first 100,000 of 1,000,000 by ID');

@@ -6,7 +6,7 @@ import { type ListColumns, useColumns } from '../../lists/columns';
 import type { CopiedCell } from '../../lists/copies';
 import type { Column } from '../../ui/list/columns';
 import { formatNumber } from '../../words/format';
-import { formatSeconds, secondsLeft, timeLeft } from './time/lease-time';
+import { formatSeconds, isInDoubt, secondsLeft, timeLeft } from './time/lease-time';
 
 export const leaseColumns = ['id', 'remaining', 'granted', 'keys', 'keepAlive', 'firstKey'] as const;
 export type LeaseColumn = (typeof leaseColumns)[number];
@@ -45,14 +45,22 @@ export function firstKeyText({ firstKey }: Pick<LeaseRow, 'firstKey'>): string {
 }
 
 /** A cell as it is copied: times in seconds where the value is exact. */
-export function leaseCell(row: LeaseRow, column: LeaseColumn, remainingMs: number | null): CopiedCell {
+export function leaseCell(
+  row: LeaseRow,
+  column: LeaseColumn,
+  remainingMs: number | null,
+  isUnanswered: boolean,
+): CopiedCell {
   switch (column) {
     case 'id':
       return { text: leaseText(row.id) };
     case 'remaining':
       return {
-        text: timeLeft(remainingMs),
-        value: remainingMs === null ? null : Math.max(0, secondsLeft(remainingMs)),
+        text: timeLeft(remainingMs, isUnanswered),
+        value:
+          remainingMs === null || isInDoubt(remainingMs, isUnanswered)
+            ? null
+            : Math.max(0, secondsLeft(remainingMs)),
       };
     case 'granted':
       return {

@@ -77,6 +77,8 @@ export const useLeases = defineStore('leases', () => {
     state: feed.state,
     error: feed.error,
     stale: feed.stale,
+    /** Whether no member, or not even the engine, can be asked about the leases. */
+    isUnanswered: computed(() => feed.stale.value || feed.state.value?.phase.kind === 'failing'),
     ended,
     search,
     seenLeaderAt,

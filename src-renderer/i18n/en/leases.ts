@@ -16,6 +16,7 @@ export default {
   searchHint: 'ID, key or ttl=60',
   unread: 'Still asking etcd about {n} leases…',
   timeUnknown: 'time left unknown',
+  unknown: 'unknown',
   ending: 'ending…',
   time: {
     seconds: '{n} s',

@@ -25,14 +25,21 @@ function both(larger: string, rest: number, smaller: string): string {
   return rest === 0 ? larger : t('leases.time.both', { larger, smaller });
 }
 
-/** What is left of a lease, in words; `…` while that is unknown. */
-export function timeLeft(remainingMs: number | null): string {
+/** Whether a countdown has run out while etcd cannot be asked. Its owner may have renewed the lease meanwhile. */
+export function isInDoubt(remainingMs: number | null, isUnanswered: boolean): boolean {
+  return isUnanswered && remainingMs !== null && remainingMs <= 0;
+}
+
+/** What is left of a lease, in words; `…` until etcd has told it. */
+export function timeLeft(remainingMs: number | null, isUnanswered = false): string {
   if (remainingMs === null) return '…';
+  if (isInDoubt(remainingMs, isUnanswered)) return t('leases.unknown');
   return remainingMs <= 0 ? t('leases.ending') : formatSeconds(secondsLeft(remainingMs));
 }
 
 /** The same where no title says what it is: `42 s left`. */
-export function leftText(remainingMs: number | null): string {
+export function leftText(remainingMs: number | null, isUnanswered = false): string {
+  if (isInDoubt(remainingMs, isUnanswered)) return t('leases.timeUnknown');
   const time = timeLeft(remainingMs);
   return remainingMs !== null && remainingMs > 0 ? t('leases.field.left', { time }) : time;
 }
