@@ -53,3 +53,16 @@ it('a revocation that a dying leader swallows twice is sent again', async () => 
   await ended;
   expect(seen.revoked).toBe(200);
 });
+
+it('a revocation without an answer stays unknown, whatever ends its repetition and the others', async () => {
+  const abort = new AbortController();
+  const revoke = async (id: bigint) => {
+    if (abort.signal.aborted) throw new Failure('CANCELLED', { action: 'LeaseRevoke' });
+    await new Promise((resolve) => setImmediate(resolve));
+    abort.abort();
+    if (id === 1n)
+      throw new Failure('OUTCOME_UNKNOWN', { action: 'LeaseRevoke', endpoint: 'x', because: [] });
+  };
+  const report = { signal: abort.signal, step: () => undefined, progress: () => undefined };
+  await expect(revokeAll(ids, revoke, report)).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+});

@@ -10,7 +10,7 @@ const ATTEMPTS = 4;
 
 /**
  * Calls `revoke` for each lease. After a failure or a cancel it sends no more, waits for those that were sent, and
- * throws: so its progress says how many are gone.
+ * throws: so its progress says how many are gone. It throws OUTCOME_UNKNOWN when more may be gone.
  */
 export async function revokeAll(
   ids: readonly bigint[],
@@ -30,7 +30,7 @@ export async function revokeAll(
         await untilKnown(() => revoke(id));
         count++;
       } catch (error) {
-        if (error instanceof Failure && error.code === 'LEASE_NOT_FOUND') count++;
+        if (isGone(error)) count++;
         else errors.push(error);
       }
       tell();
@@ -42,7 +42,7 @@ export async function revokeAll(
   step('revoking', {});
   tell();
   await Promise.all(Array.from({ length: AT_A_TIME }, work));
-  if (errors.length > 0) throw errors[0];
+  if (errors.length > 0) throw errors.find(isUnknown) ?? errors[0];
   return { count };
 }
 
@@ -51,8 +51,18 @@ async function untilKnown(revoke: () => Promise<void>, attempt = 1): Promise<voi
   try {
     await revoke();
   } catch (error) {
-    const isUnknown = error instanceof Failure && error.code === 'OUTCOME_UNKNOWN';
-    if (!isUnknown || attempt === ATTEMPTS) throw error;
-    await untilKnown(revoke, attempt + 1);
+    if (!isUnknown(error) || attempt === ATTEMPTS) throw error;
+    await untilKnown(revoke, attempt + 1).catch((later: unknown) => {
+      // A repetition that fails says nothing about the earlier attempt.
+      throw isGone(later) ? later : error;
+    });
   }
+}
+
+function isUnknown(error: unknown): boolean {
+  return error instanceof Failure && error.code === 'OUTCOME_UNKNOWN';
+}
+
+function isGone(error: unknown): boolean {
+  return error instanceof Failure && error.code === 'LEASE_NOT_FOUND';
 }
