@@ -162,10 +162,13 @@ export class Membership {
     this.look();
   }
 
-  /** Makes the leader hand over to a node. Throws NODE_NOT_RUNNING for one that does not serve. */
+  /** Makes the leader hand over to a node. Throws NODE_NOT_RUNNING for one that is down or paused, and NO_LEADER. */
   async lead(node: LocalNode): Promise<void> {
     const target = this.#members.row(node)?.status?.memberId;
-    if (!node.serves || target === undefined) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
+    if (!node.lives || node.process?.pausedSince !== null)
+      throw new Failure('NODE_NOT_RUNNING', { node: node.name });
+    if (!node.serves || target === undefined)
+      throw new Failure('NO_LEADER', { endpoint: clientUrl(node.record) });
     await this.#members.ask(null, (channel) => moveLeader(channel, BigInt(`0x${target}`)));
     this.#cluster.did({ words: ['move-leader'], args: [target] });
   }

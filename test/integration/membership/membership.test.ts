@@ -172,11 +172,20 @@ describe.each(etcdFolders())('the members of a local cluster with etcd $version'
     });
     // With one of the others gone, its vote is needed.
     await clusters.stopNode(id, 'n1');
+    await leader(clusters, id, 'n1');
+    for (const node of ['n3', 'n2']) await nodeState(clusters, id, node, 'up');
     await clusters.moveLeader(id, 'n2');
     await until('n2 leads', async () => (await leader(clusters, id)) === 'n2');
     await put('after');
     await clusters.startNode(id, 'n1');
     await allNodes(clusters, id, 'up');
+  });
+
+  it('cannot hand over without a leader, and do not say that a running node has no process', async () => {
+    for (const node of ['n1', 'n2']) await clusters.killNode(id, node);
+    await until('n3 has no leader', () => nodeOf(clusters, id, 'n3').state.kind !== 'up');
+    await expect(clusters.moveLeader(id, 'n3')).rejects.toMatchObject({ code: 'NO_LEADER' });
+    await expect(clusters.moveLeader(id, 'n1')).rejects.toMatchObject({ code: 'NODE_NOT_RUNNING' });
   });
 
   it('replace one that was down when it got other ports', async () => {
