@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
+import { shortened } from '../../words/format';
 import { useTerminals } from './open-terminals';
 
 /** Asks before lines are pasted that would run at once, and shows the first of them. */
@@ -15,10 +16,7 @@ const open = computed({
     if (!on) wishes.paste = null;
   },
 });
-const start = computed(() => {
-  const text = wishes.paste?.text ?? '';
-  return text.slice(0, SHOWN).replaceAll(/\r\n?/g, '\n') + (text.length > SHOWN ? '…' : '');
-});
+const start = computed(() => shortened(wishes.paste?.text ?? '', SHOWN).replaceAll(/\r\n?/g, '\n'));
 
 function paste(): void {
   wishes.paste?.send();
