@@ -54,7 +54,7 @@ it('a revocation that a dying leader swallows twice is sent again', async () => 
   expect(seen.revoked).toBe(200);
 });
 
-it('a revocation without an answer stays unknown, whatever ends its repetition and the others', async () => {
+it('a revocation without an answer stays unknown, also when its retry and the others are cancelled', async () => {
   const abort = new AbortController();
   const revoke = async (id: bigint) => {
     if (abort.signal.aborted) throw new Failure('CANCELLED', { action: 'LeaseRevoke' });

@@ -53,7 +53,7 @@ async function untilKnown(revoke: () => Promise<void>, attempt = 1): Promise<voi
   } catch (error) {
     if (!isUnknown(error) || attempt === ATTEMPTS) throw error;
     await untilKnown(revoke, attempt + 1).catch((later: unknown) => {
-      // A repetition that fails says nothing about the earlier attempt.
+      // A failed retry says nothing about the earlier attempt.
       throw isGone(later) ? later : error;
     });
   }

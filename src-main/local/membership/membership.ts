@@ -316,7 +316,7 @@ export class Membership {
       throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
   }
 
-  /** During a downgrade the members list a new node, but its etcd ends at once: it is too new for them. */
+  /** During a downgrade a new node can be added, but it exits at once because its etcd is too new. */
   #refuseDowngrade(): void {
     for (const { status, failure } of this.#cluster.observer().state.value.rows) {
       if (failure || !status?.downgrade?.enabled) continue;

@@ -77,7 +77,7 @@ export const useLeases = defineStore('leases', () => {
     state: feed.state,
     error: feed.error,
     stale: feed.stale,
-    /** Whether no member, or not even the engine, can be asked about the leases. */
+    /** Whether the engine or all members are out of reach. */
     isUnanswered: computed(() => feed.stale.value || feed.state.value?.phase.kind === 'failing'),
     ended,
     search,

@@ -50,7 +50,7 @@ export const useTerminals = defineStore('terminals', () => {
   const views = shallowReactive(new Map<string, View>());
   const states = reactive(new Map<string, ScreenState>());
   /**
-   * What the user asked for: `follow` is a link and `paste` a text that wait for an answer, `see` the terminal that the panel
+   * What the user asked for: `follow` (a link) and `paste` wait for a confirmation. `see` is the terminal that the panel
    * shows next, of whatever connection.
    */
   const wishes = shallowReactive<{
