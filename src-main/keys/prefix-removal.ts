@@ -1,9 +1,10 @@
 import type { Counted, KeyFolder, KeyRange, PrefixRemovalScope } from '@shared/contract/keys';
 import { Failure } from '../base/failure';
+import { Damaged } from '../etcd/fields';
 import type { RangeResponse } from '../etcd/gen/kv_pb';
 import type { EtcdClient } from '../etcd/links/client';
 import { nextKey } from '../etcd/ranges';
-import { nextLimit } from '../etcd/calls/key-pages';
+import { nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
 import { countPrefix, createdUpTo, deletedBy, meantFor, PREFIX_DEADLINE_MS } from './edits';
@@ -19,6 +20,11 @@ const BATCH = 1000;
  * left for each page, so small pages of a large folder cost more.
  */
 const PAGE = 20_000;
+/**
+ * Halving a batch lists two pages for each of its keys at most. So many further pages have room for millions of newer keys;
+ * a server that needs more makes keys up.
+ */
+const SPARE_PAGES = 1000;
 
 export interface PrefixRemoval extends KeyFolder {
   /** The result of `countPrefix` that the user confirmed. */
@@ -37,7 +43,8 @@ export interface RemovalReport {
  * Deletes the keys of a folder in batches, one transaction each. With scope `existing`, etcd checks in each
  * transaction that no key in it was created after the confirmed revision; newer keys are kept. With `all`, each batch
  * deletes what is there at that moment. Returns how many keys it deleted, and how many are in the folder afterwards. Fails
- * with OTHER_CLUSTER and WENT_BACK, before the next batch, when the cluster is not the one that it was.
+ * with OTHER_CLUSTER and WENT_BACK, before the next batch, when the cluster is not the one that it was, and with
+ * ANSWER_UNREADABLE when its keys never end.
  *
  * After the signal it ends before the next batch: a batch that was sent is waited for, so that the count stays right.
  */
@@ -50,6 +57,7 @@ export async function removeInBatches(
   const ofCluster = meantFor(confirmed);
   let reached = BigInt(confirmed.revision);
   let count = 0;
+  let pagesLeft = 2 * confirmed.count + SPARE_PAGES;
   deleted(count);
 
   /** Deletes one span; false when a newer key is in it, and nothing was deleted. */
@@ -70,6 +78,7 @@ export async function removeInBatches(
   async function removeWithin(whole: KeyRange, batch: number): Promise<void> {
     let { key } = whole;
     for (let limit = BATCH; ;) {
+      if (pagesLeft-- === 0) throw unreadable(new Damaged('more'), client);
       const request = { key, rangeEnd: whole.rangeEnd, keysOnly: true, limit: BigInt(limit) };
       const askedAt = performance.now();
       const page = await range(client, request, { deadlineMs: PREFIX_DEADLINE_MS, signal, ...ofCluster });

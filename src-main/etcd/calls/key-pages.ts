@@ -226,7 +226,7 @@ async function onePage(
 }
 
 /** Of several endpoints, names all: which of them answered is no longer known. */
-function unreadable({ damage }: Damaged, { endpoints }: EtcdClient): Failure {
+export function unreadable({ damage }: Damaged, { endpoints }: EtcdClient): Failure {
   const endpoint = endpoints.join(', ');
   return new Failure('ANSWER_UNREADABLE', { endpoint, action: 'Range', reason: { kind: damage } });
 }
