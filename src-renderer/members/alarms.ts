@@ -10,8 +10,9 @@ export interface NamedAlarm {
 
 /** The alarms that members which answer tell of, each once. */
 export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
-  const rows = (state?.rows ?? []).filter(({ failure }) => failure === null);
-  const alarms = rows.flatMap(({ status }) => status?.errors.flatMap((error) => alarmIn(error) ?? []) ?? []);
+  const rows = state?.rows ?? [];
+  const errors = rows.flatMap(({ status, failure }) => (status && failure === null ? status.errors : []));
+  const alarms = errors.flatMap((error) => alarmIn(error) ?? []);
   const once = new Map(alarms.map((alarm) => [`${alarm.kind} ${alarm.memberId}`, alarm]));
   return [...once.values()].map((alarm) => ({ alarm, name: nameOf(alarm.memberId, rows) }));
 }

@@ -31,6 +31,16 @@ test('without an alarm there is no banner', () => {
   expect(show('etcdserver: no leader').text()).toBe('');
 });
 
+test('an alarm keeps the name of its member while that member is down', async () => {
+  const wrapper = show();
+  const state = stateWith(raised('CORRUPT'));
+  const failure = { code: 'NO_LEADER', data: { endpoint: 'http://127.0.0.1:2381' } } as const;
+  const rows = state.rows.map((row) => (row.name === 'n2' ? { ...row, failure } : row));
+  await wrapper.setProps({ state: { ...state, rows } });
+  expect(wrapper.text()).toContain('n2');
+  expect(wrapper.text()).not.toContain(memberIds[1]);
+});
+
 test('a full database names the member, and each step is one button that says when it is done', async () => {
   const wrapper = show(raised('NOSPACE'));
   expect(wrapper.get('[role="alert"]').text()).toContain('The database of n2 has reached its quota');
