@@ -52,7 +52,7 @@ export async function claimPlot(client: EtcdClient, pattern: Pattern, signal: Ab
   }
   // The lease ends when somebody revokes it, or the machine sleeps. A configuration then begins again.
   const renew = () =>
-    keepAliveOnce(client, lease).catch(async (error: unknown) => {
+    keepAliveOnce(client, lease, { clusterId }).catch(async (error: unknown) => {
       if (!isFailure(error) || error.code !== 'LEASE_NOT_FOUND' || pattern !== 'config') return;
       await grantLease(client, { ttl: TTL, id: lease }, { clusterId });
       await txn(client, { success: settings }, { clusterId });
