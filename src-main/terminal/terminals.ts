@@ -154,7 +154,6 @@ export class Terminals implements Disposable {
     const { platform } = process;
     const shell = chooseShell({ platform, env: base, loginShell: loginShell(), runs });
     if (!shell) throw new Failure('TERMINAL_UNAVAILABLE', { reason: { kind: 'no-shell' } });
-    const bin = join(folder, 'bin');
     refuseForeign(folder);
     await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
     const atStart = given.env['ETCDCTL_ENDPOINTS'] ?? '';
@@ -162,7 +161,7 @@ export class Terminals implements Disposable {
     const live = given.endpoints
       ? parts.add(new LiveEndpoints(join(folder, 'endpoints'), atStart, given.endpoints, log))
       : null;
-    await linkPrograms(bin, given.etcdctl, live);
+    const bin = await linkPrograms(join(folder, 'bin'), given.etcdctl, live);
     const setting = { bin, env: given.env, unset: foreignVariables(given.env), prompt: given.prompt };
     const { args, env, files } = shellStart(shell, folder, setting, {
       login: platform === 'darwin',
