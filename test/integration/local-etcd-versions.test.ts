@@ -51,6 +51,21 @@ async function servesAgain(id: string): Promise<void> {
   expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'kept')).toBe('kept\nyes\n');
 }
 
+/** Runs the cluster with each version after `from`, up to `to`, and expects its data each time. */
+async function updateInSteps(id: string, from: EtcdFolder, to: EtcdFolder): Promise<void> {
+  const steps = folders
+    .filter(
+      ({ version }) => compareMinors(version, from.version) > 0 && compareMinors(version, to.version) <= 0,
+    )
+    .sort((a, b) => compareMinors(a.version, b.version));
+  for (const step of steps) {
+    await clusters.stop(id);
+    await clusters.setEtcd(id, binaryOf(step));
+    await servesAgain(id);
+    await dataOf(id, step.version);
+  }
+}
+
 const pairs = folders.flatMap((from) =>
   folders
     .filter((to) => compareMinors(from.version, to.version) !== 0)
@@ -103,19 +118,29 @@ describe('a change of etcd', () => {
   });
 
   it.for(of('stepwise'))('from %s to %s works by way of the versions between', async ([, , from, to]) => {
-    const id = await made(from, 3);
-    const steps = folders
-      .filter(
-        ({ version }) => compareMinors(version, from.version) > 0 && compareMinors(version, to.version) <= 0,
-      )
-      .sort((a, b) => compareMinors(a.version, b.version));
-    for (const step of steps) {
-      await clusters.stop(id);
-      await clusters.setEtcd(id, binaryOf(step));
-      await servesAgain(id);
-      await dataOf(id, step.version);
-    }
+    await updateInSteps(await made(from, 3), from, to);
   });
+
+  it.for(
+    of('stepwise')
+      .filter(([, to]) => compareMinors(to, '3.7') === 0)
+      .slice(-1),
+  )(
+    'from %s to %s is named as the reason why a node with an old backup cannot recover the cluster',
+    async ([, , from, to]) => {
+      const id = await made(from, 3);
+      await clusters.stop(id);
+      const data = join(nodeOf(clusters, id, 'n1').folder, 'data');
+      await cp(data, `${data}.backup`, { recursive: true });
+      await updateInSteps(id, from, to);
+      await clusters.stop(id);
+      await rm(data, { recursive: true });
+      await rename(`${data}.backup`, data);
+      await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'ETCD_STEPWISE' });
+      await clusters.recoverFrom(id, 'n2');
+      await servesAgain(id);
+    },
+  );
 
   it.for(of('stepwise'))(
     'from %s to %s is refused, and undone where an earlier app allowed it',

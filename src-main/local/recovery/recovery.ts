@@ -54,10 +54,10 @@ export class Recovery {
   /**
    * Goes on with the data of one node. Writes that only the others had are not in the cluster any more, nor are those of the
    * node's last 100 ms if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, and NO_LEADER
-   * when the node does not serve alone.
+   * when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE when the version of its data explains that.
    */
   async fromNode(node: LocalNode): Promise<void> {
-    const { during, nodes, record, startAlone, stop } = this.#cluster;
+    const { during, nodes, record, refuseData, startAlone, stop } = this.#cluster;
     await during('starting', async () => {
       refuseWithoutData(node, nodes());
       const tool = new SnapshotTool(record().etcd);
@@ -74,6 +74,10 @@ export class Recovery {
         const made = await this.#make(databaseOf(node.dataFolder), node, tool);
         await erase(node.dataFolder);
         await move(made, node.dataFolder);
+      }).catch((error: unknown) => {
+        // Not asked before: the database of a node that was killed may name an older version than its log.
+        if (isFailure(error) && error.code === 'NO_LEADER') refuseData(minorIn(databaseOf(node.dataFolder)));
+        throw error;
       });
     });
   }
