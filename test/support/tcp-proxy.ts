@@ -85,12 +85,8 @@ export class TcpProxy {
       this.#pairs.delete(pair);
     };
     for (const [from, to] of [pair, [server, client]] as const) {
-      from.on(
-        'data',
-        passing(from, to, () => this.#slowness),
-      );
+      passOn(from, to, () => this.#slowness, end);
       from.on('error', end);
-      from.on('close', end);
       if (this.#held) from.pause();
     }
   }
@@ -101,17 +97,25 @@ const UNDER_WAY = 65_536;
 /** Data arrives bit by bit, as packets do. */
 const PIECE_SECONDS = 0.1;
 
-/** Passes data on; over a slow link after the delay, and no faster than the link. */
-function passing(from: Socket, to: Socket, slowness: () => Slowness | null): (data: Buffer) => void {
+/**
+ * Passes data on; over a slow link after the delay, and no faster than the link. Calls `end` when `from` has closed and
+ * nothing is under way.
+ */
+function passOn(from: Socket, to: Socket, slowness: () => Slowness | null, end: () => void): void {
   let [freeAt, underWay] = [0, 0];
   const pieces: Buffer[] = [];
+  const endIfDone = () => {
+    if (from.closed && pieces.length === 0) end();
+  };
   const deliver = () => {
     const piece = pieces.shift() ?? Buffer.alloc(0);
     underWay -= piece.length;
     if (underWay <= UNDER_WAY) from.resume();
     if (!to.destroyed) to.write(piece);
+    endIfDone();
   };
-  return (data) => {
+  from.on('close', endIfDone);
+  from.on('data', (data: Buffer) => {
     const slow = slowness();
     if (!slow) {
       to.write(data);
@@ -128,5 +132,5 @@ function passing(from: Socket, to: Socket, slowness: () => Slowness | null): (da
       freeAt = Math.max(freeAt, now) + (piece.length / bytesPerSecond) * 1000;
       setTimeout(deliver, freeAt - now + delayMs);
     }
-  };
+  });
 }

@@ -18,6 +18,9 @@ const SIGNS = [
   ['compact_rev_key', /^\d+$/],
 ] as const;
 
+/** The time limit for the v2 API over a fast link. Milliseconds. */
+const V2_ANSWER_MS = 3000;
+
 /** Recognises a store by its content. Reads three values at most; `access` is used only for an empty etcd before 3.6. */
 export async function storeKind(
   client: EtcdClient,
@@ -38,7 +41,8 @@ export async function storeKind(
   const { version } = await client.call(Maintenance.method.status, {}, { signal });
   if (!/^3\.[0-5]\./.test(version)) return 'other';
   // The client leaves out stopped nodes, whose addresses may lead to another etcd.
-  return (await hasV2Keys({ ...(await access()), endpoints: client.endpoints }, signal)) ? 'v2' : 'other';
+  const asked = { ...(await access()), endpoints: client.endpoints };
+  return (await hasV2Keys(asked, client.limitMs(V2_ANSWER_MS), signal)) ? 'v2' : 'other';
 }
 
 /** A count makes etcd walk all keys, so a store with more writes than this is taken to have some. */

@@ -5,22 +5,33 @@ import type { Access } from '../../etcd/links/credentials';
 import { refuseRenegotiationFor } from '../../etcd/tls/renegotiation';
 import { openSecurity } from '../../etcd/tls/security';
 
-const DEADLINE_MS = 3000;
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
 const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';
 
-/** Whether an endpoint serves the v2 API and has keys in it. Sends no password; an endpoint that fails counts as "no". */
-export async function hasV2Keys({ endpoints, tls }: Access, signal: AbortSignal): Promise<boolean> {
-  const starts = await Promise.all(endpoints.map((endpoint) => startOfRoot(endpoint, tls, signal)));
+/**
+ * Whether an endpoint serves the v2 API and has keys in it. Sends no password; an endpoint that fails, or takes longer than
+ * `limitMs`, counts as "no".
+ */
+export async function hasV2Keys(
+  { endpoints, tls }: Access,
+  limitMs: number,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const starts = await Promise.all(endpoints.map((endpoint) => startOfRoot(endpoint, tls, limitMs, signal)));
   return starts.some((start) => start.startsWith(WITH_CHILDREN));
 }
 
-function startOfRoot(endpoint: string, tls: Access['tls'], signal: AbortSignal): Promise<string> {
+function startOfRoot(
+  endpoint: string,
+  tls: Access['tls'],
+  limitMs: number,
+  signal: AbortSignal,
+): Promise<string> {
   const { host, port, tls: isSecure } = dialTarget(endpoint);
   const options = { host, port, path: '/v2/keys', agent: false, signal };
   const request = isSecure ? https.get({ ...options, ...tlsOptions(tls) }) : http.get(options);
   refuseRenegotiationFor(request);
-  const deadline = setTimeout(() => request.destroy(), DEADLINE_MS);
+  const deadline = setTimeout(() => request.destroy(), limitMs);
   let start = '';
   request.on('response', (answer) =>
     answer.on('data', (part: Buffer) => {

@@ -6,6 +6,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { storeKind } from '../../../src-main/keys/contents/store-kind';
 import { rangesOf } from '../../../src-main/keys/folder';
@@ -13,14 +14,31 @@ import { scan } from '../../../src-main/keys/source/scan';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putField } from '../../support/keys/field';
 import { connection, readOnly, serveKeys } from '../../support/keys/served-keys';
+import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
 
 const bytes = (text: string) => Buffer.from(text);
 /** More than one batch of the sort. Each `n` occurs once. */
 const many = Array.from({ length: 2300 }, (_, at) => ({ name: `k${at}`, n: (at * 7919) % 2300 }));
 
-describe.each(etcdFolders())('the contents of etcd $version', ({ folder, version }) => {
-  const hasV2 = /^3\.[45]\./.test(version);
+const withV2 = etcdFolders().filter(({ version }) => /^3\.[45]\./.test(version));
+
+it.for(withV2.slice(-1))('a v2 store of etcd $version is recognised over a slow link', async ({ folder }) => {
+  const cluster = await startCluster({ folder, size: 1, flags: ['--enable-v2=true'] });
+  onTestFinished(() => cluster.dispose());
+  const { clientUrl, clientPort } = cluster.node('n1');
+  await (await fetch(`${clientUrl}/v2/keys/routes?value=x`, { method: 'PUT' })).text();
+  const proxy = await TcpProxy.open(clientPort);
+  onTestFinished(() => proxy.dispose());
+  proxy.slow({ delayMs: 1600, bytesPerSecond: 1_000_000 });
+  const access = { endpoints: [proxy.url], user: null, tls: null, roundTripMs: 4000 };
+  const client = new EtcdClient({ ...access, credentials: openCredentials(access), log: silentLog });
+  onTestFinished(() => client.dispose());
+  expect(await storeKind(client, () => Promise.resolve(access), new AbortController().signal)).toBe('v2');
+});
+
+describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
+  const hasV2 = withV2.some((each) => each.folder === folder);
   let cluster: TestCluster;
   let served: ReturnType<typeof serveKeys>;
   beforeAll(async () => {

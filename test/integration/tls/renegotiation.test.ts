@@ -79,9 +79,9 @@ it('a download ends when its server repeats the TLS handshake', async () => {
 
 it('the check for v2 keys ends when its server repeats the TLS handshake', async () => {
   const { endpoint, ended } = await renegotiating(new Uint8Array(), 'http/1.1');
-  expect(await hasV2Keys({ endpoints: [endpoint], user: null, tls }, new AbortController().signal)).toBe(
-    false,
-  );
+  expect(
+    await hasV2Keys({ endpoints: [endpoint], user: null, tls }, 30_000, new AbortController().signal),
+  ).toBe(false);
   await until('the connection is closed', () => ended.length > 0);
   expect(ended[0]).toBeLessThanOrEqual(2);
 });
