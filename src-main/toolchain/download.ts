@@ -4,6 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import type { DownloadReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { onDisk } from '../base/files/file-failure';
+import { whenIdle } from '../base/pace/when-idle';
 import { DownloadError, get } from './http';
 import type { Environment } from './proxy';
 
@@ -11,15 +12,12 @@ import type { Environment } from './proxy';
 export interface Network {
   /** Names the proxy; see `proxyFor`. */
   readonly environment: Environment;
-  /** A transfer that brings next to nothing for this long has stalled: see `FLOWING`. */
+  /** A transfer that brings next to nothing for this long has stalled: see `whenIdle`. */
   readonly stallMs: number;
 }
 
 /** Long enough for a slow proxy that scans first, short enough that nobody thinks the app hangs. */
 export const STALL_MS = 30_000;
-
-/** A slower download has stalled: an archive would take over seven hours, and `npm start` waits for it. Bytes a second. */
-const FLOWING = 1000;
 
 /** A list of checksums is 1 kB, an archive about 25 MB; anything far larger is something else. */
 const MAX_TEXT_BYTES = 1024 * 1024;
@@ -105,14 +103,12 @@ async function transfer<T>(
 ): Promise<T | null> {
   const stop = new AbortController();
   const end = () => stop.abort();
-  const timer = setTimeout(() => stop.abort(STALLED), stallMs);
   let brought = 0;
-  const arrived = (bytes: number) => {
-    brought += bytes;
-    if (brought < (FLOWING * stallMs) / 1000) return;
-    brought = 0;
-    timer.refresh();
-  };
+  const waiting = whenIdle(
+    () => brought,
+    stallMs,
+    () => stop.abort(STALLED),
+  );
   if (signal.aborted) end();
   signal.addEventListener('abort', end);
   let response: IncomingMessage | null = null;
@@ -125,7 +121,7 @@ async function transfer<T>(
         kind: 'status',
         status: `${status} ${response.statusMessage ?? ''}`.trim(),
       });
-    const result = await use(response, arrived);
+    const result = await use(response, (bytes) => (brought += bytes));
     // A body without a length ends with its connection, so it looks whole after we have closed that.
     stop.signal.throwIfAborted();
     return result;
@@ -138,7 +134,7 @@ async function transfer<T>(
       : downloadReasonOf(error);
     throw new Failure('DOWNLOAD_FAILED', { url, reason }, { cause: error });
   } finally {
-    clearTimeout(timer);
+    void waiting.dispose();
     signal.removeEventListener('abort', end);
     // Ends anything still open, including a tunnel through a proxy.
     end();

@@ -18,6 +18,7 @@ import type {
 import { Client, connectivityState, credentials, Metadata, status } from '@grpc/grpc-js';
 import { asBuffer } from '../../base/memory/buffer';
 import { Backoff } from '../../base/pace/backoff';
+import { whenIdle } from '../../base/pace/when-idle';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
@@ -32,7 +33,6 @@ import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
-import { STRETCHED_MS, whenIdle } from './http2/downloads';
 import { ON_DATA, prepareSessions } from './http2/sessions';
 
 const { READY, TRANSIENT_FAILURE } = connectivityState;
@@ -41,6 +41,9 @@ boundAnswers();
 prepareSessions();
 limitDials();
 closeRefusedTunnels();
+
+/** How long a stretched call may take in all. etcd's largest value by default, 1.5 MiB, takes 157 s at 10 kB a second. Milliseconds. */
+const STRETCHED_MS = 180_000;
 
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
 export interface WireOptions {
@@ -128,6 +131,7 @@ export class Wire implements Disposable {
       isLate = true;
       call.cancel();
     };
+    // The bytes of all calls count, because on a narrow link an answer also waits behind the others.
     const waiting = isStretched ? whenIdle(() => this.#receivedBytes, deadlineMs, giveUp) : null;
     return call;
   }
