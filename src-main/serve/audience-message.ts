@@ -14,9 +14,19 @@ const message = v.pipe(
 );
 
 /**
- * Whether a message is one that our window sends. The RPC library takes more: it keeps events for a call without a limit,
- * although no procedure reads them, and prints what it cannot read on the terminal, control characters included.
+ * Makes the check for one socket: whether a message is one that our window sends. The RPC library takes more: it keeps events
+ * for a call without a limit, although no procedure reads them, and prints what it cannot read on the terminal, control
+ * characters included. It also forgets a call, and never ends it, when an aborted call with the same ID finishes late.
  */
-export function isCallOrAbort(data: unknown): boolean {
-  return v.is(message, data);
+export function callsAndAborts(): (data: unknown) => boolean {
+  let lastId = -1;
+  return (data) => {
+    const { success, output } = v.safeParse(message, data);
+    if (!success || 't' in output) return success;
+    // The library numbers the calls of a window in base 36.
+    const id = Number.parseInt(output.i, 36);
+    const isNew = id > lastId;
+    if (isNew) lastId = id;
+    return isNew;
+  };
 }

@@ -72,6 +72,13 @@ it.each([
   expect(printed).not.toHaveBeenCalled();
 });
 
+it('somebody in the audience is dropped for a call with the ID of an earlier one, which could outlive its socket', async () => {
+  const socket = await (await talk()).watch();
+  for (const message of [request(1, 'endless'), '{"i":"1","t":4}', request(1, 'large')]) socket.send(message);
+  await Promise.race([once(socket, 'close'), once(socket, 'message')]);
+  expect(socket.readyState).toBe(WebSocket.CLOSED);
+});
+
 it('answers do not pile up for somebody in the audience who reads none', async () => {
   const { seen, watch } = await talk();
   const socket = await watch();
