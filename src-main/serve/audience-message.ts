@@ -1,7 +1,13 @@
 import * as v from 'valibot';
+import type { WebSocket } from 'ws';
+import { audienceTurn } from '../rpc/audience-turn';
+import type { Gate } from './unanswered';
 
 /** The RPC library's type of a message that ends a call. */
 const ABORT = 4;
+
+/** Messages of one socket that wait for their turn, at most. A window has up to 20 calls, and can abort each. */
+const MOST_WAITING = 64;
 
 const call = v.strictObject({ u: v.pipe(v.string(), v.startsWith('/')), b: v.optional(v.unknown()) });
 const message = v.pipe(
@@ -18,7 +24,7 @@ const message = v.pipe(
  * for a call without a limit, although no procedure reads them, and prints what it cannot read on the terminal, control
  * characters included. It also forgets a call, and never ends it, when an aborted call with the same ID finishes late.
  */
-export function callsAndAborts(): (data: unknown) => boolean {
+function callsAndAborts(): (data: unknown) => boolean {
   let lastId = -1;
   return (data) => {
     const { success, output } = v.safeParse(message, data);
@@ -28,5 +34,28 @@ export function callsAndAborts(): (data: unknown) => boolean {
     const isNew = id > lastId;
     if (isNew) lastId = id;
     return isNew;
+  };
+}
+
+/**
+ * Each message of the audience waits for `audienceTurn` before it is parsed, because a call that is refused costs time, too.
+ * The socket ends when a message is not allowed, or when too many wait.
+ */
+export function audienceGate(socket: WebSocket): Gate {
+  const isAllowed = callsAndAborts();
+  const closed = new AbortController();
+  socket.once('close', () => closed.abort());
+  let waiting = 0;
+  let last = Promise.resolve();
+  return (data, serve) => {
+    if (++waiting > MOST_WAITING) socket.terminate();
+    if (socket.readyState !== socket.OPEN) return;
+    last = last.then(async () => {
+      await audienceTurn(closed.signal);
+      waiting--;
+      if (socket.readyState !== socket.OPEN) return;
+      if (isAllowed(data)) serve();
+      else socket.terminate();
+    });
   };
 }

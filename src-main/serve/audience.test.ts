@@ -91,6 +91,29 @@ it('answers do not pile up for somebody in the audience who reads none', async (
   expect(seen.calls).toBeLessThan(400);
 });
 
+it('the messages of the audience are decoded one a turn, however many sockets send them', async () => {
+  const { seen, watch } = await talk();
+  const sockets = await Promise.all(Array.from({ length: 20 }, watch));
+  const callsInTurn: number[] = [];
+  const count = () => {
+    callsInTurn.push(seen.calls);
+    seen.calls = 0;
+    turn = setImmediate(count);
+  };
+  let turn = setImmediate(count);
+  onTestFinished(() => clearImmediate(turn));
+  for (const socket of sockets) socket.send(request(1, 'large'));
+  await Promise.all(sockets.map((socket) => once(socket, 'message')));
+  expect(Math.max(...callsInTurn)).toBe(1);
+});
+
+it('messages of the audience do not pile up while they wait for their turn', async () => {
+  const { watch } = await talk();
+  const sockets = await Promise.all(Array.from({ length: 5 }, watch));
+  for (const socket of sockets) for (let count = 0; count < 500; count++) socket.send('{"i":"1","t":4}');
+  await until('one is dropped', () => sockets.some(({ readyState }) => readyState === WebSocket.CLOSED));
+});
+
 it('a call ends with its socket, also when it is the last that was read', async () => {
   const { seen, presenter, watch } = await talk();
   const socket = await watch();

@@ -8,7 +8,7 @@ import { type Disposable, DisposableStore } from '../base/lifecycle';
 import type { Log } from '../base/log';
 import type { ServedRouter } from '../areas';
 import type { Access } from './access';
-import { callsAndAborts } from './audience-message';
+import { audienceGate } from './audience-message';
 import type { Refusals } from './refusals';
 import { heldBack } from './unanswered';
 import { callContext } from '../rpc/open-streams';
@@ -60,7 +60,7 @@ export function serveSockets(
       else log.warn('a connection failed', { reason: error.message });
     });
     socket.on('pong', () => silent.delete(socket));
-    const served = heldBack(socket, isAudience ? callsAndAborts() : () => true);
+    const served = heldBack(socket, isAudience ? audienceGate(socket) : (_, serve) => serve());
     const dropIfDeaf = () => {
       if (isAudience && socket.bufferedAmount > AUDIENCE_UNREAD) socket.terminate();
     };

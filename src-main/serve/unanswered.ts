@@ -50,16 +50,18 @@ function endLater(end: () => void): void {
   ending.start();
 }
 
-/** The socket for the RPC library, held back by `Unanswered`. A message that is not allowed ends it. */
-export function heldBack(socket: WebSocket, isAllowed: (data: unknown) => boolean): Served {
+/** Decides whether and when a message is served. */
+export type Gate = (data: unknown, serve: () => void) => void;
+
+/** The socket for the RPC library, held back by `gate` and by `Unanswered`. */
+export function heldBack(socket: WebSocket, gate: Gate): Served {
   const unanswered = new Unanswered(socket);
   const listen = (type: 'message' | 'close', listener: Take & (() => void)) => {
     // The library ends only the calls that it has decoded, and the last one can arrive in the same turn as the close.
     if (type === 'close') socket.on(type, () => endLater(() => listener()));
     else
       socket.addEventListener(type, (event) => {
-        if (!isAllowed(event.data)) socket.terminate();
-        else void unanswered.during(sizeOf(event.data), () => listener(event));
+        gate(event.data, () => void unanswered.during(sizeOf(event.data), () => listener(event)));
       });
   };
   return { send: socket.send.bind(socket), addEventListener: listen as Served['addEventListener'] };
