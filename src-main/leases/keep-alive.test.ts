@@ -1,6 +1,7 @@
 import type { KeepAliveState } from '@shared/contract/leases';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Failure } from '../base/failure';
+import { pause } from '../base/live';
 import { silentLog } from '../base/log';
 import { FakeLeases } from './fake-source.fixture';
 import { KeepAlive } from './keep-alive';
@@ -50,6 +51,19 @@ it('while nobody answers it is tried again, and taken up again in time', async (
   source.failure = null;
   await pass(300);
   expect(keepAlive.state.kind).toBe('kept');
+});
+
+it('a renewal that hangs is followed by another one before the lease ends', async () => {
+  const hanging = vi.spyOn(source, 'keepAlive').mockReturnValueOnce(new Promise(() => undefined));
+  await pass(4100);
+  expect(renewals).toBe(1);
+  expect(hanging.mock.calls[0]?.[1]?.aborted).toBe(true);
+});
+
+it('a renewal that takes longer than a third of the lease still counts', async () => {
+  vi.spyOn(source, 'keepAlive').mockImplementation((_id, signal) => pause(2500, signal).then(() => 6));
+  await pass(4600);
+  expect(renewals).toBe(1);
 });
 
 it('a lease that etcd refuses to renew is taken up again when that is mended in time', async () => {
