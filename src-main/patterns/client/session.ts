@@ -37,7 +37,7 @@ export async function inSessions(self: Self, round: (session: Session) => Promis
       clearTimeout(stalling);
       const tookMs = Math.round(performance.now() - due);
       if (tookMs > STALL_MS) stalledMs += tookMs;
-      self.believe({ isInTouch: true, stalledMs });
+      self.believe({ isInTouch: true, stalledMs, ...(!isAlive && { lease: null }) });
     }
     self.report({ kind: 'learns', client: self.order.name });
   };

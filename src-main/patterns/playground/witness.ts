@@ -24,12 +24,12 @@ export function witness(
   let settling: NodeJS.Timeout | undefined;
   const testify = (present: string, looksLeft: number): void => {
     const testimony = before && before.term !== present && testimonyOf(before, now().clients);
-    if (testimony && looksLeft > 0 && isEarly(testimony)) {
+    if (testimony && looksLeft > 0 && (testimony === 'pending' || isEarly(testimony))) {
       settling = setTimeout(() => testify(present, looksLeft - 1), LOOK_MS);
       return;
     }
     before = null;
-    if (testimony) tell(testimony, present);
+    if (testimony && testimony !== 'pending') tell(testimony, present);
   };
   const following = members.onChange(() => {
     const present = members.value.leader?.term;
@@ -51,8 +51,14 @@ function isEarly(testimony: Testimony): boolean {
   return testimony.pattern === 'discovery' && testimony.answered + testimony.failed === 0;
 }
 
-/** Only clients that ran at both times count; null when none of them has anything to tell. */
-function testimonyOf({ pattern, clients, holding }: Clients, later: readonly PlayClient[]): Testimony | null {
+/**
+ * Only clients that ran at both times count; null when none of them has anything to tell. `pending` while the holder waits for
+ * the answer to a renewal, because its lease may still end.
+ */
+function testimonyOf(
+  { pattern, clients, holding }: Clients,
+  later: readonly PlayClient[],
+): Testimony | 'pending' | null {
   const pairs = clients.flatMap((was) => {
     const is = later.find(({ pid }) => pid === was.pid);
     return is?.condition === 'running' && was.condition === 'running' && was.role !== 'instance'
@@ -68,10 +74,7 @@ function testimonyOf({ pattern, clients, holding }: Clients, later: readonly Pla
   const holder = pairs.find(({ was }) => was.lease !== null && was.lease === holding);
   if (!holder) return null;
   const { was, is } = holder;
-  return {
-    pattern,
-    client: is.name,
-    keptLease: is.belief.lease === was.lease && !is.isKeyGone,
-    stalledMs: is.belief.stalledMs - was.stalledMs,
-  };
+  const keptLease = is.belief.lease === was.lease && !is.isKeyGone;
+  if (keptLease && !is.belief.isInTouch) return 'pending';
+  return { pattern, client: is.name, keptLease, stalledMs: is.belief.stalledMs - was.stalledMs };
 }
