@@ -82,6 +82,15 @@ test('the steps name the members that no endpoint leads to, which need their spa
   expect(wrapper.text()).not.toContain('as well');
 });
 
+test('behind a proxy, which lists no members, the steps say that every member needs its space back', async () => {
+  const wrapper = show();
+  const rows = [sampleRow(0, { status: sampleStatus(0, { errors: [raised('NOSPACE')] }) })];
+  await wrapper.setProps({ state: { ...sampleMembers(rows), voters: null } });
+  expect(wrapper.findAll('li')[2]?.text()).toContain('Defragment each member at its own address');
+  await wrapper.setProps({ state: { ...sampleMembers(rows), voters: ['n1'] } });
+  expect(wrapper.text()).not.toContain('its own address');
+});
+
 test('a step stays done while no member answers, and until the alarm has ended', async () => {
   const wrapper = show(raised('NOSPACE'));
   const state = stateWith(raised('NOSPACE'));

@@ -147,10 +147,12 @@ function disarm(): void {
             {{ t('members.alarm.defragment') }}
           </UiButton>
         </li>
-        <li v-if="unreached.length > 0" class="flex flex-wrap items-center gap-2">
+        <li v-if="unreached.length > 0 || !state?.voters" class="flex flex-wrap items-center gap-2">
           <CircleDashed class="size-4 shrink-0 text-ink-faint" aria-hidden="true" />
           <span class="min-w-0 flex-1">{{
-            t('members.alarm.unreachedStep', { members: namesOf(unreached) })
+            state?.voters
+              ? t('members.alarm.unreachedStep', { members: namesOf(unreached) })
+              : t('members.alarm.unlistedStep')
           }}</span>
         </li>
         <li class="flex flex-wrap items-center gap-2">

@@ -18,6 +18,8 @@ export default {
     size: '{size} allocated, {inUse} in use.',
     unreachedStep:
       'Defragment {members} as well, or the alarm may come back. Quorate can only defragment members that it reaches.',
+    unlistedStep:
+      'Defragment each member at its own address, or the alarm may come back. This connection does not list the members, and a proxy passes the request to only one of them.',
     disarmStep:
       'Accept writes again. If there is still too little space, the next write raises the alarm again.',
     corruptFirst: 'Deal with the CORRUPT alarm above first. Disarming it ends both alarms.',
