@@ -9,7 +9,7 @@ const alias = { '@shared': resolve('src-shared') };
 
 /**
  * Window tests of what is the page's and etcd's alone, whichever host is between them: the name of each control, what
- * a field says that refuses its input, what has room in a small window, what is said when authentication is switched on;
+ * a field says that refuses its input, what has room in a small window, what is said of a proxy or when authentication is switched on;
  * and of the headless host itself. They run in the headless host.
  */
 const PAGE_ALONE = [
@@ -21,6 +21,7 @@ const PAGE_ALONE = [
   'test/e2e/serve-session.test.ts',
   'test/e2e/lost-engine.test.ts',
   'test/e2e/auth-switched-on.test.ts',
+  'test/e2e/grpc-proxy.test.ts',
 ];
 
 /** These only end a test that hangs, so they leave room for a busy machine. The benches hold speed. Milliseconds. */

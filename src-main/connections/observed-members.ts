@@ -25,7 +25,13 @@ export class ObservedMembers implements Disposable {
   /** The members as last seen; they are polled while this has listeners. */
   readonly state: Live<MembersState>;
   #options: ObservedMembersOptions;
-  readonly #state = new LiveValue<MembersState>({ rows: [], leader: null, clusters: null, voters: null });
+  readonly #state = new LiveValue<MembersState>({
+    rows: [],
+    leader: null,
+    clusters: null,
+    voters: null,
+    isProxied: false,
+  });
   readonly #observer = new Shared(() => this.#observe(), LINGER_MS);
 
   constructor(options: ObservedMembersOptions) {

@@ -14,6 +14,7 @@ const AGAIN_MS = 2000;
 export class KnownMembers {
   readonly #names = new Map<string, string>();
   #voters: string[] | null = null;
+  #isProxied = false;
   #notBefore = -Infinity;
   #failing = false;
 
@@ -33,12 +34,19 @@ export class KnownMembers {
     return this.#voters;
   }
 
+  /** Whether a proxy gave the latest list. */
+  get isProxied(): boolean {
+    return this.#isProxied;
+  }
+
   /** Asks the member behind `channel` for the list, unless it was asked for just now. Never fails. */
   async learn(channel: EtcdChannel): Promise<void> {
     if (this.clock() < this.#notBefore) return;
     this.#notBefore = this.clock() + AGAIN_MS;
     try {
-      const members = (await memberList(channel)).filter(({ ID }) => !isProxy(ID));
+      const listed = await memberList(channel);
+      const members = listed.filter(({ ID }) => !isProxy(ID));
+      this.#isProxied = members.length < listed.length;
       if (this.#names.size > MOST_MEMBERS) this.#names.clear();
       // A member that never started has no name.
       for (const { ID, name } of members) if (name !== '') this.#names.set(hexId(ID), name);

@@ -42,7 +42,13 @@ export class MemberObserver implements Disposable {
   readonly lineage: Lineage;
   readonly #options: MemberObserverOptions;
   readonly #clock: Clock;
-  readonly #state = new LiveValue<MembersState>({ rows: [], leader: null, clusters: null, voters: null });
+  readonly #state = new LiveValue<MembersState>({
+    rows: [],
+    leader: null,
+    clusters: null,
+    voters: null,
+    isProxied: false,
+  });
   readonly #list: KnownMembers;
   readonly #leaderless: Trouble;
   readonly #silences: Silences;
@@ -166,15 +172,19 @@ export class MemberObserver implements Disposable {
     const isLost = (row: MemberRow) => this.#silences.isRecent(row);
     this.#silences.update(rows);
     const byLog = this.#options.leaderByLog?.() ?? null;
-    const named = clusters === null ? leaderOf(rows, this.#list.names, isLost, byLog) : null;
+    const { names, isProxied } = this.#list;
+    const found = clusters === null ? leaderOf(rows, names, isLost, byLog) : null;
+    // A proxy's row shows the leader now and then, but its address is not the leader's name.
+    const named =
+      found && isProxied ? { ...found, name: names.get(found.memberId) ?? found.memberId } : found;
     const newLeader = named ?? (isHidden(rows, byLog) ? byLog : null);
     const leader = isDeepStrictEqual(newLeader, value.leader) ? value.leader : newLeader;
     this.#watchLeader(rows, leader);
     // Members that ask for a user do not list each other any more, and may be those of a restored cluster.
     const voters = clusters === null && !rows.some(keepsStatus) ? this.#list.voters : null;
     const isSame = leader === value.leader && clusters === value.clusters && voters === value.voters;
-    if (isSame && sameItems(rows, value.rows)) return;
-    this.#state.value = { rows, leader, clusters, voters };
+    if (isSame && isProxied === value.isProxied && sameItems(rows, value.rows)) return;
+    this.#state.value = { rows, leader, clusters, voters, isProxied };
   }
 
   /** A leader that is lost or stops answering will have a successor: polls all fast until it is there. */

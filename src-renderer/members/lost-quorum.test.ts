@@ -9,6 +9,7 @@ const members = (change: Partial<MembersState>): MembersState => ({
   leader: null,
   clusters: null,
   voters: null,
+  isProxied: false,
   ...change,
 });
 

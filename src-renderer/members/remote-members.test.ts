@@ -55,7 +55,13 @@ describe('a connection', () => {
   });
 
   it('is open where the endpoints answer and keep their status from the user', () => {
-    const state = { rows: [untold(0), untold(1), dead], leader: null, clusters: null, voters: null };
+    const state = {
+      rows: [untold(0), untold(1), dead],
+      leader: null,
+      clusters: null,
+      voters: null,
+      isProxied: false,
+    };
     expect(conditionOf(state)).toEqual({ kind: 'open', up: 2, total: 3, told: false });
     const views = viewRemoteMembers(state);
     expect(views.map(({ role, term }) => [role, term])).toEqual([

@@ -118,5 +118,6 @@ export function sampleMembers(
     leader: { memberId: memberIds[0], name: 'n1', term: '7' },
     clusters: null,
     voters: null,
+    isProxied: false,
   };
 }

@@ -110,6 +110,8 @@ export const membersState = v.object({
    * never started. null until a member has told it.
    */
   voters: v.nullable(v.array(v.string())),
+  /** Whether the latest member list came from etcd's gRPC proxy, which passes each call to any member. */
+  isProxied: v.boolean(),
 });
 export type MembersState = v.InferOutput<typeof membersState>;
 

@@ -8,7 +8,13 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function ledIn(term: string): MembersState {
-  return { rows: [], leader: { memberId: term, name: 'n1', term }, clusters: null, voters: null };
+  return {
+    rows: [],
+    leader: { memberId: term, name: 'n1', term },
+    clusters: null,
+    voters: null,
+    isProxied: false,
+  };
 }
 
 const roles = { config: 'app', discovery: 'consumer', election: 'candidate' } as const;

@@ -34,6 +34,7 @@ const leaderless: MembersState = {
   leader: null,
   clusters: null,
   voters: null,
+  isProxied: false,
 };
 
 function tell(cluster: Cluster, members: MembersState | null) {

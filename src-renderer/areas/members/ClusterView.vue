@@ -16,6 +16,7 @@ import { link } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
+import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import AlarmBanner from './AlarmBanner.vue';
 import ClusterHeader from './ClusterHeader.vue';
@@ -76,6 +77,13 @@ const header = computed(() => {
       <AlarmBanner :state="members.state" />
       <component :is="parts.instead" v-if="parts.instead" />
       <template v-else>
+        <UiBanner
+          v-if="members.state?.isProxied"
+          class="mx-3 mb-2 shrink-0"
+          tone="info"
+          :title="t('members.proxied.title')"
+          :text="t('members.proxied.text')"
+        />
         <UiFailure v-if="parts.error" class="m-3 shrink-0" :error="parts.error" />
         <!-- In a narrow window the details are below the ring. -->
         <div

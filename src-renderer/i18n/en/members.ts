@@ -5,6 +5,10 @@ export default {
   unknown: 'Not known',
   unknownText: 'Quorate does not answer this window, so what the members do now is not known.',
 
+  proxied: {
+    title: 'This connection goes through etcd’s gRPC proxy',
+    text: 'The proxy looks like one member, but each answer may come from another. It does not report the progress of a watch, so a watch on a prefix can say “catching up” although nothing is missing. To see the members, connect to their own addresses.',
+  },
   alarm: {
     noSpace:
       'The database of {members} has reached its quota (alarm NOSPACE) | The databases of {members} have reached their quota (alarm NOSPACE)',
