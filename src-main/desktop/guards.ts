@@ -15,6 +15,14 @@ export function guardSession(session: Session): void {
   session.setDevicePermissionHandler(() => false);
 }
 
+/**
+ * Keeps Chromium from downloading a dictionary from Google, which it does although no window checks spelling. Call it in the
+ * turn in which the session is created.
+ */
+export function refuseDictionaries(session: Session): void {
+  session.setSpellCheckerLanguages([]);
+}
+
 /** Keeps a window on its own page: opens links to other sites in the system's browser and refuses everything else. */
 export function guardContents(contents: WebContents, log: Log): void {
   contents.setWindowOpenHandler(({ url }) => {

@@ -17,7 +17,7 @@ import { startTrouble } from '../base/start-trouble';
 import { logUnexpected } from '../base/unexpected';
 import { endOf, startEngine } from '../engine';
 import { SettingsStore } from '../settings/settings';
-import { guardSession, openExternal } from './guards';
+import { guardSession, openExternal, refuseDictionaries } from './guards';
 import { setApplicationMenu } from './menu';
 import { registerPageScheme, servePage } from './page-protocol';
 import { servePorts } from './ports';
@@ -49,6 +49,7 @@ function claimInstance(): boolean {
 async function start(): Promise<void> {
   const store = new DisposableStore();
   const ending = endBeforeQuit(store);
+  app.on('session-created', refuseDictionaries);
   await app.whenReady();
   const folder = store.add(await openDataFolder(dataFolder, 'desktop'));
   const log = fileLog(join(folder.path, 'log', 'engine.log'));

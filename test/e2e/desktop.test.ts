@@ -29,8 +29,8 @@ describe('the desktop window', () => {
     await home.dispose();
   });
 
-  async function open(): Promise<DesktopApp> {
-    const app = await DesktopApp.launch(home.env());
+  async function open(switches?: readonly string[]): Promise<DesktopApp> {
+    const app = await DesktopApp.launch(home.env(), switches);
     home.closeAtEnd(app);
     await app.page.getByRole('button', { name: 'Create a 3-node cluster' }).waitFor();
     return app;
@@ -115,6 +115,13 @@ describe('the desktop window', () => {
     }).then((opened) => expect(opened).toEqual(['https://etcd.io/docs/', 'http://etcd.io/']));
     expect(page.url()).toBe(before);
     expect(electron.windows()).toHaveLength(1);
+  });
+
+  it('asks no server for anything by itself', async () => {
+    const netLog = join(home.folder, 'net-log.json');
+    const app = await open([`--log-net-log=${netLog}`]);
+    await app.close();
+    expect(readFileSync(netLog, 'utf8').match(/(?<="url":")https?:[^"]*/g)).toBeNull();
   });
 
   it('comes to the front when Quorate is started again, and the second one ends', async () => {

@@ -13,12 +13,13 @@ const LAUNCH_LIMIT_MS = 60_000;
 export function launchElectron(
   folder: string,
   env?: Readonly<Record<string, string>>,
+  switches: readonly string[] = [],
 ): Promise<ElectronApplication> {
   const runtime = installedElectron(resolve('.'));
   if ('problem' in runtime) throw new Error(runtime.problem);
   return electron.launch({
     executablePath: runtime.executable,
-    args: [...electronSwitches(), '--disable-gpu', resolve('test/support/app/held-app'), folder],
+    args: [...electronSwitches(), ...switches, '--disable-gpu', resolve('test/support/app/held-app'), folder],
     ...(env && { env: { ...env } }),
     timeout: LAUNCH_LIMIT_MS,
   });
@@ -44,8 +45,11 @@ export class DesktopApp implements App {
     this.pid = this.#child.pid ?? 0;
   }
 
-  static async launch(env: Readonly<Record<string, string>>): Promise<DesktopApp> {
-    const app = await launchElectron(resolve('.'), env);
+  static async launch(
+    env: Readonly<Record<string, string>>,
+    switches?: readonly string[],
+  ): Promise<DesktopApp> {
+    const app = await launchElectron(resolve('.'), env, switches);
     const output = collectOutput(app.process());
     app.context().setDefaultTimeout(ACTION_LIMIT_MS);
     try {
