@@ -1,8 +1,11 @@
-import { afterAll, afterEach, beforeAll, describe, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { Cluster } from '../../src-main/etcd/gen/cluster_pb';
+import { Maintenance } from '../../src-main/etcd/gen/maintenance_pb';
 import type { App } from '../support/app/app';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
 import { startCluster } from '../support/etcd/etcd';
+import { encoded, type Lie, LyingServer } from '../support/etcd/lying-server';
 import { openArea } from '../support/views/area';
 import { ConnectionView } from '../support/views/connection-view';
 import { KeysView } from '../support/views/keys-view';
@@ -134,5 +137,29 @@ describe('the window', () => {
     await terminal.shows('etcdctl endpoint status --write-out=table');
     await page.keyboard.press('Enter');
     await terminal.shows(`| ${after.endpoints.join()}`);
+  });
+
+  it('keeps the name of a connection and its status bar in sight, however long the texts of its server are', async () => {
+    const long = 'Production '.repeat(100);
+    const [status, list] = [Maintenance.method.status, Cluster.method.memberList];
+    const says =
+      (message: Uint8Array): Lie =>
+      (reply) => {
+        reply.send(message);
+        reply.end();
+      };
+    const header = { memberId: 1n, clusterId: 1n, revision: 5n };
+    const server = await LyingServer.start([
+      [status, says(encoded(status.output, { header, leader: 1n, raftTerm: 2n, version: `3.6.1 ${long}` }))],
+      [list, says(encoded(list.output, { header, members: [{ ID: 1n, name: long }] }))],
+    ]);
+    opened.push({ dispose: () => server.stop() });
+    await connect('Stranger', [server.endpoint]);
+    const [top, bottom] = [app.page.getByRole('banner'), app.page.getByRole('contentinfo')];
+    await top.getByText(/3\.6\.1 Production/).waitFor();
+    await bottom.getByText(/^Production/).waitFor();
+
+    for (const part of [top.getByText('Stranger'), bottom])
+      expect.soft(await part.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
   });
 });

@@ -118,5 +118,6 @@ const items = computed<readonly MenuItem[]>(() => {
     </template>
   </UiMenu>
   <ConnectionList v-if="isListOpen" v-model:open="isListOpen" />
-  <span v-if="kind" class="truncate text-sm text-ink-muted">{{ kind }}</span>
+  <!-- A server tells the version, so it gets only the room that is left. -->
+  <span v-if="kind" class="max-w-fit flex-1 truncate text-sm text-ink-muted">{{ kind }}</span>
 </template>

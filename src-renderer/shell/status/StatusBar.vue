@@ -112,7 +112,7 @@ const db = computed(() => {
           <template v-else-if="summary.leader">
             <Crown class="size-3 text-leader" aria-hidden="true" />
             {{ t('shell.status.leader') }}
-            <b class="font-medium text-leader">{{ summary.leader }}</b>
+            <b class="max-w-64 truncate font-medium text-leader">{{ summary.leader }}</b>
           </template>
           <b v-else class="font-medium text-warn">{{ t(`shell.status.vacant.${summary.vacancy}`) }}</b>
         </StatusFigure>
