@@ -12,6 +12,7 @@ const values = [
   ['one letter with accents', `e${'\u0301'.repeat(600_000)}`],
   ['Arabic letters without a space', '\u0628'.repeat(600_000)],
   ['letters of both directions', 'a\u0628'.repeat(400_000)],
+  ['words of both directions', 'a \u0628 '.repeat(240_000)],
 ] as const;
 const lines = (letter: string) =>
   Array.from({ length: 400_000 }, (_, at) => `${letter}${at % 10}`).join('\n');
@@ -58,6 +59,15 @@ it('a change of such values shows what changed', async () => {
     await watch.event('PUT', 'small').click();
     await expect.poll(() => diff.innerText()).toContain('next value');
   }
+});
+
+it('a long line of tabs that was removed is not drawn as a whole', async () => {
+  for (const value of [`first${'\t'.repeat(90_000)}`, 'second']) await putAll(endpoint, [['tabs', value]]);
+  await watch.page.getByRole('option').filter({ hasText: 'second' }).click();
+  const diff = watch.page.getByRole('textbox', { name: /^(Before|After)$/ });
+  const drawn = async () => (await diff.allTextContents()).join('');
+  await expect.poll(drawn).toMatch(/first\t+second/);
+  expect((await drawn()).length).toBeLessThan(50_000);
 });
 
 it('a value of which all lines have changed shows them at once', async () => {

@@ -29,6 +29,9 @@ const phrases = useEditorPhrases();
  */
 const MOST_REMOVED = { lines: 3000, characters: 100_000 };
 
+/** A long line with more than plain ASCII can be slow by itself: 90,000 tabs take 11 s. */
+const isSlow = (line: string) => line.length > 5000 && /[^ -~]/.test(line);
+
 function removesMuch(state: EditorState): boolean {
   const original = getOriginalDoc(state);
   const lineAt = (at: number) => original.lineAt(Math.min(at, original.length)).number;
@@ -36,8 +39,20 @@ function removesMuch(state: EditorState): boolean {
   for (const { fromA, toA } of getChunks(state)?.chunks ?? []) {
     lines += lineAt(toA) - lineAt(fromA);
     characters += toA - fromA;
+    if (original.sliceString(fromA, toA).split('\n').some(isSlow)) return true;
   }
   return lines > MOST_REMOVED.lines || characters > MOST_REMOVED.characters;
+}
+
+/**
+ * Makes new views draw their gaps again. CodeMirror draws a part of a long line, and a gap for the rest. But a new view gives the
+ * gap no height, and so goes on to draw the whole line, for which a browser may need minutes. The gaps are not a public API.
+ */
+function redrawGaps(...views: EditorView[]): void {
+  for (const view of views) {
+    Reflect.set(Object(Reflect.get(view, 'viewState')), 'lineGaps', []);
+    view.dispatch({});
+  }
 }
 
 function side(label: string): Extension {
@@ -70,17 +85,21 @@ function show(): void {
     });
     const state = EditorState.create({ doc, extensions: [side(afterLabel), diff] });
     if (!removesMuch(state)) {
-      shown = new EditorView({ parent: host.value, state });
+      const view = new EditorView({ parent: host.value, state });
+      shown = view;
+      redrawGaps(view);
       return;
     }
   }
-  shown = new MergeView({
+  const sides = new MergeView({
     parent: host.value,
     a: { doc: original, extensions: side(beforeLabel) },
     b: { doc, extensions: side(afterLabel) },
     diffConfig: { override: limitedDiff },
     ...folding,
   });
+  shown = sides;
+  redrawGaps(sides.a, sides.b);
 }
 
 onMounted(show);
