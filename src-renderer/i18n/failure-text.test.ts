@@ -180,3 +180,8 @@ test('of a compacted revision the oldest that is left is named when it is known'
   const unknown = failureText({ code: 'REVISION_COMPACTED', data: { revision: '3', compacted: null } });
   expect(unknown.next).toBe('Choose a later revision.');
 });
+
+test('a missing leader is told in a whole sentence when no endpoint is named', () => {
+  const { what } = failureText({ code: 'NO_LEADER', data: { endpoint: '' } });
+  expect(what).toMatch(/^The cluster has no working leader/);
+});

@@ -63,6 +63,7 @@ function whatKey(failure: FailureValue): TextKey {
   if (failure.code === 'CERTIFICATE_UNREADABLE')
     return `failures.CERTIFICATE_UNREADABLE.${failure.data.part}`;
   if (failure.code === 'ETCD_ERROR' && failure.data.message === '') return 'failures.ETCD_ERROR.bare';
+  if (failure.code === 'NO_LEADER' && failure.data.endpoint === '') return 'failures.NO_LEADER.unnamed';
   if (failure.code === 'BAD_INPUT' && failure.data.field === '') return 'failures.BAD_INPUT.whole';
   if (failure.code === 'FLAG_REFUSED' && failure.data.reason === 'not-a-flag')
     return 'failures.FLAG_REFUSED.notAFlag';

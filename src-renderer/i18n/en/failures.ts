@@ -157,6 +157,7 @@ export default {
   },
   NO_LEADER: {
     what: '{endpoint} knows of no leader: the cluster has lost quorum, or an election is in progress.',
+    unnamed: 'The cluster has no working leader: it has lost quorum, or an election is in progress.',
     next: 'Wait for the election, or start or resume members until more than half of them are up.',
   },
   DIFFERENT_CLUSTERS: {
