@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type App, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
@@ -146,4 +146,22 @@ describe('a broken cluster is whole again', () => {
     await view.untilLed(3);
     for (const node of ['n1', 'n2', 'n3']) expect(await keysOf(node)).toEqual(before);
   });
+});
+
+it('a single node that lost its quorum to a member that never started is recovered with its keys', async () => {
+  const home = await TestHome.make();
+  onTestFinished(() => home.dispose());
+  const { page } = await launch(home);
+  const view = new ClusterView(page);
+  await view.createCustomised({ nodes: 1, quotaMiB: 64 });
+  await view.untilLed(1);
+  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', await view.endpoints());
+  await etcdctl('put', 'before', 'kept');
+  await etcdctl('member', 'add', 'absent', '--peer-urls=http://127.0.0.1:1');
+  const waysBack = page.getByRole('region', { name: 'Ways back' });
+  await waysBack.getByRole('button', { name: 'Recover from one node…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Recover from n1' }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached', timeout: RECOVERS_WITHIN_MS });
+  await view.untilLed(1);
+  expect(await etcdctl('get', 'before', '--print-value-only')).toContain('kept');
 });

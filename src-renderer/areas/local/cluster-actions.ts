@@ -156,7 +156,8 @@ export function useClusterActions(): Actions<Cluster> {
       section: 'members',
       title: () => t('local.header.recover'),
       icon: LifeBuoy,
-      applies: hasLinks,
+      // A single node loses its quorum, too, when somebody adds a member that never starts.
+      applies: (cluster) => hasLinks(cluster) || (isRunning(cluster) && quorum.value.kind !== 'held'),
       hindrance: () => (quorum.value.kind === 'held' ? t('local.recovery.node.notNeeded') : null),
     }),
     asks('restore', {
