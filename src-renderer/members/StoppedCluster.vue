@@ -1,20 +1,23 @@
 <script setup lang="ts">
 import { Play } from '@lucide/vue';
 import type { Cluster } from '@shared/contract/local';
+import { computed } from 'vue';
 import { runCommand } from '../actions/commands';
+import { isDataGone } from '../connection/running';
 import { t } from '../i18n/text';
 import UiButton from '../ui/buttons/UiButton.vue';
 import UiBanner from '../ui/UiBanner.vue';
 
 /** Says that the local cluster on show is stopped, in place of what its endpoints do not answer, and starts it. */
 const { cluster } = defineProps<{ cluster: Cluster }>();
+const isLost = computed(() => cluster.nodes.every(({ state }) => isDataGone(state)));
 </script>
 
 <template>
   <UiBanner
     tone="info"
     :title="t('local.stopped.title', { name: cluster.name })"
-    :text="t('local.stopped.text')"
+    :text="t(isLost ? 'local.stopped.dataGone' : 'local.stopped.text')"
   >
     <template #actions>
       <UiButton

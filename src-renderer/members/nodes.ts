@@ -1,7 +1,7 @@
 import type { Cluster, ClusterNode, NodeState } from '@shared/contract/local';
 import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
 import { reachOf, worstTrouble } from '@shared/contract/links';
-import { isAlive } from '../connection/running';
+import { isAlive, isDataGone } from '../connection/running';
 import type { Named, TextsIn, Words } from '../i18n/text';
 import { lag, leadingRow, type LeaderTrail } from './leader-trail';
 import { quorumOf } from '@shared/etcd/quorum';
@@ -143,7 +143,7 @@ export function stateWord(node: ClusterNode): Words {
     named,
   });
   if (isJoining(node)) return word('joining');
-  if (state.kind === 'crashed' && state.isDataGone) return word('dataGone');
+  if (isDataGone(state)) return word('dataGone');
   if (state.kind === 'crashed')
     return state.byUs ? word('killed') : word('crashed', { signal: state.signal });
   if (state.kind === 'exited' && state.code !== null) return word('exitedCode', { code: state.code });

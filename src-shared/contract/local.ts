@@ -84,9 +84,12 @@ const at = v.string();
 /** What happened: `detail` is the log line or etcd's text that shows it, '' where there is none. */
 const reason = v.object({ trouble, detail: v.string() });
 
+/** Its data folder was deleted, so it cannot start again. */
+const isDataGone = v.optional(v.literal(true));
+
 export const nodeState = v.variant('kind', [
   /** Not running: stopped by the app, or never started. */
-  v.object({ kind: v.literal('stopped') }),
+  v.object({ kind: v.literal('stopped'), isDataGone }),
   v.object({ kind: v.literal('starting'), pid, since: at }),
   v.object({ kind: v.literal('up'), pid, since: at }),
   /** The process lives, but its member does not serve as it should. `failure` says why a member does not answer. */
@@ -108,8 +111,7 @@ export const nodeState = v.variant('kind', [
     kind: v.literal('crashed'),
     signal: v.string(),
     byUs: v.boolean(),
-    /** Its data folder was deleted, so it cannot start again. */
-    isDataGone: v.optional(v.literal(true)),
+    isDataGone,
     at,
     tail: v.array(v.string()),
   }),

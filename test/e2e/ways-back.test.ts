@@ -5,6 +5,7 @@ import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
 import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
+import { openArea } from '../support/views/area';
 import { ClusterView } from '../support/views/cluster-view';
 
 /** The others join one after the other, and each takes at least the 5 s that etcd wants. */
@@ -164,4 +165,23 @@ it('a single node that lost its quorum to a member that never started is recover
   await page.getByRole('dialog').waitFor({ state: 'detached', timeout: RECOVERS_WITHIN_MS });
   await view.untilLed(1);
   expect(await etcdctl('get', 'before', '--print-value-only')).toContain('kept');
+});
+
+it('a stopped node whose data was deleted does not say that its data is kept', async () => {
+  const home = await TestHome.make();
+  onTestFinished(() => home.dispose());
+  const { page } = await launch(home);
+  const view = new ClusterView(page);
+  await view.createCustomised({ nodes: 1, quotaMiB: 64 });
+  await view.untilLed(1);
+  await view.act('Stop', 'n1');
+  await view.story.getByText('Their data is kept').waitFor();
+  await view.card('n1').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Damage its data…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete data' }).click();
+  await page.getByRole('region', { name: 'Node n1' }).getByText('Its data was deleted').waitFor();
+  await page.getByRole('region', { name: 'Ways back' }).getByText('Restore a snapshot…').waitFor();
+  expect(await page.getByRole('main').innerText()).not.toMatch(/data is kept|Replace…/);
+  await openArea(page, 'Keys');
+  await page.getByText('The data of all its nodes was deleted').waitFor();
 });

@@ -462,7 +462,7 @@ export class LocalCluster implements Disposable {
     return stateOf(this.#record, {
       folder: this.#around.folder,
       written: this.#etcd.written,
-      nodes: this.nodes.map((node) => node.snapshot(this.#busy.has(node.name))),
+      nodes: this.nodes.map((node) => node.snapshot(this.#busy.has(node.name), this.recovery.isUnfinished)),
       busy: this.#busy.cluster,
       faults: [...this.links.faults],
       leaderChange: this.watch.leaderChange,

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { lstatSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
@@ -25,5 +25,14 @@ export class DataPresence {
     if (now === null) return hasServed || this.#first !== null;
     this.#first ??= now;
     return now !== this.#first;
+  }
+}
+
+/** Whether a data folder was deleted. A link to a disk that is not mounted does not count, nor does a folder that cannot be read. */
+export function isDeleted(dataFolder: string): boolean {
+  try {
+    return lstatSync(dataFolder, { throwIfNoEntry: false }) === undefined;
+  } catch {
+    return false;
   }
 }

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { type ClusterNode, isServing, type NodeState } from '@shared/contract/local';
@@ -9,7 +9,7 @@ import { pause } from '../../base/live';
 import { fileFailure } from '../../base/files/file-failure';
 import { refuseForeign } from '../../base/files/own-folder';
 import { missingData } from '../data/missing-data';
-import { DataPresence } from './data-presence';
+import { DataPresence, isDeleted } from './data-presence';
 import { type Health, nextHealth } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
@@ -100,10 +100,12 @@ export class LocalNode {
     return this.#process;
   }
 
-  snapshot(busy: boolean): ClusterNode {
+  /** `isAside`: whether a recovery has moved the data of the nodes aside. */
+  snapshot(busy: boolean, isAside = false): ClusterNode {
     const { clientPort, peerPort, hasData } = this.#record;
     const state = this.#state();
-    const isDataGone = state.kind === 'crashed' && !busy && hasData && !existsSync(this.dataFolder);
+    const isAtRest = (state.kind === 'crashed' || state.kind === 'stopped') && !busy && !isAside;
+    const isDataGone = isAtRest && hasData && isDeleted(this.dataFolder);
     return {
       name: this.name,
       clientPort,

@@ -1,5 +1,5 @@
 import type { Cluster, LeaderChange, NodeState } from '@shared/contract/local';
-import { isRunning } from '../../connection/running';
+import { isDataGone, isRunning } from '../../connection/running';
 import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';
 import { type Leader, serves } from '../../members/role';
@@ -7,7 +7,7 @@ import { lossOfQuorum, type Lost } from './loss';
 
 /**
  * The cluster's latest event, for one sentence. `asleep`: the user stopped or killed all nodes; `fallen`: none is
- * running, and some failed by themselves. `asking`: the nodes run, and what they answer is not known yet. `cause`: the loss that left too few nodes for a quorum, if it is known.
+ * running, and some failed by themselves or lost their data. `asking`: the nodes run, and what they answer is not known yet. `cause`: the loss that left too few nodes for a quorum, if it is known.
  * `afterMs`: from the loss to the election.
  */
 export type Story =
@@ -57,6 +57,7 @@ export function settled(story: Story, nodes: readonly NodeView[]): Story {
 }
 
 function isDownOnPurpose(state: NodeState): boolean {
+  if (isDataGone(state)) return false;
   return state.kind === 'stopped' || (state.kind === 'crashed' && state.byUs);
 }
 

@@ -1,3 +1,4 @@
+import { isDataGone } from '../../connection/running';
 import { t } from '../../i18n/text';
 import { stateWord, type MemberView } from '../../members/nodes';
 import { serves } from '../../members/role';
@@ -40,7 +41,7 @@ export function figuresHintOf(view: MemberView, clusterTerm: string | null): str
  */
 export function figuresOf(view: MemberView, members: readonly MemberView[]): readonly string[] {
   if (view.node?.state.kind === 'stopping') return [t('members.state.stopping')];
-  if (view.node?.state.kind === 'crashed' && view.node.state.isDataGone) return [];
+  if (view.node && isDataGone(view.node.state)) return [];
   if (view.isCutOff && view.role !== 'cutoff') return [t('members.role.cutoff')];
   if (isOtherTerm(view, termOf(members)))
     return [t('members.ring.nodeTerm', { term: formatNumber(view.term ?? '') })];

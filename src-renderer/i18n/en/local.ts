@@ -248,6 +248,7 @@ export default {
     lastLines: 'Last lines of its log',
     what: {
       stopped: 'The node is stopped, and its data is kept.',
+      stoppedDataGone: 'The node is stopped. Its data was deleted, so it cannot start.',
       joining: 'It joins the cluster as a new member, and gets its data from the others.',
       starting: 'The process started at {at} and is not serving yet.',
       up: 'Up since {at}.',
@@ -270,6 +271,7 @@ export default {
       killed: 'Start it: it replays its log and catches up with the others.',
       crashed: 'Start it: it replays its log and catches up with the others.',
       dataGone: 'While the others have a quorum, “Replace…” in its menu brings it back.',
+      dataGoneAlone: 'If you have a snapshot, choose “Restore a snapshot…” in the cluster’s menu.',
       exited: 'Start it again. If it does not stay up, check the last lines of its log.',
       paused: 'Resume it: it follows the leader and catches up.',
     },
@@ -363,6 +365,7 @@ export default {
   stopped: {
     title: '{name} is stopped',
     text: 'Its data is kept. Start it to read and change what it holds.',
+    dataGone: 'The data of all its nodes was deleted. If you have a snapshot, restore it under Cluster.',
   },
 
   command: {

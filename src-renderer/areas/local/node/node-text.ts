@@ -32,8 +32,10 @@ export function accountOf(state: NodeState, size: number, joining = false): Node
   });
   const next = (key: TextsIn<'local.detail.next'>): Words => ({ key: `local.detail.next.${key}`, named: {} });
   const plain = { trouble: null, failure: null, next: null, tail: [] };
+  const withoutData = next(size === 1 ? 'dataGoneAlone' : 'dataGone');
   switch (state.kind) {
     case 'stopped':
+      if (state.isDataGone) return { ...plain, what: what('stoppedDataGone'), next: withoutData };
       return joining
         ? { ...plain, what: what('joining') }
         : { ...plain, what: what('stopped'), next: next('stopped') };
@@ -66,7 +68,7 @@ export function accountOf(state: NodeState, size: number, joining = false): Node
       return {
         ...plain,
         what: told,
-        next: next(key),
+        next: state.isDataGone ? withoutData : next(key),
         tail: state.byUs ? [] : state.tail,
       };
     }

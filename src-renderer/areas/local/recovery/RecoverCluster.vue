@@ -2,7 +2,7 @@
 import type { Cluster } from '@shared/contract/local';
 import { keepsStatus } from '@shared/contract/members';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { isAlive } from '../../../connection/running';
+import { isAlive, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import type { NodeView } from '../../../members/nodes';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -21,11 +21,10 @@ const clusters = useClusters();
 
 /** The last entry that a node is known to have; null for none. */
 const indexOf = ({ row }: NodeView) => row?.status?.raftIndex ?? null;
-const isDataGone = ({ node: { state } }: NodeView) => state.kind === 'crashed' && state.isDataGone === true;
 /** Those that run come first: the data of the others may be gone. */
 const candidates = computed(() =>
   nodes
-    .filter((view) => !isDataGone(view))
+    .filter(({ node }) => !isDataGone(node.state))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
 /** A running node that hides its status comes first, since it may be far ahead. Otherwise the node with the highest count. */
@@ -50,7 +49,7 @@ watch(
   { immediate: true },
 );
 function hintOf(view: NodeView): string {
-  if (isDataGone(view)) return t('members.state.dataGone');
+  if (isDataGone(view.node.state)) return t('members.state.dataGone');
   const index = indexOf(view);
   if (index === null || !view.row?.at) return t('local.recovery.node.unknown');
   const named = { index: formatNumber(index), at: formatClock(view.row.at) };
