@@ -79,7 +79,7 @@ const isOpen = (about: Question['about']) => ({
     />
     <RestoreSnapshot v-bind="isOpen('restore')" :cluster="asked" :revision="revision" />
     <template v-if="ofNode">
-      <NodeData v-bind="isOpen('nodeData')" :cluster="asked.id" :node="ofNode" />
+      <NodeData v-bind="isOpen('nodeData')" :cluster="asked" :node="ofNode" />
       <MoveNode v-bind="isOpen('moveNode')" :cluster="asked" :node="ofNode" />
       <LeaveCluster
         v-for="about in leaving"

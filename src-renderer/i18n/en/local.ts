@@ -164,7 +164,9 @@ export default {
     failDiskNow: 'Fail disk',
     diskFails: 'The disk of {node} fails from now on',
     diskFailsUntil: '{node} exits at the next write to the cluster. After a start, its disk works again.',
-    lose: 'Kill {node} and delete its data, as when its disk dies. “Replace…” brings it back.',
+    lose: 'Kill {node} and delete its data, as when its disk dies. While the others have a quorum, “Replace…” brings it back.',
+    loseLast:
+      'Kill {node} and delete its data, as when its disk dies. No other node has the data, so all keys are lost unless you have a copy or a snapshot.',
     loseNow: 'Delete data',
   },
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Copy, HardDrive, History, Trash2 } from '@lucide/vue';
-import type { ClusterNode } from '@shared/contract/local';
+import type { Cluster, ClusterNode } from '@shared/contract/local';
 import { computed, shallowRef, watch } from 'vue';
-import { isAlive } from '../../../connection/running';
+import { isAlive, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -13,12 +13,15 @@ import type { DataFault } from '../state/actions';
 import { useClusters } from '../state/clusters';
 
 /** Does to the data of a node what disks and people do: it is lost, or an older copy takes its place. */
-const { cluster, node } = defineProps<{ cluster: string; node: ClusterNode }>();
+const { cluster, node } = defineProps<{ cluster: Cluster; node: ClusterNode }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
 
 const failed = shallowRef<unknown>(null);
 watch(open, () => (failed.value = null));
+const isLastCopy = computed(() =>
+  cluster.nodes.every(({ name, state }) => name === node.name || isDataGone(state)),
+);
 const faults = computed(() => [
   {
     id: 'keepCopy' as const,
@@ -46,7 +49,7 @@ const faults = computed(() => [
   },
   {
     id: 'loseData' as const,
-    text: t('local.data.lose', { node: node.name }),
+    text: t(isLastCopy.value ? 'local.data.loseLast' : 'local.data.lose', { node: node.name }),
     submit: t('local.data.loseNow'),
     icon: Trash2,
     isPossible: true,
@@ -55,7 +58,7 @@ const faults = computed(() => [
 
 async function run(fault: DataFault): Promise<void> {
   failed.value = null;
-  const outcome = await clusters.data(fault, cluster, node.name);
+  const outcome = await clusters.data(fault, cluster.id, node.name);
   if (!outcome.ok) failed.value = outcome.error;
   else if (fault !== 'keepCopy') open.value = false;
   if (outcome.ok && fault === 'failDisk')
@@ -82,7 +85,7 @@ async function run(fault: DataFault): Promise<void> {
           :class="fault.id === 'keepCopy' ? '' : 'destroys'"
           :icon="fault.icon"
           :disabled="!fault.isPossible"
-          :busy="clusters.busy(`${fault.id} ${cluster}/${node.name}`)"
+          :busy="clusters.busy(`${fault.id} ${cluster.id}/${node.name}`)"
           @click="run(fault.id)"
         >
           {{ fault.submit }}

@@ -1,0 +1,39 @@
+import type { NodeState } from '@shared/contract/local';
+import { enableAutoUnmount, mount } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
+import { afterEach, expect, it, vi } from 'vitest';
+import { killed, sampleCluster, up } from '../../../members/sample';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../../rpc/fake-live.fixture';
+import NodeData from './NodeData.vue';
+
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
+
+fakeLive(fakeEngine.local.watch);
+fakeLive(fakeEngine.connections.watch);
+enableAutoUnmount(afterEach);
+
+const UiDialog = { template: '<div><slot /></div>' };
+const gone = { ...killed, isDataGone: true } as const;
+
+/** The dialog of the first node. */
+function textOf(states: NodeState[]): string {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster(states);
+  const [node] = cluster.nodes;
+  if (!node) throw new Error('There is no n1');
+  return mount(NodeData, { props: { open: true, cluster, node }, global: { stubs: { UiDialog } } }).text();
+}
+
+it.each([
+  ['the only node', [up]],
+  ['the last node with data', [up, gone, gone]],
+])('warns that all keys are lost with %s', (_which, states) => {
+  expect(textOf(states)).toContain('No other node has the data');
+  expect(textOf(states)).not.toContain('Replace…');
+});
+
+it('names the way back while another node has the data', () => {
+  expect(textOf([up, up, killed])).toContain('“Replace…” brings it back');
+});
