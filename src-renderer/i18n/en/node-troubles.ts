@@ -41,8 +41,8 @@ export default {
     next: 'Check the disk, then start the node again. If you made the disk fail in Quorate, it works again after a start.',
   },
   'flag-unknown': {
-    what: 'This version of etcd does not know one of the extra flags.',
-    next: 'Create the cluster again without that flag, or with a version that knows it.',
+    what: 'etcd refuses one of the extra flags: this version does not know it, or its value is wrong.',
+    next: 'Create the cluster again with that flag corrected or left out, or with a version that knows it.',
   },
   'already-bootstrapped': {
     what: 'The cluster knows this member, but its data is gone: there is no write-ahead log in its data folder (member/wal).',

@@ -42,6 +42,10 @@ describe('the account of a node', () => {
     expect(account.tail).toEqual(['a', 'b']);
   });
 
+  it('allows that etcd knows a flag and refuses only its value', () => {
+    expect(t('local.trouble.flag-unknown.what')).toContain('or its value is wrong');
+  });
+
   it('claims no error of one whose end nobody saw, and says that it may just be started', () => {
     const account = accountOf(
       { kind: 'exited', how: 'missed', code: null, at, reason: null, tail: ['a'] },
