@@ -104,6 +104,7 @@ export const nodeState = v.variant('kind', [
     code: v.nullable(v.number()),
     at,
     reason: v.nullable(reason),
+    isDataGone,
     tail: v.array(v.string()),
   }),
   /** Ended by a signal; `byUs`: by the user's "kill". */
@@ -116,7 +117,7 @@ export const nodeState = v.variant('kind', [
     tail: v.array(v.string()),
   }),
   /** Could not be started at all. */
-  v.object({ kind: v.literal('failed'), at, failure: failureValue }),
+  v.object({ kind: v.literal('failed'), at, failure: failureValue, isDataGone }),
 ]);
 export type NodeState = v.InferOutput<typeof nodeState>;
 

@@ -105,6 +105,7 @@ describe.each(etcdFolders())('the data of a node, with etcd $version,', (etcd) =
       await expect(clusters.startNode(id, node)).rejects.toMatchObject(failures[index] ?? {});
       expect(nodeOf(clusters, id, node).state).toMatchObject({ kind: 'failed', failure: failures[index] });
     }
+    expect(lost.map((node) => 'isDataGone' in nodeOf(clusters, id, node).state)).toEqual([true, false]);
     expect(await fixture.processes()).toEqual([]);
     await expect(clusters.start(id)).rejects.toMatchObject({ code: 'NODE_DATA_GONE' });
     expect(await fixture.processes()).toHaveLength(1);

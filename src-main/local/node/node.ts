@@ -104,7 +104,7 @@ export class LocalNode {
   snapshot(busy: boolean, isAside = false): ClusterNode {
     const { clientPort, peerPort, hasData } = this.#record;
     const state = this.#state();
-    const isAtRest = (state.kind === 'crashed' || state.kind === 'stopped') && !busy && !isAside;
+    const isAtRest = !('pid' in state) && !busy && !isAside;
     const isDataGone = isAtRest && hasData && isDeleted(this.dataFolder);
     return {
       name: this.name,

@@ -59,7 +59,7 @@ export function accountOf(state: NodeState, size: number, joining = false): Node
       };
       return reason
         ? { ...plain, what: told, trouble: troubleOf(reason, size), tail }
-        : { ...plain, what: told, next: next('exited'), tail };
+        : { ...plain, what: told, next: state.isDataGone ? withoutData : next('exited'), tail };
     }
     case 'crashed': {
       const key = state.isDataGone ? 'dataGone' : state.byUs ? 'killed' : 'crashed';
