@@ -2,6 +2,8 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
+import { etcdFolders } from '../support/etcd/etcd';
+import { etcdctlAt } from '../support/etcd/etcdctl';
 import { putAll } from '../support/etcd/put-all';
 import { ClusterView } from '../support/views/cluster-view';
 import { KeysView } from '../support/views/keys-view';
@@ -43,6 +45,21 @@ it.each(values)('a long value shows at once when it is %s', async (key, value) =
   expect(value.startsWith((await keys.value.innerText()).slice(0, 100))).toBe(true);
   await keys.show('small');
   await expect.poll(() => keys.value.innerText()).toContain('the next value');
+});
+
+it('of a letter with thousands of accents only the first are drawn, and a save keeps all', async () => {
+  const value = `e${'\u0301'.repeat(19_000)}\n`.repeat(20);
+  await putAll(endpoint, [['piled', value]]);
+  await keys.open();
+  await keys.show('piled');
+  await expect.poll(() => keys.value.textContent()).toContain('e\u0301');
+  expect((await keys.value.textContent())?.length).toBeLessThan(10_000);
+  await keys.value.press('Control+Home');
+  await keys.page.keyboard.type('x');
+  await keys.save();
+  await keys.saved();
+  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', [endpoint]);
+  expect((await etcdctl('get', 'piled', '--print-value-only')) === `x${value}\n`).toBe(true);
 });
 
 it('a change of such values shows what changed', async () => {

@@ -49,6 +49,7 @@ export default {
   /** The editor's own words; $ is a number. */
   editor: {
     unixTime: 'As a Unix time: {time} UTC',
+    moreAccents: 'More accents, which are not drawn',
     loading: 'Loading the editor…',
     find: 'Find',
     replaceWith: 'Replace with',

@@ -16,6 +16,7 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import type { Language } from '@shared/contract/values';
+import { t } from '../../i18n/text';
 import { hexFrame } from './hex';
 import { insertCrlf } from './line-ends';
 import { editorTheme } from './theme';
@@ -24,13 +25,20 @@ import { unixTimes } from './unix-times';
 /** The kind of content: text in a language, or lines of hex digits. */
 export type EditorLanguage = Language | 'hex';
 
+/**
+ * The accents of one letter after the first hundred, which get one sign together. They take no room, so every line of them is
+ * in sight at once: 30 letters with 20,000 accents each take 5 s to draw.
+ */
+const PILED_ACCENTS = /(?<=\p{M}{100})\p{M}+/u;
+
 /** The carriage return of a line end gets a quiet sign that every font has. */
 function signOf(code: number, description: string | null, placeholder: string): HTMLElement {
+  const title = /\p{M}/u.test(String.fromCodePoint(code)) ? t('ui.editor.moreAccents') : description;
   const look =
     code === 0x0d
       ? { className: 'cm-return', textContent: 'CR' }
       : { className: 'cm-specialChar', textContent: placeholder };
-  return Object.assign(document.createElement('span'), { ...look, title: description ?? '' });
+  return Object.assign(document.createElement('span'), { ...look, title: title ?? '' });
 }
 
 /**
@@ -41,7 +49,7 @@ export function basics(phrases: Readonly<Record<string, string>>): Extension {
   return [
     EditorState.lineSeparator.of('\n'),
     EditorState.phrases.of(phrases),
-    highlightSpecialChars({ render: signOf }),
+    highlightSpecialChars({ render: signOf, addSpecialChars: PILED_ACCENTS }),
     drawSelection(),
     highlightSelectionMatches(),
     search({ top: true }),
