@@ -87,6 +87,14 @@ it('a long line of tabs that was removed is not drawn as a whole', async () => {
   expect((await drawn()).length).toBeLessThan(50_000);
 });
 
+it('many shorter lines of tabs that were removed lie beside the others', async () => {
+  for (const value of [`x${'\t'.repeat(4900)}\n`.repeat(19), 'third'])
+    await putAll(endpoint, [['tabs', value]]);
+  await watch.page.getByRole('option').filter({ hasText: 'third' }).click();
+  await watch.page.getByRole('textbox', { name: 'After' }).getByText('third').waitFor();
+  expect(await watch.page.getByRole('textbox', { name: 'Before' }).count()).toBe(1);
+});
+
 it('a value of which all lines have changed shows them at once', async () => {
   await putAll(endpoint, [['many lines', lines('b')]]);
   await watch.event('PUT', 'many lines').click();

@@ -27,21 +27,21 @@ const phrases = useEditorPhrases();
  * What was removed is drawn at once where it stands between the other lines: 30,000 lines take 4 s. Where the texts lie side by
  * side, only what is on the screen is drawn.
  */
-const MOST_REMOVED = { lines: 3000, characters: 100_000 };
+const MOST_REMOVED = { lines: 3000, characters: 100_000, effort: 5000 ** 2 };
 
-/** A long line with more than plain ASCII can be slow by itself: 90,000 tabs take 11 s. */
-const isSlow = (line: string) => line.length > 5000 && /[^ -~]/.test(line);
+/** A line with more than plain ASCII can take a time that grows with the square of its length: 90,000 tabs take 11 s. */
+const effortOf = (line: string) => (/[^ -~]/.test(line) ? line.length ** 2 : 0);
 
 function removesMuch(state: EditorState): boolean {
   const original = getOriginalDoc(state);
   const lineAt = (at: number) => original.lineAt(Math.min(at, original.length)).number;
-  let [lines, characters] = [0, 0];
+  let [lines, characters, effort] = [0, 0, 0];
   for (const { fromA, toA } of getChunks(state)?.chunks ?? []) {
     lines += lineAt(toA) - lineAt(fromA);
     characters += toA - fromA;
-    if (original.sliceString(fromA, toA).split('\n').some(isSlow)) return true;
+    for (const line of original.sliceString(fromA, toA).split('\n')) effort += effortOf(line);
   }
-  return lines > MOST_REMOVED.lines || characters > MOST_REMOVED.characters;
+  return lines > MOST_REMOVED.lines || characters > MOST_REMOVED.characters || effort > MOST_REMOVED.effort;
 }
 
 /**
