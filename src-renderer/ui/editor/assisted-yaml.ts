@@ -1,8 +1,9 @@
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
-import { yaml } from '@codemirror/lang-yaml';
+import { yamlLanguage } from '@codemirror/lang-yaml';
 import { linter } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { forAnyDepth } from './any-depth';
 import type { Assistant } from './assistant';
 
 const look = EditorView.theme({
@@ -26,7 +27,7 @@ export function assistedYaml(assistant: Assistant): Extension {
   const check = async ({ state }: EditorView) =>
     (await assistant.check(state.sliceDoc())).map((problem) => ({ ...problem, severity: 'error' as const }));
   return [
-    yaml(),
+    forAnyDepth(yamlLanguage),
     autocompletion({
       override: [complete],
       icons: false,

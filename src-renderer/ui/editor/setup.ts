@@ -1,7 +1,7 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
-import { json } from '@codemirror/lang-json';
+import { jsonLanguage } from '@codemirror/lang-json';
 import { xmlLanguage } from '@codemirror/lang-xml';
-import { yaml } from '@codemirror/lang-yaml';
+import { yamlLanguage } from '@codemirror/lang-yaml';
 import { bracketMatching, foldGutter, foldKeymap, StreamLanguage } from '@codemirror/language';
 import { properties } from '@codemirror/legacy-modes/mode/properties';
 import { toml } from '@codemirror/legacy-modes/mode/toml';
@@ -17,6 +17,7 @@ import {
 } from '@codemirror/view';
 import type { Language } from '@shared/contract/values';
 import { t } from '../../i18n/text';
+import { forAnyDepth } from './any-depth';
 import { hexFrame } from './hex';
 import { insertCrlf } from './line-ends';
 import { editorTheme } from './theme';
@@ -75,9 +76,9 @@ export const reading: Extension = keymap.of([...defaultKeymap, ...searchKeymap, 
 
 const grammars: Record<Language, () => Extension> = {
   text: () => [],
-  json: () => [foldGutter(), bracketMatching(), json()],
-  yaml: () => [foldGutter(), yaml()],
-  xml: () => [foldGutter(), xmlLanguage],
+  json: () => [foldGutter(), bracketMatching(), forAnyDepth(jsonLanguage)],
+  yaml: () => [foldGutter(), forAnyDepth(yamlLanguage)],
+  xml: () => [foldGutter(), forAnyDepth(xmlLanguage)],
   toml: () => StreamLanguage.define(toml),
   properties: () => StreamLanguage.define(properties),
 };
