@@ -5,7 +5,7 @@ import type { Log } from '../base/log';
 import { Shared } from '../base/shared';
 import type { Credentials } from '../etcd/links/credentials';
 import { isLeaderLost } from '../members/leader';
-import { MemberObserver } from '../members/observer';
+import { MemberObserver, UNOBSERVED } from '../members/observer';
 
 export interface ObservedMembersOptions {
   readonly endpoints: readonly string[];
@@ -25,13 +25,7 @@ export class ObservedMembers implements Disposable {
   /** The members as last seen; they are polled while this has listeners. */
   readonly state: Live<MembersState>;
   #options: ObservedMembersOptions;
-  readonly #state = new LiveValue<MembersState>({
-    rows: [],
-    leader: null,
-    clusters: null,
-    voters: null,
-    isProxied: false,
-  });
+  readonly #state = new LiveValue(UNOBSERVED);
   readonly #observer = new Shared(() => this.#observe(), LINGER_MS);
 
   constructor(options: ObservedMembersOptions) {

@@ -30,6 +30,15 @@ export interface MemberObserverOptions {
 /** How long `expectChange` makes all members be polled fast: twice the default election timeout. Milliseconds. */
 const EXPECT_MS = 4000;
 
+/** The state before any member has been asked. */
+export const UNOBSERVED: MembersState = {
+  rows: [],
+  leader: null,
+  clusters: null,
+  voters: null,
+  isProxied: false,
+};
+
 /**
  * Observes the members of one cluster. Asks each endpoint for its own status (`Maintenance.Status`) on its own
  * schedule, so that one that hangs does not delay the others. Asks every interval, and every 25 ms for up to 10 s
@@ -42,13 +51,7 @@ export class MemberObserver implements Disposable {
   readonly lineage: Lineage;
   readonly #options: MemberObserverOptions;
   readonly #clock: Clock;
-  readonly #state = new LiveValue<MembersState>({
-    rows: [],
-    leader: null,
-    clusters: null,
-    voters: null,
-    isProxied: false,
-  });
+  readonly #state = new LiveValue(UNOBSERVED);
   readonly #list: KnownMembers;
   readonly #leaderless: Trouble;
   readonly #silences: Silences;
