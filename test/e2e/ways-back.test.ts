@@ -149,13 +149,19 @@ describe('a broken cluster is whole again', () => {
   });
 });
 
-it('a single node that lost its quorum to a member that never started is recovered with its keys', async () => {
+/** Opens a window of its own with a running cluster of one node. */
+async function singleNode() {
   const home = await TestHome.make();
   onTestFinished(() => home.dispose());
   const { page } = await launch(home);
   const view = new ClusterView(page);
   await view.createCustomised({ nodes: 1, quotaMiB: 64 });
   await view.untilLed(1);
+  return { page, view };
+}
+
+it('a single node that lost its quorum to a member that never started is recovered with its keys', async () => {
+  const { page, view } = await singleNode();
   const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', await view.endpoints());
   await etcdctl('put', 'before', 'kept');
   await etcdctl('member', 'add', 'absent', '--peer-urls=http://127.0.0.1:1');
@@ -168,12 +174,7 @@ it('a single node that lost its quorum to a member that never started is recover
 });
 
 it('a stopped node whose data was deleted does not say that its data is kept', async () => {
-  const home = await TestHome.make();
-  onTestFinished(() => home.dispose());
-  const { page } = await launch(home);
-  const view = new ClusterView(page);
-  await view.createCustomised({ nodes: 1, quotaMiB: 64 });
-  await view.untilLed(1);
+  const { page, view } = await singleNode();
   await view.act('Stop', 'n1');
   await view.story.getByText('Their data is kept').waitFor();
   await view.card('n1').click({ button: 'right' });
