@@ -21,8 +21,8 @@ const BATCH = 1000;
  */
 const PAGE = 20_000;
 /**
- * Halving a batch lists two pages for each of its keys at most. So many further pages have room for millions of newer keys;
- * a server that needs more makes keys up.
+ * Pages allowed on top of two per confirmed key, which is the most that halving needs. They hold millions of newer keys, so a
+ * server that needs more is making keys up.
  */
 const SPARE_PAGES = 1000;
 

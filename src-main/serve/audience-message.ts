@@ -6,7 +6,7 @@ import type { Gate } from './unanswered';
 /** The RPC library's type of a message that ends a call. */
 const ABORT = 4;
 
-/** Messages of one socket that wait for their turn, at most. A window has up to 20 calls, and can abort each. */
+/** How many messages of one socket may wait for their turn. A window has up to 20 calls, and can abort each. */
 const MOST_WAITING = 64;
 
 const call = v.strictObject({ u: v.pipe(v.string(), v.startsWith('/')), b: v.optional(v.unknown()) });

@@ -75,7 +75,7 @@ export class Recovery {
         await erase(node.dataFolder);
         await move(made, node.dataFolder);
       }).catch((error: unknown) => {
-        // Not asked before: the database of a node that was killed may name an older version than its log.
+        // Checked only after a failure, because the database of a killed node may name an older version than its log.
         if (isFailure(error) && error.code === 'NO_LEADER') refuseData(minorIn(databaseOf(node.dataFolder)));
         throw error;
       });

@@ -118,6 +118,6 @@ const items = computed<readonly MenuItem[]>(() => {
     </template>
   </UiMenu>
   <ConnectionList v-if="isListOpen" v-model:open="isListOpen" />
-  <!-- A server tells the version, so it gets only the room that is left. -->
+  <!-- The version comes from the server and may be long, so it gets only the space that is left. -->
   <span v-if="kind" class="max-w-fit flex-1 truncate text-sm text-ink-muted">{{ kind }}</span>
 </template>

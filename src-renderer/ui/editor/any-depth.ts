@@ -2,8 +2,8 @@ import type { LRLanguage } from '@codemirror/language';
 import { NodeType, type ParseWrapper, Tree } from '@lezer/common';
 
 /**
- * The same language, for which a text that is nested too deeply has no colours. The parser builds its tree by recursion, and
- * an overflow of the stack during an update would take the editor and its area down.
+ * Makes a language fall back to plain text when the nesting is too deep. The parser builds its tree by recursion, and a stack
+ * overflow during an update would take the editor and its area down.
  */
 export function forAnyDepth(language: LRLanguage): LRLanguage {
   return language.configure({ wrap: plainOnOverflow });

@@ -27,8 +27,8 @@ import { unixTimes } from './unix-times';
 export type EditorLanguage = Language | 'hex';
 
 /**
- * The accents of one letter after the first hundred, which get one sign together. They take no room, so every line of them is
- * in sight at once: 30 letters with 20,000 accents each take 5 s to draw.
+ * After a letter's first hundred accents, one sign replaces the rest. Accents have no width, so all of them would be on the
+ * screen at once: 30 letters with 20,000 accents each take 5 s to draw.
  */
 const PILED_ACCENTS = /(?<=\p{M}{100})\p{M}+/u;
 
