@@ -20,6 +20,8 @@ export interface CertificatePlan {
   readonly until?: Date;
   /** The key pair; a new P-256 one by default. */
   readonly keys?: KeyPairKeyObjectResult;
+  /** More extended key usages, each an OID in DER. */
+  readonly usages?: readonly Buffer[];
 }
 
 const DAY_MS = 86_400_000;
@@ -47,11 +49,11 @@ export class TestCa {
 
   /** Issues a certificate for servers and clients, and writes it and its key as `<file>.pem` and `<file>.key`. */
   issue(file: string, plan: CertificatePlan): CertificateFiles {
-    const { hosts = [], keys = generateKeyPairSync('ec', { namedCurve: 'P-256' }) } = plan;
+    const { hosts = [], usages = [], keys = generateKeyPairSync('ec', { namedCurve: 'P-256' }) } = plan;
     const { publicKey, privateKey } = keys;
     const certificate = this.#sign(plan, publicKey, [
       // serverAuth and clientAuth, because etcd's gateway is its own client.
-      extension('2.5.29.37', sequence(oid('1.3.6.1.5.5.7.3.1'), oid('1.3.6.1.5.5.7.3.2'))),
+      extension('2.5.29.37', sequence(oid('1.3.6.1.5.5.7.3.1'), oid('1.3.6.1.5.5.7.3.2'), ...usages)),
       ...(hosts.length > 0 ? [extension('2.5.29.17', sequence(...hosts.map(alternative)))] : []),
     ]);
     return {
