@@ -31,3 +31,11 @@ it('a save names the value that each edited key had, because after a restore its
   if (edit.review.value) await edit.save(edit.review.value);
   expect(writeSubtree.mock.calls[0]?.[0].changes.map(({ read }) => read)).toEqual([bytes('old'), undefined]);
 });
+
+it('a folder is refused when its YAML joins more invisible characters in a line than the editor can draw', async () => {
+  readSubtree.mockResolvedValue(folder({ a: `${'\x7f'.repeat(13)}\n`.repeat(3000) }));
+  const edit = useSubtreeEdit({ kind: 'local', cluster: 'c' }, bytes('f/'), '/');
+  await edit.restart();
+  expect(edit.notice.value).toContain('Edit its keys one by one');
+  expect(edit.text.value).toBe('');
+});

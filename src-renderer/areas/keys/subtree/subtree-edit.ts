@@ -20,7 +20,9 @@ function subtreeOf(all: readonly KeyValue[], prefix: Uint8Array, delimiter: stri
     keys.set(path, each);
     texts.set(path, value);
   }
-  return { keys, texts, yaml: toYaml(texts, delimiter) };
+  const yaml = toYaml(texts, delimiter);
+  // Quoting joins the lines of a value, so the document can have too many invisible characters in one place although no value has.
+  return textIn(utf8(yaml)) === null ? null : { keys, texts, yaml };
 }
 
 function reviewOf(base: Subtree, after: Texts, delimiter: string) {
