@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
+import { Keyboard } from '../support/app/keyboard';
 import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { putAll } from '../support/etcd/put-all';
@@ -118,4 +119,19 @@ it('a small value that inflates to many megabytes waits for a click, in the log 
   await page.getByText('these bytes need more than 4').waitFor();
   await show();
   await keys.value.getByText('second').waitFor();
+});
+
+it('a toast that names a long key stays in the window', async () => {
+  const { page } = keys;
+  await putAll(endpoint, [['W'.repeat(4000), 'value']]);
+  await keys.open();
+  await page.getByRole('treeitem', { name: /^WWW/ }).click();
+  await page.getByRole('textbox', { name: /^Value of WWW/ }).waitFor();
+  await new Keyboard(page).command('Delete the open key…');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Delete/ })
+    .click();
+  const toast = page.getByRole('listitem').filter({ hasText: 'At revision' });
+  expect((await toast.boundingBox())?.y).toBeGreaterThan(0);
 });

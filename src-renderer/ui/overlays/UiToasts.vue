@@ -42,8 +42,8 @@ const durations = { info: 4000, ok: 3000, warn: 8000, danger: 12000 } as const;
         aria-hidden="true"
       />
       <div class="min-w-0 flex-1">
-        <ToastTitle class="font-medium break-words">{{ toast.title }}</ToastTitle>
-        <ToastDescription v-if="toast.text" class="break-words text-ink-muted">{{
+        <ToastTitle class="max-h-28 overflow-y-auto font-medium break-words">{{ toast.title }}</ToastTitle>
+        <ToastDescription v-if="toast.text" class="max-h-60 overflow-y-auto break-words text-ink-muted">{{
           toast.text
         }}</ToastDescription>
         <ToastAction v-if="toast.details" as-child :alt-text="t('ui.copyDetails')">
