@@ -33,6 +33,8 @@ export interface Task {
   readonly action: string;
   /** Whether it may be repeated, as every read may. */
   readonly read: boolean;
+  /** Whether it waits for a leader for as long as it takes. Every write does. */
+  readonly isHeld?: boolean;
   /** Milliseconds. The time that a write is held does not count. */
   readonly deadlineMs: number;
   readonly signal: AbortSignal | undefined;
@@ -110,10 +112,11 @@ export async function attempts<T>(
  */
 async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | null): Promise<Picked> {
   const freshMs = task.read ? Infinity : FRESH_MS;
+  const isHeld = !task.read || task.isHeld === true;
   const startedAt = client.clock();
   let looked = false;
   // A follower that names a dead leader would take the write and hand it to nobody.
-  if (!task.read && client.leaderLost()) return { link: await heldUntilLed(client, task), held: true };
+  if (isHeld && client.leaderLost()) return { link: await heldUntilLed(client, task), held: true };
   for (;;) {
     try {
       const picking = client.pick({ freshMs, ...(avoid && { avoid }) });
@@ -122,7 +125,7 @@ async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | nu
       const failure = asFailure(error);
       const unreachable = failure.code === 'ENDPOINT_UNREACHABLE' || failure.code === 'NO_ENDPOINT';
       if (failure.code !== 'NO_LEADER' && (!unreachable || looked)) throw failure;
-      if (failure.code === 'NO_LEADER' && !task.read)
+      if (failure.code === 'NO_LEADER' && isHeld)
         return { link: await heldUntilLed(client, task), held: true };
       if (failure.code === 'NO_LEADER' && client.clock() - startedAt >= ELECTION_MS) throw failure;
       looked = unreachable;

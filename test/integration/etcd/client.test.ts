@@ -20,6 +20,7 @@ import {
   listLeases,
   revokeLease,
 } from '../../../src-main/etcd/calls/lease';
+import { changeConfig } from '../../../src-main/patterns/config/change';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import type { TestCluster } from '../../support/etcd/etcd';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
@@ -291,10 +292,21 @@ describe('a client of five nodes, one of them dead and one hung', () => {
     expect(await cancelled).toMatchObject({ code: 'NOT_SENT', data: { action: 'Put' } });
     expect(client.held.state.value).toEqual([]);
     const held = put(client, { key, value: bytes('held') }, { deadlineMs: 3000 });
+    // A save of a configuration reads first.
+    const saved = changeConfig(
+      {
+        connection: { kind: 'remote', id: '' },
+        prefix: 'held/',
+        clusterId: client.lineage.clusterId.toString(16),
+        edits: [{ name: 'a', value: '1', modRevision: '0' }],
+      },
+      { client, commands: { record: () => undefined }, lease: 0n, threads: null },
+    );
     // Longer than its deadline, and than a read would wait.
     await new Promise((resolve) => setTimeout(resolve, 5500));
     for (const node of cluster.nodes.slice(0, 3)) node.start();
     await held;
+    expect(await saved).toMatchObject({ kind: 'saved' });
     expect(text((await getKey(client, key))?.value)).toBe('held');
     expect(logged.slice(0, 2)).toEqual(['calls are retried', 'calls succeed again']);
   });
