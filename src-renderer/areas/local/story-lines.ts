@@ -83,12 +83,13 @@ export function useStoryLines(): (
     switch (quorum.kind) {
       case 'none-up':
         return { icon: ShieldX, tone: 'text-ink-faint', text: t('local.quorum.none') };
-      case 'lost':
-        return {
-          icon: ShieldX,
-          tone: 'text-danger',
-          text: t(`local.${words}.lost`, { ...quorum }, quorum.missing),
-        };
+      case 'lost': {
+        const text =
+          quorum.voters - quorum.untold < quorum.needed
+            ? t('local.quorum.tooFew', { ...quorum })
+            : t(`local.${words}.lost`, { ...quorum }, quorum.missing);
+        return { icon: ShieldX, tone: 'text-danger', text };
+      }
       case 'held': {
         if (quorum.spare > 0)
           return {

@@ -113,6 +113,7 @@ export default {
     edge: '{up} of {voters} up; one more failure loses quorum',
     single: '{up} of {voters} up; survives no failure',
     lost: '{up} of {voters} up, {needed} needed: start or resume {missing} more node | {up} of {voters} up, {needed} needed: start or resume {missing} more nodes',
+    tooFew: '{up} of {voters} up, {needed} needed: the nodes in Quorate are too few for a quorum',
     none: 'No voting member is up',
     leaderless: '{up} of {voters} up, enough to elect a leader once they reach each other in time',
     untold:
