@@ -68,7 +68,7 @@ export type RemoteCondition =
     };
 
 /** What says that a member is there, and refuses the user. */
-const ofUser: ReadonlySet<FailureValue['code']> = new Set([
+export const ofUser: ReadonlySet<FailureValue['code']> = new Set([
   'AUTH_REQUIRED',
   'AUTH_FAILED',
   'PASSWORD_MISSING',

@@ -206,6 +206,9 @@ describe('a connection made in the window', () => {
     expect(await app.page.locator('body').innerText()).not.toMatch(/no leader|no endpoint answers/i);
     await keys.open();
     await app.page.getByText('The keys could not be read. The name or the password').waitFor();
+    await app.page.getByRole('main').getByRole('button', { name: 'Sign in…' }).first().click();
+    expect((await connections.typed()).Name).toBe('guarded');
+    await app.page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
 
     await app.page.getByRole('button', { name: 'Cluster', exact: true }).click();
     await main.getByRole('button', { name: 'Sign in…' }).click();

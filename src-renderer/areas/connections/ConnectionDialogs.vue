@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { RemoteConnection } from '@shared/contract/connections';
 import { computed } from 'vue';
 import ConnectionDialog from './ConnectionDialog.vue';
 import { registerConnectionCommands } from './commands';
@@ -6,6 +8,7 @@ import DeleteConnection from './DeleteConnection.vue';
 import { useConnection } from '../../connection/current';
 import { useRemotes, type Question } from '../../connection/remotes';
 import { t } from '../../i18n/text';
+import { ofUser } from '../../members/remote-members';
 import { provideRemedies } from '../../ui/remedy';
 
 /** The dialogs and commands for connections, mounted once per window whatever area is shown. */
@@ -22,9 +25,21 @@ const local = computed(() => {
   const asking = remotes.asking;
   return asking?.about === 'signIn' && current.cluster?.id === asking.id ? current.cluster : null;
 });
-provideRemedies(({ code }) => {
-  const { cluster } = current;
-  if (code !== 'AUTH_REQUIRED' || !cluster) return null;
+
+/** A copy to another connection can fail because of that connection's user. */
+function refusesUserOf({ endpoints, user }: RemoteConnection, { code, data }: FailureValue): boolean {
+  if (code === 'PASSWORD_MISSING') return data.user === user;
+  return ofUser.has(code) && 'endpoint' in data && endpoints.some((each) => each === data.endpoint);
+}
+
+provideRemedies((failure) => {
+  const { cluster, remote } = current;
+  if (remote && !remotes.asking && refusesUserOf(remote, failure))
+    return {
+      label: t('connections.remote.signIn'),
+      run: () => (remotes.asking = { about: 'edit', id: remote.id }),
+    };
+  if (failure.code !== 'AUTH_REQUIRED' || !cluster) return null;
   return {
     label: t('connections.command.new'),
     run: () => (remotes.asking = { about: 'signIn', id: cluster.id }),
