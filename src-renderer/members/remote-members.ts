@@ -32,7 +32,7 @@ export function viewRemoteMembers(
   return [...groups].map(([id, group]) => {
     // An endpoint that answers represents its member.
     const row = group.find(({ failure }) => failure === null) ?? group.find(keepsStatus) ?? group[0];
-    const role = remoteRoleOf(row, leader);
+    const role = remoteRoleOf(row, leader, state?.isProxied ?? false);
     const answers = serves(role) || role === 'candidate' || role === 'cutoff';
     return {
       id,

@@ -9,6 +9,7 @@ import {
   Pause,
   Unplug,
   Vote,
+  Waypoints,
 } from '@lucide/vue';
 import type { Component } from 'vue';
 import type { MemberView } from './nodes';
@@ -65,6 +66,12 @@ const looks: Readonly<Record<NodeRole, RoleLook>> = {
   },
   untold: {
     icon: CircleCheck,
+    text: 'text-ink-muted',
+    border: 'border-stroke',
+    disc: 'bg-hover text-ink-muted',
+  },
+  proxy: {
+    icon: Waypoints,
     text: 'text-ink-muted',
     border: 'border-stroke',
     disc: 'bg-hover text-ink-muted',

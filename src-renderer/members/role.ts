@@ -5,7 +5,8 @@ import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract
  * The role of a node, as far as its process and its own answers show. `asking`: nothing is known yet of what the
  * member answers. `untold`: it answers but hides its status from this user. `starting`: the process is alive
  * and has not answered yet. `silent`: it should answer and does not. `cutoff`: it still thinks it leads, in a
- * term that has ended. `candidate`: it knows no leader, so it is campaigning.
+ * term that has ended. `candidate`: it knows no leader, so it is campaigning. `proxy`: etcd's gRPC proxy, which passes each
+ * call to any member.
  */
 export type NodeRole =
   | 'leader'
@@ -17,6 +18,7 @@ export type NodeRole =
   | 'starting'
   | 'asking'
   | 'untold'
+  | 'proxy'
   | 'silent'
   | 'down';
 
@@ -61,11 +63,12 @@ function roleByLog({ name, state }: ClusterNode, leader: Leader): NodeRole {
 }
 
 /** Decides the role of a remote member, whose process is unknown. */
-export function remoteRoleOf(row: MemberRow, leader: Leader): NodeRole {
+export function remoteRoleOf(row: MemberRow, leader: Leader, isProxied: boolean): NodeRole {
   const { status, failure } = row;
   if (keepsStatus(row)) return 'untold';
   if (failure) return 'silent';
-  return status ? memberRole(status, leader) : 'asking';
+  if (!status) return 'asking';
+  return isProxied ? 'proxy' : memberRole(status, leader);
 }
 
 function memberRole(status: NonNullable<MemberRow['status']>, leader: Leader): NodeRole {

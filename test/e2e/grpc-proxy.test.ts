@@ -11,7 +11,7 @@ import { ConnectionView } from '../support/views/connection-view';
 
 const [{ folder } = { folder: '' }] = etcdFolders();
 
-it('a connection through etcd’s gRPC proxy says so, and names the leader by its ID', async () => {
+it('a connection through etcd’s gRPC proxy says so, does not crown the proxy, and names the leader by its ID', async () => {
   const home = await TestHome.make();
   onTestFinished(() => home.dispose());
   const [{ page }, cluster] = await Promise.all([launch(home), startCluster({ folder, size: 1 })]);
@@ -34,6 +34,7 @@ it('a connection through etcd’s gRPC proxy says so, and names the leader by it
   await connections.saveAndConnect();
   const main = page.getByRole('main');
   await main.getByText('This connection goes through etcd’s gRPC proxy').waitFor();
+  await connections.member(address, 'proxy').waitFor();
   expect(
     await main
       .getByText(/ leads \(term/)

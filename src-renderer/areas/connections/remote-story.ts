@@ -34,7 +34,7 @@ export function useRemoteStory(): (
     }
     const term = state?.leader?.term;
     const vacancy = vacancyOf(state?.rows ?? []);
-    const name = (state?.isProxied ? null : leader)?.name ?? state?.leader?.name;
+    const name = leader?.name ?? state?.leader?.name;
     return name !== undefined && term !== undefined
       ? {
           icon: Crown,

@@ -87,6 +87,7 @@ export default {
     starting: 'starting',
     asking: 'asking…',
     untold: 'answers',
+    proxy: 'proxy',
     silent: 'no answer',
     down: 'down',
   },
@@ -105,6 +106,8 @@ export default {
     asking: 'No answer yet.',
     untold:
       'It answers, but shows too little to tell its role. With authentication on, etcd shows its status only to users, and etcd 3.5 since 3.5.28 only to the role “root”.',
+    proxy:
+      'It passes each call to one of the members, and does not vote. Its figures are those of the member that answered last.',
     silent: 'It does not answer.',
     down: 'No process is running.',
   },
