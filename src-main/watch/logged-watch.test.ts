@@ -42,6 +42,7 @@ function watchOf(
   feed: ReturnType<typeof playedFeed>,
   clock: { ms: number; setBackMs?: number } = { ms: 1000 },
   changed: () => void = () => undefined,
+  alerted: () => void = () => undefined,
 ) {
   return new LoggedWatch({
     id: 'w',
@@ -52,6 +53,7 @@ function watchOf(
     now: () => clock.ms - (clock.setBackMs ?? 0),
     steady: () => clock.ms,
     changed,
+    alerted,
   });
 }
 
@@ -207,6 +209,17 @@ describe('a logged watch', () => {
     expect(lines(watch)).toEqual(['started', 'ended', 'resumed']);
     const resumed = { kind: 'resumed', afterMs: 3000, complete: true, revision: '6' };
     expect(watch.log.entry(2)?.marker).toMatchObject(resumed);
+  });
+
+  it('tells its alerts when etcd ends it, and when it goes on', () => {
+    const feed = playedFeed();
+    const told: (string | undefined)[] = [];
+    const watch = watchOf(feed, undefined, undefined, () => told.push(watch.failure?.code));
+    feed.listener.following(endpoint, 5n);
+    feed.listener.failed({ code: 'AUTH_FAILED', data: { endpoint, user: 'u' } });
+    feed.listener.lost(null);
+    feed.listener.following(endpoint, 5n);
+    expect(told).toEqual(['AUTH_FAILED', undefined]);
   });
 
   it('closes its feed when it ends', async () => {

@@ -129,6 +129,11 @@ export class LoggedWatch implements Disposable {
     };
   }
 
+  /** Why etcd has ended it; null while it goes on. */
+  get failure(): FailureValue | null {
+    return this.#phase.kind === 'failed' ? this.#phase.failure : null;
+  }
+
   /** Pauses the log; or shows what waited and fetches what was left at etcd. */
   pause(paused: boolean): void {
     this.log.pause(paused);
@@ -289,7 +294,9 @@ export class LoggedWatch implements Disposable {
   }
 
   #set(phase: WatchPhase): void {
+    const { failure } = this;
     this.#phase = phase;
+    if (this.failure !== failure) this.#options.alerted?.();
     this.#options.changed();
   }
 }

@@ -60,7 +60,12 @@ export class Watches implements Disposable {
   alerts(): Live<{ alerts: AlertInfo[] }> {
     const held = this.#held;
     const of = ({ connection, watch }: Held) =>
-      watch.alerts.infos.map((info) => ({ ...info, connection, watch: watch.id }));
+      watch.alerts.infos.map((info) => ({
+        ...info,
+        connection,
+        watch: watch.id,
+        watchFailure: watch.failure,
+      }));
     return {
       get value() {
         return { alerts: [...held.values()].flatMap(of) };

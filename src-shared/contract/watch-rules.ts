@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { fromText } from '../bytes';
 import { connectionRef } from './base/connection-ref';
+import { failureValue } from './base/failures';
 import { binaryReason } from './base/reasons';
 
 /** What happened to a key: a PUT of a new key, a PUT of an existing key, or a DELETE. */
@@ -65,6 +66,8 @@ export const alertInfo = v.object({
   id: v.string(),
   connection: connectionRef,
   watch: v.string(),
+  /** Why its watch has ended, so that it cannot fire; null while the watch goes on. */
+  watchFailure: v.nullable(failureValue),
   rule: alertRule,
   /** Events that matched, including those in quiet periods. */
   matched: v.number(),

@@ -13,7 +13,7 @@ import { Backlog, type Followed } from './backlog';
 const KEY_SHOWN = 200;
 
 interface Alert {
-  readonly info: Omit<AlertInfo, 'connection' | 'watch'>;
+  readonly info: Omit<AlertInfo, 'connection' | 'watch' | 'watchFailure'>;
   readonly removed: AbortController;
   matches: Matcher | null;
   /** By a clock that only goes forward; milliseconds. */

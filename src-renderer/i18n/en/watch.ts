@@ -203,6 +203,7 @@ export default {
         'command skipped once, as it was still running | command skipped {n} times, as it was still running',
     },
     failed: 'The command failed: {reason}',
+    ended: 'This alert cannot fire, because its watch has ended. {reason}',
   },
   column: {
     time: 'Received',

@@ -8,7 +8,7 @@ import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { formatDateTime, formatNumber } from '../../../words/format';
 import { conditionWords } from '../filter/condition-form';
 import { changeChoiceOf } from '../filter/filter';
-import { firedBy } from './alerts';
+import { endedBy, firedBy } from './alerts';
 
 /** An alert: its rule, when it last fired and why, and what became of its command. */
 const { alert } = defineProps<{ alert: AlertInfo }>();
@@ -64,6 +64,7 @@ const counts = computed(() => {
       <p>{{ counts }}</p>
     </template>
     <p v-else class="mt-1 text-ink">{{ t('watch.alert.never') }}</p>
+    <p v-if="alert.watchFailure" class="text-danger">{{ endedBy(alert.watchFailure) }}</p>
     <p v-if="alert.commandFailure" class="text-danger">
       {{ t('watch.alert.failed', { reason: binaryText(alert.commandFailure) }) }}
     </p>

@@ -1,6 +1,8 @@
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { AlertInfo } from '@shared/contract/watch-rules';
 import { defineStore } from 'pinia';
 import { watch } from 'vue';
+import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import { openPlace } from '../../../navigation/open-place';
 import { engine } from '../../../rpc/engine';
@@ -8,15 +10,19 @@ import { useLive } from '../../../rpc/live';
 import { showToast } from '../../../ui/overlays/toast';
 import { chime, notify } from './signals';
 
-/** The alerts of all watches. Announces each one that fires, whatever area and connection the window shows. */
+/** The alerts of all watches. Announces each one that fires or whose watch ends, whatever area and connection the window shows. */
 export const useAlerts = defineStore('watch-alerts', () => {
   const { state } = useLive((signal) => engine.watch.alerts({}, { signal }));
   watch(state, (now, before) => {
     // What fired before this window opened is no news.
     if (!now || !before) return;
-    const known = new Map(before.alerts.map(({ id, fired }) => [id, fired]));
-    const fresh = now.alerts.filter(({ id, fired }) => fired > (known.get(id) ?? 0));
-    fresh.forEach(announce);
+    const known = new Map(before.alerts.map((alert) => [alert.id, alert]));
+    const fresh = now.alerts.filter(({ id, fired }) => fired > (known.get(id)?.fired ?? 0));
+    for (const alert of fresh) if (alert.last) announce(alert, firedBy(alert.last), alert.fired);
+    for (const alert of now.alerts) {
+      if (alert.watchFailure && !known.get(alert.id)?.watchFailure)
+        announce(alert, endedBy(alert.watchFailure), 'ended');
+    }
     if (fresh.some(({ rule }) => rule.sounds)) chime();
   });
   return { of: (id: string) => state.value?.alerts.filter((alert) => alert.watch === id) ?? [] };
@@ -27,12 +33,17 @@ export function firedBy({ key, change }: NonNullable<AlertInfo['last']>): string
   return t('watch.alert.firedBy', { key, change: t(`watch.changeWord.${change}`) });
 }
 
-function announce(alert: AlertInfo): void {
-  const { id, connection, rule, last, fired } = alert;
-  if (!last) return;
-  showToast({ tone: 'warn', title: rule.name, text: firedBy(last) });
+/** Why an alert cannot fire, in words. */
+export function endedBy(failure: FailureValue): string {
+  return t('watch.alert.ended', { reason: failureSentence(failure) });
+}
+
+/** Windows that announce the same `occasion` of an alert show one notification. */
+function announce(alert: AlertInfo, text: string, occasion: number | 'ended'): void {
+  const { id, connection, rule } = alert;
+  showToast({ tone: 'warn', title: rule.name, text });
   if (!rule.notifies) return;
-  notify(rule.name, { body: firedBy(last), tag: `${id} ${fired}` }, () => {
+  notify(rule.name, { body: text, tag: `${id} ${occasion}` }, () => {
     window.focus();
     openPlace({ area: 'watch', connection, parts: { watch: alert.watch } });
   });

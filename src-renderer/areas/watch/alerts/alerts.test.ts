@@ -1,0 +1,50 @@
+import type { AlertInfo } from '@shared/contract/watch-rules';
+import { flushPromises, mount } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
+import { expect, it, vi } from 'vitest';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../../rpc/fake-live.fixture';
+import { showToast } from '../../../ui/overlays/toast';
+import { useWatchFilter } from '../filter/filter';
+import AlertItem from './AlertItem.vue';
+import { useAlerts } from './alerts';
+
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
+vi.mock('../../../ui/overlays/toast', () => ({ showToast: vi.fn() }));
+const live = fakeLive(fakeEngine.watch.alerts);
+
+it('an alert whose watch ends is announced once, and says why it cannot fire', async () => {
+  setActivePinia(createPinia());
+  const { changes, condition } = useWatchFilter().applied;
+  const armed: AlertInfo = {
+    id: 'a',
+    connection: { kind: 'remote', id: 'r' },
+    watch: 'w',
+    watchFailure: null,
+    rule: {
+      name: 'deploys',
+      changes,
+      condition,
+      quietSeconds: 60,
+      notifies: false,
+      sounds: false,
+      command: '',
+    },
+    matched: 0,
+    fired: 0,
+    last: null,
+    commandFailure: null,
+    commandsSkipped: 0,
+  };
+  const ended: AlertInfo = { ...armed, watchFailure: { code: 'PASSWORD_MISSING', data: { user: 'alice' } } };
+  useAlerts();
+  for (const alert of [armed, ended, { ...ended }]) {
+    live.send({ alerts: [alert] });
+    await flushPromises();
+  }
+  const why = /^This alert cannot fire, because its watch has ended\..*alice/;
+  expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([expect.stringMatching(why)]);
+  const item = mount(AlertItem, { props: { alert: ended }, shallow: true });
+  expect(item.findAll('p').at(-1)?.text()).toMatch(why);
+});
