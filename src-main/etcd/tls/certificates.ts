@@ -5,6 +5,7 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
+import { commonNames } from './peer-names';
 import { checkKey, usableKeyIn } from './private-key';
 
 /** Paths of PEM files; null for an unused one. */
@@ -45,8 +46,9 @@ export function readCertificates(files: CertificateFiles): SecureContextOptions 
  * null without a certificate.
  */
 export function commonName(pem: string): string | null {
-  const { CN: name } = certificateIn(pem).toLegacyObject().subject;
-  return typeof name === 'string' && name !== '' ? name : null;
+  // Of several, Go takes the last.
+  const name = commonNames(certificateIn(pem)).at(-1) ?? '';
+  return name === '' ? null : name;
 }
 
 /** Reads a file. Fails unless `check` accepts its text and TLS accepts what `use` makes of it. */

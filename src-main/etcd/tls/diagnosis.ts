@@ -170,8 +170,7 @@ function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt, tryMs:
     socket.once('secureConnect', () => {
       const problem: unknown = socket.authorizationError;
       if (skipVerify || !problem) return;
-      // Not `getPeerCertificate`: Node crashes in it when a key usage has an OID that is too long to print.
-      const names = socket.getPeerX509Certificate()?.subjectAltName ?? '';
+      const names = socket.getPeerCertificate().subjectaltname ?? '';
       settle({
         kind: 'untrusted',
         problem: errorText(problem),

@@ -6,6 +6,9 @@ import { Failure } from '../../base/failure';
 import type { Route } from '../route';
 import { type CertificateFiles, commonName, readCertificates, systemCas } from './certificates';
 import { diagnose, type TlsAttempt } from './diagnosis';
+import { limitPeerCertificates } from './peer-names';
+
+limitPeerCertificates();
 
 /** How endpoints prove their identity, and how we prove ours. Shared by all channels of a connection. */
 export interface Security {

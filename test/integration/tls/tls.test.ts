@@ -15,7 +15,7 @@ import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { systemTls, type TlsSettings } from '../../../src-main/etcd/tls/security';
 import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
-import { der, integer, sequence } from '../../support/etcd/der';
+import { integer, sequence } from '../../support/etcd/der';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { freePorts } from '../../support/ports';
 import { TcpProxy } from '../../support/tcp-proxy';
@@ -387,17 +387,5 @@ describe('what is no etcd', () => {
     } finally {
       server.forceShutdown();
     }
-  });
-});
-
-it('an untrusted certificate with a key usage that TLS cannot print does not end the process', async () => {
-  const usages = [der(0x06, Buffer.alloc(600, 0xff), Buffer.of(1))];
-  const files = otherCa.issue('odd-usage', { name: 'etcd', hosts: ['127.0.0.1'], usages });
-  const server = createTlsServer({ cert: await readFile(files.certificate), key: await readFile(files.key) });
-  server.on('secureConnection', (socket) => socket.on('error', () => undefined).resume());
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const client = clientOf(`https://127.0.0.1:${(server.address() as AddressInfo).port}`, { ca: ca.file });
-  await expect(getKey(client, key).finally(() => server.close())).rejects.toMatchObject({
-    code: 'CERTIFICATE_UNTRUSTED',
   });
 });

@@ -1,0 +1,83 @@
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createServer } from 'node:tls';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { getKey } from '../../../src-main/etcd/calls/kv';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { systemTls, type TlsSettings } from '../../../src-main/etcd/tls/security';
+import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
+import { der } from '../../support/etcd/der';
+
+const key = Uint8Array.of(47);
+let folder: string;
+let ca: TestCa;
+let otherCa: TestCa;
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'quorate-odd-tls-'));
+  ca = new TestCa(join(folder, 'ca'));
+  otherCa = new TestCa(join(folder, 'other'), 'somebody else');
+});
+afterAll(() => rm(folder, { recursive: true, force: true }));
+
+function clientOf(endpoint: string, tls: Partial<TlsSettings>): EtcdClient {
+  const credentials = openCredentials({ user: null, tls: { ...systemTls, ...tls } });
+  const client = new EtcdClient({ endpoints: [endpoint], credentials, log: silentLog });
+  onTestFinished(() => client.dispose());
+  return client;
+}
+
+describe('a key usage that Node cannot print does not end the process', () => {
+  const usages = [der(0x06, Buffer.alloc(600, 0xff), Buffer.of(1))];
+  const odd = () => ca.issue('odd-usage', { name: 'etcd', hosts: ['127.0.0.1'], usages });
+
+  it.each<[string, () => Partial<TlsSettings>, string]>([
+    ['untrusted', () => ({ ca: otherCa.file }), 'CERTIFICATE_UNTRUSTED'],
+    ['of another name', () => ({ ca: ca.file, serverName: 'other.example' }), 'CERTIFICATE_OTHER_NAME'],
+    ['trusted', () => ({ ca: ca.file }), 'NOT_ETCD'],
+    ['not verified', () => ({ ca: ca.file, skipVerify: true }), 'NOT_ETCD'],
+  ])('in a server’s certificate that is %s', async (_, settings, code) => {
+    const client = clientOf(await webServerWith(odd()), settings());
+    await expect(getKey(client, key)).rejects.toMatchObject({ code });
+  });
+
+  it('in the user’s own certificate', () => {
+    expect(clientOf('https://127.0.0.1:1', odd()).certificateUser).toBe('etcd');
+  });
+});
+
+describe('a common name', () => {
+  const tricks = ['x + CN=etcd.example', 'x\nCN=etcd.example', 'x\\ + CN=etcd.example', ' #ü,"\\0A" '];
+
+  it.each(tricks)('is read as it is written: %j', (name) => {
+    expect(clientOf('https://127.0.0.1:1', ca.issue('named', { name })).certificateUser).toBe(name);
+  });
+
+  it.each([['etcd.example', 'NOT_ETCD'], ...tricks.map((name) => [name, 'CERTIFICATE_OTHER_NAME'])])(
+    'names a server without other names only as a whole: %j',
+    async (name, code) => {
+      const endpoint = await webServerWith(ca.issue('named', { name }));
+      const client = clientOf(endpoint, { ca: ca.file, serverName: 'etcd.example' });
+      await expect(getKey(client, key)).rejects.toMatchObject({ code });
+    },
+  );
+});
+
+/** The endpoint of a server that refuses every request, and sends its CA's certificate after its own. */
+async function webServerWith(files: CertificateFiles): Promise<string> {
+  const cert = Buffer.concat([await readFile(files.certificate), await readFile(ca.file)]);
+  const server = createServer({ cert, key: await readFile(files.key) }, (socket) =>
+    socket
+      .on('error', () => undefined)
+      .resume()
+      .end('HTTP/1.1 400 Bad Request\r\n\r\n'),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  return `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
