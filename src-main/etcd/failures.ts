@@ -98,7 +98,7 @@ export function wasNeverSent(failure: Failure): boolean {
   if (failure.code !== 'ENDPOINT_UNREACHABLE') return false;
   const { details } = readError(failure.cause);
   if (neverConnected(details) || details.startsWith(NO_WAY)) return true;
-  return /No connection established|Name resolution failed/i.test(details);
+  return /No connection established|Name resolution failed|Channel closed before call started/i.test(details);
 }
 
 /**
@@ -133,7 +133,8 @@ function connectionProblem(details: string): ConnectionReason {
   const known = code === undefined ? undefined : problems.get(code);
   if (known !== undefined) return known;
   if (/Name resolution failed/i.test(details)) return { kind: 'host-not-found' };
-  if (/Connection dropped|socket closed|Connection closed/i.test(details)) return { kind: 'lost' };
+  if (/Connection dropped|socket closed|Connection closed|Channel closed/i.test(details))
+    return { kind: 'lost' };
   const lastError = /Last error: (?:Error: )?(.+?)\. Resolution note/s.exec(details)?.[1];
   // gRPC adds when that was, which would be another reason each time.
   const detail = (lastError ?? details).replace(/ \(\d{4}-\d\d-\d\dT[\d:.]+Z\)$/, '');

@@ -11,7 +11,7 @@ import { create, toBinary } from '@bufbuild/protobuf';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
-import { callFailure, ranOutOfTime, wantsNewToken } from '../failures';
+import { callFailure, wantsNewToken } from '../failures';
 import { Damaged } from '../fields';
 import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
@@ -206,11 +206,12 @@ export class EtcdChannel implements Disposable {
   /**
    * Learns how slow the link is now. Call this when an answer did not come in time: the link may have become slower than
    * every limit that follows from its earlier answers, so that no call would ever show it. Costs one call, which waits
-   * longer than any limit.
+   * longer than any limit. A connection that hangs is replaced meanwhile, if another one works.
    */
   async measure(): Promise<void> {
     if (this.#measuring) return;
     this.#measuring = true;
+    void this.#wire.replaceIfHung(this.patience);
     const sentAt = performance.now();
     const options = { anonymous: true, deadlineMs: this.patience.measuringMs };
     try {
@@ -281,12 +282,11 @@ export class EtcdChannel implements Disposable {
       const cancel = () => call.cancel();
       const sentAt = performance.now();
       const asked = this.#lineage.ask();
-      const fields = { token, needsLeader, deadlineMs, stretches };
+      const fields = { token, needsLeader, deadlineMs, stretches, late: () => void this.measure() };
       const call = this.#wire.unary(method, message, fields, (error, answer) => {
         signal?.removeEventListener('abort', cancel);
         this.#calls.delete(call);
         if (answer === undefined || error !== null) {
-          if (ranOutOfTime(error)) void this.measure();
           fail(error);
           return;
         }

@@ -1,3 +1,4 @@
+import type { ClientHttp2Session } from 'node:http2';
 import type {
   DescMessage,
   DescMethod,
@@ -23,7 +24,7 @@ import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { type DialTarget, dialTarget } from '../endpoint';
-import { neverConnected } from '../failures';
+import { neverConnected, ranOutOfTime } from '../failures';
 import type { Route } from '../route';
 import { rpcPath, writes } from '../rpcs';
 import type { Security } from '../tls/security';
@@ -33,7 +34,9 @@ import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
-import { ON_DATA, prepareSessions } from './http2/sessions';
+import { replacementFor } from './http2/hung';
+import { ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
+import type { Patience } from './patience';
 
 const { READY, TRANSIENT_FAILURE } = connectivityState;
 joinSmallFrames();
@@ -78,6 +81,7 @@ export class Wire implements Disposable {
   readonly #options: WireOptions;
   readonly #lost = new Listeners();
   readonly #failures = new Backoff();
+  readonly #sessions = new WeakMap<Client, ClientHttp2Session>();
   /** After a dial that failed, it only repeats that error: gRPC does not dial again by itself. */
   #client: Client;
   /** Of the last dial; null when it has not failed. */
@@ -92,6 +96,7 @@ export class Wire implements Disposable {
     this.#dial = dialTarget(endpoint);
     this.#options = options;
     this.#client = this.#open();
+    this.#watch(this.#client);
   }
 
   /** The time since a part of any answer arrived, or a long request was on its way. Milliseconds. */
@@ -104,15 +109,16 @@ export class Wire implements Disposable {
     admit(this.#options.readOnly, method, request);
   }
 
-  /** For `stretches` see `CallOptions`. */
+  /** For `stretches` see `CallOptions`. `late` is called when the time has run out, whichever error `done` then gets. */
   unary<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     request: MessageShape<I>,
     {
       deadlineMs,
       stretches,
+      late,
       ...fields
-    }: CallFields & { readonly deadlineMs: number; readonly stretches: boolean },
+    }: CallFields & { readonly deadlineMs: number; readonly stretches: boolean; readonly late?: () => void },
     done: (error: ServiceError | null, answer?: MessageShape<O>) => void,
   ): ClientUnaryCall {
     const { path, encode, decode } = this.#admitted(method, request);
@@ -123,6 +129,7 @@ export class Wire implements Disposable {
     let isLate = false;
     const told = (error: ServiceError | null, answer?: MessageShape<O>) => {
       void waiting?.dispose();
+      if (error && (isLate || ranOutOfTime(error))) late?.();
       if (error && isLate) done(Object.assign(error, { code: status.DEADLINE_EXCEEDED }));
       else done(error && this.#reasonOf(error), answer);
     };
@@ -161,6 +168,21 @@ export class Wire implements Disposable {
     return this.#lost.add(listener);
   }
 
+  /**
+   * Replaces the connection if it hangs while another one to the endpoint works; it then counts as lost. Call this when an
+   * answer is late. Costs nothing while the server lives, else three dials at most.
+   */
+  async replaceIfHung(patience: Patience): Promise<void> {
+    const [client, bytesAt] = [this.#client, this.#receivedAt];
+    const isSilent = () => !this.#closed && client === this.#client && bytesAt === this.#receivedAt;
+    const suspect = { client, session: this.#sessions.get(client), isSilent };
+    const other = await replacementFor(suspect, () => this.#open(), patience);
+    if (!other) return;
+    this.#failure = null;
+    this.#use(other);
+    this.#lost.tell();
+  }
+
   dispose(): void {
     this.#closed = true;
     this.#lost.clear();
@@ -169,12 +191,18 @@ export class Wire implements Disposable {
 
   /** The client for a call: another one when the dial of the last has failed, and it has rested. */
   get #ready(): Client {
-    const last = this.#client;
     if (this.#hasFailed && performance.now() - this.#failedAt >= this.#restMs) {
-      this.#client = this.#open();
-      last.close();
+      this.#use(this.#open());
     }
     return this.#client;
+  }
+
+  #use(client: Client): void {
+    const last = this.#client;
+    this.#client = client;
+    this.#watch(client);
+    this.#sessions.get(last)?.destroy();
+    last.close();
   }
 
   get #hasFailed(): boolean {
@@ -192,11 +220,11 @@ export class Wire implements Disposable {
         this.#receivedAt = performance.now();
         this.#receivedBytes += bytes;
       },
+      [ON_SESSION]: (session: ClientHttp2Session) => this.#sessions.set(client, session),
       ...way.options,
       ...tls.options,
     };
-    const client = new Client(way.target, tls.credentials, options);
-    this.#watch(client);
+    const client: Client = new Client(way.target, tls.credentials, options);
     return client;
   }
 

@@ -7,6 +7,8 @@ import { whileUploading } from './uploads';
 
 /** The option of a channel that holds a function to call with the size of each part of an answer, and with 0 while a long request is on its way. */
 export const ON_DATA = 'quorate.on_data';
+/** The option of a channel that holds a function to call with each of its sessions. */
+export const ON_SESSION = 'quorate.on_session';
 
 /** Prepares each HTTP/2 session that gRPC opens, before its first call. */
 export function prepareSessions(): void {
@@ -27,6 +29,7 @@ export function prepareSessions(): void {
     refuseUnasked(session);
     const widenWindow = windowWidener(session);
     const [, , options] = to;
+    if (ON_SESSION in options) (options[ON_SESSION] as (session: ClientHttp2Session) => void)(session);
     const answerPing = pingAnswerer(session);
     const moved = (data?: Buffer) => {
       answerPing();

@@ -1,0 +1,50 @@
+import type { ClientHttp2Session } from 'node:http2';
+import { type Client, connectivityState } from '@grpc/grpc-js';
+import { pause } from '../../../base/live';
+import type { Patience } from '../patience';
+
+/** A load balancer may lead a dial to the member that hangs, too. */
+const MOST_DIALS = 3;
+/** On a link without delay: how long a connection may take to show life, and a dial to succeed. Milliseconds. */
+const [LIFE_MS, DIAL_MS] = [150, 400];
+
+/** A connection that has left a call unanswered. */
+export interface Suspect {
+  readonly client: Client;
+  /** Undefined while it is dialled. */
+  readonly session: ClientHttp2Session | undefined;
+  /** Whether it is still in use, and no data has moved on it since the suspicion. */
+  readonly isSilent: () => boolean;
+}
+
+/**
+ * A working connection to the endpoint of one that hangs; null when that one shows life, or when no other works. Behind a load
+ * balancer, such as etcd's gateway, another connection leads to another member. A member that is only busy still acknowledges
+ * HTTP/2 settings, which cost no call and which etcd does not limit as it limits pings. Never fails.
+ */
+export async function replacementFor(
+  { client, session, isSilent }: Suspect,
+  dial: () => Client,
+  patience: Patience,
+): Promise<Client | null> {
+  const state = () => client.getChannel().getConnectivityState(false);
+  const open = session?.destroyed === false ? session : null;
+  if (open && !open.pendingSettingsAck) open.settings({});
+  const hangs = () =>
+    isSilent() &&
+    (open ? !open.destroyed && open.pendingSettingsAck : state() === connectivityState.CONNECTING);
+  const hangsOn = () => pause(LIFE_MS + 2 * patience.roundTripMs).then(hangs);
+
+  if (!hangs() || !(await hangsOn())) return null;
+  for (let dials = 0; dials < MOST_DIALS && hangs(); dials++) {
+    const other = dial();
+    // A member that wakes up answers both connections at once.
+    if ((await connects(other, patience.answerMs(DIAL_MS))) && (await hangsOn())) return other;
+    other.close();
+  }
+  return null;
+}
+
+function connects(client: Client, limitMs: number): Promise<boolean> {
+  return new Promise((resolve) => client.waitForReady(Date.now() + limitMs, (error) => resolve(!error)));
+}
