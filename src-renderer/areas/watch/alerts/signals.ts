@@ -6,7 +6,16 @@ export async function mayNotify(): Promise<boolean> {
 /** Shows a notification of the system, where that is allowed. Windows that use the same `tag` show it once. */
 export function notify(title: string, options: { body: string; tag: string }, clicked: () => void): void {
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
-  new Notification(title, { ...options, silent: true }).addEventListener('click', clicked);
+  const body = withoutMarkup(options.body);
+  new Notification(title, { ...options, body, silent: true }).addEventListener('click', clicked);
+}
+
+/**
+ * Linux desktops read links and images in the body of a notification, and Electron passes it on unchanged. Other systems would
+ * show `&lt;` as it is, so these characters are written in the notation of keys.
+ */
+function withoutMarkup(text: string): string {
+  return text.replaceAll('<', String.raw`\x3c`).replaceAll('&', String.raw`\x26`);
 }
 
 const CHIME_SECONDS = 0.5;
