@@ -187,7 +187,7 @@ export default {
     quiet: 'Quiet period after it fires',
     quietRange: 'Type a number from 1 to {n}.',
     command: 'Command (optional)',
-    commandHint: 'logger "$QUORATE_KEY"',
+    commandHint: 'logger -- "$QUORATE_KEY"',
     commandText:
       'Runs for at most {seconds} s. It gets the value on standard input, and the variables QUORATE_KEY, QUORATE_CHANGE, QUORATE_REVISION and QUORATE_ALERT.',
     submit: 'Save alert',

@@ -2,6 +2,7 @@ import type { AlertInfo } from '@shared/contract/watch-rules';
 import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
+import { t } from '../../../i18n/text';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import { showToast } from '../../../ui/overlays/toast';
@@ -47,4 +48,8 @@ it('an alert whose watch ends is announced once, and says why it cannot fire', a
   expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([expect.stringMatching(why)]);
   const item = mount(AlertItem, { props: { alert: ended }, shallow: true });
   expect(item.findAll('p').at(-1)?.text()).toMatch(why);
+});
+
+it('the example of a command does not let a key pass as an option', () => {
+  expect(t('watch.alert.commandHint')).toContain(' -- "$QUORATE_KEY"');
 });
