@@ -3,7 +3,14 @@ import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
 import { errorText, Failure } from '../base/failure';
 import { installRelease } from '../toolchain/install';
 import { Prober } from '../toolchain/probe';
-import { isSafeBase, KNOWN_SUMS, OFFERED_VERSION, OFFICIAL_BASE, releaseOf } from '../toolchain/release';
+import {
+  isSafeBase,
+  KNOWN_SUMS,
+  OFFERED_VERSION,
+  OFFICIAL_BASE,
+  releaseOf,
+  withoutLogin,
+} from '../toolchain/release';
 import { runProgram } from '../base/run';
 import { targetOf } from '../toolchain/target';
 import { supportedVersion } from '../toolchain/version';
@@ -24,7 +31,7 @@ async function install(typedVersion: string): Promise<{ version: string; path: s
     throw new Failure('UNSUPPORTED_HERE', { action: 'download-etcd', platform: `${platform}-${arch}` });
   const base = env['QUORATE_RELEASE_BASE'] ?? OFFICIAL_BASE;
   if (!URL.canParse(base) || !isSafeBase(new URL(base)))
-    throw new Failure('DOWNLOAD_FAILED', { url: base, reason: { kind: 'insecure' } });
+    throw new Failure('DOWNLOAD_FAILED', { url: withoutLogin(base), reason: { kind: 'insecure' } });
   // Locked, because a running app may install something at the same time.
   const data = await openDataFolder(dataFolderPath(), 'serve');
   try {

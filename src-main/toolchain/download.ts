@@ -7,6 +7,7 @@ import { onDisk } from '../base/files/file-failure';
 import { whenIdle } from '../base/pace/when-idle';
 import { DownloadError, get } from './http';
 import type { Environment } from './proxy';
+import { withoutLogin } from './release';
 
 /** How downloads are made. */
 export interface Network {
@@ -132,7 +133,7 @@ async function transfer<T>(
     const reason: DownloadReason = stalled
       ? { kind: 'stalled', seconds: stallMs / 1000 }
       : downloadReasonOf(error);
-    throw new Failure('DOWNLOAD_FAILED', { url, reason }, { cause: error });
+    throw new Failure('DOWNLOAD_FAILED', { url: withoutLogin(url), reason }, { cause: error });
   } finally {
     void waiting.dispose();
     signal.removeEventListener('abort', end);

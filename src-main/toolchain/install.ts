@@ -10,7 +10,7 @@ import type { Network } from './download';
 import { downloadFile, downloadText, isThere } from './download';
 import type { Prober } from './probe';
 import type { Release } from './release';
-import { readSums } from './release';
+import { readSums, withoutLogin } from './release';
 import type { Target } from './target';
 import { programName, unpack } from './unpack';
 
@@ -149,5 +149,5 @@ function mismatch({ archive }: Release, expected: string, actual: string): Failu
 }
 
 function notFound({ version, archive, archiveUrl }: Release): Failure {
-  return new Failure('RELEASE_NOT_FOUND', { version: version.text, archive, url: archiveUrl });
+  return new Failure('RELEASE_NOT_FOUND', { version: version.text, archive, url: withoutLogin(archiveUrl) });
 }

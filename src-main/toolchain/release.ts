@@ -32,6 +32,13 @@ export function isSafeBase({ protocol, hostname }: URL): boolean {
   return protocol === 'https:' || /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 }
 
+/** An address for people to read: without the user and password of a mirror, also when it is not a valid URL. */
+export function withoutLogin(address: string): string {
+  const isValid = URL.canParse(address) && new URL(address).host !== '';
+  // In a valid URL, an @ after the host belongs to the path.
+  return address.replace(isValid ? /^(\s*\w+:\/*)[^/]*@/ : /^(\w+:\/\/)?.*@/s, '$1');
+}
+
 /** An official archive: its name, kind and addresses. */
 export interface Release {
   readonly version: Version;

@@ -14,7 +14,15 @@ import { findEtcds, inspect, isFile } from './find';
 import { clearStaging, installRelease, removeVersion } from './install';
 import { Prober } from './probe';
 import type { Environment } from './proxy';
-import { isSafeBase, KNOWN_SUMS, OFFERED_VERSION, OFFICIAL_BASE, pinnedVersions, releaseOf } from './release';
+import {
+  isSafeBase,
+  KNOWN_SUMS,
+  OFFERED_VERSION,
+  OFFICIAL_BASE,
+  pinnedVersions,
+  releaseOf,
+  withoutLogin,
+} from './release';
 import type { RunProgram } from '../base/run';
 import { runProgram } from '../base/run';
 import type { SystemPackage } from './system-package';
@@ -151,7 +159,7 @@ export class Toolchain implements Disposable {
       throw new Failure('UNSUPPORTED_HERE', { action: 'download-etcd', platform: `${platform}-${arch}` });
     const base = this.#base();
     if (!URL.canParse(base) || !isSafeBase(new URL(base)))
-      throw new Failure('DOWNLOAD_FAILED', { url: base, reason: { kind: 'insecure' } });
+      throw new Failure('DOWNLOAD_FAILED', { url: withoutLogin(base), reason: { kind: 'insecure' } });
     const release = releaseOf(version, target, base);
     const network = { environment: this.#environment, stallMs };
     const install = { release, target, folder, knownSums, network, prober: this.#prober };
@@ -161,7 +169,7 @@ export class Toolchain implements Disposable {
       work: async (report) => {
         const path = await installRelease(install, report).catch((error: unknown) => {
           if (error instanceof Failure) throw error;
-          const data = { url: release.archiveUrl, reason: downloadReasonOf(error) };
+          const data = { url: withoutLogin(release.archiveUrl), reason: downloadReasonOf(error) };
           throw new Failure('DOWNLOAD_FAILED', data, { cause: error });
         });
         await this.rescan();
@@ -297,7 +305,7 @@ export class Toolchain implements Disposable {
       job: this.#job?.id ?? null,
       offered: OFFERED_VERSION,
       pinned: this.#target ? pinnedVersions(this.#target, this.#options.knownSums ?? KNOWN_SUMS) : [],
-      releaseHost: URL.canParse(this.#base()) ? new URL(this.#base()).host : this.#base(),
+      releaseHost: URL.canParse(this.#base()) ? new URL(this.#base()).host : withoutLogin(this.#base()),
       systemPackage: offer && { command: offer.command, runnable: offer.runnable },
     };
   }

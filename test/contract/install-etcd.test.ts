@@ -42,7 +42,7 @@ it('what keeps it from being had is said in one line', async () => {
   expect(await install(`http://127.0.0.1:${port}`, '3.6.14')).toEqual({
     why: `DOWNLOAD_FAILED, http://127.0.0.1:${port}/v3.6.14/SHA256SUMS, refused`,
   });
-  expect(await install('http://mirror.example', '3.6.14')).toEqual({
+  expect(await install('http://me:hunter2@mirror.example', '3.6.14')).toEqual({
     why: 'DOWNLOAD_FAILED, http://mirror.example, insecure',
   });
   expect(await readdir(join(data, 'etcd'))).toEqual([server.version]);

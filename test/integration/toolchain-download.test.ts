@@ -78,6 +78,23 @@ describe('downloading a release', () => {
     expect(toolchain.state.value.releaseHost).toBe('mirror.example');
   });
 
+  it.each([
+    ['DOWNLOAD_FAILED', () => 'https://me:hunter2@127.0.0.1:1/etcd'],
+    ['DOWNLOAD_FAILED', () => 'http://me:hunter2@mirror.example/etcd'],
+    ['DOWNLOAD_FAILED', () => 'https://me:hunter2/x@mirror.example/etcd'],
+    ['DOWNLOAD_FAILED', () => 'me:hunter2@mirror.example/etcd'],
+    ['RELEASE_NOT_FOUND', () => `${server.base.replace('//', '//me:hunter2@')}/none`],
+  ])('never repeats the password of a mirror: %s, case %#', async (code, base) => {
+    const toolchain = await machine.open({ releaseBase: base() });
+    const download = async () => {
+      toolchain.download('3.6.99');
+      return machine.endOf(toolchain);
+    };
+    const told = JSON.stringify([await download().catch((error: unknown) => error), toolchain.state.value]);
+    expect(told).toContain(code);
+    expect(told).not.toContain('hunter2');
+  });
+
   it('follows redirects, and takes its base from the environment', async () => {
     server.fault = 'redirect';
     const toolchain = await machine.open({ environment: { QUORATE_RELEASE_BASE: `${server.base}/` } });
