@@ -9,6 +9,7 @@ import { useStoppedCluster } from '../../members/stopped';
 import { recogniseStore } from '../../connection/store-kind';
 import { t } from '../../i18n/text';
 import { registerCommands } from '../../actions/commands';
+import { ofUser } from '../../members/remote-members';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiFailure from '../../ui/UiFailure.vue';
@@ -85,7 +86,8 @@ const refused = computed(() => {
 /** Leaves out temporary trouble: the toolbar reports that as long as there are rows to show. */
 const trouble = computed(() => {
   if (refused.value === null) return null;
-  const lasts = refused.value.code === 'PERMISSION_DENIED' || refused.value.code === 'TOO_OLD_FOR';
+  const { code } = refused.value;
+  const lasts = ofUser.has(code) || code === 'PERMISSION_DENIED' || code === 'TOO_OLD_FOR';
   return lasts || length.value === 0 ? refused.value : null;
 });
 const isEmpty = computed(() => {

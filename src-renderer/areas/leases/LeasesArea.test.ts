@@ -213,6 +213,13 @@ describe('the list', () => {
     expect(view.text()).toContain('only to users who can read all');
   });
 
+  it('says why its rows are not up to date when the user is refused', () => {
+    const failure = { code: 'AUTH_FAILED', data: { endpoint: 'http://a:2379', user: 'ada' } } as const;
+    status.value = { ...noNews, phase: { kind: 'failing', since: '', failure }, count: 2, keepAlives: [] };
+    expect(rows.value).not.toHaveLength(0);
+    expect(area().text()).toContain('ada');
+  });
+
   it('says what to do when there is none', async () => {
     status.value = { ...noNews, phase: { kind: 'live' }, count: 0, keepAlives: [] };
     rows.value = [];
