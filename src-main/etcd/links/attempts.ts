@@ -33,8 +33,8 @@ export interface Task {
   readonly action: string;
   /** Whether it may be repeated, as every read may. */
   readonly read: boolean;
-  /** Whether it waits for a leader for as long as it takes. Every write does. */
-  readonly isHeld?: boolean;
+  /** Makes a read wait for a leader as every write does, under this name. */
+  readonly heldAs?: string | undefined;
   /** Milliseconds. The time that a write is held does not count. */
   readonly deadlineMs: number;
   readonly signal: AbortSignal | undefined;
@@ -112,7 +112,7 @@ export async function attempts<T>(
  */
 async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | null): Promise<Picked> {
   const freshMs = task.read ? Infinity : FRESH_MS;
-  const isHeld = !task.read || task.isHeld === true;
+  const isHeld = !task.read || task.heldAs !== undefined;
   const startedAt = client.clock();
   let looked = false;
   // A follower that names a dead leader would take the write and hand it to nobody.
@@ -137,7 +137,7 @@ async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | nu
 /** The endpoint to send a write to, as soon as the cluster has a leader. Fails with CANCELLED, or when none answers. */
 function heldUntilLed(
   client: Attempting,
-  { action, signal, unsent, cancelled }: Timed,
+  { action, heldAs = action, signal, unsent, cancelled }: Timed,
 ): Promise<EndpointLink> {
   const untilLed = async (held: AbortSignal) => {
     const startedAt = client.clock();
@@ -157,7 +157,7 @@ function heldUntilLed(
       }
     }
   };
-  return client.held.hold(action, [signal, unsent], untilLed, cancelled);
+  return client.held.hold(heldAs, [signal, unsent], untilLed, cancelled);
 }
 
 /** Pauses before another attempt; fails with `failure` when too little time is left for one. */

@@ -49,8 +49,8 @@ export interface CallOptions {
   readonly signal?: AbortSignal;
   /** Cancels the call only while it was not sent, so that the outcome of a write is always known. */
   readonly unsent?: AbortSignal | undefined;
-  /** For a read that prepares a write: a client holds it like the write while the cluster has no leader. */
-  readonly isHeld?: boolean;
+  /** For a read that prepares a write: that write's name, such as Txn. A client holds the read under it while nobody leads. */
+  readonly heldAs?: string;
   /** Milliseconds; the channel's default when omitted. Every call has a deadline. */
   readonly deadlineMs?: number;
   /**

@@ -37,7 +37,7 @@ export async function changeConfig(
 ): Promise<ChangeResult> {
   const options = { clusterId: BigInt(`0x${clusterId}`), unsent };
   const range = rangeOf({ pattern: 'config', prefix });
-  const { keys } = await readKeys(client, range, { ...options, isHeld: true });
+  const { keys } = await readKeys(client, range, { ...options, heldAs: 'Txn' });
   const config = new Map(
     [...keys.values()].map(({ key, value }) => [toText(key.subarray(range.key.length)), toText(value)]),
   );
