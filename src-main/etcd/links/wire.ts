@@ -34,11 +34,11 @@ import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
-import { replacementFor } from './http2/hung';
+import { replacementFor } from './hung';
 import { ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
 import type { Patience } from './patience';
 
-const { READY, TRANSIENT_FAILURE } = connectivityState;
+const { CONNECTING, READY, TRANSIENT_FAILURE } = connectivityState;
 joinSmallFrames();
 boundAnswers();
 prepareSessions();
@@ -175,7 +175,8 @@ export class Wire implements Disposable {
   async replaceIfHung(patience: Patience): Promise<void> {
     const [client, bytesAt] = [this.#client, this.#receivedAt];
     const isSilent = () => !this.#closed && client === this.#client && bytesAt === this.#receivedAt;
-    const suspect = { client, session: this.#sessions.get(client), isSilent };
+    const isDialling = () => client.getChannel().getConnectivityState(false) === CONNECTING;
+    const suspect = { isDialling, session: this.#sessions.get(client), isSilent };
     const other = await replacementFor(suspect, () => this.#open(), patience);
     if (!other) return;
     this.#failure = null;

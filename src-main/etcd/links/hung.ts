@@ -1,7 +1,6 @@
 import type { ClientHttp2Session } from 'node:http2';
-import { type Client, connectivityState } from '@grpc/grpc-js';
-import { pause } from '../../../base/live';
-import type { Patience } from '../patience';
+import { pause } from '../../base/live';
+import type { Patience } from './patience';
 
 /** A load balancer may lead a dial to the member that hangs, too. */
 const MOST_DIALS = 3;
@@ -10,11 +9,17 @@ const [LIFE_MS, DIAL_MS] = [150, 400];
 
 /** A connection that has left a call unanswered. */
 export interface Suspect {
-  readonly client: Client;
+  readonly isDialling: () => boolean;
   /** Undefined while it is dialled. */
   readonly session: ClientHttp2Session | undefined;
   /** Whether it is still in use, and no data has moved on it since the suspicion. */
   readonly isSilent: () => boolean;
+}
+
+/** What is needed of a gRPC client. It dials when it is waited for; `deadline` is a time by `Date.now()`. */
+interface Connection {
+  waitForReady(deadline: number, done: (error?: Error) => void): void;
+  close(): void;
 }
 
 /**
@@ -22,17 +27,14 @@ export interface Suspect {
  * balancer, such as etcd's gateway, another connection leads to another member. A member that is only busy still acknowledges
  * HTTP/2 settings, which cost no call and which etcd does not limit as it limits pings. Never fails.
  */
-export async function replacementFor(
-  { client, session, isSilent }: Suspect,
-  dial: () => Client,
+export async function replacementFor<C extends Connection>(
+  { isDialling, session, isSilent }: Suspect,
+  dial: () => C,
   patience: Patience,
-): Promise<Client | null> {
-  const state = () => client.getChannel().getConnectivityState(false);
+): Promise<C | null> {
   const open = session?.destroyed === false ? session : null;
   if (open && !open.pendingSettingsAck) open.settings({});
-  const hangs = () =>
-    isSilent() &&
-    (open ? !open.destroyed && open.pendingSettingsAck : state() === connectivityState.CONNECTING);
+  const hangs = () => isSilent() && (open ? !open.destroyed && open.pendingSettingsAck : isDialling());
   const hangsOn = () => pause(LIFE_MS + 2 * patience.roundTripMs).then(hangs);
 
   if (!hangs() || !(await hangsOn())) return null;
@@ -45,6 +47,6 @@ export async function replacementFor(
   return null;
 }
 
-function connects(client: Client, limitMs: number): Promise<boolean> {
-  return new Promise((resolve) => client.waitForReady(Date.now() + limitMs, (error) => resolve(!error)));
+function connects(connection: Connection, limitMs: number): Promise<boolean> {
+  return new Promise((resolve) => connection.waitForReady(Date.now() + limitMs, (error) => resolve(!error)));
 }
