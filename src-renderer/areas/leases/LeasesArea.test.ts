@@ -203,21 +203,15 @@ describe('the list', () => {
     expect(area().find('[role=toolbar]').text()).toContain('the first 100,000 of 1,000,000 by ID');
   });
 
-  it('says what the user has no permission to see', () => {
-    const data = { user: 'ada', action: 'LeaseLeases', key: null };
-    const phase = { kind: 'failing', since: '', failure: { code: 'PERMISSION_DENIED', data } } as const;
-    status.value = { ...noNews, phase, count: 0, keepAlives: [] };
-    rows.value = [];
-    const view = area();
-    expect(view.text()).toContain('ada');
-    expect(view.text()).toContain('only to users who can read all');
-  });
-
-  it('says why its rows are not up to date when the user is refused', () => {
-    const failure = { code: 'AUTH_FAILED', data: { endpoint: 'http://a:2379', user: 'ada' } } as const;
-    status.value = { ...noNews, phase: { kind: 'failing', since: '', failure }, count: 2, keepAlives: [] };
-    expect(rows.value).not.toHaveLength(0);
-    expect(area().text()).toContain('ada');
+  it.each([
+    ['PERMISSION_DENIED', /ada.*only to users who can read all/s, 0],
+    ['AUTH_FAILED', /ada/, 1],
+  ] as const)('says that the cluster refuses the user: %s', (code, text, count) => {
+    const data = { endpoint: 'http://a:2379', user: 'ada', action: 'LeaseLeases', key: null };
+    const phase = { kind: 'failing', since: '', failure: { code, data } } as const;
+    status.value = { ...noNews, phase, count, keepAlives: [] };
+    rows.value = rows.value.slice(0, count);
+    expect(area().text()).toMatch(text);
   });
 
   it('says what to do when there is none', async () => {
