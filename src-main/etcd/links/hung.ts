@@ -2,9 +2,9 @@ import type { ClientHttp2Session } from 'node:http2';
 import { pause } from '../../base/live';
 import type { Patience } from './patience';
 
-/** A load balancer may lead a dial to the member that hangs, too. */
+/** A load balancer may send a new connection to the hung member, too. */
 const MOST_DIALS = 3;
-/** On a link without delay: how long a connection may take to show life, and a dial to succeed. Milliseconds. */
+/** On a link without delay: how long a connection may take to respond, and a dial to succeed. Milliseconds. */
 const [LIFE_MS, DIAL_MS] = [150, 400];
 
 /** A connection that has left a call unanswered. */
@@ -12,7 +12,7 @@ export interface Suspect {
   readonly isDialling: () => boolean;
   /** Undefined while it is dialled. */
   readonly session: ClientHttp2Session | undefined;
-  /** Whether it is still in use, and no data has moved on it since the suspicion. */
+  /** Whether it is still in use, and no data has moved on it since the check began. */
   readonly isSilent: () => boolean;
 }
 
@@ -23,7 +23,7 @@ interface Connection {
 }
 
 /**
- * A working connection to the endpoint of one that hangs; null when that one shows life, or when no other works. Behind a load
+ * Dials a replacement for a connection that hangs; null when the old one responds, or when no new one works. Behind a load
  * balancer, such as etcd's gateway, another connection leads to another member. A member that is only busy still acknowledges
  * HTTP/2 settings, which cost no call and which etcd does not limit as it limits pings. Never fails.
  */

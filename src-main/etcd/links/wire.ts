@@ -170,7 +170,7 @@ export class Wire implements Disposable {
 
   /**
    * Replaces the connection if it hangs while another one to the endpoint works; it then counts as lost. Call this when an
-   * answer is late. Costs nothing while the server lives, else three dials at most.
+   * answer is late. Costs one HTTP/2 frame, and at most three dials if the server does not acknowledge it.
    */
   async replaceIfHung(patience: Patience): Promise<void> {
     const [client, bytesAt] = [this.#client, this.#receivedAt];

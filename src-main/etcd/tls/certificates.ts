@@ -46,7 +46,7 @@ export function readCertificates(files: CertificateFiles): SecureContextOptions 
  * null without a certificate.
  */
 export function commonName(pem: string): string | null {
-  // Of several, Go takes the last.
+  // When there are several, Go uses the last one.
   const name = commonNames(certificateIn(pem)).at(-1) ?? '';
   return name === '' ? null : name;
 }

@@ -8,8 +8,8 @@ interface Names {
 }
 
 /**
- * Makes `getPeerCertificate` tell only a certificate's names, for all TLS connections of the process. Node calls it in each
- * handshake, and its own crashes the process when a key usage has an OID that it cannot print.
+ * Makes `getPeerCertificate` return only a certificate's names, for all TLS connections of the process. Node calls it in each
+ * handshake, and the original crashes the process when a key usage has an OID that it cannot print.
  */
 export function limitPeerCertificates(): void {
   const known = new WeakMap<TLSSocket, Names>();
