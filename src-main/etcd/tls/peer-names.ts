@@ -14,7 +14,7 @@ interface Names {
 export function limitPeerCertificates(): void {
   const known = new WeakMap<TLSSocket, Names>();
   TLSSocket.prototype.getPeerCertificate = function (this: TLSSocket) {
-    // Node 20 takes the certificate out of the chain as it returns it, so a second call would get its issuer's.
+    // In Node 20, `getPeerX509Certificate` returns the certificate only once.
     const names = known.get(this) ?? namesOf(this.getPeerX509Certificate());
     if (names) known.set(this, names);
     return (names ?? {}) as PeerCertificate;
