@@ -180,7 +180,7 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
         .catch((error: unknown) => /member not found/.exec(String(error))?.[0]),
     );
     const state = await nodeState(clusters, id, removed, 'exited');
-    expect(state.reason?.trouble).toBe('removed-from-cluster');
+    expect(state.reason?.trouble, state.tail.join('\n')).toBe('removed-from-cluster');
     const lost = await until('the story tells of it', () => clusterOf(clusters, id).leaderChange?.lost);
     expect(lost.how).toBe('unknown');
   });

@@ -23,7 +23,8 @@ const SIGNS: readonly (readonly [Trouble, RegExp])[] = [
     /^flag provided but not defined|^invalid value .* for flag|^flag needs an argument|failed to verify flags/,
   ],
   ['already-bootstrapped', /has already been bootstrapped/],
-  ['removed-from-cluster', /member has been permanently removed from the cluster/],
+  // A removed member serves for up to a second more, and panics if anybody asks for its status in that time.
+  ['removed-from-cluster', /member has been permanently removed from the cluster|failed to find local ID/],
   [
     'version-mismatch',
     /invalid downgrade|incompatible with current running cluster|version "?[\d.]+"? is not supported|unmarshal should never fail/,
