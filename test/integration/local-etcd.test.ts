@@ -1,6 +1,7 @@
 import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { compareMinors } from '../../src-shared/etcd/versions';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { etcdFolders } from '../support/etcd/etcd';
 import { until } from '../support/until';
@@ -64,6 +65,13 @@ describe('the etcd of a cluster', () => {
     await clusters.setEtcd(id, newer);
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
+    // Since 3.6 the data names its version. The copy only claims to be newer, so the way back stays open.
+    if (compareMinors(fixture.etcd.version, '3.6') >= 0) {
+      await clusters.stop(id);
+      expect(clusterOf(clusters, id).dataVersion).toBe(fixture.etcd.version);
+      await clusters.setEtcd(id, fixture.binary);
+      return;
+    }
     await until(
       () => `the data is its own: ${JSON.stringify(clusterOf(clusters, id))}`,
       () => clusterOf(clusters, id).dataVersion === newerBy(1),
