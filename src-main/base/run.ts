@@ -6,6 +6,8 @@ import { shown } from './large-parts';
 
 export interface RunOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** Where it starts; the app's own folder by default. */
+  readonly folder?: string | undefined;
   /** Its standard input; none by default. */
   readonly input?: Uint8Array | undefined;
   /** The program and its children are killed when they take longer. */
@@ -40,9 +42,9 @@ const TIE = '( (read _ <&3; kill -s KILL 0) >/dev/null 2>&1 & ); exec "$@" 3<&- 
 function start(
   file: string,
   args: readonly string[],
-  { environment, input, isTied }: RunOptions,
+  { environment, folder, input, isTied }: RunOptions,
 ): ChildProcess {
-  const options = { env: { ...environment }, detached: ownGroup, windowsHide: true };
+  const options = { env: { ...environment }, cwd: folder, detached: ownGroup, windowsHide: true };
   const stdio = [input ? 'pipe' : 'ignore', 'pipe', 'pipe'] as const;
   if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: [...stdio] });
   const child = spawn('/bin/sh', ['-c', TIE, 'sh', file, ...args], { ...options, stdio: [...stdio, 'pipe'] });

@@ -1,9 +1,12 @@
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { toText } from '@shared/bytes';
 import { MAX_PATH } from '@shared/contract/keys';
 import type { BinaryReason } from '@shared/contract/base/reasons';
 import { type AlertRule, COMMAND_SECONDS } from '@shared/contract/watch-rules';
 import { errorText } from '../../base/failure';
 import { RunError, runProgram } from '../../base/run';
+import { userEnvironment } from '../../base/user-environment';
 import type { Entry } from '../log/event-log';
 import { valueOf } from '../log/matcher';
 import { changeAt } from '../log/rows';
@@ -27,12 +30,14 @@ export async function runAlertCommand(
   try {
     await runProgram(shell.file, [...shell.flags, rule.command], {
       environment: {
-        ...process.env,
+        ...userEnvironment(process.env, process.platform),
         QUORATE_ALERT: rule.name,
         QUORATE_KEY: toText(chunk.key(index).subarray(0, MAX_PATH)),
         QUORATE_CHANGE: changeAt(chunk.what(index)),
         QUORATE_REVISION: chunk.revision(index).toString(),
       },
+      // A service's user may have no home folder.
+      folder: existsSync(homedir()) ? homedir() : undefined,
       // A copy, because the log reuses its memory.
       input: Buffer.from(valueOf(entry) ?? []),
       timeoutMs: COMMAND_SECONDS * 1000,

@@ -189,7 +189,7 @@ export default {
     command: 'Command (optional)',
     commandHint: 'logger -- "$QUORATE_KEY"',
     commandText:
-      'Runs for at most {seconds} s. It gets the value on standard input, and the variables QUORATE_KEY, QUORATE_CHANGE, QUORATE_REVISION and QUORATE_ALERT.',
+      'Runs in your home folder for at most {seconds} s. It gets the value on standard input, and the variables QUORATE_KEY (the key’s first {bytes} bytes), QUORATE_CHANGE, QUORATE_REVISION and QUORATE_ALERT.',
     submit: 'Save alert',
     blocked: 'Desktop notifications are blocked',
     blockedText: 'Allow them in your browser. Until then, alerts show only in this window.',

@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { defaultOptions, type EventFilter, type WatchFrom, type WatchOptions } from '@shared/contract/watch';
 import { type AlertRule, keyChanges, noCondition } from '@shared/contract/watch-rules';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { processStart } from '../../../src-main/base/process-start';
@@ -162,6 +162,18 @@ it('an alert fires once in its quiet period, and its command gets a hostile even
   expect(watch.alerts.infos).toMatchObject([{ fired: 1, commandFailure: { code: 3 } }]);
   expect(readFileSync(out, 'utf8')).toBe(`alert/${hostile}\\x00\n${hostile}`);
   expect(existsSync(trap)).toBe(false);
+});
+
+it('an alert runs its command in the home folder, without the programs that npm put on PATH', async () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('HOME', folder);
+  vi.stubEnv('npm_execpath', '/usr/bin/npm');
+  vi.stubEnv('PATH', '/app/node_modules/.bin:/usr/bin:/bin');
+  const watch = await watchOn('home');
+  watch.alerts.set('a', { ...rule, command: 'echo "$(pwd -P) $PATH [$npm_execpath]"; exit 3' });
+  await write('home');
+  const failure = await until('it ran', () => watch.alerts.infos[0]?.commandFailure);
+  expect(failure).toMatchObject({ detail: `${realpathSync(folder)} /usr/bin:/bin []` });
 });
 
 it('an alert runs one command at a time, which ends with its watch', async () => {

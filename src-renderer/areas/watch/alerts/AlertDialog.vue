@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { MAX_PATH } from '@shared/contract/keys';
 import { type AlertRule, COMMAND_SECONDS, MAX_QUIET_SECONDS } from '@shared/contract/watch-rules';
 import { computed, reactive, ref, useId } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
@@ -44,7 +45,7 @@ const mistakes = computed(() => {
 const hasShell = computed(() => engineInfo.value?.terminal === true);
 const commandHint = computed(() =>
   hasShell.value
-    ? t('watch.alert.commandText', { seconds: COMMAND_SECONDS })
+    ? t('watch.alert.commandText', { seconds: COMMAND_SECONDS, bytes: formatNumber(MAX_PATH) })
     : failureSentence({ code: 'TERMINAL_OFF', data: {} }),
 );
 const usualName = computed(() => form.condition.key || t('watch.alert.unnamed'));
