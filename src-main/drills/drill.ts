@@ -174,7 +174,7 @@ export class Drill implements Disposable {
   async #startPlaygrounds({ id, signal }: Subject): Promise<void> {
     const patterns = this.#needs.patterns.get({ kind: 'local', cluster: id });
     for (const pattern of this.#order.script.playgrounds) await patterns.start(pattern);
-    await Promise.all(patterns.value.map(({ pattern }) => patterns.playground(pattern).restore()));
+    await Promise.all(patterns.value.running.map(({ pattern }) => patterns.playground(pattern).restore()));
     signal.throwIfAborted();
   }
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { type Pattern, patternNames, type PlaygroundState } from '@shared/contract/playground';
+import { type Pattern, patternNames, type PlaygroundsState } from '@shared/contract/playground';
 import { Failure } from '../base/failure';
 import type { HostCapabilities } from '../base/host';
 import type { Disposable } from '../base/lifecycle';
@@ -23,13 +23,14 @@ interface Needs {
   readonly log: Log;
 }
 
-/** The sites and the playgrounds of one connection, whether a user or a drill starts them. Its value is the playgrounds that run. */
-export class Patterns implements Live<PlaygroundState[]>, Disposable {
+/** The sites and the playgrounds of one connection, whether a user or a drill starts them. */
+export class Patterns implements Live<PlaygroundsState>, Disposable {
   readonly sites: Sites;
   readonly #connection: ConnectionRef;
   readonly #needs: Needs;
   readonly #running = new Map<Pattern, Playground>();
   readonly #starting = new Map<Pattern, Promise<void>>();
+  readonly #outdated = new Set<Pattern>();
   readonly #listeners = new Listeners();
   readonly #ended = new AbortController();
 
@@ -39,8 +40,9 @@ export class Patterns implements Live<PlaygroundState[]>, Disposable {
     this.sites = new Sites(() => needs.connections.client(connection), needs.log);
   }
 
-  get value(): PlaygroundState[] {
-    return patternNames.flatMap((pattern) => this.#running.get(pattern)?.state ?? []);
+  get value(): PlaygroundsState {
+    const running = patternNames.flatMap((pattern) => this.#running.get(pattern)?.state ?? []);
+    return { running, outdated: [...this.#outdated] };
   }
 
   onChange(listener: () => void): Disposable {
@@ -104,9 +106,13 @@ export class Patterns implements Live<PlaygroundState[]>, Disposable {
       program: join(host.threads, 'playground.js'),
       log,
       changed: () => this.#listeners.tell(),
-      outdated: () => void this.stop(pattern),
+      outdated: () => {
+        this.#outdated.add(pattern);
+        void this.stop(pattern);
+      },
     };
     const plot = await claimPlot(client, pattern, this.#ended.signal);
+    this.#outdated.delete(pattern);
     this.#running.set(pattern, new Playground(plot, needs));
     this.#listeners.tell();
   }

@@ -3,7 +3,7 @@ import { fromText } from '../bytes';
 import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
-import { clientAction, clientRole, pattern, playground } from './playground';
+import { clientAction, clientRole, pattern, playgrounds } from './playground';
 
 /** Keys and values travel as the escaped text of `toText`, which loses nothing. */
 const escaped = v.pipe(
@@ -149,7 +149,7 @@ export const patterns = {
   /** Writes all edits in one transaction, or none. Keys keep their leases. SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX, PREFIX_TOO_LARGE, and as a put fails. */
   change: procedure.input(configChange).output(changeResult),
 
-  playgrounds: live(v.object(connection), v.array(playground)),
+  playgrounds: live(v.object(connection), playgrounds),
   /** Does nothing while that playground runs. Fails as granting a lease and writing a key do. */
   start: procedure.input(v.object(ofPlayground)).output(v.void()),
   /** Ends its clients. Returns whether its keys are gone; else etcd deletes them when their leases end. */

@@ -158,3 +158,7 @@ export const playground = v.object({
   ),
 });
 export type PlaygroundState = v.InferOutput<typeof playground>;
+
+/** The playgrounds of a connection. `outdated` names those that a restored or replaced cluster ended, until they start again. */
+export const playgrounds = v.object({ running: v.array(playground), outdated: v.array(pattern) });
+export type PlaygroundsState = v.InferOutput<typeof playgrounds>;

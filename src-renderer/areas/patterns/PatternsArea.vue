@@ -10,6 +10,7 @@ import FirstConnection from '../../members/FirstConnection.vue';
 import { useStoppedCluster } from '../../members/stopped';
 import StoppedCluster from '../../members/StoppedCluster.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
+import UiBanner from '../../ui/UiBanner.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import OpenPrefix from './OpenPrefix.vue';
 import SiteList from './SiteList.vue';
@@ -39,6 +40,13 @@ const site = computed((): Site | null =>
     <SiteList :connection="connection.ref" />
     <div class="flex min-w-0 flex-1 flex-col">
       <StoppedCluster v-if="stopped" class="mx-3 mt-3 shrink-0" :cluster="stopped" />
+      <UiBanner
+        v-if="!site && playgrounds.isOutdated(pattern)"
+        class="mx-3 mt-3 shrink-0"
+        tone="info"
+        :title="t('playground.outdated')"
+        :text="t('playground.outdatedText')"
+      />
       <SitePage
         v-if="site"
         :key="JSON.stringify([site, !playground])"

@@ -19,7 +19,8 @@ export const usePlaygrounds = defineStore('patterns.playgrounds', () => {
     () => connection.ref,
     (to, signal) => engine.patterns.playgrounds({ connection: to }, { signal }),
   );
-  const all = computed(() => (feed.stale.value ? [] : (feed.state.value ?? [])));
+  const state = computed(() => (feed.stale.value ? null : feed.state.value));
+  const all = computed(() => state.value?.running ?? []);
   const nameOf = (pattern: Pattern, what: string) => JSON.stringify([connection.ref, pattern, what]);
   const on = async (pattern: Pattern, what: string, call: Call) => {
     const to = connection.ref;
@@ -29,6 +30,8 @@ export const usePlaygrounds = defineStore('patterns.playgrounds', () => {
   return {
     all,
     of: (pattern: Pattern) => all.value.find((each) => each.pattern === pattern) ?? null,
+    /** Whether it ended because the cluster went back or is another one. */
+    isOutdated: (pattern: Pattern) => state.value?.outdated.includes(pattern) ?? false,
     /** The lesson that is open in each playground, by its prefix. */
     lessons: reactive(new Map<string, string>()),
     isBusy: (pattern: Pattern, what: 'start' | 'lesson') => busy(nameOf(pattern, what)),
