@@ -11,7 +11,7 @@ import {
   releaseOf,
   withoutLogin,
 } from '../toolchain/release';
-import { runProgram } from '../base/run';
+import { runProgram } from '../base/programs/run';
 import { targetOf } from '../toolchain/target';
 import { supportedVersion } from '../toolchain/version';
 

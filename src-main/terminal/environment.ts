@@ -1,4 +1,4 @@
-import { type Environment, userEnvironment } from '../base/user-environment';
+import { type Environment, userEnvironment } from '../base/programs/user-environment';
 
 /** Variables from other terminals that would mislead programs in ours. */
 const misleading =

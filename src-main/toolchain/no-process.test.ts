@@ -1,6 +1,6 @@
 import { ChildProcess, spawn } from 'node:child_process';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { runProgram } from '../base/run';
+import { runProgram } from '../base/programs/run';
 import { installPackage } from './system-package';
 
 vi.mock('node:child_process', async (original) => ({

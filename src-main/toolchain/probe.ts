@@ -6,7 +6,7 @@ import { errorText, Failure } from '../base/failure';
 import { openRegular } from '../base/files/regular-file';
 import { onDisk } from '../base/files/file-failure';
 import type { Environment } from './proxy';
-import { RunError, type RunProgram } from '../base/run';
+import { RunError, type RunProgram } from '../base/programs/run';
 import type { Target } from './target';
 import { HEADER_BYTES, readHeader, sameTarget, targetText } from './target';
 import type { Version } from './version';

@@ -23,8 +23,8 @@ import {
   releaseOf,
   withoutLogin,
 } from './release';
-import type { RunProgram } from '../base/run';
-import { runProgram } from '../base/run';
+import type { RunProgram } from '../base/programs/run';
+import { runProgram } from '../base/programs/run';
 import type { SystemPackage } from './system-package';
 import { installPackage, systemPackage } from './system-package';
 import type { Target } from './target';

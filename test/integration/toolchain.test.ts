@@ -6,8 +6,8 @@ import { promisify } from 'node:util';
 import type { BinaryReason } from '@shared/contract/base/reasons';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { processStart } from '../../src-main/base/process-start';
-import { runProgram } from '../../src-main/base/run';
+import { processStart } from '../../src-main/base/programs/process-start';
+import { runProgram } from '../../src-main/base/programs/run';
 import { Machine } from '../support/toolchain';
 import { until } from '../support/until';
 

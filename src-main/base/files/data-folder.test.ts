@@ -9,7 +9,7 @@ import { folderProblem } from './own-folder';
 import { openRegular } from './regular-file';
 import { Failure } from '../failure';
 import { lockFolder } from './folder-lock';
-import { processStart } from '../process-start';
+import { processStart } from '../programs/process-start';
 
 let root = '';
 beforeEach(async () => {

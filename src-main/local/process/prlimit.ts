@@ -1,5 +1,5 @@
 import { Failure } from '../../base/failure';
-import { runProgram } from '../../base/run';
+import { runProgram } from '../../base/programs/run';
 
 const WITHIN_MS = 5000;
 

@@ -4,7 +4,7 @@ import { dirname, extname, join } from 'node:path';
 import { compareMinors } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
-import { RunError, runProgram } from '../../base/run';
+import { RunError, runProgram } from '../../base/programs/run';
 import { nodeEnvironment, peerUrl } from '../process/plan';
 import type { ClusterRecord, NodeRecord } from '../record/record';
 

@@ -3,7 +3,7 @@ import type { Edit, Problem } from '@shared/contract/patterns';
 import { SCHEMA } from '@shared/patterns/config';
 import { jsonOf } from '@shared/patterns/text';
 import { Failure } from '../../base/failure';
-import { RunError, runProgram } from '../../base/run';
+import { RunError, runProgram } from '../../base/programs/run';
 
 /** What `process.ts` reads, and what it writes. `detail` says why the schema is unusable. */
 export interface Question {

@@ -5,7 +5,7 @@ import { type AlertRule, keyChanges, noCondition } from '@shared/contract/watch-
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
-import { processStart } from '../../../src-main/base/process-start';
+import { processStart } from '../../../src-main/base/programs/process-start';
 import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { rowOf } from '../../../src-main/watch/log/rows';

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { BinaryReason } from '@shared/contract/base/reasons';
-import { shown } from './large-parts';
+import { shown } from '../large-parts';
 
 export interface RunOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
