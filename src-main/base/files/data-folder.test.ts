@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { chmod, cp, mkdtemp, readdir, rename, rm, stat, writeFile, mkdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -177,10 +178,11 @@ describe('a data folder that loses its place', () => {
   });
 
   it('is the other’s that claimed it after its lock was removed', async () => {
-    await rm(join(path, 'lock'), { recursive: true });
-    await mkdir(join(path, 'lock'));
     const other = { pid: process.ppid, start: await processStart(process.ppid), host: 'serve' };
-    await writeFile(join(path, 'lock', '0.json'), JSON.stringify(other));
+    // In one step, or this process may claim the folder again in between.
+    rmSync(join(path, 'lock'), { recursive: true });
+    mkdirSync(join(path, 'lock'));
+    writeFileSync(join(path, 'lock', '0.json'), JSON.stringify(other));
     await vi.waitFor(() => expect(folderProblem(path)?.value).toEqual(gone), { timeout: 5000 });
     expect(write).toThrow(expect.objectContaining(gone));
     expect(await readdir(join(path, 'lock'))).toEqual(['0.json']);
