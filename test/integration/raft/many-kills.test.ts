@@ -15,10 +15,15 @@ it.each(etcdFolders().slice(-1))(
       const victims = notes.flatMap((note) =>
         note.kind === 'did' && note.verb === 'kill' ? note.nodes : [],
       );
-      // A busy machine can add an election of its own.
-      const stories = timeline.stories.filter(({ parts }) => parts[0]?.fact.kind === 'leaves');
+      // A busy machine can add an election of its own. While a node is down, that story begins with a follower that left.
+      const stories = timeline.stories.filter(
+        ({ parts: [first] }) => first?.fact.kind === 'leaves' && first.fact.led !== null,
+      );
       expect(victims).toHaveLength(KILLS);
-      expect(stories.map(({ about }) => about)).toEqual(victims);
+      expect(
+        stories.map(({ about }) => about),
+        JSON.stringify(stories),
+      ).toEqual(victims);
       const elections = electionsIn(cluster);
       for (const story of stories) {
         const [before, won] = [
