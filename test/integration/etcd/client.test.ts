@@ -304,7 +304,9 @@ describe('a client of five nodes, one of them dead and one hung', () => {
     );
     // Longer than its deadline, and than a read would wait.
     await new Promise((resolve) => setTimeout(resolve, 5500));
-    await until('it waits as a write', () => client.held.state.value.some(({ action }) => action === 'Txn'));
+    await expect
+      .poll(() => client.held.state.value.map(({ action }) => action).sort())
+      .toEqual(['Put', 'Txn']);
     for (const node of cluster.nodes.slice(0, 3)) node.start();
     await held;
     expect(await saved).toMatchObject({ kind: 'saved' });
