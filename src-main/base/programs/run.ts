@@ -6,7 +6,7 @@ import { shown } from '../large-parts';
 
 export interface RunOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Where it starts; the app's own folder by default. */
+  /** Its working directory; the app's by default. */
   readonly folder?: string | undefined;
   /** Its standard input; none by default. */
   readonly input?: Uint8Array | undefined;
