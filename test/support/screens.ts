@@ -93,7 +93,7 @@ export const screens: readonly Screen[] = [
       await button(page, 'Heal').click();
       const view = new ClusterView(page);
       await view.untilLed(3);
-      await button(page, 'Kill leader').click();
+      await view.killAnyLeader();
       // Another election can follow the healing, so the victim is not known before the click.
       const ring = await view.untilRing('a killed node and a leader', (nodes) =>
         ['down', 'leader'].every((wanted) => nodes.some(({ role }) => role === wanted)),

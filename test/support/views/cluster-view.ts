@@ -173,6 +173,20 @@ export class ClusterView {
       .click();
   }
 
+  /**
+   * Presses "Kill leader" while an election may begin, as after a healed split on etcd 3.4. An election disables the button, so
+   * the check and the click are one step in the page.
+   */
+  async killAnyLeader(): Promise<void> {
+    const kill = this.page.getByRole('button', { name: 'Kill leader', exact: true });
+    const press = (button: HTMLButtonElement) => {
+      if (button.disabled) return false;
+      button.click();
+      return true;
+    };
+    await until('a leader to kill', () => kill.evaluate(press), DEADLINE);
+  }
+
   /** Chooses an entry of the menu at the cluster's name. */
   async choose(entry: string): Promise<void> {
     await this.page.getByRole('button', { name: /: more actions$/ }).click();
