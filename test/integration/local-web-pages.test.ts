@@ -163,7 +163,8 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
       env: cleanEnv(),
       stdio: 'ignore',
     });
-    await once(child, 'spawn');
+    // The system shows the arguments of a process a moment after its start.
+    await until('the node is listed', async () => (await fixture.processes()).length === 1);
 
     clusters = await fixture.open();
     await nodeState(clusters, id, 'n1', 'up');

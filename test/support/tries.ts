@@ -10,5 +10,6 @@ export async function triesIn(ms: number, count: () => number | undefined): Prom
   const tries = () => (count() ?? 0) - before;
   await pause(ms);
   await until('it is tried again and again', () => tries() >= 3);
-  return (tries() * ms) / (performance.now() - startedAt);
+  // A timer can end a fraction of a millisecond early, which must not add to the count.
+  return tries() * Math.min(1, ms / (performance.now() - startedAt));
 }

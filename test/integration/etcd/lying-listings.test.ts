@@ -4,6 +4,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { keyPages } from '../../../src-main/etcd/calls/key-pages';
 import { range } from '../../../src-main/etcd/calls/kv';
 import { KV, RangeRequestSchema, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';
+import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
@@ -116,7 +117,7 @@ describe('a server without an end of its keys', () => {
   });
 
   it('that tells a huge count has as many taken as there is room for, and the window is told', async () => {
-    const { server, keyspace, phase } = await keysOf((reply, request) => {
+    const { server, client, keyspace, phase } = await keysOf((reply, request) => {
       const { key, rangeEnd, limit } = fromBinary(RangeRequestSchema, request);
       const from = rank(key);
       const count = (rangeEnd[0] ? rank(rangeEnd) : MOST) - from;
@@ -130,6 +131,8 @@ describe('a server without an end of its keys', () => {
     });
     // Of 13 bytes each, and 8 that each costs besides.
     expect(keyspace.keys.index.size).toBe(Math.floor(2 ** 20 / 21));
+    // Pages that were asked for ahead may still be on their way. The server gets them before a later call.
+    await client.call(Maintenance.method.status, {});
     const { calls } = server;
     const asked = calls.get('Range');
     await new Promise((resolve) => setTimeout(resolve, 1000));
