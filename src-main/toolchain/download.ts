@@ -5,8 +5,8 @@ import type { DownloadReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { onDisk } from '../base/files/file-failure';
 import { whenIdle } from '../base/pace/when-idle';
+import type { Environment } from '../base/programs/user-environment';
 import { DownloadError, get } from './http';
-import type { Environment } from './proxy';
 import { withoutLogin } from './release';
 
 /** How downloads are made. */

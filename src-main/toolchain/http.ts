@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
 import { refuseRenegotiationFor } from '../etcd/tls/renegotiation';
-import type { Environment } from './proxy';
+import type { Environment } from '../base/programs/user-environment';
 import { proxyFor } from './proxy';
 import { isSafeBase } from './release';
 

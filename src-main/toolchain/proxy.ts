@@ -1,4 +1,4 @@
-export type Environment = Readonly<Record<string, string | undefined>>;
+import type { Environment } from '../base/programs/user-environment';
 
 /**
  * The proxy for `url` by HTTPS_PROXY, HTTP_PROXY and NO_PROXY (lower case first); null for none. Follows the rules

@@ -2,8 +2,8 @@ import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import type { PackageReason } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
+import type { Environment } from '../base/programs/user-environment';
 import { programOnPath } from './find';
-import type { Environment } from './proxy';
 
 /** Debian's package of etcd and how to install it. */
 export interface SystemPackage {

@@ -13,7 +13,6 @@ import type { FoundEtcd, Places } from './find';
 import { findEtcds, inspect, isFile } from './find';
 import { clearStaging, installRelease, removeVersion } from './install';
 import { Prober } from './probe';
-import type { Environment } from './proxy';
 import {
   isSafeBase,
   KNOWN_SUMS,
@@ -25,6 +24,7 @@ import {
 } from './release';
 import type { RunProgram } from '../base/programs/run';
 import { runProgram } from '../base/programs/run';
+import type { Environment } from '../base/programs/user-environment';
 import type { SystemPackage } from './system-package';
 import { installPackage, systemPackage } from './system-package';
 import type { Target } from './target';

@@ -84,13 +84,23 @@ export const runProgram: RunProgram = (file, args, options) =>
       settle();
       if (ended !== null) reject(new RunError(ended));
       else if (code === 0) resolve(output());
-      else reject(new RunError({ kind: 'ended', code, signal: by, detail: lastLine(errors() + output()) }));
+      else reject(new RunError({ kind: 'ended', code, signal: by, detail: lastWords(errors() + output()) }));
     });
   });
 
-/** The last non-empty line, or its start when it is long; '' when there is none. */
-export function lastLine(text: string): string {
-  return shown(text.trim().split('\n').at(-1)?.trim() ?? '');
+/** The reason that etcd or one of its tools prints before a stack: as a Go panic, a text log line or a JSON log line. */
+const GIVES_UP = [
+  /^((?:panic|fatal error): .*)/m,
+  /^\S+\tfatal\t\S+\t([^\t\n]*)/m,
+  /^\{"level":"fatal",.*?"msg":"([^"]*)/m,
+];
+
+/** Why a program gave up, else its last non-empty line; '' when there is none. Only the start of a long one. */
+function lastWords(text: string): string {
+  const [why = text.trim().split('\n').at(-1) ?? ''] = GIVES_UP.flatMap(
+    (words) => words.exec(text)?.[1] ?? [],
+  );
+  return shown(why.trim());
 }
 
 /** A process that could not be started may have no stream. */
