@@ -1,23 +1,19 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { TaskThread } from './task-thread';
+import { threadsWith } from './threads.fixture';
 
 const NEVER = 3_600_000;
 
 /** A thread that runs the text of each task as a script, and answers with its result. */
 async function threadWith(limits: { task: number; abandoned: number; idle: number }) {
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-thread-'));
-  const file = join(folder, 'thread.cjs');
-  await writeFile(
-    file,
-    `const { parentPort, threadId } = require('node:worker_threads');
+  const threads = await threadsWith(
+    `const { parentPort } = require('node:worker_threads');
      parentPort.on('message', ([, { text }]) => parentPort.postMessage(eval(text)));`,
   );
-  const thread = new TaskThread(file, limits);
-  onTestFinished(() => thread.dispose().then(() => rm(folder, { recursive: true })));
+  const thread = new TaskThread(join(threads, 'values.js'), limits);
+  onTestFinished(() => thread.dispose());
   return (text: string, signal?: AbortSignal) => thread.run('check', { language: 'yaml', text }, signal);
 }
 
@@ -47,7 +43,24 @@ it('reports a bug as it is, and goes on', async () => {
 
 it('keeps its thread while there is work, and ends it afterwards', async () => {
   const run = await threadWith({ task: NEVER, abandoned: NEVER, idle: 0 });
-  const [first, second] = await Promise.all([run('threadId'), run('threadId')]);
+  const [first, second] = await Promise.all([run('process.pid'), run('process.pid')]);
   expect(second).toBe(first);
-  await expect.poll(() => run('threadId')).not.toBe(first);
+  await expect.poll(() => run('process.pid')).not.toBe(first);
+});
+
+it('outlives a task that ends its whole process, as V8 does near the limit of memory', async () => {
+  const run = await threadWith({ task: NEVER, abandoned: NEVER, idle: NEVER });
+  expect(await run('process.pid')).not.toBe(process.pid);
+  await expect(run("process.kill(process.pid, 'SIGKILL'); for (;;);")).rejects.toMatchObject({
+    code: 'VALUE_TOO_COMPLEX',
+  });
+  expect(await run('4')).toBe(4);
+});
+
+it('starts again when its process was killed between two tasks', async () => {
+  const run = await threadWith({ task: NEVER, abandoned: NEVER, idle: NEVER });
+  const pid = Number(await run('process.pid'));
+  expect(pid).not.toBe(process.pid);
+  process.kill(pid, 'SIGKILL');
+  await expect.poll(() => run('5').catch(() => null)).toBe(5);
 });

@@ -1,4 +1,5 @@
 import { LazyThread } from '../base/pace/lazy-thread';
+import { ThreadApart } from '../base/pace/thread-apart';
 import type { TaskInput, TaskName, TaskOutput } from './decoding/tasks';
 
 /** Viewing a value gets less time than saving one, since anybody may have stored it. Milliseconds. */
@@ -9,12 +10,12 @@ const LIMITS: Partial<Record<TaskName, number>> = {
   fields: 5000,
 };
 
-/** Runs the tasks of the values, by their names, in a `LazyThread`. */
+/** Runs the tasks of the values, by their names, in a `LazyThread`. It has its own process, which a hostile value can end. */
 export class TaskThread {
   readonly #thread: LazyThread;
 
-  constructor(...options: ConstructorParameters<typeof LazyThread>) {
-    this.#thread = new LazyThread(...options);
+  constructor(...[file, limits]: ConstructorParameters<typeof LazyThread>) {
+    this.#thread = new LazyThread(file, limits, ThreadApart);
   }
 
   /** VALUE_TOO_COMPLEX when the task runs out of time or memory. */

@@ -1,7 +1,5 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { threadsWith } from './threads.fixture';
 import { Values } from './values';
 
 const connection = { kind: 'local', cluster: 'test' } as const;
@@ -9,15 +7,13 @@ const pairOf = (value: Buffer) => ({ key: Buffer.from('key'), value });
 
 /** Values whose thread answers with the name of its task, and ends at a value that starts with 0xff. */
 async function openValues(): Promise<Values> {
-  const threads = await mkdtemp(join(tmpdir(), 'quorate-thread-'));
-  await writeFile(
-    join(threads, 'values.js'),
+  const threads = await threadsWith(
     `const { parentPort } = require('node:worker_threads');
      parentPort.on('message', ([name, input]) =>
        parentPort.postMessage((input.subjects ?? input).map(({ value }) => (value[0] === 0xff ? process.exit() : name))));`,
   );
   const values = new Values({ threads, messageOf: () => null });
-  onTestFinished(() => values.dispose().then(() => rm(threads, { recursive: true })));
+  onTestFinished(() => values.dispose());
   return values;
 }
 

@@ -1,23 +1,33 @@
-import { Worker } from 'node:worker_threads';
+import type { EventEmitter } from 'node:events';
+import { type ResourceLimits, Worker } from 'node:worker_threads';
 import { Failure, systemErrorCode } from '../failure';
 
 /** How long a task may take, how long it may go on once nobody waits for it, and how long a thread idles. Milliseconds. */
 const LIMITS = { task: 30_000, abandoned: 500, idle: 120_000 };
 const resourceLimits = { maxOldGenerationSizeMb: 1024 };
 
+/** What a `Worker` and a `ThreadApart` have in common. */
+interface Thread extends EventEmitter {
+  postMessage(task: unknown): void;
+  terminate(): Promise<unknown>;
+}
+type ThreadKind = new (file: string, options: { resourceLimits: ResourceLimits }) => Thread;
+
 /** Runs tasks in turn in a thread, which starts with the first one and ends when it has nothing to do. */
 export class LazyThread {
   readonly #file: string | null;
   readonly #limits: typeof LIMITS;
+  readonly #Kind: ThreadKind;
   readonly #disposed = new AbortController();
-  #worker: Worker | null = null;
+  #worker: Thread | null = null;
   #last: Promise<unknown> = Promise.resolve();
   #idle: NodeJS.Timeout | undefined;
 
   /** `file` is the built thread; null to run in this one, without limits, for tests. */
-  constructor(file: string | null, limits = LIMITS) {
+  constructor(file: string | null, limits = LIMITS, Kind: ThreadKind = Worker) {
     this.#file = file;
     this.#limits = limits;
+    this.#Kind = Kind;
   }
 
   /**
@@ -34,7 +44,7 @@ export class LazyThread {
       signal?.throwIfAborted();
       this.#disposed.signal.throwIfAborted();
       if (this.#file === null) return work(task);
-      this.#worker ??= new Worker(this.#file, { resourceLimits });
+      this.#worker ??= this.#start(this.#file);
       return this.#ask<T>(this.#worker, task, limitMs, signal);
     });
     // Keeps no result.
@@ -42,7 +52,16 @@ export class LazyThread {
     return result;
   }
 
-  async #ask<T>(worker: Worker, task: unknown, limitMs: number, signal?: AbortSignal): Promise<T> {
+  /** A thread that ends between two tasks is forgotten. */
+  #start(file: string): Thread {
+    const worker = new this.#Kind(file, { resourceLimits });
+    const forget = () => {
+      if (this.#worker === worker) void this.#end();
+    };
+    return worker.on('exit', forget).on('error', forget);
+  }
+
+  async #ask<T>(worker: Thread, task: unknown, limitMs: number, signal?: AbortSignal): Promise<T> {
     clearTimeout(this.#idle);
     const endIn = (ms: number) => setTimeout(() => void this.#end(), ms).unref();
     const timers = [endIn(limitMs)];
@@ -74,7 +93,7 @@ export class LazyThread {
   }
 }
 
-function answerOf<T>(worker: Worker, task: unknown): Promise<T> {
+function answerOf<T>(worker: Thread, task: unknown): Promise<T> {
   return new Promise((resolve, reject) => {
     const ended = () => reject(new Failure('VALUE_TOO_COMPLEX', {}));
     const failed = (error: Error) =>

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { expect, it } from 'vitest';
-import { Misfit } from '../format/format';
+import { Misfit, TooLarge } from '../format/format';
 import { compile } from '../schemas/compile';
 import { message } from './message';
 
@@ -116,4 +116,13 @@ it('the well-known types need no files, and have their own JSON', () => {
     any: { '@type': 'type.googleapis.com/M', b: true },
   };
   expect(known.data(known.saved(JSON.stringify(json)))).toEqual(json);
+});
+
+it.each([
+  ['a field', `message I { bool ${'b'.repeat(1e6)} = 1; }`, '0a020801'],
+  ['the value of an enum', `enum I { ${'A'.repeat(1e6)} = 0; }`, '0800'],
+])('a long name of %s that repeats is too large before its text fills the memory', (_, item, hex) => {
+  const long = bound(`syntax = "proto3"; message M { repeated I i = 1; } ${item}`, 'M');
+  // No string can be that long, so writing it fails with another error.
+  expect(() => long.shown(hex.repeat(600))).toThrow(TooLarge);
 });

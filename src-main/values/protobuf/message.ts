@@ -3,8 +3,9 @@ import {
   type DescMessage,
   fromBinary,
   fromJsonString,
+  type JsonValue,
   toBinary,
-  toJsonString,
+  toJson,
 } from '@bufbuild/protobuf';
 import { isReflectMessage, reflect, type ReflectMessage } from '@bufbuild/protobuf/reflect';
 import { EmptySchema } from '@bufbuild/protobuf/wkt';
@@ -12,6 +13,9 @@ import { errorText } from '../../base/failure';
 import { checkSize, type Format, Misfit } from '../format/format';
 import { type BoundType, boundType, CARRIER } from './bound-type';
 import { byNumber, joined, recordOf, recordsOf, spliced, split, type WireRecord } from './wire';
+
+/** Spaces for each level of the JSON. */
+const INDENT = 2;
 
 /** Visits a message and all messages in it, each with the field that carries its unknown fields. */
 function eachCarrier(message: ReflectMessage, visit: (of: ReflectMessage, carrier: DescField) => void): void {
@@ -30,7 +34,19 @@ function jsonOf(value: Buffer, { type, registry }: BoundType): string {
     if ($unknown?.length)
       each.set(carrier, toBinary(EmptySchema, { $typeName: EmptySchema.typeName, $unknown }));
   });
-  return toJsonString(type, read, { registry, prettySpaces: 2 });
+  const json = toJson(type, read, { registry });
+  // Each item repeats its names and its indentation. A text of a gigabyte aborts V8, which ends all threads.
+  checkSize(leastLength(json, 0));
+  return JSON.stringify(json, null, INDENT);
+}
+
+/** The characters of indented JSON, without its punctuation and escapes. */
+function leastLength(json: JsonValue, depth: number): number {
+  let length = depth * INDENT;
+  if (typeof json !== 'object' || json === null) return length + String(json).length;
+  if (Array.isArray(json)) for (const item of json) length += leastLength(item, depth + 1);
+  else for (const [name, item] of Object.entries(json)) length += name.length + leastLength(item, depth + 1);
+  return length;
 }
 
 /** Quotes the integers that `JSON.parse` would round. Protobuf's JSON takes every number as a string, too. */
