@@ -35,6 +35,8 @@ export class EndpointLink implements Disposable {
   #answeredAt = -Infinity;
   #version = '';
   #isLearner = false;
+  /** Whether a probe is already scheduled after a lost connection. */
+  #isResting = false;
   #probe: Promise<boolean> | null = null;
 
   constructor(
@@ -76,7 +78,7 @@ export class EndpointLink implements Disposable {
     return this.#isLearner;
   }
 
-  /** Whether it answered within the last `ms` and has not failed since. */
+  /** Whether it answered within the last `ms`, and has neither failed nor lost its leader since. */
   answeredWithin(ms: number): boolean {
     return this.#health.state === 'answers' && this.#clock() - this.#answeredAt <= ms;
   }
@@ -111,6 +113,8 @@ export class EndpointLink implements Disposable {
     if (failure.code === 'DEADLINE_EXCEEDED') void this.channel.measure();
     if (showsLife(failure)) this.#answered();
     else this.#failed(failure.value);
+    // Such a member is probed before it gets another write, so that the write stays held and can be cancelled.
+    if (failure.code === 'NO_LEADER') this.#answeredAt = -Infinity;
   }
 
   dispose(): void {
@@ -119,9 +123,12 @@ export class EndpointLink implements Disposable {
     this.channel.dispose();
   }
 
-  /** A server that drops each connection is not dialled in a loop. */
+  /** A server that drops each connection is not dialled in a loop. Only one probe waits, because its own loss starts the next. */
   async #lookAfter(): Promise<void> {
+    if (this.#isResting) return;
+    this.#isResting = true;
     await pause(this.#losses.next(), this.#ended.signal);
+    this.#isResting = false;
     if (!this.#ended.signal.aborted) await this.probe().catch(() => undefined);
   }
 

@@ -33,6 +33,9 @@ const SETTINGS = 4;
 /** The alerts by which a server refuses a client's certificate, or its absence (RFC 8446, 6.2; RFC 5246, 7.4.6). */
 const ABOUT_THE_CLIENT = /CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED|DECRYPT_ERROR|HANDSHAKE_FAILURE/;
 
+/** Node's code for a trusted certificate that does not have the name that was asked for. */
+const OTHER_NAME = 'ERR_TLS_CERT_ALTNAME_INVALID';
+
 /** The outcome of a try: the first bytes, or how it ended without any. */
 type Outcome =
   | { readonly kind: 'spoke'; readonly bytes: Buffer }
@@ -109,8 +112,7 @@ async function ofSecure(
 }
 
 function ofCertificate(endpoint: string, problem: string, asked: string, names: string): FailureValue {
-  if (problem === 'ERR_TLS_CERT_ALTNAME_INVALID')
-    return { code: 'CERTIFICATE_OTHER_NAME', data: { endpoint, asked, names } };
+  if (problem === OTHER_NAME) return { code: 'CERTIFICATE_OTHER_NAME', data: { endpoint, asked, names } };
   if (problem === 'CERT_HAS_EXPIRED')
     return { code: 'CERTIFICATE_EXPIRED', data: { endpoint, reason: 'expired' } };
   if (problem === 'CERT_NOT_YET_VALID')
@@ -170,7 +172,8 @@ function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt, tryMs:
     socket.once('secureConnect', () => {
       const problem: unknown = socket.authorizationError;
       if (skipVerify || !problem) return;
-      const names = socket.getPeerCertificate().subjectaltname ?? '';
+      // Reading the names costs memory for good (see `limitPeerCertificates`), and only this problem needs them.
+      const names = problem === OTHER_NAME ? (socket.getPeerCertificate().subjectaltname ?? '') : '';
       settle({
         kind: 'untrusted',
         problem: errorText(problem),

@@ -10,6 +10,7 @@ interface Names {
 /**
  * Makes `getPeerCertificate` return only a certificate's names, for all TLS connections of the process. Node calls it in each
  * handshake, and the original crashes the process when a key usage has an OID that it cannot print.
+ * Each connection whose names are read leaks the rest of its server's chain: Node's `getPeerX509Certificate` never frees it.
  */
 export function limitPeerCertificates(): void {
   const known = new WeakMap<TLSSocket, Names>();

@@ -1,7 +1,8 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { generateKeyPairSync } from 'node:crypto';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
@@ -15,7 +16,7 @@ import {
   range,
   txn,
 } from '../../../src-main/etcd/calls/kv';
-import { grantLease } from '../../../src-main/etcd/calls/lease';
+import { grantLease, keepAliveOnce } from '../../../src-main/etcd/calls/lease';
 import { systemTls } from '../../../src-main/etcd/tls/security';
 import { type WatchRange, WatchSession } from '../../../src-main/etcd/watch/watch';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
@@ -252,6 +253,40 @@ describe.each(etcdFolders())('etcd $version with users', ({ folder }) => {
     await put(client, { key: bytes('/any'), value: bytes('2') });
   });
 });
+
+it.each(etcdFolders())(
+  'every member of etcd $version is asked for a new JWT when one has expired',
+  async (etcd) => {
+    const folder = await mkdtemp(join(tmpdir(), 'quorate-auth-'));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+    const file = join(folder, 'jwt.key');
+    await writeFile(file, privateKey.export({ type: 'sec1', format: 'pem' }));
+    const flags = [`--auth-token=jwt,priv-key=${file},sign-method=ES256,ttl=3s`];
+    const cluster = await startCluster({ folder: etcd.folder, size: 3, flags });
+    onTestFinished(() => cluster.dispose());
+    await enableAuth(cluster);
+    const tryAt = async (endpoint: string) => {
+      const [renewer, watcher, writer] = [0, 1, 2].map(() => clientOf([endpoint], alice)) as [
+        EtcdClient,
+        EtcdClient,
+        EtcdClient,
+      ];
+      const key = bytes(`/alice/${endpoint}`);
+      const { id } = await grantLease(renewer, { ttl: 60 });
+      await put(writer, { key, value: bytes('1'), lease: id });
+      await getKey(watcher, key);
+      // Unlike a simple token, a JWT expires even while it is used.
+      await new Promise((resolve) => setTimeout(resolve, 4000));
+      expect(await keepAliveOnce(renewer, id)).toBe(60);
+      const watch = watchOf(watcher, { key, rangeEnd: new Uint8Array() });
+      await until('the watch is open', () => watch.session.state.value.kind === 'open');
+      await put(writer, { key, value: bytes('2') });
+      await until('the watch has the change', () => watch.events.length === 1);
+    };
+    await Promise.all(cluster.endpoints.map(tryAt));
+  },
+);
 
 it.each(etcdFolders())(
   'a certificate names the user of etcd $version, too, whose keys can be listed',

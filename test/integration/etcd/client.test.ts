@@ -22,9 +22,10 @@ import {
 } from '../../../src-main/etcd/calls/lease';
 import { changeConfig } from '../../../src-main/patterns/config/change';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
+import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import type { TestCluster } from '../../support/etcd/etcd';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
-import { LyingServer } from '../../support/etcd/lying-server';
+import { honestStatus, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
 
 const open = new Set<EtcdClient>();
@@ -312,6 +313,35 @@ describe('a client of five nodes, one of them dead and one hung', () => {
     expect(await saved).toMatchObject({ kind: 'saved' });
     expect(text((await getKey(client, key))?.value)).toBe('held');
     expect(logged.slice(0, 2)).toEqual(['calls are retried', 'calls succeed again']);
+  });
+});
+
+describe('a write that waits for a leader', () => {
+  it('stays held, and is not sent to a member that has said it knows none', async () => {
+    const noLeader: Lie = (reply) => reply.end({ code: 14, message: 'etcdserver: no leader' });
+    let isLed = true;
+    const server = await LyingServer.start([
+      [Maintenance.method.status, (reply, request) => (isLed ? honestStatus : noLeader)(reply, request)],
+      [KV.method.put, noLeader],
+    ]);
+    const asked = () => server.calls.get('Status') ?? 0;
+    try {
+      const client = clientOf([server.endpoint]);
+      await client.pick();
+      isLed = false;
+      await client.check();
+      const written = put(client, { key: bytes('a'), value: bytes('b') }).catch((error: unknown) => error);
+      await until('it is held', () => client.held.state.value.length === 1);
+      const [held] = client.held.state.value;
+      const before = asked();
+      await until('the member was asked again and again', () => asked() > before + 3);
+      expect(client.held.state.value).toEqual([held]);
+      expect(server.calls.get('Put')).toBeUndefined();
+      client.held.cancel();
+      expect(await written).toMatchObject({ code: 'NOT_SENT' });
+    } finally {
+      await server.stop();
+    }
   });
 });
 

@@ -1,8 +1,9 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -10,7 +11,9 @@ import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { MemberObserver } from '../../../src-main/members/observer';
+import { LyingServer } from '../../support/etcd/lying-server';
 import { triesIn } from '../../support/tries';
+import { until } from '../../support/until';
 
 /** What a server that is no etcd does with a connection. */
 const manners: readonly (readonly [string, (socket: Socket) => void])[] = [
@@ -101,4 +104,42 @@ it('a dial that hangs after one that failed tells why that one failed', async ()
   } finally {
     channel.dispose();
   }
+});
+
+it('a server that drops its connection at each call is not probed more often for each call that it got', async () => {
+  const methods = [Maintenance.method.status, KV.method.range];
+  const server = await LyingServer.start(
+    methods.map((method) => [method, ({ session }) => session.destroy()]),
+  );
+  onTestFinished(() => server.stop());
+  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+  onTestFinished(() => client.dispose());
+  for (let calls = 0; calls < 30; calls++) await expect(getKey(client, Uint8Array.of(1))).rejects.toThrow();
+  // At most after 50, 100, 200, 400 and 800 ms, then once a second.
+  expect(await triesIn(4000, () => server.connections)).toBeLessThanOrEqual(12);
+});
+
+it('a connection that was sent away is closed, although its server keeps it open', async () => {
+  const frame = (type: number, length: number) =>
+    Buffer.concat([Buffer.of(0, 0, length, type), Buffer.alloc(5 + length)]);
+  const [settings, goaway] = [frame(4, 0), frame(7, 8)];
+  const open = new Set<Socket>();
+  const server = createServer({ allowHalfOpen: true }, (socket) => {
+    open.add(socket);
+    socket.on('error', () => undefined).on('close', () => open.delete(socket));
+    socket.resume().write(Buffer.concat([settings, goaway]));
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => {
+    for (const socket of open) socket.destroy();
+    server.close();
+  });
+  const channel = new EtcdChannel(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  await expect(channel.unary(Maintenance.method.status, {})).rejects.toThrow();
+  channel.dispose();
+  await until('all connections are closed', () => {
+    // Only a write shows that the other side is gone.
+    for (const socket of open) socket.write(settings);
+    return open.size === 0;
+  });
 });

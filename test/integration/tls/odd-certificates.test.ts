@@ -3,8 +3,8 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createServer } from 'node:tls';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { createServer, TLSSocket } from 'node:tls';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -49,6 +49,15 @@ describe('a key usage that Node cannot print does not end the process', () => {
   it('in the user’s own certificate', () => {
     expect(clientOf('https://127.0.0.1:1', odd()).certificateUser).toBe('etcd');
   });
+});
+
+it('the chain of an untrusted server is not read, because Node never frees it', async () => {
+  const read = vi.spyOn(TLSSocket.prototype, 'getPeerX509Certificate');
+  onTestFinished(() => read.mockRestore());
+  const endpoint = await webServerWith(ca.issue('plain', { name: 'etcd', hosts: ['127.0.0.1'] }));
+  const client = clientOf(endpoint, { ca: otherCa.file });
+  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_UNTRUSTED' });
+  expect(read).not.toHaveBeenCalled();
 });
 
 describe('a common name', () => {

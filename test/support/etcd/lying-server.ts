@@ -70,7 +70,7 @@ export class LyingServer {
     lies: readonly (readonly [DescMethod, Lie])[],
     greet: (session: ServerHttp2Session) => void = () => undefined,
   ): Promise<LyingServer> {
-    const all = new Map<string, Lie>([[rpcPath(Maintenance.method.status), status]]);
+    const all = new Map<string, Lie>([[rpcPath(Maintenance.method.status), honestStatus]]);
     for (const [method, lie] of lies) all.set(rpcPath(method), lie);
     const lying = new LyingServer(all, greet);
     await new Promise<void>((resolve) => lying.#server.listen(0, '127.0.0.1', resolve));
@@ -93,7 +93,8 @@ export function encoded<T extends DescMessage>(schema: T, message: MessageInitSh
   return toBinary(schema, create(schema, message));
 }
 
-const status: Lie = (reply) => {
+/** The status of a member that leads. */
+export const honestStatus: Lie = (reply) => {
   const { output } = Maintenance.method.status;
   reply.send(
     encoded(output, { header: { memberId: 1n, clusterId: 1n, revision: 5n }, leader: 1n, raftTerm: 2n }),

@@ -20,6 +20,7 @@ export function prepareSessions(): void {
     'createSession',
     function (this: object, made: { socket: Socket }, ...to: unknown[]) {
       refuseRenegotiation(made.socket);
+      closeAfterEnd(made.socket);
       return create.call(this, made, ...to);
     },
   );
@@ -42,6 +43,21 @@ export function prepareSessions(): void {
       whileUploading(session, stream, moved);
     });
     return transport;
+  };
+}
+
+/** How long a server may take to close a connection that has ended. Milliseconds. */
+const CLOSING_MS = 1000;
+
+/**
+ * Closes a socket soon after its session has ended it, which it does after the last call. Node waits for the server to close it,
+ * so a server that sends each connection away and closes none would use up the process's file descriptors.
+ */
+function closeAfterEnd(socket: Socket): void {
+  const end = socket.end.bind(socket) as (...last: unknown[]) => Socket;
+  socket.end = (...last: unknown[]) => {
+    setTimeout(() => socket.destroy(), CLOSING_MS).unref();
+    return end(...last);
   };
 }
 
