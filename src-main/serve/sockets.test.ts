@@ -4,7 +4,8 @@ import { connect, type Socket } from 'node:net';
 import { type Client, createORPCClient } from '@orpc/client';
 import { RPCLink } from '@orpc/client/websocket';
 import { os } from '@orpc/server';
-import { afterEach, expect, it } from 'vitest';
+import { announcedIn } from '@shared/socket';
+import { afterEach, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { DisposableStore } from '../base/lifecycle';
 import { silentLog } from '../base/log';
@@ -21,7 +22,7 @@ afterEach(async () => {
 });
 
 /** Serves the procedures on a port of its own, and opens a socket to them. */
-async function served(router: object, { isAudience = false } = {}) {
+async function served(router: object, { isAudience = false, autoPong = true } = {}) {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   store.defer(() => void server.close());
@@ -30,7 +31,7 @@ async function served(router: object, { isAudience = false } = {}) {
   store.add(serveSockets(server, router as unknown as ServedRouter, { access, refusals, log: silentLog }));
   const address = server.address();
   const port = typeof address === 'object' ? address?.port : 0;
-  const socket = new WebSocket(`ws://127.0.0.1:${port ?? 0}/rpc`);
+  const socket = new WebSocket(`ws://127.0.0.1:${port ?? 0}/rpc`, { autoPong });
   store.defer(() => socket.terminate());
   await once(socket, 'open');
   const websocket = socket as unknown as globalThis.WebSocket;
@@ -87,6 +88,22 @@ it('many large requests at once wait in the page: few of them are in work togeth
   release();
   await all;
   expect(inWork).toBe(12);
+});
+
+it('a long answer is announced, and the pings behind it get its time', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  store.defer(() => void vi.useRealTimers());
+  const get = os.handler(({ input }) => 'x'.repeat(Number(input)));
+  const { socket, link } = await served({ get }, { autoPong: false });
+  const client = createORPCClient<{ get: Client<object, number, string, Error> }>(link);
+  const announced: number[] = [];
+  socket.addEventListener('message', ({ data }) => announced.push(announcedIn(data)));
+  await client.get(600_000);
+  expect(announced.map((bytes) => bytes >= 600_000)).toEqual([true, false]);
+  vi.advanceTimersByTime(60_000);
+  expect(await client.get(1)).toBe('x');
+  vi.advanceTimersByTime(45_000);
+  await until('the socket is closed', () => socket.readyState === WebSocket.CLOSED);
 });
 
 it('a message of the audience in a hundred fragments ends its socket', async () => {

@@ -2,7 +2,13 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { RPCHandler } from '@orpc/server/ws';
 import { SOCKET_PROTOCOL } from '@shared/session-key';
-import { MAX_MESSAGE_BYTES } from '@shared/socket';
+import {
+  announcementOf,
+  LONG_MESSAGE_BYTES,
+  MAX_MESSAGE_BYTES,
+  MOST_TRAVEL_MS,
+  travelMs,
+} from '@shared/socket';
 import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import type { Log } from '../base/log';
@@ -14,7 +20,7 @@ import { heldBack } from './unanswered';
 import { callContext } from '../rpc/open-streams';
 import { wire } from '../rpc/wire';
 
-/** A page that vanished silently is noticed after at most two of these. Milliseconds. */
+/** A page that vanished silently is noticed after at most two of these, once its long messages have had their time. Milliseconds. */
 const PING_EVERY_MS = 15_000;
 
 /** Whoever was refused may read the answer for this long. Milliseconds. */
@@ -52,6 +58,8 @@ export function serveSockets(
   const everybody = () => [...presenters.clients, ...audience.clients];
   const handler = new RPCHandler(router, wire);
   const silent = new WeakSet<WebSocket>();
+  /** Until when a ping may wait behind long messages. */
+  const busyUntil = new WeakMap<WebSocket, number>();
 
   const accept = (socket: WebSocket, request: IncomingMessage) => {
     const isAudience = access.isAudience(request);
@@ -59,7 +67,12 @@ export function serveSockets(
       if (isAudience) refusals.add('audience-message');
       else log.warn('a connection failed', { reason: error.message });
     });
-    socket.on('pong', () => silent.delete(socket));
+    let heardAt = performance.now();
+    // Any bytes count, because a pong waits behind a long request.
+    request.socket.on('data', () => {
+      silent.delete(socket);
+      heardAt = performance.now();
+    });
     const served = heldBack(socket, isAudience ? audienceGate(socket) : (_, serve) => serve());
     const dropIfDeaf = () => {
       if (isAudience && socket.bufferedAmount > AUDIENCE_UNREAD) socket.terminate();
@@ -67,6 +80,13 @@ export function serveSockets(
     socket.on('ping', dropIfDeaf);
     const send = (data: Parameters<WebSocket['send']>[0]) => {
       dropIfDeaf();
+      const bytes = typeof data === 'string' ? Buffer.byteLength(data) : 0;
+      if (bytes > LONG_MESSAGE_BYTES) {
+        const arrivesBy = Math.max(performance.now(), busyUntil.get(socket) ?? 0) + travelMs(bytes);
+        // A stream of long messages must not keep a page that is gone.
+        busyUntil.set(socket, Math.min(arrivesBy, heardAt + MOST_TRAVEL_MS));
+        served.send(announcementOf(bytes));
+      }
       served.send(data);
     };
     void handler.upgrade({ ...served, send }, callContext({ isAudience, audienceLink: access.audienceLink }));
@@ -86,7 +106,7 @@ export function serveSockets(
 
   const beat = setInterval(() => {
     for (const socket of everybody()) {
-      if (silent.has(socket)) socket.terminate();
+      if (silent.has(socket) && performance.now() > (busyUntil.get(socket) ?? 0)) socket.terminate();
       silent.add(socket);
       socket.ping();
     }

@@ -109,7 +109,12 @@ export class Connection implements ClientLink<ClientContext> {
   }
 
   async #hello(session: Session): Promise<void> {
-    const cancel = afterAwake(BEAT_LIMIT_MS, () => session.end());
+    const isQueued = session.queuePing();
+    const late = () => {
+      if (isQueued()) cancel = afterAwake(BEAT_LIMIT_MS, late);
+      else session.end();
+    };
+    let cancel = afterAwake(BEAT_LIMIT_MS, late);
     try {
       const info = v.parse(appInfo, await session.call(['app', 'hello'], undefined, { context: {} }));
       if (JSON.stringify(info) !== JSON.stringify(this.#info.value)) this.#info.value = info;

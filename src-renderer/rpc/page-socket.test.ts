@@ -1,15 +1,19 @@
-import { MAX_MESSAGE_BYTES } from '@shared/socket';
-import { afterAll, beforeEach, expect, it, vi } from 'vitest';
+import { announcementOf, MAX_MESSAGE_BYTES } from '@shared/socket';
+import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Connection } from './connection';
 import { failureOf } from './failure';
+import { sampleInfo } from './fake-engine.fixture';
 import { connect } from './transport';
 
-const sent = vi.hoisted(() => {
+const { sent, sockets } = vi.hoisted(() => {
   const messages: unknown[] = [];
+  const made: EventTarget[] = [];
   /** A socket that opens as soon as someone listens to it, and never gets an answer. */
   class FakeSocket extends EventTarget {
     readonly readyState = 1;
     constructor() {
       super();
+      made.push(this);
       setTimeout(() => this.dispatchEvent(new Event('open')), 0);
     }
     send(message: unknown): void {
@@ -20,7 +24,7 @@ const sent = vi.hoisted(() => {
     }
   }
   vi.stubGlobal('WebSocket', FakeSocket);
-  return messages;
+  return { sent: messages, sockets: made };
 });
 afterAll(() => vi.unstubAllGlobals());
 beforeEach(() => {
@@ -48,4 +52,53 @@ it('a value too large for the link is refused before it is sent, and the link st
 it('any other value is sent, even above the default limit of etcd', async () => {
   await put(5 * 1024 * 1024);
   await vi.waitFor(() => expect(sent).toHaveLength(1));
+});
+
+describe('on a slow link', () => {
+  const hear = (data: string) => sockets.at(-1)?.dispatchEvent(new MessageEvent('message', { data }));
+
+  /** A connection whose first ping was answered, and no later one. */
+  async function opened(): Promise<Connection> {
+    vi.useFakeTimers();
+    const connection = new Connection(connect);
+    onTestFinished(() => {
+      connection.dispose();
+      vi.useRealTimers();
+    });
+    connection.start();
+    await vi.advanceTimersByTimeAsync(10);
+    const { i } = JSON.parse(String(sent[0])) as { i: string };
+    hear(JSON.stringify({ i, p: { b: { json: sampleInfo } } }));
+    await connection.opened();
+    return connection;
+  }
+
+  async function stateAfter(connection: Connection, seconds: number) {
+    await vi.advanceTimersByTimeAsync(seconds * 1000);
+    return connection.state.value;
+  }
+
+  it('a link that brings nothing is lost within eight seconds', async () => {
+    expect(await stateAfter(await opened(), 8)).toBe('lost');
+  });
+
+  it('a long answer gets its time, and no more', async () => {
+    const connection = await opened();
+    hear(announcementOf(600_000));
+    expect([await stateAfter(connection, 60), await stateAfter(connection, 10)]).toEqual(['open', 'lost']);
+  });
+
+  it('a long request gets its time, and no more', async () => {
+    const connection = await opened();
+    connection.call(['keys', 'put'], 'x'.repeat(600_000), { context: {} }).catch(() => undefined);
+    expect([await stateAfter(connection, 60), await stateAfter(connection, 15)]).toEqual(['open', 'lost']);
+  });
+
+  it('a ping waits behind many short answers', async () => {
+    const connection = await opened();
+    for (let count = 0; count < 20; count++) {
+      hear('{"i":"ended","t":4}');
+      expect(await stateAfter(connection, 2)).toBe('open');
+    }
+  });
 });

@@ -1,14 +1,37 @@
 import { ORPCError } from '@orpc/client';
-import { MAX_MESSAGE_BYTES } from '@shared/socket';
+import { announcedIn, MAX_MESSAGE_BYTES, travelMs } from '@shared/socket';
+
+/** What a round trip and a short message take on a slow link. Milliseconds. */
+const SHORT_MS = 4000;
 
 /**
  * A WebSocket that sends nothing so large that the other side would close the link. The call that tried fails
  * with REQUEST_TOO_LARGE, and all others continue.
  */
 export class PageSocket extends WebSocket {
+  /** Bytes since the last ping. */
+  #sent = 0;
+  /** When the message after the last one arrives at the latest, if it is on its way. */
+  #nextBy = 0;
+
+  constructor(...options: ConstructorParameters<typeof WebSocket>) {
+    super(...options);
+    this.addEventListener('message', ({ data }) => {
+      this.#nextBy = performance.now() + SHORT_MS + travelMs(announcedIn(data));
+    });
+  }
+
+  /** See `Transport`. */
+  queuePing(): () => boolean {
+    const answerBy = performance.now() + SHORT_MS + travelMs(this.#sent);
+    this.#sent = 0;
+    return () => performance.now() < Math.max(answerBy, this.#nextBy);
+  }
+
   override send(message: Parameters<WebSocket['send']>[0]): void {
     const bytes = sizeOf(message);
     if (bytes > MAX_MESSAGE_BYTES) throw new ORPCError('REQUEST_TOO_LARGE', { data: { bytes } });
+    this.#sent += bytes;
     super.send(message);
   }
 }

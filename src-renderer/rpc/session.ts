@@ -7,6 +7,11 @@ export interface Transport {
   /** Calls `listener` when the other side is known to be gone. */
   onClose(listener: () => void): void;
   close(): void;
+  /**
+   * For a transport that can be slow. Call it before each ping, once the last one is answered. The result tells whether the ping
+   * or its answer may still wait behind other messages.
+   */
+  queuePing?(): () => boolean;
 }
 
 /**
@@ -25,6 +30,11 @@ export class Session {
 
   get lost(): boolean {
     return this.#lost;
+  }
+
+  /** See `Transport`. */
+  queuePing(): () => boolean {
+    return this.#transport.queuePing?.() ?? (() => false);
   }
 
   /** Drops the transport. */

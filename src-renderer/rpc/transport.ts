@@ -49,6 +49,7 @@ async function connectSocket(): Promise<Transport> {
     link: new SocketLink({ websocket: socket, ...wire }),
     onClose,
     close: () => socket.close(),
+    queuePing: () => socket.queuePing(),
   };
 }
 
