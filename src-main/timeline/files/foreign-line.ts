@@ -8,7 +8,7 @@ const PREFIXES = [
   // docker compose logs
   /^(\S+) +\| /,
   // journalctl and syslog
-  /(\S+) [\w.@-]+(?:\[\d+\])?: $/,
+  /(?<!\S)(\S+) [\w.@-]+(?:\[\d+\])?: $/,
 ];
 /** Characters of a prefix, and of a source, at most. V8 gives very long texts of one length the same hash. */
 const LONGEST_PREFIX = 400;

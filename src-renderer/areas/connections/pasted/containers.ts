@@ -1,12 +1,37 @@
-import { shellWords } from './shell-words';
+import { Scope, shellWords } from './shell-words';
 import type { Entry } from './yaml';
+
+/** Each endpoint is looked up in all containers. A text with more keeps its endpoints as they are written. */
+const MOST_CONTAINERS = 200;
+
+/** A container's ports from `first` to `last`, which `host` has from the port `from` on. */
+interface Ports {
+  readonly first: number;
+  readonly last: number;
+  readonly host: string;
+  readonly from: number;
+}
 
 /** A container that a text runs, and which of its ports this machine reaches. */
 export class Container {
   /** The names it has inside the containers' network. */
   readonly names = new Set<string>();
-  /** Where each of its ports is published: `host:port`. */
-  readonly published = new Map<number, string>();
+  readonly #ranges: Ports[] = [];
+
+  /** Adds `[ip:]host:container[/protocol]`. A range has as many ports on both sides. */
+  publish(text: string): void {
+    const [, ip = '', from = '', to = from, inside = '', insideTo = inside] =
+      /^(?:(\[[^\]]*\]|[\d.]+):)?(\d+)(?:-(\d+))?:(\d+)(?:-(\d+))?(?:\/tcp)?$/.exec(text) ?? [];
+    const [first, last] = [Number(inside), Number(insideTo)];
+    if (inside === '' || Number(to) - Number(from) !== last - first) return;
+    this.#ranges.push({ first, last, host: ip === '' || isOwn(ip) ? '127.0.0.1' : ip, from: Number(from) });
+  }
+
+  /** Where one of its ports is published: `host:port`; null when it is not. */
+  published(port: number): string | null {
+    const range = this.#ranges.findLast(({ first, last }) => first <= port && port <= last);
+    return range ? `${range.host}:${range.from + port - range.first}` : null;
+  }
 
   /** Reads a word of `docker run`; returns what is to be done with the next word when the value is there. */
   read(word: string): ((value: string) => void) | null {
@@ -14,7 +39,7 @@ export class Container {
       /^(-[ph]|--(?:publish|name|hostname|network-alias)(?==|$))=?(.*)$/.exec(word) ?? [];
     if (flag === '') return null;
     const take = (value: string) => {
-      if (/^--?p/.test(flag)) publish(this.published, value);
+      if (/^--?p/.test(flag)) this.publish(value);
       else this.names.add(value);
     };
     if (given === '') return take;
@@ -45,13 +70,13 @@ export function containersOf(entries: readonly Entry[]): Map<string, Container> 
     container.names.add(name);
     if (field === 'container_name' || field === 'hostname') container.names.add(plain(value));
     if (field !== 'ports' || item === undefined) continue;
-    if (part === undefined) publish(container.published, plain(value));
+    if (part === undefined) container.publish(plain(value));
     else {
       const key = `${name}\n${item}`;
       const said = long.get(key) ?? new Map<string, string>();
       long.set(key, said.set(part, plain(value)));
       const [ip, host, target] = ['host_ip', 'published', 'target'].map((each) => said.get(each));
-      if (host && target) publish(container.published, `${ip ? `${ip}:` : ''}${host}:${target}`);
+      if (host && target) container.publish(`${ip ? `${ip}:` : ''}${host}:${target}`);
     }
   }
   return found;
@@ -65,24 +90,14 @@ export function containersOf(entries: readonly Entry[]): Map<string, Container> 
 export function insideOf(endpoint: string, containers: Containers, place: string): InsideEndpoint | null {
   const [, host = '', digits = ''] = /^[a-z]+:\/\/(\[[^\]]*\]|[^/:]+):(\d+)\/?$/i.exec(endpoint) ?? [];
   const port = Number(digits);
+  if (containers.size > MOST_CONTAINERS) return null;
   const all = [...containers.values()];
   const named = all.find(({ names }) => names.has(host));
-  if (named) return { host, port, published: named.published.get(port) ?? null };
+  if (named) return { host, port, published: named.published(port) };
   if (!isOwn(host)) return null;
   const own = containers.get(place);
-  const [only, ...others] = (own ? [own] : all).filter(({ published }) => published.has(port));
-  const published = only?.published.get(port);
+  const [published, ...others] = (own ? [own] : all).flatMap((each) => each.published(port) ?? []);
   return published === undefined || others.length > 0 ? null : { host, port, published };
-}
-
-/** Adds `[ip:]host:container[/protocol]`. A range has as many ports on both sides. */
-function publish(published: Map<number, string>, text: string): void {
-  const [, ip = '', from = '', to = from, inside = '', insideTo = inside] =
-    /^(?:(\[[^\]]*\]|[\d.]+):)?(\d+)(?:-(\d+))?:(\d+)(?:-(\d+))?(?:\/tcp)?$/.exec(text) ?? [];
-  const count = Number(to) - Number(from);
-  if (inside === '' || count !== Number(insideTo) - Number(inside)) return;
-  const host = ip === '' || isOwn(ip) ? '127.0.0.1' : ip;
-  for (let n = 0; n <= count; n++) published.set(Number(inside) + n, `${host}:${Number(from) + n}`);
 }
 
 function isOwn(host: string): boolean {
@@ -91,6 +106,6 @@ function isOwn(host: string): boolean {
 
 /** With the variables that have a default replaced by it. */
 function plain(value: string): string {
-  const [word] = shellWords(`"${value}"`, new Map());
+  const [word] = shellWords(`"${value}"`, new Scope());
   return typeof word === 'object' ? word.text : value;
 }

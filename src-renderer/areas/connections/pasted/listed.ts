@@ -38,7 +38,7 @@ function inLine(line: string): readonly string[] {
 /** The items of a line of a list, without what stands around them. */
 function inList(line: string): readonly string[] {
   return line
-    .replace(/^-\s|#.*$/g, '')
+    .replace(/^-\s|#.*$/gs, '')
     .replace(/^\[(?=["'\s]|http|$)|(?<=["'\s\d/,]|^)\],?$/g, '')
     .split(/[\s,;]+/)
     .map((item) => item.replaceAll(/^["'“‘]|["'”’]$/g, ''));

@@ -1,3 +1,4 @@
+import { MAX_ENDPOINTS } from '@shared/contract/connections';
 import { type InsideEndpoint, insideOf } from './containers';
 import type { Option, Origin } from './names';
 import { readShell, readYaml, Settings } from './settings';
@@ -42,6 +43,8 @@ export interface Pasted {
 
 /** Longer texts describe no connection. Characters. */
 const LONGEST = 200_000;
+/** Further endpoints are left out, because each is looked up in each container. The form refuses far fewer. */
+const MOST_ENDPOINTS = 4 * MAX_ENDPOINTS;
 
 /**
  * Reads a connection from what people have at hand: an etcdctl command line, `ETCDCTL_*` variables in any shell's
@@ -128,9 +131,11 @@ function pastedOf(settings: Settings): Pasted | null {
   missing.push(...servers.flatMap((server) => server.missing));
   const said =
     servers.length > 0 ? servers : [{ place: '', addresses: value('endpoints') ?? ofUrl?.endpoints ?? '' }];
-  const endpoints = said.flatMap(({ place, addresses }) =>
-    splitList(addresses).map((each) => ({ place, endpoint: schemed(secure)(each) })),
-  );
+  const endpoints = said
+    .flatMap(({ place, addresses }) =>
+      splitList(addresses).map((each) => ({ place, endpoint: schemed(secure)(each) })),
+    )
+    .slice(0, MOST_ENDPOINTS);
   const inside = endpoints.map(({ place, endpoint }) => insideOf(endpoint, settings.containers, place));
   const reached = endpoints.map(({ endpoint }, at) => atPublished(endpoint, inside[at]));
   const srv = value('srv');

@@ -8,8 +8,13 @@ import {
   variableFor,
 } from './names';
 import { Container, containersOf } from './containers';
-import { END, type Scope, shellWords, type Word } from './shell-words';
+import { END, Scope, shellWords, type Word } from './shell-words';
 import { type Entry, yamlEntries } from './yaml';
+
+/** The names that lead to a scalar, together. Each item of a list repeats them, so longer ones are left out. Characters. */
+const LONGEST_PATH = 500;
+/** Commands inside the words of commands. A word can stand for itself, as `$(etcdctl get a)` does. */
+const DEEPEST_COMMAND = 5;
 
 /** A word that grows with each value of a list. */
 interface Said {
@@ -92,15 +97,15 @@ export class Settings {
 
 /** Reads a command line, a script, or a file of variables. */
 export function readShell(text: string, settings: Settings): void {
-  const scope: Scope = new Map();
+  const scope = new Scope();
   new ShellReader(settings, scope).read(shellWords(text, scope));
 }
 
 /** Reads a manifest of Kubernetes, a compose file, etcd's own file, or the settings of another client. */
 export function readYaml(text: string, settings: Settings): void {
-  const scope: Scope = new Map();
+  const scope = new Scope();
   const reader = new ShellReader(settings, scope);
-  const entries = yamlEntries(text);
+  const entries = yamlEntries(text).filter(({ path }) => lengthOf(path) <= LONGEST_PATH);
   settings.containers = containersOf(entries);
   const commands = new Map<string, Word[]>();
   const names = namesOf(entries);
@@ -138,6 +143,10 @@ function namesOf(entries: readonly Entry[]): ReadonlyMap<string, string> {
   return names;
 }
 
+function lengthOf(path: readonly string[]): number {
+  return path.reduce((sum, name) => sum + name.length, 0);
+}
+
 function placeOf(path: readonly string[]): string {
   return path.slice(0, -1).join('\n');
 }
@@ -161,6 +170,11 @@ function hasCommand(text: string): boolean {
   );
 }
 
+/** A word that has a command, without a variable's name before it or `$(…)` around it. */
+function commandIn(text: string): string {
+  return text.replace(/^(?!ETCDCTL_)\w+=/, '').replace(/^\$\(([^()]*)\)$/, '$1');
+}
+
 class ShellReader {
   readonly #settings: Settings;
   readonly #scope: Scope;
@@ -172,7 +186,7 @@ class ShellReader {
   }
 
   /** `place`: what the words run in; each command is a place of its own when omitted. */
-  read(words: Iterable<Word | typeof END>, place?: string): void {
+  read(words: Iterable<Word | typeof END>, place?: string, depth = 0): void {
     let command: 'etcdctl' | null = null;
     let expects: ((value: Word) => void) | null = null;
     let fish = 0;
@@ -211,8 +225,8 @@ class ShellReader {
       else if (fish === 1) {
         fish = 2;
         expects = (value) => this.assign(word.text, value);
-      } else if (command === null && hasCommand(word.text))
-        this.read(shellWords(word.text.replace(/^(?!ETCDCTL_)\w+=/, ''), this.#scope), this.#settings.place);
+      } else if (command === null && depth < DEEPEST_COMMAND && hasCommand(word.text))
+        this.read(shellWords(commandIn(word.text), this.#scope), this.#settings.place, depth + 1);
       else if (command === null && /(^|[/\\=])etcdctl(\.exe)?$/.test(word.text)) {
         command = 'etcdctl';
         this.#settings.recognize();

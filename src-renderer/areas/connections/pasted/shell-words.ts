@@ -9,8 +9,21 @@ export interface Word {
 /** The end of a command: a line break, `;`, `&` or `|` that is not quoted. */
 export const END = 'end';
 
+/** What all uses of variables in one text may stand for together. Characters. */
+const MOST_REPLACED = 200_000;
+
 /** The variables that the text has set so far. */
-export type Scope = Map<string, Omit<Word, 'text'> & { readonly text: string }>;
+export class Scope extends Map<string, Word> {
+  #left = MOST_REPLACED;
+
+  /** The value for one use of a variable. A few letters can name a long value again and again, so all uses share a limit. */
+  use(name: string): Word | undefined {
+    const value = this.get(name);
+    if (!value || value.text.length > this.#left) return undefined;
+    this.#left -= value.text.length;
+    return value;
+  }
+}
 
 /** What `$HOME` stands for; the engine knows the folder. */
 const HOME = '~';
@@ -108,7 +121,7 @@ function variable(rest: string): Piece {
 }
 
 function valueOf({ name, written, otherwise }: Extract<Piece, { kind: 'variable' }>, scope: Scope): Word {
-  const known = scope.get(name);
+  const known = scope.use(name);
   if (known) return known;
   if (otherwise !== null) return { text: otherwise, missing: [] };
   return name === 'HOME' ? { text: HOME, missing: [] } : { text: written, missing: [written] };

@@ -35,7 +35,7 @@ export function yamlEntries(text: string): readonly Entry[] {
       indent += dash.length;
     }
     const [, quoted, plain, value] =
-      /^(?:("[^"]*"|'[^']*')\s*|([^\s#"'[{][^:#]*)):(?:\s+(.*))?$/.exec(rest) ?? [];
+      /^(?:("[^"]*"|'[^']*')\s*|([^\s#"'[{][^:#]*)):(?:\s+(.*))?$/s.exec(rest) ?? [];
     const name = quoted ?? plain?.trimEnd();
     if (name !== undefined) {
       frames = frames.filter((frame) => frame.indent < indent);
@@ -106,7 +106,7 @@ function unquoted(text: string): string {
   const [, double, single] = /^(?:"((?:\\.|[^"\\])*)"|'((?:''|[^'])*)')\s*(?:#.*)?$/.exec(text) ?? [];
   if (double !== undefined) return double.replace(/\\(.)/g, '$1');
   if (single !== undefined) return single.replaceAll("''", "'");
-  return text.replace(/(^|\s)#.*$/, '').trim();
+  return text.replace(/(^|\s)#.*$/s, '').trim();
 }
 
 /** Reads `{name: value, list: [a, b]}`, and so JSON, from a place in a text on. */
