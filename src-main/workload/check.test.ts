@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { contradictionsIn, countMissing } from './check';
+import { contradictionsIn, missingKeys } from './check';
 import type { HistoryLine } from './history';
 
 /** An operation on `k` that takes 10 ms. */
@@ -69,7 +69,7 @@ it('a key misses its last write when it is gone or older', () => {
     ['gone', 5n],
   ]);
   expect(
-    countMissing(
+    missingKeys(
       latest,
       new Map([
         ['kept', 5n],
@@ -77,5 +77,5 @@ it('a key misses its last write when it is gone or older', () => {
         ['older', 4n],
       ]),
     ),
-  ).toBe(2);
+  ).toEqual(['older', 'gone']);
 });

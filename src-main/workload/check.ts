@@ -34,12 +34,20 @@ function seenWrites(lines: readonly HistoryLine[], answered: readonly Placed[]):
   });
 }
 
-/** How many keys are gone, or have an older revision than that of their last acknowledged write. */
-export function countMissing(
+/** The keys that are gone, or have an older revision than that of their last acknowledged write. */
+export function missingKeys(
   latest: ReadonlyMap<string, bigint>,
   found: ReadonlyMap<string, bigint>,
-): number {
-  return [...latest].filter(([key, revision]) => (found.get(key) ?? 0n) < revision).length;
+): readonly string[] {
+  return [...latest].flatMap(([key, revision]) => ((found.get(key) ?? 0n) < revision ? key : []));
+}
+
+/** The revision of the last acknowledged write to a key, up to `revision`; 0 when there is none. */
+export function lastWriteTo(key: string, revision: bigint, lines: readonly HistoryLine[]): bigint {
+  return lines
+    .filter((line) => line.key === key && line.operation === 'put')
+    .map((line) => BigInt(line.revision ?? 0))
+    .reduce((last, each) => (each > last && each <= revision ? each : last), 0n);
 }
 
 function outOfOrder(all: readonly Placed[]): readonly HistoryLine[] {

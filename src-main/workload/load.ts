@@ -10,10 +10,11 @@ import { EtcdClient } from '../etcd/links/client';
 import { openCredentials } from '../etcd/links/credentials';
 import { verdictOf } from '../etcd/links/verdict';
 import { Auditors } from './auditors';
-import { contradictionsIn, countMissing } from './check';
+import { contradictionsIn, lastWriteTo, missingKeys } from './check';
 import { History, type HistoryLine } from './history';
 import { memberFor } from './member-choice';
 import { nameIn, type Operation, Operations, valueOf } from './operations';
+import { isChangedByOther } from './other-clients';
 import type { Desk, Order, Progress } from './protocol';
 import { Tally } from './tally';
 import { Trace } from './trace';
@@ -37,6 +38,8 @@ const LOOK_MS = 1000;
 const MOST_WRITTEN = 512 * 2 ** 20;
 /** What etcd keeps of each write besides its value, about. Bytes. */
 const WRITE_BYTES = 150;
+/** How many missing keys, and how many wrong reads, are looked up in etcd's history. One that another client changed is enough. */
+const MOST_LOOKED_UP = 5;
 
 /** Failures that stay: the next operation would fail like this one. */
 const lasting: ReadonlySet<string> = new Set([
@@ -139,10 +142,15 @@ class Load {
 
   async #check(auditors: Auditors | null, revision: bigint): Promise<WorkloadCheck> {
     const isComplete = await this.#history.end();
-    const missing = await this.#missing();
+    const lacking = await this.#missing();
     // All keys went with the lease, so a read that found none is no contradiction.
     const lines = this.#history.lines().filter((line) => !this.#isLeaseOver || !foundNothing(line));
-    const wrong = isComplete ? contradictionsIn(lines).length : null;
+    const contradictions = isComplete ? contradictionsIn(lines) : null;
+    if (await this.#isChangedByOthers(lacking ?? [], contradictions ?? [], lines)) {
+      await auditors?.end(null, 0n);
+      return { missing: null, wrong: null, isChangedByOthers: true };
+    }
+    const [missing, wrong] = [lacking?.length ?? null, contradictions?.length ?? null];
     if (!auditors) return { missing, wrong };
     const audit = {
       kept: verdictOn(missing === null ? 0 : this.#latest.size, missing ?? 0),
@@ -155,13 +163,34 @@ class Load {
     return { missing, wrong, audit };
   }
 
+  /** Whether another client, and not etcd, is why a key is missing or a read is wrong. */
+  async #isChangedByOthers(
+    missing: readonly string[],
+    wrong: readonly HistoryLine[],
+    lines: readonly HistoryLine[],
+  ): Promise<boolean> {
+    // The same revisions hold other writes there.
+    if (this.#why.kind === 'other-history') return false;
+    const surprises = [
+      ...missing
+        .slice(0, MOST_LOOKED_UP)
+        .map((name) => ({ key: this.#key(name), writtenAt: this.#latest.get(name) ?? 0n, seenAt: 0n })),
+      ...wrong.slice(0, MOST_LOOKED_UP).map(({ key: name, revision }) => {
+        const seenAt = BigInt(revision ?? 0);
+        return { key: this.#key(name), writtenAt: lastWriteTo(name, seenAt, lines), seenAt };
+      }),
+    ];
+    const options = { deadlineMs: this.#answerMs };
+    const found = await Promise.all(surprises.map((each) => isChangedByOther(this.#client, each, options)));
+    return found.includes(true);
+  }
+
   /**
-   * null when the keys cannot be read, or when their lease is over and they went with it. Also null when none lacks its write in
-   * another history: the first writes there may have replaced lost ones.
+   * The keys that lack their last acknowledged write. null when the keys cannot be read, or when their lease is over and they went
+   * with it. Also null when none lacks its write in another history: the first writes there may have replaced lost ones.
    */
-  async #missing(): Promise<number | null> {
-    const { id, lease } = this.#order;
-    const prefix = Buffer.from(`${WORKLOAD_PREFIX}${id}/`);
+  async #missing(): Promise<readonly string[] | null> {
+    const prefix = this.#key('');
     try {
       const all = { key: prefix, rangeEnd: prefixEnd(prefix), keysOnly: true };
       const { kvs } = await range(this.#client, all, { deadlineMs: this.#answerMs });
@@ -169,14 +198,18 @@ class Load {
         Buffer.from(key).toString().slice(prefix.length),
         modRevision,
       ]);
-      const missing = countMissing(this.#latest, new Map(found));
-      if (missing > 0) await keepAliveOnce(this.#client, lease);
-      return missing === 0 && this.#why.kind === 'other-history' ? null : missing;
+      const missing = missingKeys(this.#latest, new Map(found));
+      if (missing.length > 0) await keepAliveOnce(this.#client, this.#order.lease);
+      return missing.length === 0 && this.#why.kind === 'other-history' ? null : missing;
     } catch (error) {
       if (!isFailure(error)) throw error;
       this.#isLeaseOver ||= error.code === 'LEASE_NOT_FOUND';
       return null;
     }
+  }
+
+  #key(name: string): Buffer {
+    return Buffer.from(`${WORKLOAD_PREFIX}${this.#order.id}/${name}`);
   }
 
   get #now(): number {
@@ -260,8 +293,8 @@ class Load {
   }
 
   async #ask(endpoint: string, { key: name, value }: Operation, expected: string | null): Promise<Answer> {
-    const { id, plan, lease } = this.#order;
-    const key = Buffer.from(`${WORKLOAD_PREFIX}${id}/${name}`);
+    const { plan, lease } = this.#order;
+    const key = this.#key(name);
     const options = { deadlineMs: this.#answerMs, needsLeader: true };
     if (value === null) {
       const { header, kvs } = await this.#client.callAt(endpoint, kvCalls.range, { key }, options);

@@ -47,6 +47,11 @@ export function nameIn(value: Uint8Array | undefined): string | null {
   return Buffer.from(value.subarray(0, end < 0 ? 0 : end)).toString();
 }
 
+/** Whether it is named as the values of a workload are. */
+export function isOwnValue(value: Uint8Array): boolean {
+  return /^\d+-\d+$/.test(nameIn(value) ?? '');
+}
+
 /** Two numbers from 0 up to 1 that look random, and only depend on the text. Takes 3 µs. */
 function chances(text: string): readonly [number, number] {
   const digest = createHash('sha256').update(text).digest();

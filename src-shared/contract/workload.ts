@@ -110,6 +110,8 @@ export const workloadCheck = v.object({
    * has room for.
    */
   wrong: v.nullable(count),
+  /** Another client changed or deleted the workload's keys, so nothing can be checked. */
+  isChangedByOthers: v.optional(v.boolean()),
   audit: v.optional(audit),
 });
 export type WorkloadCheck = v.InferOutput<typeof workloadCheck>;

@@ -59,6 +59,13 @@ describe('a workload', () => {
     expect(endText({ figures: { ...figures, acknowledged: 0 }, phase })).toMatch(/^It ended early/);
   });
 
+  it('says that its lease ended, and does not ask for another one', () => {
+    const why = { kind: 'failed', failure: { code: 'LEASE_NOT_FOUND', data: { lease: '26' } } } as const;
+    expect(endText({ figures, phase: { kind: 'ended', why, check: null, removed: true } })).toBe(
+      'It ended early: its lease was revoked or ran out, and etcd deleted its keys.',
+    );
+  });
+
   it('says that a restore may have lost writes', () => {
     const check = { missing: null, wrong: 0 };
     expect(
@@ -70,6 +77,10 @@ describe('a workload', () => {
     [{ missing: 0, wrong: 0 }, 'No acknowledged write was lost, and every read saw the latest value.'],
     [{ missing: 0, wrong: null }, 'No acknowledged write was lost.'],
     [{ missing: 1, wrong: 0 }, 'Acknowledged writes are lost: 1 key lacks its last one.'],
+    [
+      { missing: null, wrong: null, isChangedByOthers: true },
+      'Whether acknowledged writes are lost is not known: another client changed or deleted its keys.',
+    ],
     [
       { missing: null, wrong: 2 },
       'Whether acknowledged writes are lost is not known: the keys could not be read at the end. 2 acknowledged operations contradict others, such as reads of older values.',

@@ -55,7 +55,11 @@ export function isBroken({ phase }: Pick<WorkloadRun, 'phase'>): boolean {
 }
 
 /** Whether etcd kept its promises. */
-function checkSentences({ missing, wrong }: WorkloadCheck, why: WorkloadEnd): readonly string[] {
+function checkSentences(
+  { missing, wrong, isChangedByOthers }: WorkloadCheck,
+  why: WorkloadEnd,
+): readonly string[] {
+  if (isChangedByOthers) return [t('workload.ended.changedByOthers')];
   const contradiction = wrong ? [t('workload.ended.wrong', { n: formatNumber(wrong) }, wrong)] : [];
   if (missing === null)
     return [
@@ -67,6 +71,15 @@ function checkSentences({ missing, wrong }: WorkloadCheck, why: WorkloadEnd): re
   return wrong === 0 ? [t('workload.ended.keptAndRead')] : [t('workload.ended.kept'), ...contradiction];
 }
 
+/** Why it ended early. */
+function whySentences(why: WorkloadEnd): readonly string[] {
+  if (why.kind === 'failed')
+    return [
+      why.failure.code === 'LEASE_NOT_FOUND' ? t('workload.ended.leaseOver') : failureSentence(why.failure),
+    ];
+  return why.kind === 'stopped' || why.kind === 'time' ? [] : [t(`workload.ended.${why.kind}`)];
+}
+
 /** What to know about a workload that has ended; null when there is nothing. */
 export function endText({ phase, figures }: Pick<WorkloadRun, 'phase' | 'figures'>): string | null {
   if (phase.kind !== 'ended') return null;
@@ -74,10 +87,7 @@ export function endText({ phase, figures }: Pick<WorkloadRun, 'phase' | 'figures
   const sentences = [
     // Without an acknowledged operation, etcd has promised nothing.
     ...(check && figures?.acknowledged !== 0 ? checkSentences(check, why) : []),
-    ...(why.kind === 'failed' ? [failureSentence(why.failure)] : []),
-    ...(why.kind === 'size' || why.kind === 'crashed' || why.kind === 'other-history'
-      ? [t(`workload.ended.${why.kind}`)]
-      : []),
+    ...whySentences(why),
     ...(removed ? [] : [t('workload.ended.keysLeft')]),
   ];
   return sentences.length === 0 ? null : inTurn(sentences);

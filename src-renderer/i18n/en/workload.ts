@@ -31,6 +31,7 @@ export default {
   ended: {
     title: '1 operation acknowledged in {time} | {n} operations acknowledged in {time}',
     size: 'It ended early: it has written as much as a workload may.',
+    leaseOver: 'It ended early: its lease was revoked or ran out, and etcd deleted its keys.',
     crashed: 'It ended early because of an error in Quorate.',
     'other-history':
       'It ended early: the cluster went back to an earlier state, or another cluster answers, as after a restore.',
@@ -40,6 +41,8 @@ export default {
     missing:
       'Acknowledged writes are lost: 1 key lacks its last one. | Acknowledged writes are lost: {n} keys lack their last one.',
     notRead: 'Whether acknowledged writes are lost is not known: the keys could not be read at the end.',
+    changedByOthers:
+      'Whether acknowledged writes are lost is not known: another client changed or deleted its keys.',
     wrong:
       '1 acknowledged operation contradicts others, such as a read of an older value. | {n} acknowledged operations contradict others, such as reads of older values.',
     keysLeft: 'Its keys could not be removed. etcd removes them within a minute, once it has a leader.',

@@ -8,7 +8,7 @@ import { WORKLOAD_PREFIX } from '../../../src-shared/contract/workload';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { RemoteConnections } from '../../../src-main/connections/remotes';
-import { getKey, range } from '../../../src-main/etcd/calls/kv';
+import { compact, getKey, put, range } from '../../../src-main/etcd/calls/kv';
 import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
 import { leaseTimeToLive, listLeases } from '../../../src-main/etcd/calls/lease';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -171,9 +171,37 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     await workload.start({ ...plan, readPercent: 0, keys: 1, perSecond: 1 });
     await acknowledged(1);
     const key = Buffer.from(WORKLOAD_PREFIX);
-    await client.call(kvCalls.deleteRange, { key, rangeEnd: prefixEnd(key) });
+    const { header } = await client.call(kvCalls.deleteRange, { key, rangeEnd: prefixEnd(key) });
+    // Without its history, the key looks as if it had never been written.
+    await compact(client, { revision: header?.revision ?? 0n });
     await workload.stop();
     expect(await ended()).toMatchObject({ check: { missing: 1, wrong: 0 } });
+  });
+
+  it('does not blame etcd when another client deletes its keys', async () => {
+    const cluster = store.add(await startCluster({ folder, size: 1 }));
+    const { client, workload, acknowledged, ended } = await workloadOn(cluster);
+    // Among so many keys, later writes bring back next to none.
+    await workload.start({ ...plan, readPercent: 0, keys: 10_000 });
+    await acknowledged(20);
+    const key = Buffer.from(WORKLOAD_PREFIX);
+    await client.call(kvCalls.deleteRange, { key, rangeEnd: prefixEnd(key) });
+    await workload.stop();
+    expect((await ended()).check).toEqual({ missing: null, wrong: null, isChangedByOthers: true });
+  });
+
+  it('does not blame etcd when another client writes to its keys', async () => {
+    const cluster = store.add(await startCluster({ folder, size: 1 }));
+    const { client, workload, ended } = await workloadOn(cluster);
+    await workload.start({ ...plan, readPercent: 100, keys: 1 });
+    const { run } = workload.state.value;
+    const key = Buffer.from(`${WORKLOAD_PREFIX}${run?.id ?? ''}/k0`);
+    await put(client, { key, value: Buffer.from('mine, not yours') });
+    await until('it has read that', async () =>
+      (await readFile(run?.history ?? '', 'utf8').catch(() => '')).includes('mine'),
+    );
+    await workload.stop();
+    expect((await ended()).check).toEqual({ missing: null, wrong: null, isChangedByOthers: true });
   });
 
   it('is refused on a read-only connection, and for a member that it does not have', async () => {
