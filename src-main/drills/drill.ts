@@ -43,6 +43,8 @@ export class Drill implements Disposable {
   readonly #state: LiveValue<DrillRun>;
   readonly #abort = new AbortController();
   #goOn = (): void => undefined;
+  /** The name that the drill gave its cluster. */
+  #clusterName = '';
   #seen: Seen = { picture: '', stories: [] };
 
   constructor(order: DrillOrder, needs: DrillNeeds) {
@@ -90,7 +92,7 @@ export class Drill implements Disposable {
     if (own) await this.#needs.clusters.remove(own.id, own.name);
   }
 
-  /** As `close`, for an app that quits: waits for no check, and leaves a cluster that the user set to keep running. */
+  /** As `close`, for an app that quits: waits for no check, and leaves a cluster that the user renamed or set to keep running. */
   async quit(): Promise<void> {
     const { clusters } = this.#needs;
     this.dispose();
@@ -98,7 +100,7 @@ export class Drill implements Disposable {
     // Closing saves each record, which would bring a deleted folder back.
     await clusters.close();
     const own = this.#cluster;
-    if (own && !own.keepRunning) await clusters.remove(own.id, own.name);
+    if (own?.name === this.#clusterName && !own.keepRunning) await clusters.remove(own.id, own.name);
   }
 
   get #cluster(): Cluster | undefined {
@@ -156,6 +158,7 @@ export class Drill implements Disposable {
       extraFlags: preVote === undefined ? [] : [`--pre-vote=${String(preVote)}`],
     };
     const { name } = await clusters.suggest(size, slugOf(script.title));
+    this.#clusterName = name;
     const id = await clusters.create({ name, size, etcdPath, tuning, firstPort: null });
     const connection: ConnectionRef = { kind: 'local', cluster: id };
     const subject = new Subject(

@@ -3,7 +3,7 @@ import { notes } from '@shared/story/en-notes';
 /** Drills. What a drill says to its audience stands in its own YAML. */
 export default {
   title: 'Drills',
-  how: 'A drill creates its own cluster, runs these steps under load, and checks etcd’s promises.',
+  how: 'A drill creates its own cluster, runs these steps under load, and checks etcd’s promises. Closing Quorate deletes that cluster, unless you rename it.',
   invite: 'Choose a guided talk…',
   present: 'Present step by step',
   run: 'Run',
@@ -65,7 +65,7 @@ export default {
     undecided: 'Not every promise could be decided',
   },
   undecidedHint:
-    'The workload ended early, had too few or too many operations, or could not read its keys at the end.',
+    'Either another client changed the workload’s keys, or the workload ended early, had too few or too many operations, or could not read its keys at the end.',
   promises: 'Promises',
   promise: {
     script: 'Each step went as planned',

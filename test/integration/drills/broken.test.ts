@@ -71,6 +71,21 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       await expect(runDrill(ground, await doing({ kill: 'n7' }), 3)).rejects.toThrow(/DRILL_NO_TARGET.*n7/);
     }));
 
+  it.each([
+    ['deletes the cluster of a drill', null, []],
+    ['keeps the cluster of a drill that the user has renamed', 'mine', ['mine']],
+  ])('closing the app %s', (_, name, left) =>
+    withGround(etcd, async (ground) => {
+      const { clusters } = ground;
+      const order = { script: await doing({ heal: 'all' }), nodes: 3, etcdPath: null, isStepwise: true };
+      const drill = new Drill(order, ground);
+      const { id } = await until('it has a cluster', () => drill.state.value.cluster, { deadlineMs: 60_000 });
+      if (name !== null) await clusters.rename(id, name);
+      await drill.quit();
+      expect(clusters.state.value.clusters.map((each) => each.name)).toEqual(left);
+    }),
+  );
+
   it.each(['preparing', 'waiting'])('a drill that is closed while %s leaves nothing', (phase) =>
     withGround(etcd, async (ground) => {
       const drill = new Drill(
