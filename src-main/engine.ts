@@ -56,6 +56,8 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
         return { ending: named(false), staying: named(true) };
       },
       dispose: () => {
+        // Jobs are cancelled before their clusters and clients go, which would make them fail.
+        void ground.jobs.dispose();
         // Nodes get the full time limit; a shell that won't exit must not use it up. `parts` reports how they ended.
         ground.clusters.close().catch(() => undefined);
         return disposeWithin(DISPOSE_LIMIT_MS, parts.dispose(), log);

@@ -51,6 +51,8 @@ export class Jobs implements Disposable {
   /** In the order they started. */
   #jobs: readonly AnyJob[] = [];
   #closing: Promise<void> | null = null;
+  /** The jobs that closing stops in the middle of their changes. */
+  #interrupted: readonly AnyJob[] = [];
 
   constructor({ underWay, ...options }: JobsOptions) {
     this.#options = { clock: CLOCK, cancelMs: CANCEL_MS, closeMs: CLOSE_MS, ...options };
@@ -123,6 +125,7 @@ export class Jobs implements Disposable {
 
   async #close(): Promise<void> {
     const { log, closeMs } = this.#options;
+    this.#interrupted = this.#jobs.filter(({ state }) => isHalfDone(state.value));
     await endOf(this.#jobs, closeMs);
     for (const { state } of this.#jobs.filter((job) => job.running))
       log.error('a job did not end in time', { job: state.value.id, kind: state.value.kind });
@@ -132,9 +135,13 @@ export class Jobs implements Disposable {
     return this.#jobs.find((job) => job.id === id) ?? null;
   }
 
-  /** Keeps the jobs that run, for the next start. */
+  /** Keeps the jobs that run, and those that closing has left half done, for the next start. */
   #keepRunning(): void {
-    this.#underWay?.write(this.#jobs.filter(({ running }) => running).map(({ state }) => state.value));
+    const isLeft = (job: AnyJob) =>
+      this.#interrupted.includes(job) && job.state.value.status.state !== 'done';
+    this.#underWay?.write(
+      this.#jobs.filter((job) => job.running || isLeft(job)).map(({ state }) => state.value),
+    );
   }
 
   #forgetOldest(): void {
@@ -153,6 +160,21 @@ export class Jobs implements Disposable {
   #publish(): void {
     this.#state.value = { jobs: this.#jobs.map(({ state }): Job => state.value) };
   }
+}
+
+/** Whether a job that is cancelled leaves a part of its changes in a cluster. */
+const LEAVES_CHANGES: Readonly<Record<JobKind, boolean>> = {
+  installEtcd: false,
+  installEtcdPackage: false,
+  searchValues: false,
+  duplicateFolder: true,
+  removePrefix: true,
+  revokeLeases: true,
+};
+
+/** Whether it is in the middle of changes that the user expects to be finished. */
+function isHalfDone({ kind, status }: Job): boolean {
+  return LEAVES_CHANGES[kind] && status.state === 'running' && !status.cancelling;
 }
 
 /** A job of an earlier app. */

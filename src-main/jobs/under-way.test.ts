@@ -15,6 +15,9 @@ afterEach(() => rm(folder, { recursive: true }));
 
 const open = () => new Jobs({ log: silentLog, underWay: new UnderWay(folder, silentLog) });
 
+const untilEnded = (signal: AbortSignal) =>
+  new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(new Error('ended'))));
+
 /** Deletes a folder until it is told to end. */
 function remove(jobs: Jobs, prefix: string) {
   return jobs.run({
@@ -24,7 +27,7 @@ function remove(jobs: Jobs, prefix: string) {
     work: ({ signal, step, progress }) => {
       step('removingAll', {});
       progress({ done: 1000, total: 5000, unit: 'keys' });
-      return new Promise((_, reject) => signal.addEventListener('abort', () => reject(new Error('ended'))));
+      return untilEnded(signal);
     },
   });
 }
@@ -52,7 +55,29 @@ it('jobs that ended before the app did are not told again', async () => {
   const { id, ended } = remove(jobs, '/a/');
   await jobs.cancel(id);
   await ended;
-  remove(jobs, '/b/');
+  await jobs.dispose();
+  expect(open().state.value.jobs).toEqual([]);
+});
+
+it('a deletion that closing the app stops is said to be cut short, unlike a search or one that the user cancelled', async () => {
+  const jobs = open();
+  const { id } = remove(jobs, '/a/');
+  void jobs.cancel(remove(jobs, '/b/').id);
+  jobs.run({ kind: 'searchValues', about: {}, connection: null, work: ({ signal }) => untilEnded(signal) });
+  await jobs.dispose();
+  expect(open().state.value.jobs).toMatchObject([
+    { id, status: { trouble: { failure: { code: 'CUT_SHORT' } } } },
+  ]);
+});
+
+it('a deletion that gets done while the app closes is not told again', async () => {
+  const jobs = open();
+  jobs.run({
+    kind: 'removePrefix',
+    about: { prefix: '/a/' },
+    connection: null,
+    work: ({ signal }) => untilEnded(signal).catch(() => ({ deleted: 1, count: 0 })),
+  });
   await jobs.dispose();
   expect(open().state.value.jobs).toEqual([]);
 });

@@ -9,9 +9,9 @@ import type { Log } from '../base/log';
 /** `jobs.json`. To change it, see `FileFormat`. */
 const format = FileFormat.first(v.object({ jobs: v.array(job) }));
 
-/** The jobs that run, on disk: what is there at the next start was cut short, since the app was killed. */
+/** The jobs that run, on disk: what is there at the next start was cut short, since the app was killed or closed. */
 export class UnderWay {
-  /** The jobs that ran when the last app was killed, as failed ones. */
+  /** The jobs that the last app did not finish, as failed ones. */
   readonly cutShort: readonly Job[];
   readonly #file: KeptFile<{ readonly jobs: readonly Job[] }>;
   readonly #log: Log;

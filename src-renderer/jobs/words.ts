@@ -23,7 +23,7 @@ function prefixText(about: { readonly prefix: string; readonly only?: 'permitted
   return about.only ? t('jobs.onlyPermitted', { prefix }) : prefix;
 }
 
-/** Whether the app was killed meanwhile, so that nobody knows how far the job came and when it ended. */
+/** Whether the app was killed or closed meanwhile, so that nobody knows how far the job came and when it ended. */
 function isCutShort(status: Job['status']): boolean {
   if (status.state !== 'failed' || status.trouble.kind !== 'failure') return false;
   return status.trouble.failure.code === 'CUT_SHORT';

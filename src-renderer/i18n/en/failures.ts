@@ -369,7 +369,7 @@ export default {
     next: 'You can start it again at any time.',
   },
   CUT_SHORT: {
-    what: 'Quorate was killed, or crashed, while this was under way.',
+    what: 'Quorate was closed, or crashed, while this was under way.',
     next: 'Start it again to do the rest.',
   },
   CANCELLED: {
