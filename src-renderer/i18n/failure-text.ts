@@ -39,6 +39,11 @@ export function failureSentence(error: unknown): string {
   return inTurn([what, next]);
 }
 
+/** Whether an error reads the same as one that is already shown. */
+export function repeats(error: unknown, shown: unknown): boolean {
+  return Boolean(error) && Boolean(shown) && failureSentence(error) === failureSentence(shown);
+}
+
 /** Everything known about an error, for whoever fixes it: the code with its data, or the stack. */
 export function errorDetails(error: unknown): string {
   const failure = failureOf(error);

@@ -206,7 +206,10 @@ describe('a connection made in the window', () => {
     expect(await app.page.locator('body').innerText()).not.toMatch(/no leader|no endpoint answers/i);
     await keys.open();
     await app.page.getByText('The keys could not be read. The name or the password').waitFor();
-    await app.page.getByRole('main').getByRole('button', { name: 'Sign in…' }).first().click();
+    await app.page.evaluate(() => (location.hash += '&key=%2Falice%2Fone'));
+    await app.page.getByText('This key could not be read either.').waitFor();
+    // The tree alone says why, so there is one button.
+    await app.page.getByRole('main').getByRole('button', { name: 'Sign in…' }).click();
     expect((await connections.typed()).Name).toBe('guarded');
     await app.page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
 

@@ -135,3 +135,21 @@ it('a toast that names a long key stays in the window', async () => {
   const toast = page.getByRole('listitem').filter({ hasText: 'At revision' });
   expect((await toast.boundingBox())?.y).toBeGreaterThan(0);
 });
+
+it('a long key that is a folder, too, is edited as YAML in a dialog with room for the text', async () => {
+  const { page } = keys;
+  const folder = `${'M'.repeat(2000)}/`;
+  await putAll(endpoint, [
+    [folder, 'own'],
+    [`${folder}inside`, 'value'],
+  ]);
+  await keys.open();
+  await page.getByRole('treeitem', { name: /^MMM/ }).click();
+  await page.getByRole('textbox', { name: /^Value of MMM/ }).waitFor();
+  await new Keyboard(page).command('Edit the folder as YAML…');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox').getByText('inside').click();
+  const height = await page.evaluate(() => innerHeight);
+  expect((await dialog.getByRole('textbox').boundingBox())?.y).toBeLessThan(height / 2);
+  await dialog.getByRole('button', { name: 'Close' }).first().click();
+});

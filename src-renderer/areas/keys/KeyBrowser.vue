@@ -17,6 +17,7 @@ import StoreNotice from './StoreNotice.vue';
 import BookmarkList from './search/BookmarkList.vue';
 import GoToKey from './search/GoToKey.vue';
 import SearchPane from './search/SearchPane.vue';
+import { kindOfKey } from './state/paths';
 import { useSearches } from './state/search';
 import KeyTreePanel from './tree/KeyTreePanel.vue';
 import { type KeySubject, useKeyActions } from './state/key-actions';
@@ -39,6 +40,7 @@ const panel = useTemplateRef<{
   readonly putSample: () => Promise<void>;
   readonly putKeyspaces: () => Promise<void>;
   readonly tree: string | null;
+  readonly error: unknown;
 }>('panel');
 const pane = useTemplateRef<{ readonly focus: () => void }>('pane');
 const selection = computed(() => view.selection.value);
@@ -81,13 +83,17 @@ function onRemoved(path: Uint8Array): void {
   void nextTick(() => panel.value?.focus());
 }
 
+function subjectOf({ kind, path }: Selection): KeySubject {
+  return { kind: kind === 'key' ? kindOfKey(path, view.delimiters.value) : kind, path, exists: true };
+}
+
 /** Why a key cannot be created now; null when it can. */
 const newRefusal = () => actions.hindrance('new', { kind: 'key', path: new Uint8Array(0), exists: false });
 
 registerCommands(() => {
   const group = t('keys.command.group');
   const isOpen = () => selection.value !== null;
-  const open: KeySubject | null = selection.value && { ...selection.value, exists: true };
+  const open = selection.value && subjectOf(selection.value);
   const title = (name: TextsIn<'keys.command'>) => t(`keys.command.${name}`);
   return [
     {
@@ -177,6 +183,7 @@ registerCommands(() => {
         v-if="search.isOpen"
         :class="{ 'border-b border-line-strong': selection }"
         :connection="connection"
+        :tree-error="panel?.error"
         @open="(path) => show({ kind: 'key', path })"
         @reveal="reveal"
         @closed="panel?.focus()"
@@ -187,6 +194,7 @@ registerCommands(() => {
         :key="toText(selection.path)"
         :connection="connection"
         :path="selection.path"
+        :tree-error="panel?.error"
         @removed="show(null)"
       />
       <FolderPane
@@ -195,6 +203,7 @@ registerCommands(() => {
         :connection="connection"
         :tree="panel?.tree ?? null"
         :path="selection.path"
+        :tree-error="panel?.error"
         @open="openRow"
         @expand="panel?.expandAll(selection.path)"
       />

@@ -48,7 +48,9 @@ const described = () => (description === undefined ? { 'aria-describedby': undef
         class="fixed top-1/2 left-1/2 z-50 flex max-h-[calc(var(--window-height)-48px)] w-[calc(var(--window-width)-48px)] -translate-x-1/2 -translate-y-1/2 animate-[fade-in_120ms] flex-col rounded-xl border border-line-strong bg-raised shadow-lift outline-none"
         :class="widths[size]"
       >
-        <header class="pt-4 pr-14 pb-3 pl-5">
+        <header
+          class="max-h-[calc(var(--window-height)/4)] shrink-0 overflow-y-auto pt-4 pr-14 pb-3 pl-5 wrap-anywhere"
+        >
           <DialogTitle class="text-lg font-semibold">{{ title }}</DialogTitle>
           <DialogDescription v-if="description" class="mt-0.5 text-ink-muted">{{
             description

@@ -4,6 +4,7 @@ import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed, ref, watch } from 'vue';
+import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { useLiveOf } from '../../../rpc/live';
@@ -21,11 +22,18 @@ import { usePrefixCount } from './prefix-count';
 import { type KeySubject, useKeyActions } from '../state/key-actions';
 
 /** A folder: its prefix, how many keys start with it, and the actions on all of them. */
-const { connection, tree, path } = defineProps<{
+const {
+  connection,
+  tree,
+  path,
+  treeError = null,
+} = defineProps<{
   connection: ConnectionRef;
   /** The name of the open tree; null while there is none. */
   tree: string | null;
   path: Uint8Array;
+  /** The failure that the tree shows, which this pane does not repeat. */
+  treeError?: unknown;
 }>();
 const emit = defineEmits<{ expand: []; open: [row: TreeRow] }>();
 const actions = useKeyActions();
@@ -70,7 +78,9 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
             <template v-if="counted === null && stopped">{{
               t('keys.folder.stopped', { cluster: stopped.name })
             }}</template>
-            <template v-else-if="counted === null">{{ error ? '' : t('keys.folder.counting') }}</template>
+            <template v-else-if="counted === null">{{
+              t(error ? 'keys.folder.notCounted' : 'keys.folder.counting')
+            }}</template>
             <template v-else-if="counted.count === 0">{{ t('keys.folder.none') }}</template>
             <template v-else>{{
               t(
@@ -96,7 +106,7 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
           />
         </div>
       </div>
-      <UiFailure v-if="error && !stopped" :error="error" />
+      <UiFailure v-if="error && !stopped && !repeats(error, treeError)" :error="error" />
       <div class="flex flex-wrap gap-2">
         <UiButton
           size="sm"

@@ -3,7 +3,7 @@ import { Folder, FolderKey, KeyRound } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed, watch } from 'vue';
-import { failureSentence } from '../../../i18n/failure-text';
+import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import ListView from '../../../lists/ListView.vue';
 import { useAreas } from '../../../navigation/area';
@@ -54,7 +54,7 @@ watch(
 );
 const error = computed(() => {
   const own = list.sorting.value?.failure ?? glances.error.value;
-  return own && shownError && failureSentence(own) === failureSentence(shownError) ? null : own;
+  return repeats(own, shownError) ? null : own;
 });
 const progress = computed(() => {
   const [now, of] = [list.sorting.value, list.length.value];

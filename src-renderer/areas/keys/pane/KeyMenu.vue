@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import { useKeyActions } from '../state/key-actions';
-import { isFolderPath } from '../state/paths';
+import { kindOfKey } from '../state/paths';
 import { useKeys } from '../state/store';
 
 /** More actions on an open key, and on the folder that its path may also be. */
@@ -14,13 +14,14 @@ const keys = useKeys();
 const actions = useKeyActions({ reload: () => emit('reload') });
 
 const items = computed(() => {
-  const kind = isFolderPath(path, keys.view?.delimiters.value ?? []) ? 'both' : 'key';
+  const kind = kindOfKey(path, keys.view?.delimiters.value ?? []);
   return actions.menu({ kind, path, exists }, [
     'new',
     'duplicate',
     'duplicateFolder',
     'copyTo',
     'lease',
+    'subtree',
     'schemas',
     'bookmark',
     ...keyForm.options,

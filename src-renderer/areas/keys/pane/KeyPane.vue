@@ -4,6 +4,7 @@ import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, useTemplateRef, watch } from 'vue';
+import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
 import { registerCommands } from '../../../actions/commands';
@@ -36,7 +37,16 @@ import { useOpenKey } from './open-key';
 import ValueEditor from './ValueEditor.vue';
 
 /** One key: its metadata, and its value to read and edit. Remounted for each key. */
-const { connection, path } = defineProps<{ connection: ConnectionRef; path: Uint8Array }>();
+const {
+  connection,
+  path,
+  treeError = null,
+} = defineProps<{
+  connection: ConnectionRef;
+  path: Uint8Array;
+  /** The failure that the tree shows, which this pane does not repeat. */
+  treeError?: unknown;
+}>();
 const emit = defineEmits<{ removed: [] }>();
 const current = useConnection();
 const open = useOpenKey(connection, path);
@@ -158,6 +168,10 @@ defineExpose({ focus });
     </header>
     <p v-if="stoppedLine" class="shrink-0 text-sm text-ink-muted" role="status">{{ stoppedLine }}</p>
     <MemberCopy v-else-if="isWaiting" :connection="connection" :path="path" />
+    <div v-else-if="repeats(open.readError.value, treeError)" class="flex shrink-0 items-center gap-3">
+      <p class="text-sm text-ink-muted" role="status">{{ t('keys.key.notRead') }}</p>
+      <UiButton size="sm" @click="open.reload">{{ t('keys.key.retry') }}</UiButton>
+    </div>
     <UiFailure v-else-if="open.readError.value" class="shrink-0" :error="open.readError.value">
       <template #actions>
         <UiButton size="sm" @click="open.reload">{{ t('keys.key.retry') }}</UiButton>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, useTemplateRef, watch } from 'vue';
+import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import { useJobs } from '../../../jobs/jobs';
 import { engine } from '../../../rpc/engine';
@@ -15,7 +16,11 @@ import SearchFields from './SearchFields.vue';
 import { summaryOf } from './words';
 
 /** The search over keys, values and metadata: its form, how far it is, and its hits. */
-const { connection } = defineProps<{ connection: ConnectionRef }>();
+const { connection, treeError = null } = defineProps<{
+  connection: ConnectionRef;
+  /** The failure that the tree shows, which this pane does not repeat. */
+  treeError?: unknown;
+}>();
 const emit = defineEmits<{ open: [key: Uint8Array]; reveal: [key: Uint8Array]; closed: [] }>();
 const search = useSearches().of(connection);
 const jobs = useJobs();
@@ -64,7 +69,7 @@ function close(): void {
 <template>
   <section class="flex min-h-0 flex-col overflow-y-auto" :aria-label="t('search.title')">
     <SearchFields ref="fields" :connection="connection" @close="close" @results="hits?.focus()" />
-    <UiFailure v-if="trouble" class="mx-2 mb-2 shrink-0" :error="trouble" />
+    <UiFailure v-if="trouble && !repeats(trouble, treeError)" class="mx-2 mb-2 shrink-0" :error="trouble" />
     <div class="flex min-h-7 shrink-0 items-center gap-3 border-t border-line px-3 py-0.5">
       <p
         class="min-w-0 flex-1 text-xs"

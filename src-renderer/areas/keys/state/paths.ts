@@ -22,8 +22,13 @@ export function labelOf({ label, size }: TreeRow): string {
 }
 
 /** Whether a path ends with a delimiter, which makes it a folder's path. */
-export function isFolderPath(path: Uint8Array, delimiters: readonly Uint8Array[]): boolean {
+function isFolderPath(path: Uint8Array, delimiters: readonly Uint8Array[]): boolean {
   return endingOf(path, delimiters) !== undefined;
+}
+
+/** The kind of an open key, for its actions. A key that ends with a delimiter is also a folder. */
+export function kindOfKey(path: Uint8Array, delimiters: readonly Uint8Array[]): TreeRow['kind'] {
+  return isFolderPath(path, delimiters) ? 'both' : 'key';
 }
 
 /**

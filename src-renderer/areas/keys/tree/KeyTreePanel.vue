@@ -134,6 +134,7 @@ defineExpose({
   putSample,
   putKeyspaces: sample.putKeyspaces,
   tree: tree.name,
+  error: computed(() => (stopped.value ? null : broken.value)),
 });
 </script>
 
