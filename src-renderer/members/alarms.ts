@@ -14,11 +14,20 @@ export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
   const errors = rows.flatMap(({ status, failure }) => (status && failure === null ? status.errors : []));
   const alarms = errors.flatMap((error) => alarmIn(error) ?? []);
   const once = new Map(alarms.map((alarm) => [`${alarm.kind} ${alarm.memberId}`, alarm]));
-  return [...once.values()].map((alarm) => ({ alarm, name: nameOf(alarm.memberId, rows) }));
+  return [...once.values()].map((alarm) => ({ alarm, name: nameOf(alarm, rows, state?.voters ?? null) }));
 }
 
-function nameOf(memberId: string, rows: readonly MemberRow[]): string {
-  return rows.find(({ status }) => status?.memberId === memberId)?.name ?? memberId;
+/** An alarm outlives its member: it stays after a removal, and comes back with a snapshot. Only voters run out of space. */
+function nameOf(
+  { memberId, kind }: Alarm,
+  rows: readonly MemberRow[],
+  voters: MembersState['voters'],
+): string {
+  const known = rows.filter(({ status }) => status !== null);
+  const own = known.find(({ status }) => status?.memberId === memberId);
+  if (own) return own.name;
+  const knowsAll = voters?.every((voter) => known.some(({ name }) => name === voter)) === true;
+  return kind === 'nospace' && knowsAll ? t('members.alarm.former', { member: memberId }) : memberId;
 }
 
 /** An error of a member's status. An alarm has its member's ID in hex, as everywhere else. */

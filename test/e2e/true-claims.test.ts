@@ -139,7 +139,7 @@ describe('the window', () => {
     await terminal.shows(`| ${after.endpoints.join()}`);
   });
 
-  it('keeps the name of a connection and its status bar in sight, however long the texts of its server are', async () => {
+  it('keeps the name of a connection, its status bar and its members’ columns in sight, however long the texts of its server are', async () => {
     const long = 'Production '.repeat(100);
     const [status, list] = [Maintenance.method.status, Cluster.method.memberList];
     const says =
@@ -161,5 +161,13 @@ describe('the window', () => {
 
     for (const part of [top.getByText('Stranger'), bottom])
       expect.soft(await part.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+
+    await openArea(app.page, 'Cluster');
+    const table = app.page.getByRole('table', { name: 'Member status' });
+    await table.getByRole('rowheader', { name: /^Production/ }).waitFor();
+    const widths = await table
+      .locator('tbody tr > *')
+      .evaluateAll((all) => all.map((each) => each.clientWidth));
+    expect(Math.max(...widths)).toBeLessThan(400);
   });
 });

@@ -41,6 +41,15 @@ test('an alarm keeps the name of its member while that member is down', async ()
   expect(wrapper.text()).not.toContain(memberIds[1]);
 });
 
+test('an alarm that came with a snapshot is of a former member, once all members are known', async () => {
+  const wrapper = show();
+  const state = { ...stateWith('memberID:2748 alarm:NOSPACE '), voters: ['n1', 'n2', 'n3'] };
+  await wrapper.setProps({ state });
+  expect(wrapper.text()).toContain('The database of former member abc has');
+  await wrapper.setProps({ state: { ...state, rows: state.rows.slice(1) } });
+  expect(wrapper.text()).toContain('The database of abc has');
+});
+
 test('a full database names the member, and each step is one button that says when it is done', async () => {
   const wrapper = show(raised('NOSPACE'));
   expect(wrapper.get('[role="alert"]').text()).toContain('The database of n2 has reached its quota');

@@ -12,6 +12,7 @@ export default {
   alarm: {
     noSpace:
       'The database of {members} has reached its quota (alarm NOSPACE) | The databases of {members} have reached their quota (alarm NOSPACE)',
+    former: 'former member {member}',
     noSpaceText: 'The cluster refuses writes. Reads and deletions still work. Free space in this order:',
     compactStep: 'Discard the history of all keys. Their current values stay.',
     compact: 'Compact',

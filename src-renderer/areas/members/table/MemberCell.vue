@@ -7,15 +7,18 @@ import { type Cell, cellText } from './cells';
  * A cell of the member table. A change is highlighted once, faintly; `quiet` is for figures that change all
  * the time.
  */
-const { cell, mono, quiet, never } = defineProps<{
+const { cell, mono, quiet, cuts, never } = defineProps<{
   cell: Cell;
   mono: boolean;
   quiet: boolean;
+  /** Whether a long text is cut; its tooltip shows it whole. */
+  cuts: boolean;
   /** Whether the member never answered, so there is nothing to show. */
   never: boolean;
 }>();
 
 const text = computed(() => cellText(cell));
+const title = computed(() => (cell.kind === 'text' && cell.exact) || (cuts ? text.value : undefined));
 
 const FLASH_MS = 900;
 const place = useTemplateRef<HTMLElement>('place');
@@ -60,8 +63,12 @@ watch(text, () => {
     v-else
     ref="place"
     class="-mx-1 rounded-sm px-1 select-text"
-    :class="[mono ? 'font-mono text-xs' : '', cell.kind === 'flag' && !cell.on ? 'text-ink-faint' : '']"
-    :title="cell.kind === 'text' ? cell.exact : undefined"
+    :class="[
+      mono ? 'font-mono text-xs' : '',
+      cell.kind === 'flag' && !cell.on ? 'text-ink-faint' : '',
+      cuts ? 'inline-block max-w-72 truncate align-middle' : '',
+    ]"
+    :title="title"
     >{{ text }}</span
   >
 </template>

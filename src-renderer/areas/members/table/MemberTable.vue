@@ -12,7 +12,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiTableTitles from '../../../ui/list/UiTableTitles.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
-import { type Cell, cellOf } from './cells';
+import { type Cell, cellOf, type ColumnId } from './cells';
 import { sortValue, useMemberColumns } from './columns';
 import MemberCell from './MemberCell.vue';
 import { useTableCopies } from './table-copies';
@@ -27,6 +27,15 @@ interface TableRow {
   /** In the order of the columns. */
   readonly cells: readonly Cell[];
 }
+
+/** The columns whose texts can have any length. */
+const serverTexts: ReadonlySet<ColumnId> = new Set([
+  'name',
+  'errors',
+  'version',
+  'storageVersion',
+  'downgradeTarget',
+]);
 
 const members = useMembers();
 const columns = useMemberColumns(() => state?.rows ?? []);
@@ -138,9 +147,8 @@ const isOpen = ref(true);
                 :mono="column.id === 'endpoint' || column.id === 'id'"
                 :quiet="column.id === 'roundTrip' || column.id === 'health'"
                 :never="row.neverAnswered"
-                :class="
-                  column.id === 'errors' ? 'inline-block max-w-72 truncate align-middle text-danger' : ''
-                "
+                :cuts="serverTexts.has(column.id)"
+                :class="column.id === 'errors' ? 'text-danger' : ''"
               />
             </component>
           </tr>
