@@ -81,6 +81,10 @@ export default {
     what: 'The system lets Quorate open no more files, so {path} cannot be used.',
     next: 'Close terminals, watches and programs that you do not need, or raise the limit (“ulimit -n”) and start Quorate again.',
   },
+  FILE_DELETED: {
+    what: '{path} was deleted or replaced while Quorate was writing to it.',
+    next: 'Start a new file. To edit one that is still being written, make a copy first.',
+  },
   FILE_UNUSABLE: {
     what: 'The system cannot use {path}: {detail}.',
     next: 'Check that its folder is there and that its disk works, then try again.',

@@ -65,6 +65,10 @@ export default {
     what: 'The data of node {node} is a copy of the data of {other}: {path}. The node was not started: two nodes that are the same member would damage the cluster.',
     next: 'Put the node’s own data back, then start it again. If you no longer have it, delete this folder and start the node: Quorate then says how to replace it.',
   },
+  NODE_DATA_OF_OTHER_CLUSTER: {
+    what: 'The data of node {node} belongs to another cluster: {path}. The node was not started: it would act as a member of that cluster.',
+    next: 'Put the node’s own data back, then start it again. If you no longer have it, choose “Replace…” in its menu.',
+  },
   NODE_DATA_GONE: {
     what: 'The data of node {node} is gone: there is no {path}. The node was not started: without its data it would begin an empty cluster.',
     next: 'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Restore a snapshot…” in the cluster’s menu. Without a snapshot all keys are lost: delete the cluster, or duplicate it to get the same settings without data.',
@@ -84,6 +88,10 @@ export default {
   MEMBERS_NEED_USER: {
     what: 'The cluster has authentication on, so only its user root may change its members.',
     next: 'Open a terminal and type: etcdctl --user root auth disable. Then try again. To switch it on again, type: etcdctl auth enable.',
+  },
+  RECOVERY_UNDONE: {
+    what: '{node} did not come up with this data. All nodes are stopped, and each has its old data back.',
+    next: 'The log of {node} says why. Try the data of another node or another snapshot, or start the cluster as it was.',
   },
   RECOVERED_ALONE: {
     what: '{node} now runs the new cluster, but the other nodes cannot join it while authentication is on.',

@@ -66,6 +66,8 @@ const single = {
   NODE_DATA_IN_USE: v.object({ node: v.string(), path: v.string(), pid: v.number() }),
   /** The node's data folder has the data of another node of its cluster, which was copied there. */
   NODE_DATA_OF_OTHER: v.object({ node: v.string(), other: v.string(), path: v.string() }),
+  /** The node's data folder has the data of a member of another cluster. */
+  NODE_DATA_OF_OTHER_CLUSTER: v.object({ node: v.string(), path: v.string() }),
   /**
    * The node has run before, and its data is gone: the folder `path` is not there. `others` says how
    * many nodes of the cluster have theirs: none, fewer than a quorum, or a quorum.
@@ -81,6 +83,8 @@ const single = {
   NODE_STILL_MOVING: v.object({ node: v.string() }),
   /** The cluster has authentication on, where only root may change its members; for its own clusters the app has no user. */
   MEMBERS_NEED_USER: v.object({ endpoint: v.string() }),
+  /** The first node of a recovery or a restore did not serve, so all nodes have their old data back. */
+  RECOVERY_UNDONE: v.object({ node: v.string() }),
   /** A recovery or a restore is done, and its first node serves. Authentication keeps the other nodes from joining it. */
   RECOVERED_ALONE: v.object({ node: v.string() }),
   /** Without the node, `left` voting members would be up, and `needed` have to be. */
@@ -163,6 +167,8 @@ const single = {
   PATH_TAKEN: v.object({ path: v.string() }),
   /** The system lets this process, or all processes together, open no more files. */
   TOO_MANY_FILES: v.object({ path: v.string() }),
+  /** Somebody deleted or replaced the file while it was being written. */
+  FILE_DELETED: v.object({ path: v.string() }),
   /** The system cannot use that file or folder, such as for an error of the disk (EIO). `detail` is its own text. */
   FILE_UNUSABLE: v.object({ path: v.string(), code: v.string(), detail: v.string() }),
   /**
