@@ -28,7 +28,7 @@ export interface LoggedWatchOptions {
   readonly steady?: () => number;
   /** Called after changes of `info`; for its figures as `Ticker` does. */
   readonly changed: () => void;
-  /** The same for its alerts. */
+  /** The same for its alerts, and for its files that failed. */
   readonly alerted?: () => void;
 }
 
@@ -94,7 +94,12 @@ export class LoggedWatch implements Disposable {
         this.#goOn();
         changed();
       };
-    this.files = this.#store.add(new LogFiles(this, withReaders(figures)));
+    this.files = this.#store.add(
+      new LogFiles(this, () => {
+        withReaders(figures)();
+        if (this.files.failed.length > 0) alerted.changed();
+      }),
+    );
     this.alerts = this.#store.add(new Alerts(this, withReaders(alerted)));
     this.#store.add(this.log.onChange(figures.changed));
     // The first event does not wait for the next tick: a window closes a watch without events unasked.

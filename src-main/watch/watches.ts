@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import {
   defaultOptions,
+  type FailedFile,
   MAX_WATCHES,
   type WatchesState,
   type WatchFrom,
@@ -56,8 +57,8 @@ export class Watches implements Disposable {
     };
   }
 
-  /** The alerts of all watches. */
-  alerts(): Live<{ alerts: AlertInfo[] }> {
+  /** The alerts of all watches, and their files that failed. */
+  alerts(): Live<{ alerts: AlertInfo[]; failedFiles: FailedFile[] }> {
     const held = this.#held;
     const of = ({ connection, watch }: Held) =>
       watch.alerts.infos.map((info) => ({
@@ -68,7 +69,8 @@ export class Watches implements Disposable {
       }));
     return {
       get value() {
-        return { alerts: [...held.values()].flatMap(of) };
+        const all = [...held.values()];
+        return { alerts: all.flatMap(of), failedFiles: all.flatMap(({ watch }) => watch.files.failed) };
       },
       onChange: (listener) => this.#alertListeners.add(listener),
     };

@@ -67,6 +67,9 @@ const fileInfo = v.object({
 });
 export type FileInfo = v.InferOutput<typeof fileInfo>;
 
+const failedFile = v.object({ path: v.string(), failure: failureValue });
+export type FailedFile = v.InferOutput<typeof failedFile>;
+
 export const watchPhase = v.variant('kind', [
   /** Served by that endpoint. */
   v.object({ kind: v.literal('live'), endpoint: v.string() }),
@@ -281,8 +284,8 @@ export const watch = {
   stopFile: procedure.input(v.object({ ...ofWatch, purpose })).output(v.void()),
   /** Takes a closed file out of the watch's state. It stays on disk. */
   dismissFile: procedure.input(v.object({ ...ofWatch, purpose })).output(v.void()),
-  /** The alerts of all watches of all connections. The engine runs their commands; windows notify and sound. */
-  alerts: live(v.object({}), v.object({ alerts: v.array(alertInfo) })),
+  /** The alerts of all watches of all connections, and their files that failed. The engine runs commands; windows notify and sound. */
+  alerts: live(v.object({}), v.object({ alerts: v.array(alertInfo), failedFiles: v.array(failedFile) })),
   /** Adds an alert (`alert` null) or changes one. TOO_MANY_ALERTS; TERMINAL_OFF for a command where the host offers no shell. */
   setAlert: procedure
     .input(v.object({ ...ofWatch, alert: v.nullable(v.string()), rule: alertRule }))

@@ -1,4 +1,4 @@
-import { access } from 'node:fs/promises';
+import { access, stat } from 'node:fs/promises';
 import type { EventFilter, FileInfo, FilePurpose } from '@shared/contract/watch';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
@@ -64,8 +64,9 @@ export class LogFile implements Disposable {
     try {
       await this.#write(past);
       for await (const entries of this.#backlog ?? []) await this.#write(entries);
+      await this.#refuseDeleted();
       await this.#handle.close();
-      // Writing to a file that was deleted does not fail.
+      // Not every system counts the links of a file.
       await access(this.#info.path);
       this.#set({ state: 'done' });
     } catch (error) {
@@ -100,7 +101,17 @@ export class LogFile implements Disposable {
     if (text === '') return;
     const bytes = Buffer.from(text);
     await this.#handle.appendFile(bytes);
+    await this.#refuseDeleted();
     this.#set({ events: this.#info.events + events, bytes: this.#info.bytes + bytes.length });
+  }
+
+  /** A file that was deleted or replaced takes writes and loses them. One that was only moved still has a link. */
+  async #refuseDeleted(): Promise<void> {
+    const { path } = this.#info;
+    const { nlink, ino } = await this.#handle.stat();
+    if (nlink > 0) return;
+    const there = await stat(path).catch(() => null);
+    if (there?.ino !== ino) throw new Failure('FILE_DELETED', { path });
   }
 
   #set(change: Partial<FileInfo>): void {

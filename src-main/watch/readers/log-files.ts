@@ -1,4 +1,4 @@
-import type { FileInfo, FilePurpose } from '@shared/contract/watch';
+import type { FailedFile, FileInfo, FilePurpose } from '@shared/contract/watch';
 import type { Disposable } from '../../base/lifecycle';
 import type { Followed } from './backlog';
 import { LogFile, type LogFileOptions } from './log-file';
@@ -16,6 +16,10 @@ export class LogFiles implements Disposable {
 
   get infos(): FileInfo[] {
     return [...this.#files.values()].map(({ info }) => info);
+  }
+
+  get failed(): FailedFile[] {
+    return this.infos.flatMap(({ path, failure }) => (failure ? { path, failure } : []));
   }
 
   /** Starts to write a file, and finishes the previous one of its purpose. */

@@ -12,7 +12,7 @@ import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/private';
 /** An empty file that is open for writing. */
 export interface NewFile {
   readonly path: string;
-  readonly handle: Pick<FileHandle, 'appendFile' | 'truncate' | 'close'>;
+  readonly handle: Pick<FileHandle, 'appendFile' | 'truncate' | 'stat' | 'close'>;
 }
 
 /**

@@ -163,6 +163,7 @@ export default {
       done: 'Saved to',
       incomplete: 'Only partly saved to',
     },
+    failed: 'A watch has stopped writing its file',
     amount: '{n} change, {size} | {n} changes, {size}',
     kept: '{n} older row in the file | {n} older rows in the file',
     copy: 'Copy path',

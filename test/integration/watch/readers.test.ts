@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defaultOptions, type EventFilter, type WatchFrom, type WatchOptions } from '@shared/contract/watch';
 import { type AlertRule, keyChanges, noCondition } from '@shared/contract/watch-rules';
@@ -69,7 +69,12 @@ async function fileWith(after: () => Promise<void>) {
   const appendFile = (data: string | Uint8Array) => handle.appendFile(data).then(after);
   return {
     path,
-    handle: { appendFile, truncate: handle.truncate.bind(handle), close: () => handle.close() },
+    handle: {
+      appendFile,
+      truncate: handle.truncate.bind(handle),
+      stat: handle.stat.bind(handle),
+      close: () => handle.close(),
+    },
   };
 }
 
@@ -148,6 +153,23 @@ it('a full disk ends the file after its last good write, and the watch goes on',
   await received(watch, 3);
   expect(eventsIn(file.path)).toMatchObject([{ key: 'full/1' }]);
 });
+
+it.each(['deleted', 'replaced'])(
+  'a file that is %s ends at its next write, and all windows hear of it',
+  async (how) => {
+    const watch = await watchOn(`${how}/`);
+    const file = await createFile(folder);
+    await watch.files.start({ ...file, purpose: 'tee', filter });
+    const alerts = watches.alerts();
+    const told: string[] = [];
+    parts.add(alerts.onChange(() => told.push(...alerts.value.failedFiles.map(({ path }) => path))));
+    rmSync(file.path);
+    if (how === 'replaced') writeFileSync(file.path, 'edited');
+    await write(`${how}/1`);
+    await until('it is told', () => told.includes(file.path));
+    expect(watch.info.files).toMatchObject([{ state: 'incomplete', failure: { code: 'FILE_DELETED' } }]);
+  },
+);
 
 it('an alert fires once in its quiet period, and its command gets a hostile event as data', async () => {
   const watch = await watchOn('alert/');

@@ -1,7 +1,7 @@
 import type { AlertInfo } from '@shared/contract/watch-rules';
 import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { t } from '../../../i18n/text';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
@@ -15,8 +15,13 @@ vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.f
 vi.mock('../../../ui/overlays/toast', () => ({ showToast: vi.fn() }));
 const live = fakeLive(fakeEngine.watch.alerts);
 
-it('an alert whose watch ends is announced once, and says why it cannot fire', async () => {
+beforeEach(() => {
   setActivePinia(createPinia());
+  vi.mocked(showToast).mockClear();
+});
+afterEach(() => useAlerts().$dispose());
+
+it('an alert whose watch ends is announced once, and says why it cannot fire', async () => {
   const { changes, condition } = useWatchFilter().applied;
   const armed: AlertInfo = {
     id: 'a',
@@ -41,13 +46,26 @@ it('an alert whose watch ends is announced once, and says why it cannot fire', a
   const ended: AlertInfo = { ...armed, watchFailure: { code: 'PASSWORD_MISSING', data: { user: 'alice' } } };
   useAlerts();
   for (const alert of [armed, ended, { ...ended }]) {
-    live.send({ alerts: [alert] });
+    live.send({ alerts: [alert], failedFiles: [] });
     await flushPromises();
   }
   const why = /^This alert cannot fire, because its watch has ended\..*alice/;
   expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([expect.stringMatching(why)]);
   const item = mount(AlertItem, { props: { alert: ended }, shallow: true });
   expect(item.findAll('p').at(-1)?.text()).toMatch(why);
+});
+
+it('a file of a watch that fails is announced once', async () => {
+  const path = '/logs/watch.jsonl';
+  const file = { path, failure: { code: 'DISK_FULL', data: { path } } } as const;
+  useAlerts();
+  for (const failedFiles of [[], [file], [file]]) {
+    live.send({ alerts: [], failedFiles });
+    await flushPromises();
+  }
+  expect(vi.mocked(showToast).mock.calls).toMatchObject([
+    [{ title: 'A watch has stopped writing its file', text: expect.stringContaining(path) as string }],
+  ]);
 });
 
 it('the example of a command does not let a key pass as an option', () => {

@@ -10,7 +10,10 @@ import { useLive } from '../../../rpc/live';
 import { showToast } from '../../../ui/overlays/toast';
 import { chime, notify } from './signals';
 
-/** The alerts of all watches. Announces each one that fires or whose watch ends, whatever area and connection the window shows. */
+/**
+ * The alerts of all watches. Announces each one that fires or whose watch ends, and each file that fails, whatever area and
+ * connection the window shows.
+ */
 export const useAlerts = defineStore('watch-alerts', () => {
   const { state } = useLive((signal) => engine.watch.alerts({}, { signal }));
   watch(state, (now, before) => {
@@ -24,6 +27,10 @@ export const useAlerts = defineStore('watch-alerts', () => {
         announce(alert, endedBy(alert.watchFailure), 'ended');
     }
     if (fresh.some(({ rule }) => rule.sounds)) chime();
+    for (const { path, failure } of now.failedFiles) {
+      if (!before.failedFiles.some((each) => each.path === path))
+        showToast({ tone: 'warn', title: t('watch.file.failed'), text: failureSentence(failure) });
+    }
   });
   return { of: (id: string) => state.value?.alerts.filter((alert) => alert.watch === id) ?? [] };
 });
