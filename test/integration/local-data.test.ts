@@ -74,6 +74,19 @@ describe.each(etcdFolders())('the data of a node, with etcd $version,', (etcd) =
     expect(reason?.trouble).toBe('data-older');
   });
 
+  it('keeps it stopped when it belongs to another cluster, and lets it be replaced', async () => {
+    const other = await clusters.create({ ...plan(1), name: 'other' });
+    await allNodes(clusters, other, 'up');
+    await clusters.stop(other);
+    await clusters.stopNode(id, 'n1');
+    await rm(dataOf('n1'), { recursive: true });
+    await cp(join(nodeOf(clusters, other, 'n1').folder, 'data'), dataOf('n1'), { recursive: true });
+    const failure = { code: 'NODE_DATA_OF_OTHER_CLUSTER', data: { node: 'n1', path: dataOf('n1') } };
+    await expect(clusters.startNode(id, 'n1')).rejects.toMatchObject(failure);
+    await clusters.replaceNode(id, 'n1');
+    await allNodes(clusters, id, 'up');
+  });
+
   it('keeps it stopped when it is a copy of the data of another node, and says of which', async () => {
     await clusters.stop(id);
     const own = join(fixture.folder, '.n1');

@@ -105,6 +105,23 @@ describe('a change of etcd', () => {
     },
   );
 
+  it.for(of('free', 'advised').slice(-1))(
+    'from %s to %s offers no way back when it took place while the app was closed',
+    async ([, , from, to]) => {
+      const id = await made(from, 1);
+      await clusters.stop(id);
+      await clusters.setEtcd(id, binaryOf(to));
+      const file = join(clusters.folderOf(id, null), 'cluster.json');
+      const unaware = await readFile(file);
+      await servesAgain(id);
+      await dataOf(id, to.version);
+      await fixture.close();
+      await writeFile(file, unaware);
+      clusters = await fixture.open();
+      expect(clusterOf(clusters, id)).toMatchObject({ dataVersion: to.version, etcdBefore: null });
+    },
+  );
+
   it.for(of('free', 'advised'))('from %s to %s keeps the data, and is for good', async ([, , from, to]) => {
     const id = await made(from, 3);
     await clusters.stop(id);
@@ -116,6 +133,19 @@ describe('a change of etcd', () => {
     await clusters.stop(id);
     await expect(clusters.setEtcd(id, binaryOf(from))).rejects.toMatchObject({ code: 'ETCD_DOWNGRADE' });
   });
+
+  it.for(of('stepwise').filter(([from, to]) => from.startsWith('3.4.') && to.startsWith('3.6.')))(
+    'from %s to %s keeps a member that joined after the last write',
+    async ([, , from, to]) => {
+      const id = await made(from, 3);
+      await clusters.replaceNode(id, 'n2');
+      await until('n2 votes', () => nodeOf(clusters, id, 'n2').joins === null);
+      await updateInSteps(id, from, to);
+      const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
+      expect(await etcdctl('role', 'list')).toBe('');
+      expect(await etcdctl('get', 'kept', '--write-out=fields')).toContain('"Revision" : 2\n');
+    },
+  );
 
   it.for(of('stepwise'))('from %s to %s works by way of the versions between', async ([, , from, to]) => {
     await updateInSteps(await made(from, 3), from, to);

@@ -51,7 +51,7 @@ export class EngineProcess {
 
   static start(
     file: string,
-    { folder, binary, etcd }: LocalFixture,
+    { folder, binary, etcd }: Pick<LocalFixture, 'folder' | 'binary' | 'etcd'>,
     task: EngineTask = 'create',
   ): EngineProcess {
     const child = spawn(process.execPath, [file, folder, binary, etcd.version, task], {

@@ -49,12 +49,24 @@ export class ChosenEtcd {
     return withEtcd(record(), etcd, this.#written);
   }
 
-  /** Checks before a start that the etcd exists and can read the data. Throws as `ownEtcd` and `refuseFor`. */
-  async check(): Promise<void> {
-    const { note, record, resolve } = this.#cluster;
-    const etcd = await ownEtcd(record().etcd, resolve);
+  /** The etcd that is at the selected path now. Throws as `ownEtcd`. */
+  find(): Promise<ClusterRecord['etcd']> {
+    const { record, resolve } = this.#cluster;
+    return ownEtcd(record().etcd, resolve);
+  }
+
+  /** As `find`, and throws as `refuseFor` when that etcd cannot read the data. */
+  async usable(): Promise<ClusterRecord['etcd']> {
+    const etcd = await this.find();
     this.lookAtData();
     refuseFor(this.#written, etcd.version);
+    return etcd;
+  }
+
+  /** Called before a start. Throws as `usable`. */
+  async check(): Promise<void> {
+    const { note, record } = this.#cluster;
+    const etcd = await this.usable();
     // The system may have put another version at the selected path.
     note(withOther(record(), etcd));
   }

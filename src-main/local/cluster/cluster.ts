@@ -49,6 +49,7 @@ export class LocalCluster implements Disposable {
     stop: () => this.#stop(),
     start: (node) => this.#start([node]),
     startAlone: (node) => this.#startAlone(node),
+    refuseWithoutEtcd: () => this.#etcd.find(),
     refuseData: (minor) => refuseFor(minor, this.#record.etcd.version),
     writerOf: (file) => writerOf(file, this.#around.table),
   });
@@ -94,8 +95,10 @@ export class LocalCluster implements Disposable {
       insert: (added) => this.#insert(added),
       drop: (node) => this.#drop(node),
       start: (node) => this.#start([node]),
-      stop: (node) => this.#stop([node]),
+      stop: (node) => this.#stop([node]).then(() => this.links.close(node)),
       refuseLastCopy: (node) => joinedCluster(node, this.nodes),
+      refuseUnusableEtcd: () => this.#etcd.usable(),
+      etcdVersion: () => this.#record.etcd.version,
       mostLearners: () => mostLearners(this.#record.tuning),
       during: (name, action, work) => this.#busy.onNode(name, action, work),
       reserved: () => new Map([...around.reserved(), ...portsOf(this.record)]),
@@ -113,6 +116,7 @@ export class LocalCluster implements Disposable {
       busy: this.#busy,
       isKept: () => this.#record.keepRunning,
       restart: (node) => this.restartNode(node.name),
+      refuseUnusableEtcd: () => this.#etcd.usable(),
       stop: (nodes) => this.#stop(nodes).catch((error: unknown) => this.#notStopped(error)),
       launch: (nodes) => this.#launch(nodes, null, { closing: () => false }),
     });
@@ -162,7 +166,7 @@ export class LocalCluster implements Disposable {
       this.#around.log.info('adopted a node', { cluster: this.id, node: node.name, pid: entry.pid });
     }
     for (const node of this.nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
-    this.#etcd.lookAtData();
+    this.lookAtData();
     this.#saveSoon();
     // As during any stop, no start comes between: it would leave out the nodes that have not ended yet.
     if (wasStopping && !this.recovery.isUnfinished)
@@ -275,6 +279,7 @@ export class LocalCluster implements Disposable {
     await this.#onNode(name, 'restarting', async (node) => {
       // A node that cannot start again must not end: it may still hold the last copy of its data.
       await joinedCluster(node, this.nodes);
+      if (node.lives) await this.#etcd.usable();
       if (node.lives) await this.#stop([node]);
       await this.#start([node]);
     });
@@ -322,7 +327,7 @@ export class LocalCluster implements Disposable {
 
   /** Starts a node that forgets the other members. */
   async #startAlone(node: LocalNode): Promise<void> {
-    const [failure] = await this.#launch([node], null, { alone: true });
+    const [failure] = await this.#launch([node], this.#around.inUse(), { alone: true });
     if (failure) throw failure;
   }
 

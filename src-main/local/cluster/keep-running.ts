@@ -13,6 +13,8 @@ interface Kept {
   /** Whether it is set to keep running. */
   readonly isKept: () => boolean;
   readonly restart: (node: LocalNode) => Promise<void>;
+  /** Throws when the cluster's etcd is gone or cannot read its data, so that no node could start. */
+  readonly refuseUnusableEtcd: () => Promise<unknown>;
   /** Never fails. */
   readonly stop: (nodes: readonly LocalNode[]) => Promise<void>;
   /** Starts nodes although the app closes. */
@@ -63,9 +65,20 @@ export class KeepRunning {
     this.#isFinishing = true;
     await finished;
     this.#isFinishing = false;
-    const toRestart = this.hasDirectLinks ? await restartable(nodes.filter(isLinked), nodes) : [];
+    const toRestart = await this.#toRestart();
     await stop(toRestart);
     if (this.hasDirectLinks) await launch(toRestart);
+  }
+
+  /** The nodes that need direct links, and could start again. */
+  async #toRestart(): Promise<readonly LocalNode[]> {
+    const { nodes, refuseUnusableEtcd } = this.#cluster;
+    const linked = nodes.filter(isLinked);
+    if (!this.hasDirectLinks || linked.length === 0) return [];
+    return refuseUnusableEtcd().then(
+      () => restartable(linked, nodes),
+      () => [],
+    );
   }
 }
 

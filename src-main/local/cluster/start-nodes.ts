@@ -12,7 +12,7 @@ import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord, ListensAt } from '../record/record';
 import { databaseOf, minorIn } from '../data/data-says';
 import { eraseBlankLog } from '../data/missing-data';
-import { peerUrlsIn } from '../data/whose-data';
+import { clusterIdIn, peerUrlsIn } from '../data/whose-data';
 import { joinedCluster } from './lost-data';
 
 export interface StartOptions {
@@ -109,21 +109,34 @@ function orThrow(bugs: readonly unknown[], failures: Failure[]): Failure[] {
 }
 
 /**
- * Throws NODE_PORT_TAKEN or NODE_DATA_IN_USE: etcd would report both, but later, and the second only after 10 s. Throws
- * NODE_DATA_OF_OTHER for data that was copied from another node, which etcd would run as that member for a second time.
+ * Throws NODE_PORT_TAKEN or NODE_DATA_IN_USE: etcd would report both, but later, and the second only after 10 s. Also throws
+ * as `refuseDataOfOthers`.
  */
 async function checkNode(node: LocalNode, { all, reserved, table }: StartOptions): Promise<void> {
   const pid = await folderHolder(node.dataFolder, table);
   if (pid !== null) throw new Failure('NODE_DATA_IN_USE', { node: node.name, path: node.dataFolder, pid });
-  const peers = peerUrlsIn(node.dataFolder);
-  const other = all.find(({ record }) => peers.includes(peerUrl(record)));
-  if (other && !peers.includes(peerUrl(node.record)))
-    throw new Failure('NODE_DATA_OF_OTHER', { node: node.name, other: other.name, path: node.dataFolder });
+  refuseDataOfOthers(node, all);
   const { clientPort, peerPort } = node.record;
   const taken = reserved && (await takenPort([clientPort, peerPort], { reserved }));
   if (!taken) return;
   const holder = taken.by === null ? portHolder(taken.port) : null;
   throw new Failure('NODE_PORT_TAKEN', { node: node.name, ...taken, pid: holder });
+}
+
+/**
+ * Throws NODE_DATA_OF_OTHER or NODE_DATA_OF_OTHER_CLUSTER for data that was copied from another node, which etcd would run as that
+ * member for a second time. An unknown peer URL alone proves nothing, because the node may have got other ports.
+ */
+function refuseDataOfOthers(node: LocalNode, all: readonly LocalNode[]): void {
+  const { name, dataFolder: path } = node;
+  const peers = peerUrlsIn(path);
+  if (peers.length === 0 || peers.includes(peerUrl(node.record))) return;
+  const other = all.find(({ record }) => peers.includes(peerUrl(record)));
+  if (other) throw new Failure('NODE_DATA_OF_OTHER', { node: name, other: other.name, path });
+  const theirs = all.flatMap((each) => (each === node ? [] : (clusterIdIn(each.dataFolder) ?? [])));
+  const own = clusterIdIn(path);
+  if (own !== null && theirs.length > 0 && !theirs.includes(own))
+    throw new Failure('NODE_DATA_OF_OTHER_CLUSTER', { node: name, path });
 }
 
 function launchOf(record: ClusterRecord, node: LocalNode, start: Pick<NodeStart, 'joins' | 'alone'>) {

@@ -1,3 +1,5 @@
+import { checksumOf } from './bolt';
+
 /** Bytes of a page. */
 export const PAGE = 4096;
 
@@ -12,12 +14,25 @@ export function leaf(key: string, value: Buffer): Buffer {
   return Buffer.concat([page, Buffer.from(key), value]);
 }
 
-export function meta(transaction: bigint, root: bigint): Buffer {
+/** A branch page whose one element leads to the page `own`, and to which `more` pages belong. */
+export function circle(own: bigint, more = 0): Buffer {
+  const page = Buffer.alloc(32);
+  page.writeUInt16LE(0x01, 8);
+  page.writeUInt16LE(1, 10);
+  page.writeUInt32LE(more, 12);
+  page.writeUInt32LE(16, 16);
+  page.writeBigUInt64LE(own, 24);
+  return page;
+}
+
+export function meta(transaction: bigint, root: bigint, format = 2): Buffer {
   const page = Buffer.alloc(PAGE);
   page.writeUInt32LE(0xed0cdaed, 16);
+  page.writeUInt32LE(format, 20);
   page.writeUInt32LE(PAGE, 24);
   page.writeBigUInt64LE(root, 32);
   page.writeBigUInt64LE(transaction, 64);
+  page.writeBigUInt64LE(checksumOf(page), 72);
   return page;
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { boltEntries, readBolt } from './bolt';
-import { leaf, meta, PAGE, withLarge } from './bolt-pages.fixture';
+import { circle, leaf, meta, PAGE, withLarge } from './bolt-pages.fixture';
 import { dataSays, databaseOf } from './data-says';
 
 let folder: string;
@@ -71,20 +71,33 @@ it('whatever a file holds, reading it ends', () => {
 });
 
 it('pages that lead in a circle are not read for ever', () => {
-  const circle = (more: number) => {
-    const page = Buffer.alloc(32);
-    page.writeUInt16LE(0x01, 8);
-    page.writeUInt16LE(1, 10);
-    page.writeUInt32LE(more, 12);
-    page.writeUInt32LE(16, 16);
-    page.writeBigUInt64LE(3n, 24);
-    return page;
-  };
-  writeFileSync(file, withLarge(circle));
+  writeFileSync(
+    file,
+    withLarge((more) => circle(3n, more)),
+  );
   const begin = performance.now();
   expect(() => readBolt(file, 'key', 'any')).toThrow();
   expect(() => [...boltEntries(file, 'key')]).toThrow();
   expect(performance.now() - begin).toBeLessThan(2000);
+});
+
+it('a branch that claims to be empty is damaged, because etcd follows it all the same', () => {
+  writeFileSync(
+    file,
+    withLarge(() => circle(3n).fill(0, 10, 12)),
+  );
+  expect(() => [...boltEntries(file, 'key')]).toThrow();
+});
+
+it.each([
+  ['its checksum is wrong', (whole: Buffer) => whole.fill(0, PAGE + 72, PAGE + 80)],
+  ['it is of another format', (whole: Buffer) => meta(8n, 2n, 3).copy(whole, PAGE)],
+  ['it is of the same transaction', (whole: Buffer) => meta(7n, 2n).copy(whole, PAGE)],
+])('the second meta page does not count when %s, as for etcd', (_, damage) => {
+  const damaged = database();
+  damage(damaged);
+  writeFileSync(file, damaged);
+  expect(readBolt(file, 'cluster', 'clusterVersion')).toBeNull();
 });
 
 it('entries that overlap do not take more than their page', () => {

@@ -8,7 +8,10 @@ import { openRegularSync } from '../../base/files/regular-file';
  */
 
 const MAGIC = 0xed0cdaed;
+const FORMAT = 2;
 const HEADER = 16;
+/** Where a meta page has its checksum. */
+const CHECKSUM = HEADER + 56;
 const ELEMENT = 16;
 const BRANCH = 0x01;
 const LEAF = 0x02;
@@ -53,6 +56,20 @@ export function* boltEntries(path: string, bucket: string): Generator<readonly [
   }
 }
 
+/** The entries of all top-level buckets, which are all that etcd has. Throws as `readBolt`. */
+export function* allBoltEntries(path: string): Generator<readonly [key: Buffer, value: Buffer]> {
+  const descriptor = openRegularSync(path, 'read');
+  try {
+    const pageAt = pagesOf(descriptor);
+    for (const entry of entriesUnder(pageAt, pageAt(ROOT))) {
+      yield entry;
+      yield* entriesUnder(pageAt, firstPage(pageAt, entry[1]));
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 /** `pageAt` for the root has the page of the buckets. */
 function pagesOf(descriptor: number): PageAt {
   const { size } = fstatSync(descriptor);
@@ -69,10 +86,13 @@ function pagesOf(descriptor: number): PageAt {
 
 function bucketPage(pageAt: PageAt, bucket: string): Buffer | null {
   const found = search(pageAt, pageAt(ROOT), Buffer.from(bucket));
-  if (!found) return null;
-  const own = found.readBigUInt64LE(0);
+  return found && firstPage(pageAt, found);
+}
+
+function firstPage(pageAt: PageAt, bucket: Buffer): Buffer {
+  const own = bucket.readBigUInt64LE(0);
   // A small bucket has its only page within its value.
-  return own === 0n ? found.subarray(BUCKET_HEADER) : pageAt(own);
+  return own === 0n ? bucket.subarray(BUCKET_HEADER) : pageAt(own);
 }
 
 interface Meta {
@@ -86,7 +106,8 @@ function newestMeta(descriptor: number): Meta {
   const pageSize = first.readUInt32LE(HEADER + 8);
   const pages = [first, ...(isPageSize(pageSize) ? [readBytes(descriptor, pageSize, 4096)] : [])];
   const metas = pages.flatMap((page) => {
-    if (page.readUInt32LE(HEADER) !== MAGIC) return [];
+    if (page.readUInt32LE(HEADER) !== MAGIC || page.readUInt32LE(HEADER + 4) !== FORMAT) return [];
+    if (page.readBigUInt64LE(CHECKSUM) !== checksumOf(page)) return [];
     const size = page.readUInt32LE(HEADER + 8);
     if (!isPageSize(size)) return [];
     return {
@@ -95,9 +116,16 @@ function newestMeta(descriptor: number): Meta {
       transaction: page.readBigUInt64LE(HEADER + 48),
     };
   });
-  const [newest] = metas.sort((a, b) => (a.transaction < b.transaction ? 1 : -1));
+  const [newest] = metas.sort((a, b) => Number(b.transaction - a.transaction));
   if (!newest) throw new BoltDamaged();
   return newest;
+}
+
+/** What a whole meta page has as its checksum: FNV-1a of 64 bits. */
+export function checksumOf(page: Buffer): bigint {
+  return page
+    .subarray(HEADER, CHECKSUM)
+    .reduce((sum, byte) => BigInt.asUintN(64, (sum ^ BigInt(byte)) * 0x100000001b3n), 0xcbf29ce484222325n);
 }
 
 function isPageSize(size: number): boolean {
@@ -164,11 +192,12 @@ function entryAt(page: Buffer, index: number): readonly [key: Buffer, value: Buf
   return [page.subarray(from, middle), page.subarray(middle, middle + page.readUInt32LE(at + 12))];
 }
 
-/** Whoever takes the entries can rest between them: only the first page of a tree may be empty. */
+/** Whoever takes the entries can rest between them: only a leaf that is a whole tree may be empty. */
 function* entriesUnder(pageAt: PageAt, page: Buffer, level = 0): Generator<readonly [Buffer, Buffer]> {
   const flags = page.readUInt16LE(8);
   const count = page.readUInt16LE(10);
-  if (!(flags & (LEAF | BRANCH)) || level === DEEPEST || (level > 0 && count === 0)) throw new BoltDamaged();
+  if ((flags !== LEAF && flags !== BRANCH) || level === DEEPEST) throw new BoltDamaged();
+  if (count === 0 && (level > 0 || flags === BRANCH)) throw new BoltDamaged();
   // Entries that overlap could be thousands of times as large as their page.
   let left = page.length;
   for (let index = 0; index < count; index++) {

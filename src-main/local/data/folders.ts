@@ -19,12 +19,15 @@ export async function move(from: string, to: string): Promise<void> {
   }
 }
 
-/** Copies a folder that nobody writes to. What is at `to` stays until the copy is whole. */
+/**
+ * Copies a folder that nobody writes to. What is at `to` stays until the copy is whole. Links are followed: whoever wrote to a
+ * copy of a link would change the original.
+ */
 export async function copy(from: string, to: string): Promise<void> {
   const unfinished = `${to}.new`;
   await erase(unfinished);
   try {
-    await cp(from, unfinished, { recursive: true });
+    await cp(from, unfinished, { recursive: true, dereference: true });
   } catch (error) {
     await erase(unfinished);
     throw fileFailure(error, to, 'write');

@@ -32,8 +32,11 @@ export function isBlank(log: string): boolean {
   }
 }
 
-/** The ID of the member that a log belongs to, in hex. See etcd's `server/storage/wal` for the format. */
-export function memberIdIn(log: string): string | null {
+/** The fields of a log's metadata. */
+const ID_FIELDS = { member: 1, cluster: 2 } as const;
+
+/** The ID of the member or the cluster that a log belongs to, in hex. See etcd's `server/storage/wal` for the format. */
+export function idIn(log: string, of: keyof typeof ID_FIELDS): string | null {
   const name = readdirSync(log).find((each) => each.endsWith('.wal'));
   if (name === undefined) return null;
   const bytes = beginningOf(join(log, name));
@@ -42,7 +45,8 @@ export function memberIdIn(log: string): string | null {
   while (record.next()) {
     if (record.no !== 3) continue;
     const metadata = record.inside();
-    while (metadata.next()) if (metadata.no === 1) return BigInt.asUintN(64, metadata.int64).toString(16);
+    while (metadata.next())
+      if (metadata.no === ID_FIELDS[of]) return BigInt.asUintN(64, metadata.int64).toString(16);
   }
   return null;
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { readBolt } from './bolt';
 import { databaseOf } from './data-says';
-import { memberIdIn } from './wal';
+import { idIn } from './wal';
 
 /**
  * The peer URLs of the member whose data is in that folder, as it knows them itself. Empty when the data is too young to
@@ -9,7 +9,7 @@ import { memberIdIn } from './wal';
  */
 export function peerUrlsIn(dataFolder: string): readonly string[] {
   try {
-    const id = memberIdIn(join(dataFolder, 'member', 'wal'));
+    const id = idIn(logOf(dataFolder), 'member');
     const member = id === null ? null : readBolt(databaseOf(dataFolder), 'members', id);
     const { peerURLs } = JSON.parse(member?.toString() ?? '{}') as { readonly peerURLs?: unknown };
     return Array.isArray(peerURLs) ? peerURLs.map(String) : [];
@@ -17,4 +17,17 @@ export function peerUrlsIn(dataFolder: string): readonly string[] {
     // etcd says what is wrong with damaged data when it starts.
     return [];
   }
+}
+
+/** The ID of the cluster whose data is in that folder, in hex; null when the data is missing or cannot be read. */
+export function clusterIdIn(dataFolder: string): string | null {
+  try {
+    return idIn(logOf(dataFolder), 'cluster');
+  } catch {
+    return null;
+  }
+}
+
+function logOf(dataFolder: string): string {
+  return join(dataFolder, 'member', 'wal');
 }

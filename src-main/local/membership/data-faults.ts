@@ -1,4 +1,6 @@
+import { access } from 'node:fs/promises';
 import { Failure } from '../../base/failure';
+import { onDisk } from '../../base/files/file-failure';
 import { copy, erase } from '../data/folders';
 import { isUnused } from '../data/missing-data';
 import type { LocalNode } from '../node/node';
@@ -47,9 +49,10 @@ export class DataFaults {
     return this.#cluster.during(node.name, () => node.failDisk());
   }
 
-  /** Kills a node, and starts it with the copy in place of its data. */
+  /** Kills a node, and starts it with the copy in place of its data. Kills nothing when the copy is gone. */
   useCopy(node: LocalNode): Promise<void> {
     return this.#cluster.during(node.name, async () => {
+      await onDisk(copyOf(node), 'read', () => access(copyOf(node)));
       await this.#cluster.kill(node);
       await copy(copyOf(node), node.dataFolder);
       await this.#cluster.start(node);

@@ -1,3 +1,4 @@
+import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import type { LocalNode } from '../node/node';
 import { isNew } from '../node/without-data';
@@ -6,15 +7,25 @@ import { isNew } from '../node/without-data';
 const JOINS_WITHIN_MS = 60_000;
 const LOOK_MS = 250;
 
-/** Starts nodes that are to join the others, one after the other: etcd takes in one learner at a time. */
+/**
+ * Starts nodes that are to join the others, one after the other: etcd takes in one learner at a time. A node whose port is
+ * taken does not hold up the rest; its failure is thrown at the end.
+ */
 export async function joinInTurn(
   nodes: readonly LocalNode[],
   start: (node: LocalNode) => Promise<void>,
 ): Promise<void> {
+  let taken: Failure | undefined;
   for (const node of nodes) {
-    await start(node);
+    try {
+      await start(node);
+    } catch (error) {
+      if (!isFailure(error) || error.code !== 'NODE_PORT_TAKEN') throw taken ?? error;
+      taken ??= error;
+    }
     await untilMember(node);
   }
+  if (taken) throw taken;
 }
 
 /** Starts nodes together, and then those that are to join them: first those that the others have taken in already. */

@@ -27,6 +27,7 @@ import type { NodeProcess } from '../process/node-process';
 import { checkPorts, consecutive, findPorts, firstPort } from '../process/ports';
 import type { NodeRecord } from '../record/record';
 import { AGAIN_MS, MemberCalls, memberOf } from './member-calls';
+import { saveIndex } from './save-index';
 
 /** What it needs of its cluster. */
 export interface MembersOf {
@@ -38,9 +39,14 @@ export interface MembersOf {
   /** Takes a node that does not run out of the cluster's record. */
   readonly drop: (node: LocalNode) => Promise<void>;
   readonly start: (node: LocalNode) => Promise<void>;
+  /** Stops a node and frees its ports. */
   readonly stop: (node: LocalNode) => Promise<void>;
   /** Throws for a node that could not start again if it ended now: it may still hold the last copy of its data. */
   readonly refuseLastCopy: (node: LocalNode) => Promise<unknown>;
+  /** Throws when the cluster's etcd is gone or cannot read its data, so that no node could start. */
+  readonly refuseUnusableEtcd: () => Promise<unknown>;
+  /** The version of the cluster's etcd. A node that has just joined may not have told its own yet. */
+  readonly etcdVersion: () => string;
   /** How many learners etcd allows at a time. */
   readonly mostLearners: () => number;
   /** Keeps other actions off a node. */
@@ -78,7 +84,7 @@ export class Membership {
 
   /** Adds a node and starts it; returns its name. Leaves nothing behind when the members do not take it in. */
   async add(votes: boolean): Promise<string> {
-    const { nodes, reserved, insert, drop, start } = this.#cluster;
+    const { nodes, refuseUnusableEtcd, reserved, insert, drop, start } = this.#cluster;
     if (nodes.length >= MOST_NODES)
       throw new Failure('BAD_INPUT', {
         field: 'size',
@@ -87,6 +93,7 @@ export class Membership {
     const port = await findPorts(firstPort(), { count: 2, reserved: reserved() });
     const name = unusedName(nodes);
     await this.#alone(name, 'joining', async () => {
+      await refuseUnusableEtcd();
       const node = await insert({
         name,
         clientPort: port,
@@ -142,9 +149,10 @@ export class Membership {
    * foreseen, before anything is deleted.
    */
   async replace(node: LocalNode): Promise<void> {
-    const { start } = this.#cluster;
+    const { refuseUnusableEtcd, start } = this.#cluster;
     let role = this.roleOf(node);
     await this.#alone(node.name, 'joining', async () => {
+      await refuseUnusableEtcd();
       await this.#leave(node, (members, endpoint) => {
         this.#refuseNoWayBack(node, members, endpoint);
         // It may have got its vote after its last answer.
@@ -179,7 +187,7 @@ export class Membership {
    * NODE_STILL_MOVING and MEMBERS_NEED_USER; then nothing has changed.
    */
   async move(node: LocalNode, clientPort: number): Promise<void> {
-    const { during, refuseLastCopy, reserved, start, stop } = this.#cluster;
+    const { during, refuseLastCopy, refuseUnusableEtcd, reserved, start, stop } = this.#cluster;
     await during(node.name, 'restarting', async () => {
       const own = [node.record.clientPort, node.record.peerPort];
       const ports = consecutive(clientPort, 2);
@@ -189,6 +197,7 @@ export class Membership {
       );
       // A node that is still to join has nothing to lose, and a taken port may be what keeps it from joining.
       if (node.lives || !node.record.joins) await refuseLastCopy(node);
+      if (node.lives) await refuseUnusableEtcd();
       if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);
       const ran = node.lives;
       if (ran) await stop(node);
@@ -278,6 +287,8 @@ export class Membership {
           await promoteMember(channel, member.ID);
           this.#cluster.did({ words: ['member', 'promote'], args: [hexId(member.ID)] });
         }
+        const version = this.#cluster.etcdVersion();
+        if (member && compareMinors(version, '3.5') < 0) await saveIndex(channel, this.#cluster.did);
         if (member) node.joinAs(null);
       });
       await this.#cluster.observer().refresh(node.name);

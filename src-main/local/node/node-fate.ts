@@ -26,6 +26,12 @@ export interface Run {
 /** A node without a process. */
 export type Ended = Extract<NodeState, { kind: 'stopped' | 'exited' | 'crashed' | 'failed' }>;
 
+/** Whether the node is down because one of its ports was taken. */
+export function lackedPort(ended: Ended): boolean {
+  if (ended.kind === 'failed') return ended.failure.code === 'NODE_PORT_TAKEN';
+  return ended.kind === 'exited' && ended.reason?.trouble === 'port-taken';
+}
+
 /** How many log lines are shown with a failure. */
 const TAIL_LINES = 30;
 /** A disk with less free space counts as full: etcd cannot even log the problem on the same disk. Bytes. */

@@ -14,7 +14,7 @@ import { type Health, nextHealth } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
 import type { Ended, Intent } from './node-fate';
-import { endedAs, fateOf } from './node-fate';
+import { endedAs, fateOf, lackedPort } from './node-fate';
 import type { ProcessEnd } from '../process/node-process';
 import { NodeProcess } from '../process/node-process';
 import { clientUrl } from '../process/plan';
@@ -218,6 +218,7 @@ export class LocalNode {
       peerPort,
       movedFrom: known === peerPort ? undefined : known,
     };
+    if (lackedPort(this.#ended)) this.#keep({ kind: 'stopped' });
     this.#events.recordChanged();
     this.#events.changed();
   }

@@ -7,11 +7,13 @@ import { joinInTurn } from '../membership/join-in-turn';
 import type { LocalNode } from '../node/node';
 import { refuseWithoutData } from '../node/without-data';
 import { untilServing } from '../node/until-serving';
-import { clientUrl } from '../process/plan';
 import type { ClusterRecord } from '../record/record';
 import { asideOf, forgetEmpty, putAside, stamp, takeBack } from './aside';
-import { contentsOf } from './snapshot-contents';
+import { contentsOf, refuseDamaged } from './snapshot-contents';
 import { SnapshotTool } from './snapshot-tool';
+
+/** The first node reads all of its database, and then waits for up to two election timeouts of 50 s at most. Milliseconds. */
+const SERVES_WITHIN_MS = 180_000;
 
 /** What it needs of its cluster. */
 export interface Recovered {
@@ -30,6 +32,8 @@ export interface Recovered {
   readonly start: (node: LocalNode) => Promise<void>;
   /** Starts a node that forgets the other members. */
   readonly startAlone: (node: LocalNode) => Promise<void>;
+  /** Throws ETCD_GONE or ETCD_UNUSABLE when no node could start again. */
+  readonly refuseWithoutEtcd: () => Promise<unknown>;
   /** Throws ETCD_DOWNGRADE or ETCD_STEPWISE for data of that version that the cluster's etcd must not have. */
   readonly refuseData: (minor: string | null) => void;
   /** The process that has the database of a data folder open; null for none, and for other files. */
@@ -53,7 +57,7 @@ export class Recovery {
 
   /**
    * Goes on with the data of one node. Writes that only the others had are not in the cluster any more, nor are those of the
-   * node's last 100 ms if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, and NO_LEADER
+   * node's last 100 ms if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, and RECOVERY_UNDONE
    * when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE when the version of its data explains that.
    */
   async fromNode(node: LocalNode): Promise<void> {
@@ -76,7 +80,8 @@ export class Recovery {
         await move(made, node.dataFolder);
       }).catch((error: unknown) => {
         // Checked only after a failure, because the database of a killed node may name an older version than its log.
-        if (isFailure(error) && error.code === 'NO_LEADER') refuseData(minorIn(databaseOf(node.dataFolder)));
+        if (isFailure(error) && error.code === 'RECOVERY_UNDONE')
+          refuseData(minorIn(databaseOf(node.dataFolder)));
         throw error;
       });
     });
@@ -134,6 +139,7 @@ export class Recovery {
     const pid = await this.#cluster.writerOf(file);
     if (pid !== null) throw new Failure('SNAPSHOT_IN_USE', { path: file, pid });
     this.#cluster.refuseData(minorIn(file));
+    await refuseDamaged(file);
   }
 
   /** Makes the data of a node that begins a new cluster; returns its folder, which lies beside that of the node. */
@@ -152,11 +158,12 @@ export class Recovery {
 
   /** `prepare` makes the data of the first node; what it had before lies aside then. Throws RECOVERED_ALONE. */
   async #begin(first: LocalNode, prepare: (aside: string) => Promise<void>): Promise<void> {
-    const { forgetAnswers, nodes, noteAside, roleOf, start, stop } = this.#cluster;
+    const { forgetAnswers, nodes, noteAside, refuseWithoutEtcd, roleOf, start, stop } = this.#cluster;
     const others = nodes().filter((node) => node !== first);
     const roles = others.map(roleOf);
     const joined = nodes().map((node) => [node, node.record.joins ?? null] as const);
     const aside = stamp();
+    await refuseWithoutEtcd();
     await stop();
     await noteAside(aside);
     try {
@@ -194,8 +201,8 @@ export class Recovery {
   }
 }
 
-/** Waits until a node serves that was started. Throws NO_LEADER when it does not. */
+/** Waits until a node serves that was started. Throws RECOVERY_UNDONE when it does not; `#begin` then undoes all. */
 async function served(node: LocalNode): Promise<void> {
-  await untilServing(node);
-  if (!node.serves) throw new Failure('NO_LEADER', { endpoint: clientUrl(node.record) });
+  await untilServing(node, SERVES_WITHIN_MS);
+  if (!node.serves) throw new Failure('RECOVERY_UNDONE', { node: node.name });
 }

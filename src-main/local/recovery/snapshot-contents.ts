@@ -3,7 +3,7 @@ import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { Breather } from '../../base/pace/slices';
 import { Fields } from '../../etcd/fields';
-import { boltEntries, readBolt } from '../data/bolt';
+import { allBoltEntries, boltEntries, readBolt } from '../data/bolt';
 import { minorIn } from '../data/data-says';
 
 export interface SnapshotContents {
@@ -26,9 +26,27 @@ const KEPT_WHOLE = 128;
  * Reads what etcd's database holds. Takes as long as reading the file, and up to 200 bytes of memory a key. Nobody may write to
  * the file meanwhile. Throws SNAPSHOT_UNUSABLE.
  */
-export async function contentsOf(file: string): Promise<SnapshotContents> {
+export function contentsOf(file: string): Promise<SnapshotContents> {
+  return orUnusable(file, read(file));
+}
+
+/**
+ * Throws SNAPSHOT_UNUSABLE unless all pages of a database form a tree. etcd and its tools trust them: where they lead in a circle,
+ * etcdutl takes 1 GB more every few seconds. Takes as long as reading the file.
+ */
+export function refuseDamaged(file: string): Promise<void> {
+  return orUnusable(file, walk(file));
+}
+
+async function walk(file: string): Promise<void> {
+  const breather = new Breather();
+  const entries = allBoltEntries(file);
+  while (!entries.next().done) if (breather.isDue) await breather.breathe();
+}
+
+async function orUnusable<T>(file: string, reading: Promise<T>): Promise<T> {
   try {
-    return await read(file);
+    return await reading;
   } catch (error) {
     const failure = fileFailure(error, file, 'read');
     if (isFailure(failure)) throw failure;

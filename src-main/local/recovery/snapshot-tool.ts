@@ -64,7 +64,7 @@ export class SnapshotTool {
 
   async #run(file: string, ...flags: readonly string[]): Promise<string> {
     const environment = { ...nodeEnvironment(process.env, this.#version), ETCDCTL_API: '3' };
-    const options = { environment, timeoutMs: LIMIT_MS, signal: new AbortController().signal };
+    const options = { environment, timeoutMs: LIMIT_MS, signal: new AbortController().signal, isTied: true };
     try {
       return await runProgram(this.#path, ['snapshot', 'restore', ...flags, '--', file], options);
     } catch (error) {

@@ -253,6 +253,7 @@ export default {
       stopped: 'The node is stopped, and its data is kept.',
       stoppedDataGone: 'The node is stopped. Its data was deleted, so it cannot start.',
       joining: 'It joins the cluster as a new member, and gets its data from the others.',
+      notJoined: 'The node is stopped, and has not finished joining the cluster.',
       starting: 'The process started at {at} and is not serving yet.',
       up: 'Up since {at}.',
       unhealthy: 'The process is running, but the member is not serving as it should.',
@@ -271,6 +272,7 @@ export default {
     },
     next: {
       stopped: 'Start it to bring it back.',
+      notJoined: 'Start it while the others are up: it gets its data from them.',
       killed: 'Start it: it replays its log and catches up with the others.',
       crashed: 'Start it: it replays its log and catches up with the others.',
       dataGone: 'While the others have a quorum, “Replace…” in its menu brings it back.',

@@ -12,7 +12,7 @@ export default {
     what: 'Its data folder is damaged: etcd cannot read it.',
     next: 'Move the folder away, and put a backup of it in its place. Without a backup, choose “Replace…” in its menu: it joins again and copies the data from the others.',
     nextAlone:
-      'Move the folder away, and put a backup of it in its place. Without a backup, create a new cluster.',
+      'Move the folder away, and put a backup of it in its place. If you have a snapshot, choose “Restore a snapshot…” in the cluster’s menu instead. Without either, create a new cluster.',
   },
   'data-older': {
     what: 'Its data is older than what it had promised to the leader: an older copy of its folder is in place.',
@@ -22,7 +22,7 @@ export default {
     what: 'Its data folder was deleted or replaced while it runs. What it writes now is lost when it ends.',
     next: 'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Replace…” in its menu: it joins again and copies the data from the others.',
     nextAlone:
-      'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. After that the node cannot start again. Delete the cluster, or duplicate it: the copy has the same settings and no data.',
+      'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu: once the node has ended, it cannot start again without one.',
   },
   'binary-missing': {
     what: 'The etcd binary it runs with no longer exists.',

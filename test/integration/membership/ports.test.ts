@@ -77,6 +77,22 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     await nodeState(clusters, id, 'n2', 'up');
   });
 
+  it('no longer says that its old port is taken', async () => {
+    await create(1);
+    await clusters.stop(id);
+    const holder = createServer().listen(nodeOf(clusters, id, 'n1').clientPort, '127.0.0.1');
+    onTestFinished(() => void holder.close());
+    await expect(clusters.start(id)).rejects.toMatchObject({ code: 'NODE_PORT_TAKEN' });
+    await move('n1');
+    expect(nodeOf(clusters, id, 'n1').state).toEqual({ kind: 'stopped' });
+  });
+
+  it('can take its own peer port for clients', async () => {
+    await create(1);
+    await clusters.moveNode(id, 'n1', nodeOf(clusters, id, 'n1').peerPort);
+    await nodeState(clusters, id, 'n1', 'up');
+  });
+
   it('is found although it was away while all others got theirs', async () => {
     await createWithStoppedLearner();
     for (const node of ['n1', 'n2'])

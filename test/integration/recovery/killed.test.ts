@@ -1,4 +1,5 @@
-import { readdir } from 'node:fs/promises';
+import { readdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import type { Cluster, ClusterNode } from '../../../src-shared/contract/local';
 import { takenPort } from '../../../src-main/local/process/ports';
@@ -181,6 +182,29 @@ it.each([
     const hasCopy = task === 'restore a snapshot' && when !== 'while the others join';
     expect(clusterOf(clusters, id).nodes.some(({ copiedAt }) => copiedAt !== null)).toBe(hasCopy);
     await closed(clusters, id);
+  },
+);
+
+it.skipIf(process.platform === 'win32')(
+  'the tool that restores a snapshot ends with a killed app',
+  async () => {
+    const { folder, etcd } = fixture;
+    const script = (name: string, text: string) =>
+      writeFile(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+    await script('etcd', `exec '${fixture.binary}' "$@"`);
+    // As with a file of gigabytes.
+    for (const tool of ['etcdctl', 'etcdutl'])
+      await script(tool, 'case "$*" in *--help*) exit;; esac; while sleep 1; do :; done');
+    const restores = async () =>
+      (await fixture.processes()).some(({ command }) => JSON.stringify(command).includes('data.new'));
+    const engine = EngineProcess.start(
+      bundle.file,
+      { folder, etcd, binary: join(folder, 'etcd') },
+      'restore a snapshot',
+    );
+    await until('the tool runs', restores).finally(() => engine.crash());
+    await fixture.open();
+    await until('the tool has ended', async () => !(await restores()));
   },
 );
 

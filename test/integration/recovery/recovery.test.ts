@@ -102,7 +102,7 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
     const [file = ''] = (await readdir(log)).filter((name) => name.endsWith('.wal'));
     const whole = await readFile(join(log, file));
     await writeFile(join(log, file), whole.fill('x', 0, 4096));
-    await expect(clusters.recoverFrom(id, 'n2')).rejects.toMatchObject({ code: 'NO_LEADER' });
+    await expect(clusters.recoverFrom(id, 'n2')).rejects.toMatchObject({ code: 'RECOVERY_UNDONE' });
     expect((await readFile(join(log, file))).equals(whole)).toBe(true);
     expect(existsSync(`${dataOf('n2')}.new`)).toBe(false);
     await clusters.startNode(id, 'n1');

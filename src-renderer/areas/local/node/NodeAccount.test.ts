@@ -55,11 +55,12 @@ it('does not say of a node that joins anew that its data is kept', () => {
   const cluster = sampleCluster([up, up, { kind: 'stopped' }]);
   const [view] = viewNodes(cluster, sampleMembers()).slice(2);
   if (!view) throw new Error('There is no n3');
-  const textOf = (joins: 'voter' | null) => {
-    const node = { ...view.node, busy: joins !== null, joins };
+  const textOf = (joins: 'voter' | null, busy = joins !== null) => {
+    const node = { ...view.node, busy, joins };
     return mount(NodeAccount, { props: { view: { ...view, node } } }).text();
   };
   expect(textOf(null)).toContain('its data is kept');
   expect(textOf('voter')).toContain('gets its data from the others');
   expect(textOf('voter')).not.toContain('kept');
+  expect(textOf('voter', false)).toContain('has not finished joining');
 });

@@ -28,7 +28,10 @@ const votesSoon = computed(() => {
   const n = Number(view.behind ?? 0n);
   return n > 0 ? t('local.members.catchingUp', { n }, n) : t('local.members.votesSoon');
 });
-const account = computed(() => accountOf(view.node.state, size.value, isJoining(view.node)));
+const account = computed(() => {
+  const { node } = view;
+  return accountOf(node.state, size.value, node.joins && (isJoining(node) ? 'now' : 'later'));
+});
 /** What cut it off has a banner of its own, which says why there is no leader. */
 const isExplained = computed(() => isLeaderlessByCut(view));
 const cut = computed(() => {

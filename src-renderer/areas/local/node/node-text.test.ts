@@ -73,7 +73,7 @@ describe('the account of a node', () => {
         );
         return told.trouble ? t(told.trouble.next) : '';
       };
-      expect(next(1)).toMatch(/new cluster|copy/);
+      expect(next(1)).toContain('“Restore a snapshot…”');
       expect(next(1)).not.toMatch(/member/);
       expect(next(3)).toMatch(/Replace…/);
       // Nobody knows here whether the others are up, or have it.

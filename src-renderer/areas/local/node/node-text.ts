@@ -22,10 +22,10 @@ export interface NodeAccount {
 }
 
 /**
- * Turns the state of a node, in a cluster of `size`, into the text of the details. Times are local, to the second. `joining`:
- * whether it is about to start as a new member.
+ * Turns the state of a node, in a cluster of `size`, into the text of the details. Times are local, to the second. `joins`:
+ * whether it is joining now or has yet to join; null for a member.
  */
-export function accountOf(state: NodeState, size: number, joining = false): NodeAccount {
+export function accountOf(state: NodeState, size: number, joins: 'now' | 'later' | null = null): NodeAccount {
   const what = (key: TextsIn<'local.detail.what'>, named: Named = {}): Words => ({
     key: `local.detail.what.${key}`,
     named,
@@ -36,8 +36,9 @@ export function accountOf(state: NodeState, size: number, joining = false): Node
   switch (state.kind) {
     case 'stopped':
       if (state.isDataGone) return { ...plain, what: what('stoppedDataGone'), next: withoutData };
-      return joining
-        ? { ...plain, what: what('joining') }
+      if (joins === 'now') return { ...plain, what: what('joining') };
+      return joins === 'later'
+        ? { ...plain, what: what('notJoined'), next: next('notJoined') }
         : { ...plain, what: what('stopped'), next: next('stopped') };
     case 'paused':
       return { ...plain, what: what('paused', { at: formatClock(state.since) }), next: next('paused') };

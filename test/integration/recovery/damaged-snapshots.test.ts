@@ -1,0 +1,40 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { circle, PAGE } from '../../../src-main/local/data/bolt-pages.fixture';
+import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { etcdFolders } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
+
+describe.each(etcdFolders())('a damaged snapshot of etcd $version', (etcd) => {
+  let fixture: LocalFixture;
+  let clusters: LocalClusters;
+  let id: string;
+  let file: string;
+  /** The snapshot without its checksum. */
+  let whole: Buffer;
+  beforeAll(async () => {
+    fixture = await LocalFixture.make(etcd);
+    clusters = await fixture.open();
+    id = await clusters.create(plan(1));
+    file = join(fixture.folder, 'saved.db');
+    await allNodes(clusters, id, 'up');
+    await fixture.etcdctl(clusterOf(clusters, id), 'snapshot', 'save', file);
+    whole = (await readFile(file)).subarray(0, -32);
+  });
+  afterAll(() => fixture.dispose());
+
+  it('whose members lead in a circle is refused before the tool of etcd gets it', async () => {
+    const own = BigInt(whole.length / PAGE);
+    const damaged = Buffer.concat([whole, circle(own)], whole.length + PAGE);
+    // The ID of a bucket's first page follows its name. Pages of earlier transactions have the name, too.
+    for (const { index } of whole.toString('latin1').matchAll(/members\0/g))
+      damaged.writeBigUInt64LE(own, index + 'members'.length);
+    await writeFile(file, damaged);
+    const refusal = { code: 'SNAPSHOT_UNUSABLE', data: { reason: null } };
+    await expect(clusters.lookAtSnapshot(id, file)).rejects.toMatchObject(refusal);
+    await expect(clusters.restore(id, file)).rejects.toMatchObject(refusal);
+    await writeFile(file, whole);
+    expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ keys: 0 });
+  });
+});

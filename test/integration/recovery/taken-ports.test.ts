@@ -1,0 +1,43 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { etcdFolders, isLast } from '../../support/etcd/etcd';
+import { allNodes, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+
+describe.each(etcdFolders().filter(isLast))('a recovery with a taken port, with etcd $version', (etcd) => {
+  let fixture: LocalFixture;
+  let clusters: LocalClusters;
+  let id: string;
+  beforeEach(async () => {
+    fixture = await LocalFixture.make(etcd);
+    clusters = await fixture.open();
+    id = await clusters.create(plan(3));
+    await allNodes(clusters, id, 'up');
+    await clusters.stop(id);
+  });
+  afterEach(() => fixture.dispose());
+
+  async function takePortOf(node: string): Promise<number> {
+    const { clientPort } = nodeOf(clusters, id, node);
+    const holder = createServer((socket) => socket.destroy()).listen(clientPort, '127.0.0.1');
+    onTestFinished(() => void holder.close());
+    await once(holder, 'listening');
+    return clientPort;
+  }
+
+  it('names the port of its first node', async () => {
+    const port = await takePortOf('n1');
+    await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({
+      value: { code: 'NODE_PORT_TAKEN', data: { node: 'n1', port } },
+    });
+  });
+
+  it('lets the nodes join whose ports are free', async () => {
+    await takePortOf('n2');
+    await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({
+      value: { code: 'NODE_PORT_TAKEN', data: { node: 'n2' } },
+    });
+    expect(nodeOf(clusters, id, 'n3')).toMatchObject({ joins: null, state: { kind: 'up' } });
+  });
+});
