@@ -21,6 +21,7 @@ it.each([
     '{"kind":"List","items":[{"kind":"Secret","data":{"pw":"hunter2"}},{"data":{"a":"open"}}]}',
     'open',
   ],
+  ['a URL whose password is a long token', `mysql://app:${'hunter2'.repeat(200)}@db`, '@db'],
   ['a SecretList', '{"kind":"SecretList","items":[{"metadata":{"annotations":{"last":"hunter2"}}}]}', 'last'],
   ['a List in YAML', 'items:\n- data:\n    pw: hunter2\n  kind: Secret\nkind: List', 'kind: Secret'],
 ])('hides the secret in %s, and keeps the rest', (_, text, kept) => {

@@ -3,7 +3,8 @@ export const MASK = '••••••••';
 
 /** Up to its end, or to the end of a text that was cut. */
 const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----)[^]*?(?=-----END |$)/g;
-const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]{0,200}:)[^\s/"]{1,200}@/g;
+/** A password may be a long token. Each try ends at the next slash, so the search stays linear. */
+const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]*:)[^\s/"]+@/g;
 /** The fields of a Kubernetes Secret that hold its data. kubectl keeps a copy of it in an annotation. */
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 const YAML_SECRET = /^kind: +["']?Secret(List)?\b/m;

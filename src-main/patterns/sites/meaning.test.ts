@@ -18,7 +18,7 @@ it.each([
   [
     '/service/db/members/pg1',
     '{"conn_url":"postgres://u:se@cret@a:5432/x","role":"primary"}',
-    ['db', 'postgres://u:•••@a:5432/x', 'role=primary'],
+    ['db', 'postgres://u:••••••••@a:5432/x', 'role=primary'],
   ],
   ['/own/web/one', '{"id":7252327498286490579}', ['web', 'one', 'id=≈7252327498286491000']],
 ])('%s is read as an instance', (key, value, [service, who, metadata]) => {

@@ -2,6 +2,7 @@ import { toText } from '@shared/bytes';
 import type { Meaning } from '@shared/contract/patterns';
 import type { Pattern } from '@shared/contract/playground';
 import { jsonOf } from '@shared/patterns/text';
+import { maskSecrets } from '@shared/values/secrets';
 import * as v from 'valibot';
 import { kubernetesLease } from './kubernetes-lease';
 
@@ -22,7 +23,7 @@ export function jsonIn(value: Uint8Array): unknown {
   return value.length > LARGEST_READ ? undefined : jsonOf(Buffer.from(value).toString());
 }
 
-/** What a key stands for in a pattern. Passwords in URLs are masked. */
+/** What a key stands for in a pattern. Secrets are masked. */
 export function meaningOf(pattern: Pattern, key: string, value: Uint8Array): Meaning {
   const parts = key.split('/');
   const [folder, last] = [parts.at(-2) ?? '', parts.at(-1) ?? ''];
@@ -66,6 +67,6 @@ function pairsOf(json: unknown): string {
 }
 
 function shown(text: string): string {
-  const masked = text.slice(0, LARGEST_READ).replace(/(:\/\/[^:/@\s]*:)[^/\s]+@/g, '$1•••@');
+  const masked = maskSecrets(text.slice(0, LARGEST_READ));
   return masked.length > LONGEST ? `${masked.slice(0, LONGEST)}…` : masked;
 }
