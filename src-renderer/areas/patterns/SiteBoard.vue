@@ -7,6 +7,7 @@ import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiBadge from '../../ui/UiBadge.vue';
 import UiTabs from '../../ui/UiTabs.vue';
+import SecretsButton from '../../values/SecretsButton.vue';
 import { playgroundText } from '../../words/playground';
 import CompareConfig from './config/CompareConfig.vue';
 import ConfigForm from './config/ConfigForm.vue';
@@ -80,11 +81,14 @@ watch(
       class="flex min-w-0 flex-col overflow-clip rounded-lg border border-line bg-surface"
       :aria-label="t('patterns.inEtcd')"
     >
-      <div class="flex min-h-8 shrink-0 items-center gap-2 border-b border-line pr-1.5 pl-3 text-sm">
+      <div
+        class="flex min-h-8 shrink-0 flex-wrap items-center gap-x-2 border-b border-line pr-1.5 pl-3 text-sm"
+      >
         <h3 class="shrink-0 font-semibold">{{ t('patterns.inEtcd') }}</h3>
         <p class="min-w-0 flex-1 truncate">
           {{ state.status === 'live' ? summaryOf(site, state, now) : t('patterns.staleText') }}
         </p>
+        <SecretsButton v-if="editor?.hasSecrets" :is-masked="editor.isMasked" @click="editor.toggleSecrets" />
         <template v-if="editor"><EditSchema :editor="editor" /><CompareConfig :editor="editor" /></template>
         <UiBadge :tone="state.status === 'live' ? 'ok' : 'warn'">{{
           t(`patterns.status.${state.status}`)

@@ -101,6 +101,7 @@ export default {
       string: 'text',
     },
     otherType: 'This is no longer {type}.',
+    masked: 'Choose “Show secrets” to read or edit this value',
     inKeys: 'Edit it under Keys',
     undo: 'Undo the edit of {name}',
     remove: 'Delete {name}',

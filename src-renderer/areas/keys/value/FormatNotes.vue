@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { Eye, EyeOff } from '@lucide/vue';
 import type { ValueFact } from '@shared/contract/values';
 import { computed } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
@@ -8,6 +7,7 @@ import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { stoppedText } from '../../../values/stopped-text';
 import { dnsNameOf } from './dns-name';
+import SecretsButton from '../../../values/SecretsButton.vue';
 import SecretData from './SecretData.vue';
 import type { ValueView } from './value-view';
 
@@ -55,9 +55,7 @@ const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
     class="flex shrink-0 flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-muted"
   >
     <p v-if="notes" class="min-w-0 wrap-anywhere" role="status">{{ notes }}</p>
-    <UiButton v-if="hasSecrets" size="sm" :icon="isMasked ? Eye : EyeOff" @click="view.toggleSecrets">
-      {{ t(isMasked ? 'values.reveal' : 'values.hide') }}
-    </UiButton>
+    <SecretsButton v-if="hasSecrets" :is-masked="isMasked" @click="view.toggleSecrets" />
     <UiButton v-if="unasked" size="sm" @click="view.showBy({ steps: [unasked], further: true })">
       {{ t('values.showAnyway') }}
     </UiButton>

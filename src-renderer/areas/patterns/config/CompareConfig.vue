@@ -15,8 +15,9 @@ import UiField from '../../../ui/form/UiField.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
+import SecretsButton from '../../../values/SecretsButton.vue';
 import { compareTexts } from '../../../words/format';
-import { briefly, type ConfigEditor, LONGEST_VALUE } from './editor';
+import { type ConfigEditor, LONGEST_VALUE, maskedValue } from './editor';
 
 /** A button that compares the configuration with another prefix, in any cluster. */
 const { editor } = defineProps<{ editor: ConfigEditor }>();
@@ -56,6 +57,7 @@ const rows = computed(() => {
     .filter(({ here, there }) => here !== there)
     .sort((one, another) => compareTexts(one.name, another.name));
 });
+const hasSecrets = computed(() => rows.value.some(({ here, there }) => [here, there].some(maskedValue)));
 /** Shorter when many cells are slow to draw (see `shortened`), so that together they take no longer than one setting can. */
 const longest = computed(() => {
   const cells = rows.value.slice(0, MOST).flatMap(({ name, here, there }) => [name, here ?? '', there ?? '']);
@@ -98,7 +100,7 @@ const longest = computed(() => {
             class="py-1.5 pr-3 break-words"
             :class="text ? 'font-mono' : 'text-ink-muted'"
           >
-            {{ briefly(text, longest) }}
+            {{ editor.briefly(text, longest) }}
           </td>
           <td class="text-right">
             <UiButton
@@ -117,6 +119,7 @@ const longest = computed(() => {
     </p>
     <template #footer>
       <p class="mr-auto text-sm text-ink-muted">{{ t('patterns.compare.hint') }}</p>
+      <SecretsButton v-if="hasSecrets" :is-masked="editor.isMasked" @click="editor.toggleSecrets" />
       <UiButton variant="primary" @click="open = false">{{ t('patterns.config.done') }}</UiButton>
     </template>
   </UiDialog>

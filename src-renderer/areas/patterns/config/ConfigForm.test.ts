@@ -2,6 +2,7 @@ import type { SiteEntry, SiteState } from '@shared/contract/patterns';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
+import { nextTick } from 'vue';
 import ConfigForm from './ConfigForm.vue';
 import { useConfigEditor } from './editor';
 
@@ -57,4 +58,25 @@ it.each([
 
 it('long values in ASCII are all shown', () => {
   expect(formOf(many(5, 'ab'.repeat(9000))).findAll('li')).toHaveLength(5);
+});
+
+const DSN = 'postgres://app:hunter2@db/shop';
+
+it('a password is hidden in the form and in a trial until the user asks for it', async () => {
+  const edits = [{ name: 'dsn', value: `${DSN}2`, modRevision: '2' }];
+  const form = formOf({ dsn: DSN, $canary: JSON.stringify({ apps: ['app-1'], edits }) });
+  expect(form.text()).toContain('dsn: postgres://app:••••••••@db/shop2');
+  expect(form.html()).not.toContain('hunter2');
+  expect(form.find('li input').exists()).toBe(false);
+  form.props('editor').toggleSecrets();
+  await nextTick();
+  expect(form.get<HTMLInputElement>('li input').element.value).toBe(DSN);
+});
+
+it('a field stays while a password is typed into it, but one that is taken from elsewhere is hidden', async () => {
+  const form = formOf({ taken: '', typed: '' });
+  form.props('editor').set('taken', DSN);
+  await form.get('li:last-child input').setValue(DSN);
+  expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
+  expect(form.props('editor').drafts.map(({ value }) => value)).toEqual([DSN, DSN]);
 });

@@ -11,7 +11,7 @@ import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { compareTexts, shortened } from '../../../words/format';
-import { briefly, type ConfigEditor, LONGEST_VALUE } from './editor';
+import { type ConfigEditor, LONGEST_VALUE } from './editor';
 import SettingRow from './SettingRow.vue';
 
 /** The keys of a configuration as a form. `apps` are those of its playground, which can try a change first. */
@@ -92,7 +92,10 @@ const stages = computed(() =>
         tone="info"
         :title="t('patterns.config.canary', { apps: shortened(formatList(canary.apps)) })"
         :text="
-          shortened(canary.edits.map(({ name, value }) => `${name}: ${briefly(value)}`).join(', '), 4000)
+          shortened(
+            canary.edits.map(({ name, value }) => `${name}: ${editor.briefly(value)}`).join(', '),
+            4000,
+          )
         "
       >
         <template #actions>

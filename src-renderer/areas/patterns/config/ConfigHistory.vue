@@ -7,7 +7,7 @@ import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { shortened } from '../../../words/format';
 import { clockOf } from '../site/words';
-import { briefly, type ConfigEditor } from './editor';
+import type { ConfigEditor } from './editor';
 
 /** The latest changes of a configuration. A rollback is a change, too, so it can be rolled back. */
 const { editor, history } = defineProps<{ editor: ConfigEditor; history: readonly SiteChange[] }>();
@@ -57,8 +57,8 @@ const changes = computed(() =>
         }}</template>
         <template v-else-if="name === SCHEMA">{{ t('patterns.history.schema') }}</template>
         <template v-else
-          >{{ shortened(name, 60) }}: {{ briefly(before, 16) }} →
-          <span class="text-ink">{{ briefly(after) }}</span></template
+          >{{ shortened(name, 60) }}: {{ editor.briefly(before, 16) }} →
+          <span class="text-ink">{{ editor.briefly(after) }}</span></template
         >
       </p>
       <p v-if="keys.length > MOST_KEYS" class="text-ink-muted">

@@ -2,7 +2,8 @@
 import { Trash2, Undo2 } from '@lucide/vue';
 import { isOfType, type Property, typeOf } from '@shared/patterns/config';
 import { escapedOf, plainOf } from '@shared/patterns/text';
-import { computed, useId, useTemplateRef, watch } from 'vue';
+import { maskSecrets } from '@shared/values/secrets';
+import { computed, ref, useId, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -12,7 +13,7 @@ import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import { shortened } from '../../../words/format';
-import { briefly, type ConfigEditor, LONGEST_VALUE } from './editor';
+import { type ConfigEditor, LONGEST_VALUE, maskedValue } from './editor';
 
 /** One setting, with the control that suits its type. A type that was only guessed warns and forbids nothing. */
 const { editor, name, property } = defineProps<{
@@ -25,12 +26,28 @@ const id = useId();
 const label = computed(() => shortened(name || editor.prefix));
 const draft = computed(() => editor.draftOf(name));
 const plain = computed(() => plainOf(editor.shown(name) ?? ''));
-const text = computed({ get: () => plain.value ?? '', set: (typed) => editor.set(name, escapedOf(typed)) });
+const text = computed({
+  get: () => plain.value ?? '',
+  set: (typed) => {
+    isTyped.value = true;
+    editor.set(name, escapedOf(typed));
+  },
+});
 const savedText = computed(() => plainOf(editor.saved(name) ?? '') ?? '');
 const type = computed(() => typeOf(savedText.value, property));
 /** A browser's fields change carriage returns. */
 const isEditable = computed(
   () => plain.value !== null && savedText.value.length <= LONGEST_VALUE && !/[\r\0]/.test(plain.value),
+);
+/** A field that the user types a password into stays until the edit ends, or the secrets are hidden again. */
+const isTyped = ref(false);
+watch(
+  () => editor.isMasked,
+  () => (isTyped.value = false),
+);
+watch(draft, (now) => (isTyped.value &&= now !== undefined));
+const isMasked = computed(
+  () => editor.isMasked && !isTyped.value && maskedValue(editor.shown(name)) !== null,
 );
 const options = computed(() => {
   const choices = type.value === 'boolean' ? ['false', 'true'] : property?.enum?.map(String);
@@ -38,7 +55,7 @@ const options = computed(() => {
     choices &&
     [...new Set([...choices, ...(text.value === '' ? [] : [text.value])])].map((value) => ({
       value,
-      label: shortened(value),
+      label: shortened(editor.isMasked ? maskSecrets(value) : value),
     }))
   );
 });
@@ -80,6 +97,9 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
       :label="label"
     />
     <UiSelect v-else-if="options" :id="id" v-model="text" :options="options" :label="label" />
+    <p v-else-if="isMasked" class="truncate font-mono text-sm" :data-hint="t('patterns.config.masked')">
+      {{ editor.briefly(editor.shown(name), 200) }}
+    </p>
     <component
       :is="type === 'json' || (savedText + text).includes('\n') ? UiTextArea : UiTextInput"
       v-else
@@ -98,7 +118,7 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
     <div :id="`${id}-notes`" class="col-span-2 col-start-2 text-sm break-words">
       <p v-for="{ detail } in problems" :key="detail" class="text-danger">{{ detail }}</p>
       <p v-if="draft && editor.isOvertaken(draft)" class="pt-1 text-warn">
-        {{ t('patterns.config.theirs', { value: briefly(editor.saved(name)) }) }}
+        {{ t('patterns.config.theirs', { value: editor.briefly(editor.saved(name)) }) }}
         <UiButton size="sm" @click="editor.keepMine(draft)">{{ t('patterns.config.keepMine') }}</UiButton>
       </p>
       <p v-else-if="draft && draft.value !== null && !isOfType[type](text)" class="text-warn">

@@ -1,6 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { escapedOf, plainOf } from '@shared/patterns/text';
+import { maskSecrets } from '@shared/values/secrets';
 import { defineStore } from 'pinia';
 import { computed, reactive, shallowReactive, shallowRef } from 'vue';
 import { useConnection } from '../../../connection/current';
@@ -104,6 +106,21 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
       showToast({ tone: 'ok', title: t('patterns.config.saved', result) });
     });
 
+  const isMasked = shallowRef(true);
+  const hasSavedSecrets = computed(() => {
+    const earlier = state().history.flatMap(({ keys }) => keys.map(({ before }) => before));
+    return [...state().entries.map(({ value }) => value), ...earlier].some(maskedValue);
+  });
+  const hasSecrets = computed(
+    () => hasSavedSecrets.value || drafts.value.some(({ value }) => maskedValue(value)),
+  );
+
+  /** A value in a few words, without its secrets while those are masked. */
+  function briefly(value: string | null, longest = 60): string {
+    if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
+    return shortened((isMasked.value && maskedValue(value)) || value, longest);
+  }
+
   return reactive({
     prefix,
     entries,
@@ -116,6 +133,10 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     editOf,
     undo,
     send,
+    isMasked,
+    hasSecrets,
+    briefly,
+    toggleSecrets: () => void (isMasked.value = !isMasked.value),
     /** The value that the form shows. */
     shown: (name: string) => (draftOf(name) ?? { value: saved(name) }).value,
     /** Stays guarded by the revision that the first edit began with. */
@@ -135,8 +156,11 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   });
 }
 
-/** A value in a few words. */
-export function briefly(value: string | null, longest = 60): string {
-  if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
-  return shortened(value, longest);
+/** An escaped value with its secrets masked; null when it has none. */
+export function maskedValue(value: string | null): string | null {
+  if (value === null) return null;
+  const plain = plainOf(value);
+  const masked = maskSecrets(plain ?? value);
+  if (masked === (plain ?? value)) return null;
+  return plain === null ? masked : escapedOf(masked);
 }
