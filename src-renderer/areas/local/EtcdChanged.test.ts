@@ -45,8 +45,8 @@ describe('a cluster whose etcd was changed', () => {
     expect(show([stopped], { etcdBefore: null }).text()).toBe('');
   });
 
-  it('says that it has not run yet, or that it failed', () => {
-    expect(show([stopped]).text()).toContain('demo has not run with etcd 3.6.16 yet');
+  it('says that the change is not finished, or that it failed', () => {
+    expect(show([stopped]).text()).toContain('Start all nodes of demo to finish the change to etcd 3.6.16');
     expect(show([exited]).text()).toContain('demo does not run with etcd 3.6.16');
   });
 
