@@ -169,5 +169,7 @@ describe('the window', () => {
       .locator('tbody tr > *')
       .evaluateAll((all) => all.map((each) => each.clientWidth));
     expect(Math.max(...widths)).toBeLessThan(400);
+    const headline = app.page.getByRole('status').filter({ hasText: / leads / });
+    expect((await headline.innerText()).length).toBeLessThan(150);
   });
 });

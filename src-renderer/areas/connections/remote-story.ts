@@ -5,7 +5,7 @@ import type { StoryLine } from '../../members/cluster-kind';
 import { conditionOf, type RemoteMember } from '../../members/remote-members';
 import { isStranger } from '../../members/stranger';
 import { vacancyOf } from '../../members/vacancy';
-import { formatNumber } from '../../words/format';
+import { formatNumber, shortened } from '../../words/format';
 
 /** Describes the state of a connection, and who leads as far as its members reveal it. */
 export function useRemoteStory(): (
@@ -39,7 +39,7 @@ export function useRemoteStory(): (
       ? {
           icon: Crown,
           tone: 'text-leader',
-          text: t('connections.remote.leads', { leader: name, term: formatNumber(term) }),
+          text: t('connections.remote.leads', { leader: shortened(name, 60), term: formatNumber(term) }),
           hint: t('members.ring.termHint'),
         }
       : {
