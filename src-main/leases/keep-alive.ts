@@ -4,8 +4,8 @@ import type { Disposable } from '../base/lifecycle';
 import { pause } from '../base/live';
 import { refusedWait } from '../base/pace/backoff';
 import type { Log } from '../base/log';
+import { renewUntilAnswered } from '../etcd/calls/lease';
 import { hexId } from '../etcd/ids';
-import { linkedAbort } from '../etcd/signals';
 import type { Asked } from './expiry';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
@@ -68,10 +68,11 @@ export class KeepAlive implements Disposable {
     const clusterId = this.#options.source.clusterId();
     await pause(renewalWait(ttl), signal);
     while (!signal.aborted) {
-      const { id, clock, renewed, log } = this.#options;
+      const { source, id, clock, renewed, log } = this.#options;
       const askedAt = clock();
       try {
-        ttl = await this.#renew(ttl, clusterId);
+        const renew = (over: AbortSignal) => source.keepAlive(id, over, clusterId);
+        ttl = await renewUntilAnswered(renew, renewalWait(ttl), signal);
         if (isAborted(signal)) return;
         renewed(ttl, { askedAt, answeredAt: clock() });
         [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
@@ -95,27 +96,6 @@ export class KeepAlive implements Disposable {
         this.#set({ kind: 'trying', since, failure });
         await pause(isRefused ? Math.min(refusedWait(refused++), renewalWait(ttl)) : AGAIN_MS, signal);
       }
-    }
-  }
-
-  /**
-   * Sends a renewal, and another one every third of the TTL, until one of them ends. A follower hands a renewal to its leader.
-   * When that leader hangs, the follower goes on waiting for it after the election, for longer than a short lease lasts.
-   */
-  async #renew(ttl: number, clusterId: bigint): Promise<number> {
-    const { source, id } = this.#options;
-    const over = linkedAbort(this.#end.signal);
-    const sent: Promise<number>[] = [];
-    try {
-      for (;;) {
-        sent.push(source.keepAlive(id, over.signal, clusterId));
-        const answer = await Promise.race([...sent, pause(renewalWait(ttl), over.signal)]);
-        if (typeof answer === 'number') return answer;
-        if (over.signal.aborted) return await Promise.race(sent);
-      }
-    } finally {
-      over.abort();
-      void over.dispose();
     }
   }
 

@@ -1,7 +1,9 @@
 import { Failure } from '../../base/failure';
+import { pause } from '../../base/live';
 import { Damaged } from '../fields';
 import { Lease } from '../gen/lease_pb';
 import { hexId } from '../ids';
+import { linkedAbort } from '../signals';
 import { checkedOutput } from '../links/answer';
 import type { CallOptions } from '../links/channel';
 import type { EtcdClient } from '../links/client';
@@ -78,4 +80,28 @@ export async function keepAliveOnce(
   const ttl = Number(answer.TTL);
   if (ttl <= 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
   return ttl;
+}
+
+/**
+ * Sends a renewal, and another one every `everyMs`, until one of them is answered or fails. A follower hands a renewal to its leader.
+ * When that leader hangs, the follower goes on waiting for it after the election, for longer than a short lease lasts.
+ */
+export async function renewUntilAnswered(
+  renew: (signal: AbortSignal) => Promise<number>,
+  everyMs: number,
+  signal?: AbortSignal,
+): Promise<number> {
+  const over = linkedAbort(signal);
+  const sent: Promise<number>[] = [];
+  try {
+    for (;;) {
+      sent.push(renew(over.signal));
+      const answer = await Promise.race([...sent, pause(everyMs, over.signal)]);
+      if (typeof answer === 'number') return answer;
+      if (over.signal.aborted) return await Promise.race(sent);
+    }
+  } finally {
+    over.abort();
+    void over.dispose();
+  }
 }

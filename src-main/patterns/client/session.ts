@@ -9,7 +9,7 @@ import {
   rangeOperation,
   txn,
 } from '../../etcd/calls/kv';
-import { grantLease, keepAliveOnce } from '../../etcd/calls/lease';
+import { grantLease, keepAliveOnce, renewUntilAnswered } from '../../etcd/calls/lease';
 import { hexId } from '../../etcd/ids';
 import type { Self } from './self';
 
@@ -29,11 +29,12 @@ export async function inSessions(self: Self, round: (session: Session) => Promis
   let stalledMs = 0;
   const backoff = new Backoff();
   const keepAlive = async (lease: bigint) => {
+    const renew = (signal: AbortSignal) => keepAliveOnce(self.etcd, lease, { signal });
     for (let isAlive = true; isAlive;) {
       await pause(RENEW_MS);
       const due = performance.now();
       const stalling = setTimeout(() => self.believe({ isInTouch: false }), STALL_MS);
-      isAlive = (await self.insist(() => keepAliveOnce(self.etcd, lease))) !== null;
+      isAlive = (await self.insist(() => renewUntilAnswered(renew, RENEW_MS))) !== null;
       clearTimeout(stalling);
       const tookMs = Math.round(performance.now() - due);
       if (tookMs > STALL_MS) stalledMs += tookMs;

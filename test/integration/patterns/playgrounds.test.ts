@@ -7,6 +7,7 @@ import { withPlayground } from '../../support/patterns/play';
 import { withGround } from '../../support/drills';
 import { etcdFolders, isLast, startCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
+import { allNodes } from '../../support/local-clusters';
 import { freePorts } from '../../support/ports';
 import { until } from '../../support/until';
 import { inTurn } from '../drills/built-in';
@@ -126,6 +127,21 @@ it.each(inTurn(2))(
         expect(playground.state.resource.counter).toBe(playground.state.resource.accepted);
       },
     ),
+);
+
+it.each(inTurn(2))('a holder keeps its lease while etcd’s leader hangs, on etcd $version', (etcd) =>
+  withPlayground(etcd, 3, 'election', async ({ clusters, connection: { cluster }, holder, leader, sees }) => {
+    const testimony = (nth: number) =>
+      sees(({ journal }) => journal.filter(({ what }) => 'keptLease' in what).at(-nth)?.what);
+    await Promise.all([holder(), allNodes(clusters, cluster, 'up')]);
+    // Clients ask n1 first. It must be a follower, which hands their renewals on.
+    const hung = (await leader()) === 'n3' ? 'n2' : 'n3';
+    await clusters.moveLeader(cluster, hung);
+    await testimony(1);
+    await clusters.pauseNode(cluster, hung);
+    expect(await testimony(2)).toMatchObject({ keptLease: true });
+    await clusters.killNode(cluster, hung);
+  }),
 );
 
 it.each(inTurn(3))('a lock loses an update only when tokens are not checked, on etcd $version', (etcd) =>

@@ -68,6 +68,7 @@ async function start({ clusters, connections, patterns, timelines }: Ground, siz
     etcd: connections.client(connection),
     playground,
     site,
+    leader,
     sees,
     event,
     client: (name: string, isSo: (client: PlayClient) => boolean = () => true) =>
