@@ -44,12 +44,20 @@ export function implementer(log: Log) {
         const error = (failure: unknown) => Promise.resolve(explained(failure));
         const output = result.output as AsyncGenerator<unknown, void, void>;
         const mapped = mapEventIterator(output, { value, error });
-        return { ...result, output: closing(mapped, ended, signal) };
+        return { ...result, output: closing(paced(mapped, context, signal), ended, signal) };
       } catch (error) {
         ended?.();
         throw explained(error);
       }
     });
+}
+
+/** Takes the next value only when the earlier ones have arrived. A slow link then skips states instead of queueing them. */
+async function* paced<T>(source: AsyncIterable<T>, { receipts }: CallContext, signal?: AbortSignal) {
+  for await (const value of source) {
+    yield value;
+    await receipts?.caughtUp(signal);
+  }
 }
 
 function isStream(output: AnySchema | undefined): boolean {

@@ -37,6 +37,8 @@ export interface CallContext {
   /** Whether it came by the audience's link. */
   readonly isAudience?: boolean;
   readonly audienceLink?: string;
+  /** Of a transport that can be slow: waits until nearly all that it was given has arrived. */
+  readonly receipts?: { caughtUp(signal?: AbortSignal): Promise<void> };
 }
 
 /** For a new transport. */

@@ -3,16 +3,19 @@ import { createServer, type Server } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { type Client, createORPCClient } from '@orpc/client';
 import { RPCLink } from '@orpc/client/websocket';
-import { os } from '@orpc/server';
+import { os, type RouterClient } from '@orpc/server';
 import { announcedIn } from '@shared/socket';
 import { afterEach, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { DisposableStore } from '../base/lifecycle';
+import { LiveValue, pause, SIGNAL_INTERVAL_MS } from '../base/live';
 import { silentLog } from '../base/log';
 import type { ServedRouter } from '../areas';
 import { Refusals } from './refusals';
 import { serveSockets } from './sockets';
 import { until } from '../../test/support/until';
+import { implementer } from '../rpc/implementer';
+import { serveLive } from '../rpc/streams';
 import { wire } from '../rpc/wire';
 
 let store = new DisposableStore();
@@ -104,6 +107,31 @@ it('a long answer is announced, and the pings behind it get its time', async () 
   expect(await client.get(1)).toBe('x');
   vi.advanceTimersByTime(45_000);
   await until('the socket is closed', () => socket.readyState === WebSocket.CLOSED);
+});
+
+it('a state that changes faster than the link carries it is skipped, and its last value arrives', async () => {
+  const stateOf = (n: number) => {
+    const failure = { code: 'FILE_DELETED', data: { path: 'x'.repeat(50_000) } } as const;
+    return { alerts: [], failedFiles: [{ path: String(n), failure }] };
+  };
+  const state = new LiveValue(stateOf(0));
+  const alerts = implementer(silentLog).watch.alerts.handler(({ signal }) => serveLive(state, signal));
+  const { socket, link } = await served({ alerts });
+  const client = createORPCClient<RouterClient<{ alerts: typeof alerts }>>(link);
+  const stream = await client.alerts({});
+  socket.pause();
+  for (let n = 1; n <= 10; n++) {
+    state.value = stateOf(n);
+    await pause(SIGNAL_INTERVAL_MS);
+  }
+  socket.resume();
+  let count = 0;
+  for await (const { failedFiles } of stream) {
+    count++;
+    if (failedFiles[0]?.path === '10') break;
+  }
+  // The first one may have arrived before the pause.
+  expect([2, 3]).toContain(count);
 });
 
 it('a message of the audience in a hundred fragments ends its socket', async () => {

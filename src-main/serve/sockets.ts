@@ -15,6 +15,7 @@ import type { Log } from '../base/log';
 import type { ServedRouter } from '../areas';
 import type { Access } from './access';
 import { audienceGate } from './audience-message';
+import { Receipts } from './receipts';
 import type { Refusals } from './refusals';
 import { heldBack } from './unanswered';
 import { callContext } from '../rpc/open-streams';
@@ -55,11 +56,7 @@ export function serveSockets(
     });
   const presenters = taking({ maxPayload: MAX_MESSAGE_BYTES });
   const audience = taking({ maxPayload: AUDIENCE_REQUEST, maxFragments: AUDIENCE_FRAGMENTS });
-  const everybody = () => [...presenters.clients, ...audience.clients];
   const handler = new RPCHandler(router, wire);
-  const silent = new WeakSet<WebSocket>();
-  /** Until when a ping may wait behind long messages. */
-  const busyUntil = new WeakMap<WebSocket, number>();
 
   const accept = (socket: WebSocket, request: IncomingMessage) => {
     const isAudience = access.isAudience(request);
@@ -67,10 +64,20 @@ export function serveSockets(
       if (isAudience) refusals.add('audience-message');
       else log.warn('a connection failed', { reason: error.message });
     });
+    const receipts = new Receipts(socket);
+    let isSilent = false;
     let heardAt = performance.now();
+    /** Until when a ping may wait behind long messages. */
+    let busyUntil = 0;
+    const beat = setInterval(() => {
+      if (isSilent && performance.now() > busyUntil) socket.terminate();
+      isSilent = true;
+      receipts.ping();
+    }, PING_EVERY_MS);
+    socket.once('close', () => clearInterval(beat));
     // Any bytes count, because a pong waits behind a long request.
     request.socket.on('data', () => {
-      silent.delete(socket);
+      isSilent = false;
       heardAt = performance.now();
     });
     const served = heldBack(socket, isAudience ? audienceGate(socket) : (_, serve) => serve());
@@ -82,14 +89,18 @@ export function serveSockets(
       dropIfDeaf();
       const bytes = typeof data === 'string' ? Buffer.byteLength(data) : 0;
       if (bytes > LONG_MESSAGE_BYTES) {
-        const arrivesBy = Math.max(performance.now(), busyUntil.get(socket) ?? 0) + travelMs(bytes);
+        const arrivesBy = Math.max(performance.now(), busyUntil) + travelMs(bytes);
         // A stream of long messages must not keep a page that is gone.
-        busyUntil.set(socket, Math.min(arrivesBy, heardAt + MOST_TRAVEL_MS));
+        busyUntil = Math.min(arrivesBy, heardAt + MOST_TRAVEL_MS);
         served.send(announcementOf(bytes));
       }
       served.send(data);
+      receipts.add(bytes);
     };
-    void handler.upgrade({ ...served, send }, callContext({ isAudience, audienceLink: access.audienceLink }));
+    void handler.upgrade(
+      { ...served, send },
+      callContext({ isAudience, audienceLink: access.audienceLink, receipts }),
+    );
   };
   const upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     const refusal = access.refusedUpgrade(request);
@@ -104,16 +115,8 @@ export function serveSockets(
   server.on('upgrade', upgrade);
   store.defer(() => void server.off('upgrade', upgrade));
 
-  const beat = setInterval(() => {
-    for (const socket of everybody()) {
-      if (silent.has(socket) && performance.now() > (busyUntil.get(socket) ?? 0)) socket.terminate();
-      silent.add(socket);
-      socket.ping();
-    }
-  }, PING_EVERY_MS);
-  store.defer(() => clearInterval(beat));
   store.defer(() => {
-    for (const socket of everybody()) socket.terminate();
+    for (const socket of [...presenters.clients, ...audience.clients]) socket.terminate();
     presenters.close();
     audience.close();
   });

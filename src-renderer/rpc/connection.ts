@@ -23,6 +23,7 @@ export class Connection implements ClientLink<ClientContext> {
   readonly #connect: () => Promise<Transport>;
   readonly #state = ref<LinkState>('connecting');
   readonly #trouble = ref<LinkTrouble | null>(null);
+  readonly #isSlow = ref(false);
   readonly #info = shallowRef<AppInfo | null>(null);
   #session: Session | null = null;
   #hurry: () => void = () => undefined;
@@ -37,6 +38,8 @@ export class Connection implements ClientLink<ClientContext> {
   readonly state = readonly(this.#state);
   /** Why the link is lost; null while it is up. */
   readonly trouble = readonly(this.#trouble);
+  /** Whether a ping is late behind other messages, so that all states are late, too. It lasts until a ping is on time. */
+  readonly isSlow = readonly(this.#isSlow);
   /** The engine that answered last; null before the first answer. */
   readonly info = shallowReadonly(this.#info);
 
@@ -110,13 +113,16 @@ export class Connection implements ClientLink<ClientContext> {
 
   async #hello(session: Session): Promise<void> {
     const isQueued = session.queuePing();
+    let isLate = false;
     const late = () => {
+      isLate = this.#isSlow.value = true;
       if (isQueued()) cancel = afterAwake(BEAT_LIMIT_MS, late);
       else session.end();
     };
     let cancel = afterAwake(BEAT_LIMIT_MS, late);
     try {
       const info = v.parse(appInfo, await session.call(['app', 'hello'], undefined, { context: {} }));
+      this.#isSlow.value = isLate;
       if (JSON.stringify(info) !== JSON.stringify(this.#info.value)) this.#info.value = info;
     } catch (error) {
       session.end();

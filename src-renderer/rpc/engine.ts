@@ -22,6 +22,9 @@ export const link = connection.state;
 /** Why the link is lost. `unauthorized` cannot repair itself: the user must open the page at its new address. */
 export const linkTrouble = connection.trouble;
 
+/** Whether the link is so slow that the window is seconds behind the engine. */
+export const isLinkSlow = connection.isSlow;
+
 /** Connects again at once while the link is lost. */
 export const retryLink = (): void => connection.retry();
 

@@ -76,6 +76,7 @@ export const engineModule: Omit<typeof realModule, 'connection'> & {
   link: fakeLink,
   retryLink: () => undefined,
   linkTrouble: ref(null),
+  isLinkSlow: ref(false),
   connection: { opened: () => Promise.resolve() },
 };
 

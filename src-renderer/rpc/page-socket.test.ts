@@ -57,6 +57,11 @@ it('any other value is sent, even above the default limit of etcd', async () => 
 describe('on a slow link', () => {
   const hear = (data: string) => sockets.at(-1)?.dispatchEvent(new MessageEvent('message', { data }));
 
+  function answerPing(): void {
+    const { i } = JSON.parse(String(sent.at(-1))) as { i: string };
+    hear(JSON.stringify({ i, p: { b: { json: sampleInfo } } }));
+  }
+
   /** A connection whose first ping was answered, and no later one. */
   async function opened(): Promise<Connection> {
     vi.useFakeTimers();
@@ -67,8 +72,7 @@ describe('on a slow link', () => {
     });
     connection.start();
     await vi.advanceTimersByTimeAsync(10);
-    const { i } = JSON.parse(String(sent[0])) as { i: string };
-    hear(JSON.stringify({ i, p: { b: { json: sampleInfo } } }));
+    answerPing();
     await connection.opened();
     return connection;
   }
@@ -86,6 +90,19 @@ describe('on a slow link', () => {
     const connection = await opened();
     hear(announcementOf(600_000));
     expect([await stateAfter(connection, 60), await stateAfter(connection, 10)]).toEqual(['open', 'lost']);
+  });
+
+  it('the link counts as slow from a late ping until one is on time', async () => {
+    const connection = await opened();
+    hear(announcementOf(600_000));
+    const seen = [connection.isSlow.value];
+    for (const seconds of [10, 4]) {
+      await stateAfter(connection, seconds);
+      answerPing();
+      await stateAfter(connection, 0.1);
+      seen.push(connection.isSlow.value);
+    }
+    expect(seen).toEqual([false, true, false]);
   });
 
   it('a long request gets its time, and no more', async () => {

@@ -3,11 +3,11 @@ import { RotateCw, Unplug } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { failureText } from '../i18n/failure-text';
 import { t } from '../i18n/text';
-import { engineInfo, link, linkTrouble, retryLink } from '../rpc/engine';
+import { engineInfo, isLinkSlow, link, linkTrouble, retryLink } from '../rpc/engine';
 import UiButton from '../ui/buttons/UiButton.vue';
 
 /**
- * Says that the engine does not answer, lost its data folder, or is of another version than this page, with the button
+ * Says that the engine answers late or not at all, lost its data folder, or is of another version than this page, with the button
  * that helps.
  */
 const pageVersion = ref<string | null>(null);
@@ -22,9 +22,14 @@ const words = computed(() => {
   const version = engineInfo.value?.version ?? null;
   const problem = engineInfo.value?.folderProblem ?? null;
   if (problem !== null) return { kind: 'gone', ...failureText(problem) };
-  if (version === null || version === pageVersion.value) return null;
-  return { kind: 'old', what: t('shell.link.old', { version }), next: t('shell.link.oldNext') };
+  if (version !== null && version !== pageVersion.value)
+    return { kind: 'old', what: t('shell.link.old', { version }), next: t('shell.link.oldNext') };
+  return isLinkSlow.value
+    ? { kind: 'slow', what: t('shell.link.slow'), next: t('shell.link.slowNext') }
+    : null;
 });
+/** Whether the trouble may end by itself. */
+const isPassing = computed(() => words.value?.kind === 'lost' || words.value?.kind === 'slow');
 
 /** A window of the desktop app has no address. */
 function lostNext(): string {
@@ -41,13 +46,9 @@ function reload(): void {
     <p
       v-if="words"
       class="flex min-h-7 items-center gap-2 border-b px-3 py-1 text-sm"
-      :class="words.kind === 'lost' ? 'border-warn/35 bg-warn/10' : 'border-danger/35 bg-danger/10'"
+      :class="isPassing ? 'border-warn/35 bg-warn/10' : 'border-danger/35 bg-danger/10'"
     >
-      <RotateCw
-        v-if="words.kind === 'lost'"
-        class="size-3.5 shrink-0 animate-spin text-warn"
-        aria-hidden="true"
-      />
+      <RotateCw v-if="isPassing" class="size-3.5 shrink-0 animate-spin text-warn" aria-hidden="true" />
       <Unplug v-else class="size-3.5 shrink-0 text-danger" aria-hidden="true" />
       <span
         ><strong class="font-medium">{{ words.what }}</strong> {{ words.next }}</span
@@ -55,7 +56,7 @@ function reload(): void {
       <UiButton v-if="words.kind === 'old'" size="sm" class="ml-auto" @click="reload">
         {{ t('shell.broken.reload') }}
       </UiButton>
-      <UiButton v-else-if="words.kind !== 'gone'" size="sm" class="ml-auto" @click="retryLink">{{
+      <UiButton v-else-if="link === 'lost'" size="sm" class="ml-auto" @click="retryLink">{{
         t('shell.link.retry')
       }}</UiButton>
     </p>
