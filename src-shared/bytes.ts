@@ -46,8 +46,9 @@ export function toText(bytes: Uint8Array): string {
       at++;
     } else {
       const { point, length } = readPoint(bytes, at);
-      const char = point === null ? '' : String.fromCodePoint(point);
-      if (printable.test(char)) text.add(char);
+      // A single byte here is a control character or not UTF-8.
+      const char = point === null || length === 1 ? null : String.fromCodePoint(point);
+      if (char !== null && printable.test(char)) text.add(char);
       else for (let byte = at; byte < at + length; byte++) text.add(escaped(bytes[byte] ?? 0));
       at += length;
     }

@@ -54,21 +54,24 @@ export class Breather {
 /** Steps of `inSlices` between two checks of the clock. */
 const LOOK_EVERY = 64;
 
+/** Returns whether work is left. `long` also says that this step may have used up the slice by itself. */
+type Step = () => boolean | 'long';
+
 /**
  * Calls `step` until it returns false, in slices. Work that fits into one is done when this returns, with null; of other
  * work it returns a promise, which rejects as `signal` does when that aborts between two slices, and when `step` throws.
  */
-export function atOnceOrInSlices(signal: AbortSignal | undefined, step: () => boolean): Promise<void> | null {
+export function atOnceOrInSlices(signal: AbortSignal | undefined, step: Step): Promise<void> | null {
   const breather = new Breather();
   return isDone(breather, step) ? null : rest(breather, signal, step);
 }
 
 /** As `atOnceOrInSlices`, but always a promise. */
-export async function inSlices(signal: AbortSignal | undefined, step: () => boolean): Promise<void> {
+export async function inSlices(signal: AbortSignal | undefined, step: Step): Promise<void> {
   await atOnceOrInSlices(signal, step);
 }
 
-async function rest(breather: Breather, signal: AbortSignal | undefined, step: () => boolean): Promise<void> {
+async function rest(breather: Breather, signal: AbortSignal | undefined, step: Step): Promise<void> {
   do {
     await breather.breathe();
     signal?.throwIfAborted();
@@ -76,8 +79,9 @@ async function rest(breather: Breather, signal: AbortSignal | undefined, step: (
 }
 
 /** Works for one slice; true when the work is done. */
-function isDone(breather: Breather, step: () => boolean): boolean {
-  for (let done = 1; step(); done++) if (done % LOOK_EVERY === 0 && breather.isDue) return false;
+function isDone(breather: Breather, step: Step): boolean {
+  for (let done = 1, left = step(); left; done++, left = step())
+    if ((left === 'long' || done % LOOK_EVERY === 0) && breather.isDue) return false;
   return true;
 }
 

@@ -30,8 +30,8 @@ export interface Stay {
   readonly request: MessageInitShape<typeof WatchCreateRequestSchema>;
   /** Changes whenever any call learns how an endpoint is; those findings count here, too. */
   readonly health: Live<unknown>;
-  /** Takes each response of the member, one after another; true ends the stay. The work may rest where it yields. */
-  readonly take: (response: WatchAnswer) => Generator<void, boolean>;
+  /** Takes each response of the member, one after another; true ends the stay. The work may rest where it yields, and yields `long` after a costly step. */
+  readonly take: (response: WatchAnswer) => Generator<unknown, boolean>;
   /** What the cluster is known to have reached. */
   readonly lineage: Lineage;
   /** The revision up to which everything has arrived. */
@@ -68,7 +68,7 @@ export async function watchAt({
   const idle = new Allowance(IDLE_AT_ONCE, IDLE_EVERY_MS);
   let restMs = 0;
   try {
-    function* taken(bytes: Uint8Array): Generator<void, void> {
+    function* taken(bytes: Uint8Array): Generator<unknown, void> {
       silence.heard();
       const response = yield* read(bytes);
       restMs = response instanceof Damaged || response.events ? 0 : idle.spend();
@@ -89,7 +89,11 @@ export async function watchAt({
       {
         message: ({ value }) => {
           const work = taken(value);
-          const step = () => !signal.aborted && work.next().done !== true;
+          const step = () => {
+            if (signal.aborted) return false;
+            const next = work.next();
+            return next.value === 'long' ? 'long' : next.done !== true;
+          };
           return atOnceOrInSlices(undefined, step) ?? (restMs > 0 ? pause(restMs, signal) : undefined);
         },
         ended: end,

@@ -67,7 +67,7 @@ export type WatchState =
   | { readonly kind: 'failed'; readonly failure: FailureValue };
 
 /**
- * How many events a listener gets in one call, and with how many bytes of values, until it is full. It takes them in about
+ * How many events a listener gets in one call, and with how many bytes of keys and values, until it is full. It takes them in about
  * a millisecond, which may come on top of a slice.
  */
 const BATCH_EVENTS = 256;
@@ -258,7 +258,7 @@ export class WatchSession implements Disposable {
   }
 
   /** True when the member sends nothing more, because the next revisions were compacted. */
-  *#take(response: WatchAnswer, link: EndpointLink, start: bigint): Generator<void, boolean> {
+  *#take(response: WatchAnswer, link: EndpointLink, start: bigint): Generator<'long' | undefined, boolean> {
     const { created, canceled, compactRevision, events, revision } = response;
     const assembler = this.#assembler;
     if (canceled) {
@@ -282,7 +282,7 @@ export class WatchSession implements Disposable {
   }
 
   /** Hands out the events that a response completes, in batches. */
-  *#handOut(completed: Completed | null, endpoint: string): Generator<void, void> {
+  *#handOut(completed: Completed | null, endpoint: string): Generator<'long' | undefined, void> {
     const last = completed?.runs.at(-1)?.last;
     if (!completed || last === undefined) return;
     this.#client.lineage.reached(last);
@@ -301,12 +301,16 @@ export class WatchSession implements Disposable {
         const revision = event.kv?.modRevision ?? 0n;
         if (revision < from) continue;
         // The event's own revision may have begun in this batch.
-        if (batch.length === BATCH_EVENTS || bytes > BATCH_BYTES) give(batch.at(-1)?.kv?.modRevision ?? from);
+        if (batch.length === BATCH_EVENTS || bytes > BATCH_BYTES) {
+          give(batch.at(-1)?.kv?.modRevision ?? from);
+          yield 'long';
+        }
         batch.push(event);
-        bytes += (event.kv?.value.length ?? 0) + (event.prevKv?.value.length ?? 0);
+        bytes +=
+          (event.kv?.key.length ?? 0) + (event.kv?.value.length ?? 0) + (event.prevKv?.value.length ?? 0);
       }
     }
-    give(completed.next);
+    if (!this.#client.disposed) give(completed.next);
   }
 }
 

@@ -75,6 +75,22 @@ async function watched(reply: (reply: Reply, start: bigint) => void) {
   return { client, session, got, server, onEvents: (call: () => void) => void (heard = call) };
 }
 
+it('a few events with long keys reach a slow listener in several turns of the event loop', async () => {
+  const events = Array.from({ length: 20 }, (_, at) => ({
+    kv: { key: text(`k${at}`.padEnd(2 ** 20, 'x')), modRevision: 6n, createRevision: 6n, version: 1n },
+  }));
+  const watch = await watched((reply) =>
+    reply.send(encoded(WatchResponseSchema, { header: { revision: 6n }, events })),
+  );
+  const afterTurns = new Set<number>();
+  watch.onEvents(() => {
+    for (const end = performance.now() + 10; performance.now() < end;);
+    setImmediate(() => afterTurns.add(watch.got.length));
+  });
+  await until('all is there', () => afterTurns.has(events.length));
+  expect(afterTurns.size).toBeGreaterThanOrEqual(10);
+});
+
 const all = Array.from({ length: KEYS }, (_, at) => Buffer.from(keyOf(at)).toString());
 
 describe('a revision of 300,000 events', () => {
