@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
-import { canaryOf, typeOf } from './config';
+import { expect, it, vi } from 'vitest';
+import { canaryOf, propertiesOf, typeOf } from './config';
 import { escapedOf, plainOf } from './text';
 
 it.each([
@@ -30,4 +30,16 @@ it('any text survives being escaped, and bytes that are not UTF-8 have no text',
 
 it('a canary that somebody has overwritten is none', () => {
   expect(['', '1', '{"apps":1}'].map(canaryOf)).toEqual([null, null, null]);
+});
+
+it('of a huge schema or canary, only what a form can use is read', () => {
+  const read = vi.fn(() => 'a');
+  const huge = Object.defineProperty(new Array<string>(2000).fill('a'), 1500, { get: read });
+  const properties = Object.fromEntries(huge.map((_, at) => [`k${at}`, { enum: at === 1 ? [1] : huge }]));
+  const parse = vi.spyOn(JSON, 'parse').mockReturnValue({ properties, apps: huge, edits: huge });
+  read.mockClear();
+  const [found, canary] = [propertiesOf('{}'), canaryOf('{}')];
+  parse.mockRestore();
+  expect([found.size, found.get('k0'), found.get('k1'), canary]).toEqual([1000, {}, { enum: [1] }, null]);
+  expect(read).toHaveBeenCalledTimes(0);
 });

@@ -11,7 +11,17 @@ export function isSetting(name: string): boolean {
   return name !== SCHEMA && name !== CANARY;
 }
 
-const canary = v.object({ apps: v.array(v.string()), edits: v.array(edit) });
+/** As many as a configuration can have keys. */
+const MOST_PROPERTIES = 1000;
+
+/** A list whose length is checked first, because checking the items of a megabyte takes seconds. */
+const atMost = <T extends v.GenericSchema>(most: number, item: T) =>
+  v.pipe(
+    v.custom<unknown>((list) => Array.isArray(list) && list.length <= most),
+    v.array(item),
+  );
+
+const canary = v.object({ apps: atMost(100, v.string()), edits: atMost(MOST_PROPERTIES, edit) });
 export type Canary = v.InferOutput<typeof canary>;
 
 /** Reads the escaped value of `CANARY`; null when there is none, or it is something else. */
@@ -21,24 +31,23 @@ export function canaryOf(value = ''): Canary | null {
 
 export type SettingType = 'boolean' | 'integer' | 'number' | 'duration' | 'json' | 'string';
 
-/** As many as a configuration can have keys. */
-const MOST_PROPERTIES = 1000;
-
 const lenient = <T extends v.GenericSchema>(schema: T) => v.fallback(v.optional(schema), undefined);
 const property = v.object({
   type: lenient(v.picklist(['boolean', 'integer', 'number', 'string', 'object', 'array'])),
   description: lenient(v.string()),
-  enum: lenient(v.pipe(v.array(v.union([v.string(), v.number()])), v.maxLength(100))),
+  enum: lenient(atMost(100, v.union([v.string(), v.number()]))),
 });
 export type Property = v.InferOutput<typeof property>;
 
 /** What a form can use of the escaped value of `SCHEMA`, by the names of the settings. */
 export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefined> {
   const read = v.safeParse(
-    v.object({ properties: v.record(v.string(), lenient(property)) }),
+    v.object({ properties: v.record(v.string(), v.unknown()) }),
     jsonOf(plainOf(schema)),
   );
-  return new Map(read.success ? Object.entries(read.output.properties).slice(0, MOST_PROPERTIES) : []);
+  const properties = read.success ? read.output.properties : {};
+  const names = Object.keys(properties).slice(0, MOST_PROPERTIES);
+  return new Map(names.map((name) => [name, v.parse(lenient(property), properties[name])]));
 }
 
 /** Whether a text is a value of that type. A duration is one as Go writes it. */

@@ -8,6 +8,7 @@ import { t } from '../../i18n/text';
 import UiBadge from '../../ui/UiBadge.vue';
 import UiTabs from '../../ui/UiTabs.vue';
 import SecretsButton from '../../values/SecretsButton.vue';
+import { shortened } from '../../words/format';
 import { playgroundText } from '../../words/playground';
 import CompareConfig from './config/CompareConfig.vue';
 import ConfigForm from './config/ConfigForm.vue';
@@ -39,11 +40,12 @@ const flapping = computed(() =>
 );
 const changes = computed(() =>
   state.history
-    .flatMap(({ at, keys }) => keys.map((key) => ({ at, ...key })))
+    .flatMap(({ revision, at, keys }) => keys.map((key) => ({ id: `${revision} ${key.name}`, at, ...key })))
     .slice(0, MOST_LINES)
     .map((line) => {
       const kind = line.before === null ? 'came' : line.after === null ? 'went' : 'became';
-      return { at: line.at, text: t(`patterns.history.${kind}`, line) };
+      const [before, after] = [line.before, line.after].map((who) => shortened(who ?? '', 80));
+      return { id: line.id, at: line.at, text: t(`patterns.history.${kind}`, { before, after }) };
     }),
 );
 const tones: Partial<Record<ClientEvent['kind'], string>> = {

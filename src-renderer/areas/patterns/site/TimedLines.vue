@@ -2,9 +2,14 @@
 import { t } from '../../../i18n/text';
 import { clockOf } from './words';
 
-/** What happened, the newest first. `at` is null for a time that is not known; `tone` is a class. */
+/** What happened, the newest first. `at` is null for a time that is not known; `tone` is a class; a line with an `id` is laid out only once. */
 const { lines, label } = defineProps<{
-  lines: readonly { readonly at: number | null; readonly text: string; readonly tone?: string | undefined }[];
+  lines: readonly {
+    readonly id?: string;
+    readonly at: number | null;
+    readonly text: string;
+    readonly tone?: string | undefined;
+  }[];
   label: string;
 }>();
 </script>
@@ -15,7 +20,7 @@ const { lines, label } = defineProps<{
     tabindex="0"
     :aria-label="label"
   >
-    <li v-for="({ at, text, tone }, index) in lines" :key="index" class="flex items-baseline gap-2">
+    <li v-for="({ id, at, text, tone }, index) in lines" :key="id ?? index" class="flex items-baseline gap-2">
       <span class="w-14 shrink-0 font-mono text-xs text-ink-faint">{{
         at === null ? t('patterns.history.earlier') : clockOf(at)
       }}</span>
