@@ -59,3 +59,11 @@ it.each([
 ])('finds the data of Secrets in %j', (text, names) => {
   expect(secretData(text)).toEqual(names.map((name) => ({ name, base64: 'YQ==' })));
 });
+
+it.each([
+  ['items', `{"kind":"SecretList","items":[${'{},'.repeat(20_000)}{}]}`],
+  ['entries in JSON', `{"kind":"Secret","data":[${'0,'.repeat(20_000)}0]}`],
+  ['entries in YAML', `kind: Secret\ndata:\n${' a: 1\n'.repeat(20_000)}`],
+])('hides all of a Secret with too many %s', (_, text) => {
+  expect(maskSecrets(text).slice(0, 20)).toBe(MASK);
+});

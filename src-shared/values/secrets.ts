@@ -7,6 +7,8 @@ const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----)[^]*?(?
 const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]*:)[^\s/"]+@/g;
 /** The fields of a Kubernetes Secret that hold its data. kubectl keeps a copy of it in an annotation. */
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
+/** With more entries or lines, a text is hidden whole: masking would take seconds, and make it several times as long. */
+const MOST_ENTRIES = 10_000;
 const YAML_SECRET = /^kind: +["']?Secret(List)?\b/m;
 
 /**
@@ -30,6 +32,7 @@ function maskYaml(text: string): string {
   let open: { readonly field: number; entries?: number } | null = null;
   const kept: string[] = [];
   for (const line of text.split('\n')) {
+    if (kept.length > MOST_ENTRIES) return MASK;
     const depth = line.search(/\S/);
     const colon = line.search(/:(\s|$)/);
     const masked = `${line.slice(0, colon + 1)} ${MASK}`;
@@ -69,7 +72,10 @@ function secretsInJson(
   }
   try {
     const whole: unknown = JSON.parse(text);
-    return visit(whole, 0) ? { whole, secrets: [...new Set(found.flat())].map(fieldsOf) } : null;
+    const secrets = visit(whole, 0) ? found.flat() : null;
+    return secrets && secrets.length <= MOST_ENTRIES
+      ? { whole, secrets: [...new Set(secrets)].map(fieldsOf) }
+      : null;
   } catch (error) {
     return error instanceof SyntaxError ? { secrets: [] } : null;
   }
@@ -84,6 +90,7 @@ function maskJson(text: string): string {
     .flatMap((secret) => [secret, fieldsOf(secret['metadata'])])
     .flatMap((part) => SECRET_FIELDS.map((name) => part[name]))
     .filter(hasFields);
+  if (hidden.reduce((sum, entries) => sum + Object.values(entries).length, 0) > MOST_ENTRIES) return MASK;
   for (const entries of hidden) for (const name of Object.keys(entries)) entries[name] = MASK;
   return hidden.length > 0 ? JSON.stringify(whole) : text;
 }

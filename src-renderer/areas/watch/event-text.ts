@@ -16,7 +16,7 @@ export function shortText({ bytes, size }: CutBytes): string {
 /** A Kubernetes Secret as it is stored in protobuf or CBOR, where each name follows its length. */
 const ENCODED_SECRET = /^k8s.{5}v1..Secret|kind[Ff]Secret/s;
 /** The start of what may be a Secret in JSON or YAML. kubectl writes the data before the kind. */
-const CUT_SECRET = /kind"?\s*:\s*["']?Secret(List)?\b|^\W*apiVersion\W+v1\W+data\W(?!.*\bkind\b)/s;
+const CUT_SECRET = /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*\bkind\b)/s;
 
 /** A value in a row, with its secrets masked. A row neither decodes nor has the whole value, so it may hide all of a Secret. */
 export function shortValue(value: CutBytes): string {
