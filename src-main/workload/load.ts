@@ -16,6 +16,7 @@ import { memberFor } from './member-choice';
 import { nameIn, type Operation, Operations, valueOf } from './operations';
 import { isChangedByOther } from './other-clients';
 import type { Desk, Order, Progress } from './protocol';
+import { MOST_WRITTEN, roomAt } from './room';
 import { Tally } from './tally';
 import { Trace } from './trace';
 
@@ -34,8 +35,6 @@ const TELL_MS = 200;
 /** A third of the lease's time, and a look at members that did not answer. Milliseconds. */
 const RENEW_MS = 20_000;
 const LOOK_MS = 1000;
-/** What a workload may write, so that it does not use up the quota of a database (2 GiB). Bytes. */
-const MOST_WRITTEN = 512 * 2 ** 20;
 /** What etcd keeps of each write besides its value, about. Bytes. */
 const WRITE_BYTES = 150;
 /** How many missing keys, and how many wrong reads, are looked up in etcd's history. One that another client changed is enough. */
@@ -90,7 +89,7 @@ class Load {
   #startedAt = performance.now();
   #trace = new Trace(Date.now());
   #why: WorkloadEnd = { kind: 'time' };
-  #written = 0;
+  #writesLeft = 0;
   #isLeaseOver = false;
   /** Follows the round trip at the start, so a cluster that slows down under the load gets no more time. */
   #answerMs = PATIENCE_MS;
@@ -120,7 +119,13 @@ class Load {
     const { id, plan, access, isAudited } = this.#order;
     const { minutes, perSecond } = plan;
     const auditors = isAudited ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`) : null;
-    await this.#client.check();
+    const answering = (await this.#client.check()).flatMap((each) =>
+      each.state === 'fails' ? [] : each.endpoint,
+    );
+    // A drill may fill its own cluster.
+    const room = isAudited ? MOST_WRITTEN : await roomAt(this.#client, answering);
+    this.#writesLeft = Math.floor(room / (plan.valueBytes + WRITE_BYTES));
+    if (this.#writesLeft <= 0 && plan.readPercent < 100) this.end({ kind: 'size' });
     this.#answerMs = this.#client.limitMs(PATIENCE_MS);
     this.#startedAt = performance.now();
     this.#trace = new Trace(Date.now());
@@ -218,8 +223,9 @@ class Load {
 
   /** Sends what is due, whatever became of the operations before: a slow answer delays no other one. */
   async #keepPace(everyMs: number): Promise<void> {
+    const maySend = () => this.#inFlight.size < MOST_IN_FLIGHT && !this.#ending.signal.aborted;
     for (let next = 0; !this.#ending.signal.aborted;) {
-      for (; next * everyMs <= this.#now && this.#inFlight.size < MOST_IN_FLIGHT; next++) {
+      for (; next * everyMs <= this.#now && maySend(); next++) {
         const done = this.#operate(next % this.#clients.length, next * everyMs);
         this.#inFlight.add(done);
         void done.finally(() => this.#inFlight.delete(done));
@@ -300,8 +306,7 @@ class Load {
       const { header, kvs } = await this.#client.callAt(endpoint, kvCalls.range, { key }, options);
       return { operation: 'get', revision: header?.revision ?? 0n, value: nameIn(kvs[0]?.value) };
     }
-    this.#written += plan.valueBytes + WRITE_BYTES;
-    if (this.#written > MOST_WRITTEN) this.end({ kind: 'size' });
+    if (--this.#writesLeft <= 0) this.end({ kind: 'size' });
     const put = { key, value: valueOf(value, plan.valueBytes), lease };
     if (expected === null) {
       const { header } = await this.#client.callAt(endpoint, kvCalls.put, put, options);

@@ -148,3 +148,6 @@ export const members = {
   /** Asks every member now. */
   refresh: procedure.input(v.object({ connection: connectionRef })).output(v.void()),
 };
+
+/** etcd's default quota. Bytes; see `etcd --help`. */
+export const DEFAULT_QUOTA = 2 * 1024 ** 3;

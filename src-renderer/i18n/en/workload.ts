@@ -30,7 +30,7 @@ export default {
   },
   ended: {
     title: '1 operation acknowledged in {time} | {n} operations acknowledged in {time}',
-    size: 'It ended early: it has written as much as a workload may.',
+    size: 'It ended early: a workload may use only a quarter of the database’s free space, and 512 MiB at most.',
     leaseOver: 'It ended early: its lease was revoked or ran out, and etcd deleted its keys.',
     crashed: 'It ended early because of an error in Quorate.',
     'other-history':
@@ -82,7 +82,7 @@ export default {
     title: 'Write to “{name}”?',
     rate: 'The workload sends {n} operations a second to this cluster.',
     full: 'The workload sends operations to this cluster as fast as it goes, which slows down its other clients.',
-    text: '{pace} It writes up to {keys} keys of {size} under {prefix} for up to {minutes} min, and removes them at the end.',
+    text: '{pace} It writes up to {keys} keys of {size} under {prefix} for up to {minutes} min, and removes them at the end. Each write takes space in the database until the next compaction.',
     submit: 'Start workload',
   },
 };

@@ -1,5 +1,5 @@
 import type { Cluster } from '@shared/contract/local';
-import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
+import { DEFAULT_QUOTA, keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
 import { isStranger } from '../../members/stranger';
 import { type Vacancy, vacancyOf } from '../../members/vacancy';
 
@@ -33,9 +33,6 @@ export interface Expected {
   /** Bytes; null when unknown. */
   readonly quota: number | null;
 }
-
-/** etcd's default quota. Bytes; see `etcd --help`. */
-const DEFAULT_QUOTA = 2 * 1024 ** 3;
 
 /** The expected figures of a local cluster. */
 export function expectedOf({ nodes, tuning }: Cluster): Expected {

@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { prefixEnd } from '../../../src-shared/bytes';
 import type { WorkloadPlan, WorkloadRun } from '../../../src-shared/contract/workload';
 import { WORKLOAD_PREFIX } from '../../../src-shared/contract/workload';
+import { compareMinors } from '../../../src-shared/etcd/versions';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { RemoteConnections } from '../../../src-main/connections/remotes';
@@ -298,3 +299,17 @@ it('a workload is acknowledged and checked over a link with a round trip of 2 s'
   expect(figures()).toMatchObject({ failed: 0 });
   expect(await ended()).toMatchObject({ check: { missing: 0, wrong: 0 } });
 });
+
+it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0))(
+  'a workload ends before it fills the quota that etcd $version tells',
+  async ({ folder }) => {
+    const cluster = store.add(
+      await startCluster({ folder, size: 1, flags: ['--quota-backend-bytes=4000000'] }),
+    );
+    const { workload, figures, ended } = await workloadOn(cluster);
+    await workload.start({ ...plan, perSecond: 5000, readPercent: 0, valueBytes: 100_000 });
+    expect((await ended()).why).toEqual({ kind: 'size' });
+    expect(figures()?.acknowledged).toBe(9);
+    expect(await cluster.etcdctl(['alarm', 'list'])).toBe('');
+  },
+);
