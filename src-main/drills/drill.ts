@@ -1,8 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { DrillAction, DrillStep } from '@shared/contract/drill-script';
-import type { DrillNote, DrillOrder, DrillRun, ReportFormat } from '@shared/contract/drills';
-import type { Cluster } from '@shared/contract/local';
+import {
+  type DrillNote,
+  type DrillOrder,
+  type DrillRun,
+  type ReportFormat,
+  throwawayCluster,
+} from '@shared/contract/drills';
 import { workloadLimits } from '@shared/contract/workload';
 import { errorText, Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
@@ -43,8 +48,6 @@ export class Drill implements Disposable {
   readonly #state: LiveValue<DrillRun>;
   readonly #abort = new AbortController();
   #goOn = (): void => undefined;
-  /** The name that the drill gave its cluster. */
-  #clusterName = '';
   #seen: Seen = { picture: '', stories: [] };
 
   constructor(order: DrillOrder, needs: DrillNeeds) {
@@ -84,27 +87,26 @@ export class Drill implements Disposable {
     return run.phase.kind === 'ended' ? reportText(format, run, run.phase.report, this.#seen) : null;
   }
 
-  /** Ends it, and deletes its cluster. Throws as deleting a cluster does. */
+  /** Ends it, and deletes its `throwawayCluster`. Throws as deleting a cluster does. */
   async close(): Promise<void> {
     this.dispose();
     await this.ended;
-    const own = this.#cluster;
-    if (own) await this.#needs.clusters.remove(own.id, own.name);
+    await this.#throwAway();
   }
 
-  /** As `close`, for an app that quits: waits for no check, and leaves a cluster that the user renamed or set to keep running. */
+  /** As `close`, for an app that quits: waits for no check. */
   async quit(): Promise<void> {
-    const { clusters } = this.#needs;
     this.dispose();
     if (this.#state.value.phase.kind !== 'checking') await this.ended;
     // Closing saves each record, which would bring a deleted folder back.
-    await clusters.close();
-    const own = this.#cluster;
-    if (own?.name === this.#clusterName && !own.keepRunning) await clusters.remove(own.id, own.name);
+    await this.#needs.clusters.close();
+    await this.#throwAway();
   }
 
-  get #cluster(): Cluster | undefined {
-    return this.#needs.clusters.state.value.clusters.find(({ id }) => id === this.#state.value.cluster?.id);
+  async #throwAway(): Promise<void> {
+    const { clusters } = this.#needs;
+    const own = throwawayCluster(this.#state.value, clusters.state.value.clusters);
+    if (own) await clusters.remove(own.id, own.name);
   }
 
   /** Takes no further step. Its cluster stays. */
@@ -158,7 +160,6 @@ export class Drill implements Disposable {
       extraFlags: preVote === undefined ? [] : [`--pre-vote=${String(preVote)}`],
     };
     const { name } = await clusters.suggest(size, slugOf(script.title));
-    this.#clusterName = name;
     const id = await clusters.create({ name, size, etcdPath, tuning, firstPort: null });
     const connection: ConnectionRef = { kind: 'local', cluster: id };
     const subject = new Subject(
@@ -168,7 +169,7 @@ export class Drill implements Disposable {
       timelines.of(connection),
       this.#abort.signal,
     );
-    this.#tell({ cluster: { id, etcd: subject.cluster.version } });
+    this.#tell({ cluster: { id, name, etcd: subject.cluster.version } });
     if (!(await subject.expect('healthy'))) throw new Failure('DRILL_NOT_READY', { name });
     return subject;
   }

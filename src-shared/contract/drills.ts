@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { databaseTasks, drillScript, drillSize, expectation, nodeVerbs } from './drill-script';
+import type { Cluster } from './local';
 import { failureValue } from './base/failures';
 import { count, duration } from './moments';
 import { verdict } from './workload';
@@ -84,8 +85,8 @@ const drillRun = v.object({
   nodes: count,
   /** ISO 8601. */
   startedAt: v.string(),
-  /** The cluster that it made for itself, and its version of etcd; null until that is there. */
-  cluster: v.nullable(v.object({ id: v.string(), etcd: v.string() })),
+  /** The cluster that it made for itself, the name that it gave it, and its version of etcd; null until that is there. */
+  cluster: v.nullable(v.object({ id: v.string(), name: v.string(), etcd: v.string() })),
   steps: v.array(v.object({ title: v.string(), say: v.string(), notes: v.array(note) })),
   /** The index of the latest step that has begun. */
   step: count,
@@ -129,8 +130,15 @@ export const drills = {
   start: procedure.input(order).output(v.void()),
   /** Goes on after that step, if the drill waits there. */
   next: procedure.input(v.object({ after: count })).output(v.void()),
-  /** Ends the drill, and deletes its cluster. */
+  /** Ends the drill, and deletes its `throwawayCluster`. */
   close: procedure.output(v.void()),
   /** The report as the text of a file; null until the drill has ended. */
   report: procedure.input(v.object({ format: v.picklist(reportFormats) })).output(v.nullable(v.string())),
 };
+
+/** The cluster that goes with a drill. One that the user has renamed or set to keep running stays. */
+export function throwawayCluster({ cluster }: DrillRun, clusters: readonly Cluster[]): Cluster | undefined {
+  return clusters.find(
+    ({ id, name, keepRunning }) => id === cluster?.id && name === cluster.name && !keepRunning,
+  );
+}

@@ -6,8 +6,10 @@ import {
   operationFigures,
   reportFormats,
   summaryOf,
+  throwawayCluster,
 } from '@shared/contract/drills';
 import { computed } from 'vue';
+import { useClusterFeed } from '../../connection/local-feed';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiBanner from '../../ui/UiBanner.vue';
@@ -20,6 +22,8 @@ import { useDrills } from './store';
 /** A drill under way, and its report. */
 const { run } = defineProps<{ run: DrillRun }>();
 const drills = useDrills();
+const local = useClusterFeed();
+const deletes = computed(() => !run.cluster || throwawayCluster(run, local.clusters) !== undefined);
 const report = computed(() => (run.phase.kind === 'ended' ? run.phase.report : null));
 const tones = { held: 'ok', broken: 'danger', undecided: 'warn' } as const;
 const orDash = (value: number | null, format: (value: number) => string) =>
@@ -37,9 +41,13 @@ const orDash = (value: number | null, format: (value: number) => string) =>
         <UiButton :icon="Presentation" :disabled="!run.cluster" @click="drills.present">{{
           t('members.stage.present')
         }}</UiButton>
-        <UiButton class="destroys" :icon="Trash2" :busy="drills.isClosing" @click="drills.close">{{
-          t('drills.close')
-        }}</UiButton>
+        <UiButton
+          :class="{ destroys: deletes }"
+          :icon="deletes ? Trash2 : undefined"
+          :busy="drills.isClosing"
+          @click="drills.close"
+          >{{ t(deletes ? 'drills.close' : 'drills.closeOnly') }}</UiButton
+        >
       </header>
       <UiFailure v-if="run.phase.kind === 'failed' && run.phase.failure" :error="run.phase.failure" />
       <UiBanner

@@ -3,7 +3,7 @@ import { notes } from '@shared/story/en-notes';
 /** Drills. What a drill says to its audience stands in its own YAML. */
 export default {
   title: 'Drills',
-  how: 'A drill creates its own cluster, runs these steps under load, and checks etcd’s promises. Closing Quorate deletes that cluster, unless you rename it.',
+  how: 'A drill creates its own cluster, runs these steps under load, and checks etcd’s promises. Closing the drill or Quorate deletes that cluster, unless you rename it.',
   invite: 'Choose a guided talk…',
   present: 'Present step by step',
   run: 'Run',
@@ -44,6 +44,7 @@ export default {
   earlier: 'An earlier step. The cluster is shown as it is now.',
   openReport: 'Open the report',
   close: 'Close and delete its cluster',
+  closeOnly: 'Close the drill',
   phase: {
     preparing: 'Starting the cluster and its clients…',
     acting: 'A step is under way…',

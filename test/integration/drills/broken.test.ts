@@ -72,16 +72,17 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }));
 
   it.each([
-    ['deletes the cluster of a drill', null, []],
-    ['keeps the cluster of a drill that the user has renamed', 'mine', ['mine']],
-  ])('closing the app %s', (_, name, left) =>
+    ['the app deletes the cluster of a drill', 'quit', null, []],
+    ['the app keeps the cluster of a drill that the user has renamed', 'quit', 'mine', ['mine']],
+    ['a drill keeps its cluster when the user has renamed it', 'close', 'mine', ['mine']],
+  ] as const)('closing %s', (_, end, name, left) =>
     withGround(etcd, async (ground) => {
       const { clusters } = ground;
       const order = { script: await doing({ heal: 'all' }), nodes: 3, etcdPath: null, isStepwise: true };
       const drill = new Drill(order, ground);
       const { id } = await until('it has a cluster', () => drill.state.value.cluster, { deadlineMs: 60_000 });
       if (name !== null) await clusters.rename(id, name);
-      await drill.quit();
+      await drill[end]();
       expect(clusters.state.value.clusters.map((each) => each.name)).toEqual(left);
     }),
   );
