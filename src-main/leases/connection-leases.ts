@@ -61,8 +61,8 @@ export class ConnectionLeases implements Disposable {
     this.#book.value?.book.hearEnd(id);
   }
 
-  /** Keeps renewing a lease that was just renewed for `ttl` seconds. */
-  keepAlive(id: bigint, ttl: number): void {
+  /** Keeps renewing a lease that was just renewed for `ttl` seconds. Calls `ended` when that is no longer possible. */
+  keepAlive(id: bigint, ttl: number, ended?: (failure: FailureValue) => void): void {
     this.#keepAlives.get(id)?.dispose();
     const { source, clock, log } = this;
     const keepAlive = new KeepAlive({
@@ -71,7 +71,10 @@ export class ConnectionLeases implements Disposable {
       ttl,
       clock,
       renewed: (seconds, asked) => this.renewed(id, seconds, asked),
-      changed: () => this.#changed(),
+      changed: () => {
+        if (keepAlive.state.kind === 'ended') ended?.(keepAlive.state.failure);
+        this.#changed();
+      },
       log,
     });
     this.#keepAlives.set(id, keepAlive);

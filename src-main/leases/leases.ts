@@ -1,5 +1,6 @@
 import type {
   AttachedQuery,
+  EndedRenewals,
   LeasesQuery,
   LeasesStatus,
   LeaseState,
@@ -9,7 +10,7 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
-import type { Live } from '../base/live';
+import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
@@ -62,6 +63,7 @@ export class Leases implements Disposable {
   readonly #clock: () => number;
   readonly #leases: PerConnection<ConnectionLeases>;
   readonly #views = new Map<string, OpenList>();
+  readonly #ended = new LiveValue<EndedRenewals>({ count: 0, latest: null });
 
   constructor(options: LeasesOptions) {
     this.#options = options;
@@ -131,7 +133,13 @@ export class Leases implements Disposable {
   async keepAlive(connection: ConnectionRef, id: string, signal?: AbortSignal): Promise<void> {
     const renew = () => this.#renew(connection, id, signal);
     const ttl = await this.#recorded(connection, keepAliveCommand(id), renew);
-    this.#of(connection).keepAlive(idOf(id), ttl);
+    this.#of(connection).keepAlive(idOf(id), ttl, (failure) => {
+      this.#ended.value = { count: this.#ended.value.count + 1, latest: { id, failure } };
+    });
+  }
+
+  get endedRenewals(): Live<EndedRenewals> {
+    return this.#ended;
   }
 
   stopKeepAlive(connection: ConnectionRef, id: string): void {

@@ -30,6 +30,13 @@ export const keepAliveState = v.variant('kind', [
 ]);
 export type KeepAliveState = v.InferOutput<typeof keepAliveState>;
 
+/** How many leases could no longer be kept alive since the engine started, and the latest of them. */
+const endedRenewals = v.object({
+  count,
+  latest: v.nullable(v.object({ id: leaseId, failure: failureValue })),
+});
+export type EndedRenewals = v.InferOutput<typeof endedRenewals>;
+
 /** Maximum bytes of a key in a row of attached keys. */
 export const LEASE_KEY_BYTES = 1024;
 /** The first bytes of a key, at most `LEASE_KEY_BYTES`, and its full size. */
@@ -161,6 +168,8 @@ export const leases = {
   keepAliveOnce: procedure.input(v.object(ofLease)).output(v.object({ ttl: v.number() })),
   /** Renews a lease now and keeps renewing it, with or without a window, until told to stop. LEASE_NOT_FOUND. */
   keepAlive: procedure.input(v.object(ofLease)).output(v.void()),
+  /** Of all connections. It does not ask etcd. */
+  endedRenewals: live(v.object({}), endedRenewals),
   /** Stops keeping a lease alive, or acknowledges that this has ended. The lease lives on for its remaining time. */
   stopKeepAlive: procedure.input(v.object(ofLease)).output(v.void()),
   /** How many keys are attached now; null when the user may not read them all. LEASE_NOT_FOUND. */

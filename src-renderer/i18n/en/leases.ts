@@ -44,6 +44,7 @@ export default {
   keepAlive: { kept: 'kept alive', trying: 'trying…', ended: 'ended' },
   ended: {
     title: 'A lease is no longer kept alive | {count} leases are no longer kept alive',
+    toast: 'Quorate stopped renewing lease {id} | Quorate stopped renewing {n} leases',
     at: 'since {at}: {reason}',
     more: 'and {n} more',
     dismiss: 'Dismiss',
