@@ -64,6 +64,8 @@ const change = v.object({
   revision: v.string(),
   /** When Quorate saw it; null when it found the difference afterwards. */
   at: v.nullable(time),
+  /** Whether it sums up the changes of unknown revisions up to `revision`. */
+  isSum: v.optional(v.boolean()),
   keys: v.array(
     v.object({
       name: v.string(),

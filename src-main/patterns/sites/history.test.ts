@@ -5,9 +5,9 @@ const key = (name: string, after = 'new') => ({ name, service: '', before: 'old'
 
 it('the keys of one revision are one change, and a put of the same value is none', () => {
   const history = new History();
-  history.add('2', 1, key('a'));
-  history.add('2', 2, key('b'));
-  history.add('3', 3, key('c', 'old'));
+  history.add({ revision: '2', at: 1 }, key('a'));
+  history.add({ revision: '2', at: 2 }, key('b'));
+  history.add({ revision: '3', at: 3 }, key('c', 'old'));
   expect(history.changes).toEqual([{ revision: '2', at: 1, keys: [key('a'), key('b')] }]);
 });
 
@@ -18,7 +18,7 @@ it.each([
 ])('of changes with %d characters the latest %d are kept', (size, kept) => {
   const history = new History();
   for (let revision = 1; revision <= 150; revision++)
-    history.add(String(revision), 0, key('a', 'x'.repeat(size)));
+    history.add({ revision: String(revision), at: 0 }, key('a', 'x'.repeat(size)));
   expect(history.changes.map(({ revision }) => Number(revision))).toEqual(
     Array.from({ length: kept }, (_, back) => 150 - back),
   );

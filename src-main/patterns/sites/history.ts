@@ -3,26 +3,26 @@ import type { SiteChange } from '@shared/contract/patterns';
 /** Revisions that are kept, and characters of all their keys and values. The newest is kept whatever its size. */
 const [MOST_CHANGES, MOST_TEXT] = [100, 2 ** 18];
 
+export type When = Omit<SiteChange, 'keys'>;
 type ChangedKey = SiteChange['keys'][number];
 
 /** The latest changes of a site. */
 export class History {
   /** The newest first. */
-  readonly #changes: { revision: string; at: number | null; keys: Map<string, ChangedKey>; size: number }[] =
-    [];
+  readonly #changes: { when: When; keys: Map<string, ChangedKey>; size: number }[] = [];
   #size = 0;
 
   get changes(): SiteChange[] {
-    return this.#changes.map(({ revision, at, keys }) => ({ revision, at, keys: [...keys.values()] }));
+    return this.#changes.map(({ when, keys }) => ({ ...when, keys: [...keys.values()] }));
   }
 
   /** Keys of one revision become one change. Does nothing when the key reads as it did before. */
-  add(revision: string, at: number | null, key: ChangedKey): void {
+  add(when: When, key: ChangedKey): void {
     if (key.before === key.after) return;
     let [change] = this.#changes;
     // No real revision is so large here, but a server could send one without an end.
-    if (change?.revision !== revision || change.size > 32 * MOST_TEXT) {
-      change = { revision, at, keys: new Map(), size: 0 };
+    if (change?.when.revision !== when.revision || change.size > 32 * MOST_TEXT) {
+      change = { when, keys: new Map(), size: 0 };
       this.#changes.unshift(change);
     }
     const size = JSON.stringify(key).length;

@@ -7,7 +7,7 @@ import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/links/client';
 import { type Keys, Mirror, readKeys } from '../../etcd/watch/mirror';
-import { History } from './history';
+import { History, type When } from './history';
 import { meaningOf } from './meaning';
 import { rangeOf } from './range';
 
@@ -64,7 +64,7 @@ export class SiteView implements Disposable {
     this.#entries = this.#entriesOf(keys);
     this.#held = { by: this.#holderOf(this.#inOrder()), since: null };
     if (isSameHistory) {
-      this.#noteAll(String(this.mirror.revision), before, this.#entries);
+      this.#noteAll({ revision: String(this.mirror.revision), at: null, isSum: true }, before, this.#entries);
       return;
     }
     this.#history = new History();
@@ -77,7 +77,7 @@ export class SiteView implements Disposable {
     const after = kv ? this.#entryOf(key, kv, before ? before.since : Date.now()) : undefined;
     if (after) this.#entries.set(key, after);
     else this.#entries.delete(key);
-    this.#note(String(revision), Date.now(), before, after);
+    this.#note({ revision: String(revision), at: Date.now() }, before, after);
   }
 
   /** Whoever opens a configuration after a bad change wants to roll that one back. */
@@ -92,21 +92,21 @@ export class SiteView implements Disposable {
       this.#entriesOf((await readKeys(this.#client, { ...rangeOf(this.#site), revision })).keys);
     const [before, after] = await Promise.all([at(latest - 1n), at(latest)]);
     if (history !== this.#history || history.changes.length > 0) return;
-    this.#noteAll(String(latest), before, after);
+    this.#noteAll({ revision: String(latest), at: null }, before, after);
     // Keys that were deleted since have no revision to go by.
-    this.#noteAll(String(this.mirror.revision), after, this.#entries);
+    this.#noteAll({ revision: String(this.mirror.revision), at: null, isSum: true }, after, this.#entries);
     this.#publish();
   }
 
-  #noteAll(revision: string, before: Entries, after: Entries): void {
+  #noteAll(when: When, before: Entries, after: Entries): void {
     for (const key of new Set([...before.keys(), ...after.keys()]))
-      this.#note(revision, null, before.get(key), after.get(key));
+      this.#note(when, before.get(key), after.get(key));
   }
 
-  #note(revision: string, at: number | null, before?: SiteEntry, after?: SiteEntry): void {
+  #note(when: When, before?: SiteEntry, after?: SiteEntry): void {
     const { name = '', service = '' } = after ?? before ?? {};
     const part = this.#site.pattern === 'config' ? 'value' : 'who';
-    this.#history.add(revision, at, {
+    this.#history.add(when, {
       name,
       service,
       before: before?.[part] ?? null,

@@ -137,6 +137,17 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     expect(state.history).toMatchObject([{ revision: '2', keys: [{ before: null, after: 'one' }] }]);
   });
 
+  it('deletions from before a configuration was opened do not pass for one revision', async () => {
+    for (const name of ['a', 'b', 'c']) await set(`sum/${name}`, '1');
+    for (const name of ['a', 'b']) await deleteRange(client, { key: Buffer.from(`sum/${name}`) });
+    const { shows } = look({ pattern: 'config', prefix: 'sum/' });
+    const { history } = await shows((state) => state.history.length === 2);
+    expect(history.map(({ isSum = false, keys }) => [isSum, keys.length])).toEqual([
+      [true, 2],
+      [false, 1],
+    ]);
+  });
+
   it('a prefix that outgrows the view says so', async () => {
     const { shows } = look({ pattern: 'config', prefix: 'large/' });
     await shows(({ status }) => status === 'live');

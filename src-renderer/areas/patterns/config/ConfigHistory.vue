@@ -32,9 +32,11 @@ const changes = computed(() =>
     tabindex="0"
     :aria-label="t('patterns.history.title')"
   >
-    <li v-for="{ revision, at, keys, reversal } in changes" :key="`${revision} ${at}`">
+    <li v-for="{ revision, at, isSum, keys, reversal } in changes" :key="`${revision} ${at}`">
       <p class="flex min-h-6 items-center gap-2 whitespace-nowrap">
-        <span class="truncate font-medium">{{ t('patterns.history.revision', { revision }) }}</span>
+        <span class="truncate font-medium">{{
+          t(isSum ? 'patterns.history.upTo' : 'patterns.history.revision', { revision })
+        }}</span>
         <span class="flex-1 text-xs text-ink-faint">{{
           at === null ? t('patterns.history.earlier') : clockOf(at)
         }}</span>
@@ -42,11 +44,14 @@ const changes = computed(() =>
           v-if="reversal"
           size="sm"
           :icon="Undo2"
-          :aria-label="t('patterns.history.rollBackOf', { revision })"
+          :aria-label="
+            t(isSum ? 'patterns.history.rollBackUpTo' : 'patterns.history.rollBackOf', { revision })
+          "
           @click="editor.send(reversal)"
           >{{ t('patterns.history.rollBack') }}</UiButton
         >
       </p>
+      <p v-if="isSum" class="text-warn">{{ t('patterns.history.sum') }}</p>
       <p
         v-for="{ name, before, after } in keys.slice(0, MOST_KEYS)"
         :key="name"
