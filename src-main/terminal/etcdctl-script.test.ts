@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -45,6 +45,19 @@ describe('the etcdctl of a terminal', () => {
     [['put', '--users', '-', '--endpoints-x=1'], `${all}<put><--users><-><--endpoints-x=1>`],
   ])('with %j passes on every word, and the variables that no flag replaces', (args, out) => {
     expect(run(...args)).toBe(out);
+  });
+
+  it.each([
+    ['ill,b,c', 'b'],
+    ['ill,ill', 'ill,ill'],
+  ])('saves a snapshot of the first healthy member among %s', (endpoints, asked) => {
+    appendFileSync(join(folder, 'etcdctl'), '[ "$ETCDCTL_ENDPOINTS" != ill ]\n');
+    const given = { PATH: env.PATH, ETCDCTL_ENDPOINTS: endpoints };
+    const { stdout } = spawnSync(join(folder, 'script'), ['snapshot', 'save', 'a,b'], {
+      env: given,
+      encoding: 'utf8',
+    });
+    expect(stdout).toBe(`ETCDCTL_ENDPOINTS=${asked} <snapshot><save><a,b>`);
   });
 
   it('asks the endpoints in its file, unless others are set or the file is gone', () => {

@@ -46,7 +46,7 @@ ${branches.join('\n')}
   esac
 done
 unset quorate_word
-exec ${quote(etcdctl)} "$@"
+${forSnapshot(etcdctl)}exec ${quote(etcdctl)} "$@"
 `;
 }
 
@@ -57,6 +57,24 @@ if [ "\${ETCDCTL_ENDPOINTS-}" = ${quote(atStart)} ] && read -r quorate_endpoints
   ETCDCTL_ENDPOINTS=$quorate_endpoints
 fi
 unset quorate_endpoints
+`;
+}
+
+/** A member that is cut off would give an old snapshot. When none is healthy, etcdctl asks the user to choose one. */
+function forSnapshot(etcdctl: string): string {
+  return `# A snapshot comes from one member: the first healthy one.
+case "\${1-} \${2-} \${ETCDCTL_ENDPOINTS-}" in
+'snapshot save '*,*)
+  set -f
+  IFS=,
+  for quorate_endpoint in $ETCDCTL_ENDPOINTS; do
+    if ETCDCTL_ENDPOINTS=$quorate_endpoint ${quote(etcdctl)} endpoint health </dev/null >/dev/null 2>&1; then
+      ETCDCTL_ENDPOINTS=$quorate_endpoint
+      break
+    fi
+  done
+  ;;
+esac
 `;
 }
 
