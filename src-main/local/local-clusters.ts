@@ -125,7 +125,7 @@ export class LocalClusters implements Disposable {
    */
   async create(input: CreateCluster): Promise<string> {
     this.#refuseWhenClosing();
-    checkTuning(input.tuning);
+    checkTuning(input.tuning, input.size);
     const etcd = await this.#resolve(input.etcdPath);
     const cluster = await this.#oneByOne(() => this.#make(input, etcd));
     const failures = await cluster.startNew();

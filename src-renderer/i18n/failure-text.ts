@@ -70,8 +70,8 @@ function whatKey(failure: FailureValue): TextKey {
   if (failure.code === 'ETCD_ERROR' && failure.data.message === '') return 'failures.ETCD_ERROR.bare';
   if (failure.code === 'NO_LEADER' && failure.data.endpoint === '') return 'failures.NO_LEADER.unnamed';
   if (failure.code === 'BAD_INPUT' && failure.data.field === '') return 'failures.BAD_INPUT.whole';
-  if (failure.code === 'FLAG_REFUSED' && failure.data.reason === 'not-a-flag')
-    return 'failures.FLAG_REFUSED.notAFlag';
+  if (failure.code === 'FLAG_REFUSED' && failure.data.reason !== 'set-by-app')
+    return `failures.FLAG_REFUSED.${failure.data.reason}`;
   if (failure.code === 'PORT_TAKEN' && failure.data.by !== null) return 'failures.PORT_TAKEN.byCluster';
   if (failure.code === 'NODE_PORT_TAKEN') {
     if (failure.data.by !== null) return 'failures.NODE_PORT_TAKEN.byCluster';

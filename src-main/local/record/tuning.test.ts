@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultTuning } from '@shared/contract/local';
-import { checkTuning } from './tuning';
+import { checkTuning, tuningRefusal } from './tuning';
 
 describe('a tuning is refused', () => {
   const withFlag = (flag: string) => ({ ...defaultTuning, extraFlags: [flag] });
@@ -16,6 +16,14 @@ describe('a tuning is refused', () => {
   ])('with %s, which the app sets', (flag) => {
     const refusal = { code: 'FLAG_REFUSED', data: { flag, reason: 'set-by-app' } };
     expect(() => checkTuning(withFlag(flag))).toThrow(expect.objectContaining(refusal));
+  });
+
+  it.each([
+    ['--log-level=warn', 'hides-raft'],
+    ['--listen-metrics-urls=http://127.0.0.1:2381', 'one-port'],
+  ])('with %s in a new cluster, but not in a saved one', (flag, reason) => {
+    expect(() => checkTuning(withFlag(flag), 3)).toThrow(expect.objectContaining({ data: { flag, reason } }));
+    expect(tuningRefusal(withFlag(flag))).toBeNull();
   });
 
   it.each(['', 'name', '--', '---name=x', '--=x', 'etcd --name=x', ' --pre-vote', '--Name=x'])(

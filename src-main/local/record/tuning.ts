@@ -38,12 +38,19 @@ const OWN_FLAGS: ReadonlySet<string> = new Set([
 const HEARTBEATS_IN_ELECTION = 5;
 
 /**
- * Refuses settings that etcd would refuse, and flags that the app owns. Throws ELECTION_TIMEOUT_TOO_SHORT,
+ * Refuses settings that etcd would refuse, and flags that the app owns or that a cluster of `size` cannot have. Throws ELECTION_TIMEOUT_TOO_SHORT,
  * FLAG_REFUSED, or BAD_INPUT for a retention that does not fit its mode.
  */
-export function checkTuning(tuning: ClusterTuning): void {
+export function checkTuning(tuning: ClusterTuning, size = 1): void {
   const refusal = tuningRefusal(tuning);
   if (refusal) throw refusal.failure;
+  // Only new clusters are checked for these, because a saved one that has them must stay readable.
+  for (const flag of tuning.extraFlags) {
+    if (/^--?log-level=(warn|error|d?panic|fatal)$/i.test(flag))
+      throw new Failure('FLAG_REFUSED', { flag, reason: 'hides-raft' });
+    if (size > 1 && /^--?listen-metrics-urls=.*:[1-9]\d*(,|$)/.test(flag))
+      throw new Failure('FLAG_REFUSED', { flag, reason: 'one-port' });
+  }
 }
 
 /** A setting that is refused: where it is in the tuning, and why. */
@@ -52,7 +59,7 @@ export interface TuningRefusal {
   readonly failure: Failure;
 }
 
-/** The first setting that `checkTuning` refuses; null when it refuses none. */
+/** The first setting that no cluster may have; null when there is none. */
 export function tuningRefusal(tuning: ClusterTuning): TuningRefusal | null {
   const { heartbeatMs, electionMs, autoCompaction, extraFlags } = tuning;
   const minimumMs = HEARTBEATS_IN_ELECTION * heartbeatMs;

@@ -50,7 +50,10 @@ export default {
   },
   FLAG_REFUSED: {
     what: 'Quorate sets the flag {flag} itself, or cannot manage nodes that have it.',
-    notAFlag: '“{flag}” is not a flag.',
+    'not-a-flag': '“{flag}” is not a flag.',
+    'hides-raft': 'With {flag}, etcd does not log its elections, so Quorate cannot show them.',
+    'one-port':
+      'With {flag}, all nodes would need the same port. Each one already serves /metrics at its endpoint.',
     next: 'Remove it. Your own flags have the form --name=value.',
   },
   PORT_TAKEN: {

@@ -98,7 +98,10 @@ const single = {
     minimumMs: v.number(),
   }),
   /** An extra flag is set by the app itself, or is not a flag. */
-  FLAG_REFUSED: v.object({ flag: v.string(), reason: v.picklist(['set-by-app', 'not-a-flag']) }),
+  FLAG_REFUSED: v.object({
+    flag: v.string(),
+    reason: v.picklist(['set-by-app', 'not-a-flag', 'hides-raft', 'one-port']),
+  }),
   /** A port is in use. `by` names our cluster that has it; null when none does. */
   PORT_TAKEN: v.object({ port: v.number(), by: v.nullable(v.string()) }),
   /**
