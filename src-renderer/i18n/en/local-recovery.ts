@@ -2,6 +2,7 @@
 export default {
   stops: 'All nodes stop.',
   join: 'The others join as new members and copy its data. Each node’s old data is kept beside its new data.',
+  also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases.',
   safe: 'If the first node does not start, every node gets its data back.',
   progress: '{up} of {n} nodes are members and up',
 
@@ -25,6 +26,8 @@ export default {
     oldIndex: 'had entries up to {index} at {at}',
     lastIndex: 'not running; had entries up to {index} at {at}',
     unknown: 'last entry unknown',
+    choose: 'Quorate does not know which node has the most entries. Choose the one that ran last.',
+    submitNone: 'Recover',
     begins: '{node} starts a new cluster with its data, as the only member.',
     lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its last 100 ms of writes may be missing, too.',
     submit: 'Recover from {node}',

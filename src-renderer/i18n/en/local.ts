@@ -159,6 +159,8 @@ export default {
     noCopy: 'Start on an older copy, as after a wrong restore. Make a copy first.',
     useCopy:
       'Kill {node} and start it on the copy of {at}, as after a wrong restore. A follower that lacks entries it had confirmed stops with an error.',
+    useCopyLast:
+      'Kill {node} and start it on the copy of {at}. No other node has the data, so all later writes are lost.',
     useCopyNow: 'Go back',
     failDisk:
       'Make the disk of {node} refuse all writes. etcd exits at the next write to the cluster. (Simulating a slow disk would need root.)',

@@ -21,8 +21,9 @@ const gone = { ...killed, isDataGone: true } as const;
 function textOf(states: NodeState[]): string {
   setActivePinia(createPinia());
   const cluster = sampleCluster(states);
-  const [node] = cluster.nodes;
-  if (!node) throw new Error('There is no n1');
+  const [first] = cluster.nodes;
+  if (!first) throw new Error('There is no n1');
+  const node = { ...first, copiedAt: '2026-11-28T01:00:00.000Z' };
   return mount(NodeData, { props: { open: true, cluster, node }, global: { stubs: { UiDialog } } }).text();
 }
 
@@ -30,7 +31,8 @@ it.each([
   ['the only node', [up]],
   ['the last node with data', [up, gone, gone]],
 ])('warns that all keys are lost with %s', (_which, states) => {
-  expect(textOf(states)).toContain('No other node has the data');
+  expect(textOf(states)).toContain('No other node has the data, so all keys are lost');
+  expect(textOf(states)).toContain('all later writes are lost');
   expect(textOf(states)).not.toContain('Replace…');
 });
 

@@ -35,7 +35,10 @@ const faults = computed(() => [
     text:
       node.copiedAt === null
         ? t('local.data.noCopy')
-        : t('local.data.useCopy', { node: node.name, at: formatClock(node.copiedAt) }),
+        : t(isLastCopy.value ? 'local.data.useCopyLast' : 'local.data.useCopy', {
+            node: node.name,
+            at: formatClock(node.copiedAt),
+          }),
     submit: t('local.data.useCopyNow'),
     icon: History,
     isPossible: node.copiedAt !== null,

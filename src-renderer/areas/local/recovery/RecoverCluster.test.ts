@@ -67,3 +67,12 @@ it('suggests the node that runs when authentication hides how far it has come', 
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
   expect(text).toContain('Recover from n3');
 });
+
+it('suggests no node when none has told how far it has come', () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, killed]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers([]), sampleTrail) };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  expect(dialog.text()).toContain('Choose the one that ran last');
+  expect(dialog.get('button:disabled').text()).toBe('Recover');
+});

@@ -27,7 +27,10 @@ const candidates = computed(() =>
     .filter(({ node }) => !isDataGone(node.state))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
-/** A running node that hides its status comes first, since it may be far ahead. Otherwise the node with the highest count. */
+/**
+ * A running node that hides its status comes first, since it may be far ahead. Otherwise the node with the highest count.
+ * Empty when any choice would be a guess.
+ */
 const best = computed(
   () =>
     candidates.value.find(({ node, row }) => isAlive(node) && row && keepsStatus(row))?.name ??
@@ -35,7 +38,7 @@ const best = computed(
       const [has, other] = [indexOf(node), most && indexOf(most)];
       return has !== null && (other === null || BigInt(has) > BigInt(other)) ? node : most;
     }, null)?.name ??
-    (candidates.value[0] ?? cluster.nodes[0])?.name ??
+    candidates.value.find(({ node }, _, all) => isAlive(node) || all.length === 1)?.name ??
     '',
 );
 const survivor = ref('');
@@ -78,17 +81,21 @@ async function confirm(): Promise<void> {
     <div class="flex flex-col gap-3">
       <UiRadios v-model="survivor" :label="t('local.recovery.node.from')" :options="options" />
       <RecoverySteps
+        v-if="survivor"
         :cluster="cluster"
         :begins="t('local.recovery.node.begins', { node: survivor })"
         :lost="t('local.recovery.node.lost', { node: survivor })"
         :busy="isBusy"
       />
+      <p v-else-if="candidates.length > 0" class="text-warn">{{ t('local.recovery.node.choose') }}</p>
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>
     <template #footer>
       <UiDialogCancel :sent="isBusy" @leave="open = false" />
-      <UiButton variant="danger" :busy="isBusy" @click="confirm">
-        {{ t('local.recovery.node.submit', { node: survivor }) }}
+      <UiButton variant="danger" :busy="isBusy" :disabled="!survivor" @click="confirm">
+        {{
+          survivor ? t('local.recovery.node.submit', { node: survivor }) : t('local.recovery.node.submitNone')
+        }}
       </UiButton>
     </template>
   </UiDialog>

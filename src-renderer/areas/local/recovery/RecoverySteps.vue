@@ -29,6 +29,7 @@ const progress = computed(() =>
     <li>{{ begins }}</li>
     <li v-if="cluster.nodes.length > 1">{{ t('local.recovery.join') }}</li>
   </ol>
+  <p>{{ t('local.recovery.also') }}</p>
   <p>{{ t('local.recovery.safe') }}</p>
   <div v-if="busy" class="flex flex-col gap-1 text-xs text-ink-muted">
     <p role="status">{{ progress }}</p>
