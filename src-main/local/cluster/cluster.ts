@@ -43,6 +43,7 @@ export class LocalCluster implements Disposable {
     nodes: () => this.nodes,
     record: () => this.record,
     noteAside: (aside) => this.change({ aside }),
+    noteRaised: (raisedTo) => this.change({ raisedTo }),
     roleOf: (node) => this.membership.roleOf(node),
     during: (action, work) => this.#busy.onCluster(action, work),
     forgetAnswers: (nodes) => this.watch.forgetAnswers(nodes),
@@ -96,6 +97,7 @@ export class LocalCluster implements Disposable {
       drop: (node) => this.#drop(node),
       start: (node) => this.#start([node]),
       stop: (node) => this.#stop([node]).then(() => this.links.close(node)),
+      forgetAnswers: (node) => this.watch.forgetAnswers([node]),
       refuseLastCopy: (node) => joinedCluster(node, this.nodes),
       refuseUnusableEtcd: () => this.#etcd.usable(),
       etcdVersion: () => this.#record.etcd.version,
@@ -218,7 +220,10 @@ export class LocalCluster implements Disposable {
   /** Changes fields of the record. */
   async change(
     change: Partial<
-      Pick<ClusterRecord, 'name' | 'keepRunning' | 'etcd' | 'dataVersion' | 'tuning' | 'before' | 'aside'>
+      Pick<
+        ClusterRecord,
+        'name' | 'keepRunning' | 'etcd' | 'dataVersion' | 'tuning' | 'before' | 'aside' | 'raisedTo'
+      >
     >,
   ): Promise<void> {
     this.#busy.refuseDuring('deleting');
@@ -228,8 +233,18 @@ export class LocalCluster implements Disposable {
     try {
       await this.#saver.save();
     } catch (error) {
-      const { name, keepRunning, etcd, dataVersion, tuning, before, aside } = old;
-      this.#record = { ...this.#record, name, keepRunning, etcd, dataVersion, tuning, before, aside };
+      const { name, keepRunning, etcd, dataVersion, tuning, before, aside, raisedTo } = old;
+      this.#record = {
+        ...this.#record,
+        name,
+        keepRunning,
+        etcd,
+        dataVersion,
+        tuning,
+        before,
+        aside,
+        raisedTo,
+      };
       this.#publish();
       throw error;
     }

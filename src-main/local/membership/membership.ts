@@ -39,6 +39,8 @@ export interface MembersOf {
   /** Takes a node that does not run out of the cluster's record. */
   readonly drop: (node: LocalNode) => Promise<void>;
   readonly start: (node: LocalNode) => Promise<void>;
+  /** Forgets what a node answered last. */
+  readonly forgetAnswers: (node: LocalNode) => void;
   /** Stops a node and frees its ports. */
   readonly stop: (node: LocalNode) => Promise<void>;
   /** Throws for a node that could not start again if it ended now: it may still hold the last copy of its data. */
@@ -149,7 +151,7 @@ export class Membership {
    * foreseen, before anything is deleted.
    */
   async replace(node: LocalNode): Promise<void> {
-    const { refuseUnusableEtcd, start } = this.#cluster;
+    const { forgetAnswers, refuseUnusableEtcd, start } = this.#cluster;
     let role = this.roleOf(node);
     await this.#alone(node.name, 'joining', async () => {
       await refuseUnusableEtcd();
@@ -160,6 +162,7 @@ export class Membership {
       });
       await erase(node.dataFolder);
       node.joinAnew(role);
+      forgetAnswers(node);
       await start(node);
     });
   }

@@ -141,6 +141,8 @@ const clusterRecord = v.object({
   dataVersion: v.optional(v.pipe(v.string(), v.check(isVersionOrMinor))),
   /** The minor version that the data itself named when it was last read. Data that names a lower one is an older copy. */
   dataMinor: v.optional(v.pipe(v.string(), v.check(isVersionOrMinor))),
+  /** The highest revision that a restore or a recovery began at. The next one must begin above it, even when all data is lost. */
+  raisedTo: v.optional(v.pipe(v.string(), v.digits())),
   /** What the cluster last ran well with, while another etcd is selected that has not served yet. */
   before: v.optional(v.object({ etcd: selectedEtcd, extraFlags })),
   tuning,

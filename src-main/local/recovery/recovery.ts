@@ -21,6 +21,8 @@ export interface Recovered {
   readonly record: () => ClusterRecord;
   /** Saves where the data of before lies; undefined once it is not to be put back any more. */
   readonly noteAside: (aside: string | undefined) => Promise<void>;
+  /** Saves `raisedTo` in the record. */
+  readonly noteRaised: (raisedTo: string) => Promise<void>;
   /** What a node was when it answered last. */
   readonly roleOf: (node: LocalNode) => 'voter' | 'learner';
   /** Keeps other actions off the cluster. */
@@ -105,7 +107,8 @@ export class Recovery {
     if (!first) return;
     await during('starting', async () => {
       await this.#refuse(file);
-      const made = await this.#make(file, first, new SnapshotTool(record().etcd));
+      const behind = this.#raisedTo && this.#raisedTo - (await contentsOf(file)).revision;
+      const made = await this.#make(file, first, new SnapshotTool(record().etcd), behind > 0n ? behind : 0n);
       try {
         await this.#begin(first, () => move(made, first.dataFolder));
       } finally {
@@ -133,6 +136,10 @@ export class Recovery {
     });
   }
 
+  get #raisedTo(): bigint {
+    return BigInt(this.#cluster.record().raisedTo ?? 0);
+  }
+
   async #refuse(file: string): Promise<void> {
     const isFolder = (await stat(file).catch(() => null))?.isDirectory() ?? false;
     if (isFolder) throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
@@ -143,12 +150,18 @@ export class Recovery {
   }
 
   /** Makes the data of a node that begins a new cluster; returns its folder, which lies beside that of the node. */
-  async #make(file: string, { record, dataFolder }: LocalNode, tool: SnapshotTool): Promise<string> {
+  async #make(
+    file: string,
+    { record, dataFolder }: LocalNode,
+    tool: SnapshotTool,
+    behind = 0n,
+  ): Promise<string> {
     const made = `${dataFolder}.new`;
     await erase(made);
     try {
       const token = `quorate-${this.#cluster.record().id}-${stamp()}`;
-      await tool.restore(file, { node: record, token, dataFolder: made });
+      const begins = await tool.restore(file, { node: record, token, dataFolder: made, behind });
+      if (begins > this.#raisedTo) await this.#cluster.noteRaised(String(begins));
     } catch (error) {
       await erase(made);
       throw error;

@@ -5,6 +5,8 @@ import { compareMinors } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
 import { RunError, runProgram } from '../../base/programs/run';
+import { readBolt } from '../data/bolt';
+import { databaseOf } from '../data/data-says';
 import { nodeEnvironment, peerUrl } from '../process/plan';
 import type { ClusterRecord, NodeRecord } from '../record/record';
 
@@ -16,7 +18,7 @@ const [SECTOR, CHECKSUM] = [512, 32];
  * How far the revisions of a restored cluster are raised, so that they are above all that clients have seen: what etcd advises.
  * https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-revision-bump
  */
-const BUMP = 1_000_000_000;
+const BUMP = 1_000_000_000n;
 
 /** What a restored member is to be. */
 interface Restored {
@@ -24,6 +26,8 @@ interface Restored {
   /** A cluster with another token has another ID, so that members of before can never take part in it. */
   readonly token: string;
   readonly dataFolder: string;
+  /** How many revisions the file is behind the start of the cluster that it replaces. */
+  readonly behind: bigint;
 }
 
 /** etcd's own tool that restores snapshot files: etcdutl, or before 3.6 etcdctl. It lies beside the etcd. */
@@ -42,8 +46,11 @@ export class SnapshotTool {
     this.#version = version;
   }
 
-  /** Makes the data of a member that is alone in a new cluster. `dataFolder` must not exist. Throws SNAPSHOT_UNUSABLE. */
-  async restore(file: string, { node, token, dataFolder }: Restored): Promise<void> {
+  /**
+   * Makes the data of a member that is alone in a new cluster, and returns the revision at which its history begins. `dataFolder` must
+   * not exist. Throws SNAPSHOT_UNUSABLE.
+   */
+  async restore(file: string, { node, token, dataFolder, behind }: Restored): Promise<bigint> {
     const { size } = await onDisk(file, 'read', () => stat(file));
     await this.#run(
       file,
@@ -53,8 +60,9 @@ export class SnapshotTool {
       `--initial-cluster=${node.name}=${peerUrl(node)}`,
       `--initial-cluster-token=${token}`,
       ...(size % SECTOR === CHECKSUM ? [] : ['--skip-hash-check']),
-      ...((await this.raises()) ? [`--bump-revision=${BUMP}`, '--mark-compacted'] : []),
+      ...((await this.raises()) ? [`--bump-revision=${BUMP + behind}`, '--mark-compacted'] : []),
     );
+    return readBolt(databaseOf(dataFolder), 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 0n;
   }
 
   /** Whether it can raise the revisions: since 3.6, and in the later patches of 3.4 and 3.5. */

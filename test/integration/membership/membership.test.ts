@@ -104,6 +104,7 @@ describe.each(etcdFolders())('the members of a local cluster with etcd $version'
       fixture.etcdctl(clusterOf(clusters, id), 'member', 'promote', member),
     );
     await clusters.replaceNode(id, node);
+    expect(row()?.status?.memberId).not.toBe(member);
     await votes(node);
   });
 
