@@ -217,34 +217,16 @@ export class LocalCluster implements Disposable {
     });
   }
 
-  /** Changes fields of the record. */
-  async change(
-    change: Partial<
-      Pick<
-        ClusterRecord,
-        'name' | 'keepRunning' | 'etcd' | 'dataVersion' | 'tuning' | 'before' | 'aside' | 'raisedTo'
-      >
-    >,
-  ): Promise<void> {
+  /** Changes fields of the record, and changes them back when it cannot be saved. */
+  async change(change: Partial<Omit<ClusterRecord, 'id' | 'nodes'>>): Promise<void> {
     this.#busy.refuseDuring('deleting');
-    const old = this.#record;
-    this.#record = { ...old, ...change };
+    const old: Readonly<Record<string, unknown>> = this.#record;
+    this.#record = { ...this.#record, ...change };
     this.#publish();
     try {
       await this.#saver.save();
     } catch (error) {
-      const { name, keepRunning, etcd, dataVersion, tuning, before, aside, raisedTo } = old;
-      this.#record = {
-        ...this.#record,
-        name,
-        keepRunning,
-        etcd,
-        dataVersion,
-        tuning,
-        before,
-        aside,
-        raisedTo,
-      };
+      for (const field of Object.keys(change)) this.#record = { ...this.#record, [field]: old[field] };
       this.#publish();
       throw error;
     }
