@@ -31,7 +31,7 @@ function formOf(values: Readonly<Record<string, string>>) {
     entries,
   };
   const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
-  return mount(ConfigForm, { props: { editor, apps: ['app-1'] } });
+  return { editor, form: mount(ConfigForm, { props: { editor, apps: ['app-1'] } }) };
 }
 const schemaOf = (properties: object) => ({ $schema: JSON.stringify({ properties }) });
 const many = <T>(count: number, each: T) =>
@@ -43,7 +43,7 @@ it.each([
   ['choice', { a: LONG.slice(0, 9000), ...schemaOf({ a: { enum: [LONG, 'b'] } }) }],
   ['list of apps in a trial', { $canary: JSON.stringify({ apps: [LONG], edits: [] }) }],
 ])('only the start of a long %s is drawn', (_what, values) => {
-  expect(formOf(values).text().length).toBeLessThan(2000);
+  expect(formOf(values).form.text().length).toBeLessThan(2000);
 });
 
 it.each([
@@ -51,32 +51,32 @@ it.each([
   ['values of many lines', many(5, '\n'.repeat(4999)), 4],
   ['many choices', schemaOf(many(7, { enum: Array.from({ length: 100 }, (_, index) => index) })), 5],
 ])('of settings with %s the first are shown, and the filter finds the rest', (_what, values, rows) => {
-  const form = formOf(values);
+  const { form } = formOf(values);
   expect(form.findAll('li')).toHaveLength(rows);
   expect(form.text()).toContain('more. Filter to find them.');
 });
 
 it('long values in ASCII are all shown', () => {
-  expect(formOf(many(5, 'ab'.repeat(9000))).findAll('li')).toHaveLength(5);
+  expect(formOf(many(5, 'ab'.repeat(9000))).form.findAll('li')).toHaveLength(5);
 });
 
 const DSN = 'postgres://app:hunter2@db/shop';
 
 it('a password is hidden in the form and in a trial until the user asks for it', async () => {
   const edits = [{ name: 'dsn', value: `${DSN}2`, modRevision: '2' }];
-  const form = formOf({ dsn: DSN, $canary: JSON.stringify({ apps: ['app-1'], edits }) });
+  const { form, editor } = formOf({ dsn: DSN, $canary: JSON.stringify({ apps: ['app-1'], edits }) });
   expect(form.text()).toContain('dsn: postgres://app:••••••••@db/shop2');
   expect(form.html()).not.toContain('hunter2');
   expect(form.find('li input').exists()).toBe(false);
-  form.props('editor').toggleSecrets();
+  editor.toggleSecrets();
   await nextTick();
   expect(form.get<HTMLInputElement>('li input').element.value).toBe(DSN);
 });
 
 it('a field stays while a password is typed into it, but one that is taken from elsewhere is hidden', async () => {
-  const form = formOf({ taken: '', typed: '' });
-  form.props('editor').set('taken', DSN);
+  const { form, editor } = formOf({ taken: '', typed: '' });
+  editor.set('taken', DSN);
   await form.get('li:last-child input').setValue(DSN);
   expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
-  expect(form.props('editor').drafts.map(({ value }) => value)).toEqual([DSN, DSN]);
+  expect(editor.drafts.map(({ value }) => value)).toEqual([DSN, DSN]);
 });
