@@ -140,6 +140,17 @@ it('a message of the audience in a hundred fragments ends its socket', async () 
   await until('the socket is closed', () => socket.readyState === WebSocket.CLOSED);
 });
 
+it('the sockets of the audience have a limit of their own, whatever becomes of their connections', async () => {
+  const { url } = (await served({}, { isAudience: true })).socket;
+  const join = () => {
+    const socket = new WebSocket(url);
+    store.defer(() => socket.terminate());
+    return once(socket, 'open');
+  };
+  for (let count = 1; count < 450; count++) await join();
+  await expect(join()).rejects.toThrow('503');
+});
+
 it('refused upgrades are closed although the other side does not, and are logged once and counted', async () => {
   const server = createServer();
   server.listen(0, '127.0.0.1');

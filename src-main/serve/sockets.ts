@@ -17,6 +17,7 @@ import type { Access } from './access';
 import { audienceGate } from './audience-message';
 import { Receipts } from './receipts';
 import type { Refusals } from './refusals';
+import { MOST_GUESTS } from './strangers';
 import { heldBack } from './unanswered';
 import { callContext } from '../rpc/open-streams';
 import { wire } from '../rpc/wire';
@@ -32,6 +33,9 @@ const [AUDIENCE_REQUEST, AUDIENCE_UNREAD] = [4096, 2 ** 20];
 
 /** Fragments of such a request, at most. All that have arrived are read in one turn, empty ones too. */
 const AUDIENCE_FRAGMENTS = 16;
+
+/** Also counts sockets that have closed, because each stays in memory until all its frames are read. */
+const AUDIENCE_SOCKETS = MOST_GUESTS + 50;
 
 /** Serves the contract on the WebSocket at '/rpc', to our pages with a key. */
 export function serveSockets(
@@ -110,7 +114,9 @@ export function serveSockets(
       refuse(socket, path !== '/rpc' ? 404 : refusal === 'no-session' ? 401 : 403);
       return;
     }
-    (access.isAudience(request) ? audience : presenters).handleUpgrade(request, socket, head, accept);
+    if (!access.isAudience(request)) presenters.handleUpgrade(request, socket, head, accept);
+    else if (audience.clients.size < AUDIENCE_SOCKETS) audience.handleUpgrade(request, socket, head, accept);
+    else refuse(socket, 503);
   };
   server.on('upgrade', upgrade);
   store.defer(() => void server.off('upgrade', upgrade));
@@ -123,7 +129,12 @@ export function serveSockets(
   return store;
 }
 
-const reasons: Readonly<Record<number, string>> = { 401: 'Unauthorized', 403: 'Forbidden', 404: 'Not Found' };
+const reasons: Readonly<Record<number, string>> = {
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  404: 'Not Found',
+  503: 'Service Unavailable',
+};
 
 /** Answers, and closes the connection even when the other side does not. */
 function refuse(socket: Duplex, status: number): void {
