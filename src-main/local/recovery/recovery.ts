@@ -15,6 +15,9 @@ import { SnapshotTool } from './snapshot-tool';
 /** The first node reads all of its database, and then waits for up to two election timeouts of 50 s at most. Milliseconds. */
 const SERVES_WITHIN_MS = 180_000;
 
+/** Only a crafted file has a higher revision. Later restores must not go above it, or their revisions would overflow. */
+const MOST_RAISED = 2n ** 62n;
+
 /** What it needs of its cluster. */
 export interface Recovered {
   readonly nodes: () => readonly LocalNode[];
@@ -161,7 +164,7 @@ export class Recovery {
     try {
       const token = `quorate-${this.#cluster.record().id}-${stamp()}`;
       const begins = await tool.restore(file, { node: record, token, dataFolder: made, behind });
-      if (begins > this.#raisedTo) await this.#cluster.noteRaised(String(begins));
+      if (begins > this.#raisedTo && begins < MOST_RAISED) await this.#cluster.noteRaised(String(begins));
     } catch (error) {
       await erase(made);
       throw error;

@@ -1,26 +1,35 @@
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { compareMinors } from '@shared/etcd/versions';
 import { expect, it, onTestFinished } from 'vitest';
-import { etcdFolders } from '../../support/etcd/etcd';
+import { type EtcdFolder, etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
+
+/** A cluster of one node, and a snapshot of it. */
+async function withSnapshot(etcd: EtcdFolder) {
+  const fixture = await LocalFixture.make(etcd);
+  onTestFinished(() => fixture.dispose());
+  const clusters = await fixture.open();
+  const id = await clusters.create(plan(1));
+  const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
+  const billions = async () => {
+    await allNodes(clusters, id, 'up');
+    const { header } = JSON.parse(await etcdctl('put', 'a', '1', '-w=json')) as {
+      header: { revision: number };
+    };
+    return Math.floor(header.revision / 1e9);
+  };
+  const file = join(fixture.folder, 'snapshot.db');
+  await billions();
+  await etcdctl('snapshot', 'save', file);
+  return { clusters, id, file, billions };
+}
 
 it.each(etcdFolders())(
   'revisions do not go back in a restore after a recovery, if etcd $version can raise them',
   async (etcd) => {
-    const fixture = await LocalFixture.make(etcd);
-    onTestFinished(() => fixture.dispose());
-    const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
-    const billions = async () => {
-      await allNodes(clusters, id, 'up');
-      const { header } = JSON.parse(await etcdctl('put', 'a', '1', '-w=json')) as {
-        header: { revision: number };
-      };
-      return Math.floor(header.revision / 1e9);
-    };
-    const file = join(fixture.folder, 'snapshot.db');
+    const { clusters, id, file, billions } = await withSnapshot(etcd);
     const seen = [await billions()];
-    await etcdctl('snapshot', 'save', file);
     await clusters.recoverFrom(id, 'n1');
     seen.push(await billions());
     for (let time = 0; time < 2; time++) {
@@ -29,5 +38,21 @@ it.each(etcdFolders())(
     }
     const { raises } = await clusters.lookAtSnapshot(id, file);
     expect(seen).toEqual(raises ? [0, 1, 2, 3] : [0, 0, 0, 0]);
+  },
+);
+
+it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0))(
+  'a snapshot near the highest revision does not spoil later restores, with etcd $version',
+  async (etcd) => {
+    const { clusters, id, file, billions } = await withSnapshot(etcd);
+    const flags = [
+      `--data-dir=${file}.data`,
+      `--bump-revision=${2n ** 63n - 1_500_000_000n}`,
+      '--mark-compacted',
+    ];
+    execFileSync(join(etcd.folder, 'etcdutl'), ['snapshot', 'restore', file, ...flags], { stdio: 'ignore' });
+    await clusters.restore(id, join(`${file}.data`, 'member', 'snap', 'db'));
+    await clusters.restore(id, file);
+    expect(await billions()).toBe(1);
   },
 );
