@@ -17,7 +17,8 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import SecretsButton from '../../../values/SecretsButton.vue';
 import { compareTexts } from '../../../words/format';
-import { type ConfigEditor, LONGEST_VALUE, maskedValue } from './editor';
+import { type ConfigEditor, LONGEST_VALUE } from './editor';
+import { hasSecret } from './reading';
 
 /** A button that compares the configuration with another prefix, in any cluster. */
 const { editor } = defineProps<{ editor: ConfigEditor }>();
@@ -57,7 +58,7 @@ const rows = computed(() => {
     .filter(({ here, there }) => here !== there)
     .sort((one, another) => compareTexts(one.name, another.name));
 });
-const hasSecrets = computed(() => rows.value.some(({ here, there }) => [here, there].some(maskedValue)));
+const hasSecrets = computed(() => rows.value.some(({ here, there }) => [here, there].some(hasSecret)));
 /** Shorter when many cells are slow to draw (see `shortened`), so that together they take no longer than one setting can. */
 const longest = computed(() => {
   const cells = rows.value.slice(0, MOST).flatMap(({ name, here, there }) => [name, here ?? '', there ?? '']);

@@ -1,7 +1,7 @@
 import type { SiteEntry, SiteState } from '@shared/contract/patterns';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { nextTick } from 'vue';
 import ConfigForm from './ConfigForm.vue';
 import { useConfigEditor } from './editor';
@@ -79,4 +79,11 @@ it('a field stays while a password is typed into it, but one that is taken from 
   await form.get('li:last-child input').setValue(DSN);
   expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
   expect(editor.drafts.map(({ value }) => value)).toEqual([DSN, DSN]);
+});
+
+it('a value is decoded once, however often it is shown', () => {
+  const decode = vi.spyOn(globalThis, 'decodeURIComponent');
+  onTestFinished(() => decode.mockRestore());
+  for (const other of ['1', '2']) formOf({ lines: 'one\\x0atwo', other });
+  expect(decode).toHaveBeenCalledTimes(1);
 });

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CANARY, canaryOf, isSetting, propertiesOf, SCHEMA } from '@shared/patterns/config';
-import { escapedOf, plainOf } from '@shared/patterns/text';
+import { escapedOf } from '@shared/patterns/text';
 import { computed, ref } from 'vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
@@ -12,6 +12,7 @@ import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { compareTexts, shortened } from '../../../words/format';
 import { type ConfigEditor, LONGEST_VALUE } from './editor';
+import { readingOf } from './reading';
 import SettingRow from './SettingRow.vue';
 
 /** The keys of a configuration as a form. `apps` are those of its playground, which can try a change first. */
@@ -36,7 +37,7 @@ const matching = computed(() =>
 );
 /** How slow a setting is to draw, in characters: see `shortened`. In ASCII only the lines count, and a value that is too long is not drawn. */
 function weightOf(name: string): number {
-  const text = plainOf(editor.saved(name) ?? '') ?? '';
+  const text = readingOf(editor.saved(name)).plain ?? '';
   const drawn = text.length <= LONGEST_VALUE ? text : '';
   const characters = /\P{ASCII}/u.test(drawn) ? drawn.length : drawn.split('\n').length - 1;
   return Math.max(characters, CHOICE * (properties.value.get(name)?.enum?.length ?? 0));

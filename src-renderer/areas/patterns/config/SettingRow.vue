@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Trash2, Undo2 } from '@lucide/vue';
 import { isOfType, type Property, typeOf } from '@shared/patterns/config';
-import { escapedOf, plainOf } from '@shared/patterns/text';
+import { escapedOf } from '@shared/patterns/text';
 import { maskSecrets } from '@shared/values/secrets';
 import { computed, ref, useId, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
@@ -13,7 +13,8 @@ import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import { shortened } from '../../../words/format';
-import { type ConfigEditor, LONGEST_VALUE, maskedValue } from './editor';
+import { type ConfigEditor, LONGEST_VALUE } from './editor';
+import { hasSecret, readingOf } from './reading';
 
 /** One setting, with the control that suits its type. A type that was only guessed warns and forbids nothing. */
 const { editor, name, property } = defineProps<{
@@ -25,7 +26,7 @@ const { editor, name, property } = defineProps<{
 const id = useId();
 const label = computed(() => shortened(name || editor.prefix));
 const draft = computed(() => editor.draftOf(name));
-const plain = computed(() => plainOf(editor.shown(name) ?? ''));
+const plain = computed(() => readingOf(editor.shown(name)).plain);
 const text = computed({
   get: () => plain.value ?? '',
   set: (typed) => {
@@ -33,7 +34,7 @@ const text = computed({
     editor.set(name, escapedOf(typed));
   },
 });
-const savedText = computed(() => plainOf(editor.saved(name) ?? '') ?? '');
+const savedText = computed(() => readingOf(editor.saved(name)).plain ?? '');
 const type = computed(() => typeOf(savedText.value, property));
 /** A browser's fields change carriage returns. */
 const isEditable = computed(
@@ -46,9 +47,7 @@ watch(
   () => (isTyped.value = false),
 );
 watch(draft, (now) => (isTyped.value &&= now !== undefined));
-const isMasked = computed(
-  () => editor.isMasked && !isTyped.value && maskedValue(editor.shown(name)) !== null,
-);
+const isMasked = computed(() => editor.isMasked && !isTyped.value && hasSecret(editor.shown(name)));
 const options = computed(() => {
   const choices = type.value === 'boolean' ? ['false', 'true'] : property?.enum?.map(String);
   return (

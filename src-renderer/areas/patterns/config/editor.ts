@@ -1,8 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
-import { escapedOf, plainOf } from '@shared/patterns/text';
-import { maskSecrets } from '@shared/values/secrets';
 import { defineStore } from 'pinia';
 import { computed, reactive, shallowReactive, shallowRef } from 'vue';
 import { useConnection } from '../../../connection/current';
@@ -13,6 +11,7 @@ import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
 import { shortened } from '../../../words/format';
+import { hasSecret, readingOf } from './reading';
 
 /** A longer value needs a real editor. Characters. */
 export const LONGEST_VALUE = 20_000;
@@ -109,16 +108,16 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   const isMasked = shallowRef(true);
   const hasSavedSecrets = computed(() => {
     const earlier = state().history.flatMap(({ keys }) => keys.map(({ before }) => before));
-    return [...state().entries.map(({ value }) => value), ...earlier].some(maskedValue);
+    return [...state().entries.map(({ value }) => value), ...earlier].some(hasSecret);
   });
   const hasSecrets = computed(
-    () => hasSavedSecrets.value || drafts.value.some(({ value }) => maskedValue(value)),
+    () => hasSavedSecrets.value || drafts.value.some(({ value }) => hasSecret(value)),
   );
 
   /** A value in a few words, without its secrets while those are masked. */
   function briefly(value: string | null, longest = 60): string {
     if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
-    return shortened((isMasked.value && maskedValue(value)) || value, longest);
+    return shortened((isMasked.value && readingOf(value).masked) || value, longest);
   }
 
   return reactive({
@@ -154,13 +153,4 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
         ? keys.map(({ name, before, lease }) => ({ ...editOf(name, before), lease }))
         : null,
   });
-}
-
-/** An escaped value with its secrets masked; null when it has none. */
-export function maskedValue(value: string | null): string | null {
-  if (value === null) return null;
-  const plain = plainOf(value);
-  const masked = maskSecrets(plain ?? value);
-  if (masked === (plain ?? value)) return null;
-  return plain === null ? masked : escapedOf(masked);
 }
