@@ -19,6 +19,18 @@ export function maskSecrets(text: string): string {
   return maskSecretObject(text).replace(PRIVATE_KEY, `$1${MASK}`).replace(URL_PASSWORD, `$1${MASK}@`);
 }
 
+/** A Kubernetes Secret as it is stored in protobuf or CBOR, where each name follows its length. */
+const ENCODED_SECRET = /^k8s.{5}v1..Secret|kind[Ff]Secret/s;
+/** The start of what may be a Secret in JSON or YAML. kubectl writes the data before the kind. */
+const CUT_SECRET = /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*\bkind\b)/s;
+
+/** As `maskSecrets`, for up to a few kB of a value that is not decoded and may be cut. It may hide all of a Secret. */
+export function maskStored(text: string, isCut: boolean): string {
+  if (ENCODED_SECRET.test(text) || (isCut && CUT_SECRET.test(text))) return MASK;
+  // The cut may have taken the @ that ends a password.
+  return isCut ? maskSecrets(`${text}@`).replace(/@$/, '') : maskSecrets(text);
+}
+
 function maskSecretObject(text: string): string {
   if (!text.includes('Secret')) return text;
   // In a YAML List with a Secret, the data of all items is masked.

@@ -25,6 +25,15 @@ it.each([
   expect(meaningOf('discovery', key, Buffer.from(value))).toEqual({ service, who, metadata, term: null });
 });
 
+it.each([
+  ['JSON', '{"kind":"Secret","stringData":{"pw":"hunter2"}}'],
+  ['YAML', 'kind: Secret\ndata:\n  pw: hunter2'],
+  ['long JSON', `{"kind":"Secret","data":{"pw":"${'hunter2'.repeat(1000)}"}}`],
+])('a Secret in %s is hidden', (_, value) => {
+  for (const pattern of ['discovery', 'lock'] as const)
+    expect(JSON.stringify(meaningOf(pattern, 'a/b', Buffer.from(value)))).not.toContain('hunter2');
+});
+
 it('a Kubernetes Lease tells its holder and its term', () => {
   expect(meaningOf('election', '/registry/leases/a/b', storedLease('node-1', 100, 200))).toMatchObject({
     who: 'node-1',

@@ -2,7 +2,7 @@ import { toText } from '@shared/bytes';
 import type { Meaning } from '@shared/contract/patterns';
 import type { Pattern } from '@shared/contract/playground';
 import { jsonOf } from '@shared/patterns/text';
-import { maskSecrets } from '@shared/values/secrets';
+import { maskSecrets, maskStored } from '@shared/values/secrets';
 import * as v from 'valibot';
 import { kubernetesLease } from './kubernetes-lease';
 
@@ -27,16 +27,24 @@ export function jsonIn(value: Uint8Array): unknown {
 export function meaningOf(pattern: Pattern, key: string, value: Uint8Array): Meaning {
   const parts = key.split('/');
   const [folder, last] = [parts.at(-2) ?? '', parts.at(-1) ?? ''];
-  const text = toText(value.subarray(0, LARGEST_READ));
+  const safe = withoutSecrets(value);
+  const text = toText(safe.subarray(0, LARGEST_READ));
   const { service, who, metadata, term } = {
     service: folder,
     who: pattern === 'config' ? '' : text || last,
     metadata: '',
     term: null,
-    ...(pattern === 'discovery' && instanceOf(jsonIn(value), parts)),
+    ...(pattern === 'discovery' && instanceOf(jsonIn(safe), parts)),
     ...(value.length <= LARGEST_READ && kubernetesLease(value)),
   };
   return { service: shown(service), who: shown(who), metadata: shown(metadata), term };
+}
+
+/** A Secret is not recognised any more once it is escaped or flattened. */
+function withoutSecrets(value: Uint8Array): Uint8Array {
+  const start = Buffer.from(value.subarray(0, LARGEST_READ)).toString();
+  const masked = maskStored(start, value.length > LARGEST_READ);
+  return masked === start ? value : Buffer.from(masked);
 }
 
 function instanceOf(json: unknown, parts: readonly string[]): Partial<Meaning> {

@@ -183,6 +183,7 @@ describe('the watch area', () => {
     ['a Secret in protobuf', 'k8s\0\n\f\n\x02v1\x12\x06Secret\x12\x07hunter2', '••••••••'],
     ['a Secret in CBOR', 'DkindFSecretDdata\x01AaGhunter2', '••••••••'],
     ['a long Secret in JSON', `{"kind":"Secret","data":{"a":"hunter2${'x'.repeat(2000)}"}}`, '••••••••'],
+    ['a long token in a URL', `postgres://app:${'hunter2'.repeat(300)}@db`, 'postgres://app:••••••••'],
     ['a long List', `items:\n- apiVersion: v1\n  data:\n    a: hunter2${'x'.repeat(2000)}`, '••••••••'],
     ['a long Secret from kubectl', `apiVersion: v1\ndata:\n  a: hunter2${'x'.repeat(2000)}`, '••••••••'],
   ])('hides %s in a row, also as the previous value', (_, text, masked) => {

@@ -1,6 +1,6 @@
 import { toText } from '@shared/bytes';
 import type { CutBytes } from '@shared/contract/watch';
-import { MASK, maskSecrets } from '@shared/values/secrets';
+import { MASK, maskStored } from '@shared/values/secrets';
 
 /** Bytes of a key or a value that a row draws: more never fits. */
 const DRAWN = 300;
@@ -13,17 +13,12 @@ export function shortText({ bytes, size }: CutBytes): string {
   return drawn.length < size ? `${toText(drawn)}…` : toText(drawn);
 }
 
-/** A Kubernetes Secret as it is stored in protobuf or CBOR, where each name follows its length. */
-const ENCODED_SECRET = /^k8s.{5}v1..Secret|kind[Ff]Secret/s;
-/** The start of what may be a Secret in JSON or YAML. kubectl writes the data before the kind. */
-const CUT_SECRET = /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*\bkind\b)/s;
-
-/** A value in a row, with its secrets masked. A row neither decodes nor has the whole value, so it may hide all of a Secret. */
+/** A value in a row, with its secrets masked. */
 export function shortValue(value: CutBytes): string {
   const text = new TextDecoder().decode(value.bytes);
   const missing = value.size - value.bytes.length;
-  if (ENCODED_SECRET.test(text) || (missing > 0 && CUT_SECRET.test(text))) return MASK;
-  const masked = maskSecrets(text);
+  const masked = maskStored(text, missing > 0);
+  if (masked === MASK) return MASK;
   if (masked === text) return shortText(value);
   const bytes = new TextEncoder().encode(masked);
   return shortText({ bytes, size: bytes.length + missing });
