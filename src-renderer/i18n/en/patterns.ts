@@ -79,7 +79,7 @@ export default {
     went: '{before} left',
     became: '{before} became {after}',
     revision: 'Revision {revision}',
-    upTo: 'Up to {revision}',
+    upTo: 'Up to rev {revision}',
     sum: 'This may be several changes.',
     more: 'and {n} more',
     none: 'not set',

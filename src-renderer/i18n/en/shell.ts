@@ -105,7 +105,7 @@ export default {
       'What happens there is unknown until the link is back. Reconnecting automatically… If it was stopped, start it again and open the address that it prints: each start has a new one.',
     retry: 'Try now',
     slow: 'The connection to Quorate is slow.',
-    slowNext: 'This window is more than five seconds behind, even where it says “live”.',
+    slowNext: 'This window may be more than five seconds behind, even where it says “live”.',
     unauthorized: 'This window’s address is no longer valid.',
     unauthorizedNext:
       'Open the address that Quorate printed when it last started, in another tab of this browser. This window then continues.',
