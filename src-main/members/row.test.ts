@@ -95,3 +95,12 @@ it('a name that stays leaves the row as it is', () => {
   expect(named(row, row.name)).toBe(row);
   expect(named(row, 'n1').name).toBe('n1');
 });
+
+it('a row remembers that its member hid its status, until it tells it again', () => {
+  const stopped = nextRow(
+    nextRow(row, { kind: 'failed', failure: kept }, true),
+    { kind: 'not-running' },
+    true,
+  );
+  expect([stopped.hidStatus, nextRow(stopped, answer(0), true).hidStatus]).toEqual([true, undefined]);
+});

@@ -69,11 +69,12 @@ export function nextRow(row: MemberRow, outcome: Outcome, isRecent: boolean): Me
 
 function answeredRow(row: MemberRow, { status, roundTripMs, at }: Answer, isRecent: boolean): MemberRow {
   if (isRecent && row.failure === null && isDeepStrictEqual(row.status, status)) return row;
-  return { ...row, status, failure: null, roundTripMs, at: at.toISOString() };
+  return { endpoint: row.endpoint, name: row.name, status, failure: null, roundTripMs, at: at.toISOString() };
 }
 
 function failedRow(row: MemberRow, failure: FailureValue | null): MemberRow {
-  return isDeepStrictEqual(row.failure, failure) ? row : { ...row, failure };
+  if (isDeepStrictEqual(row.failure, failure)) return row;
+  return keepsStatus({ failure }) ? { ...row, failure, hidStatus: true } : { ...row, failure };
 }
 
 function unreachable({ endpoint }: MemberRow, reason: ConnectionReason): FailureValue {

@@ -66,6 +66,8 @@ export const memberRow = v.object({
   roundTripMs: v.nullable(v.number()),
   /** When the status was read, ISO 8601; null for never. */
   at: v.nullable(v.string()),
+  /** Set once the member hides its status, until it tells it again. It may be far ahead of `status`, also after it has stopped. */
+  hidStatus: v.optional(v.literal(true)),
 });
 export type MemberRow = v.InferOutput<typeof memberRow>;
 

@@ -27,6 +27,8 @@ export default {
     lastIndex: 'not running; had entries up to {index} at {at}',
     unknown: 'last entry unknown',
     choose: 'Quorate does not know which node has the most entries. Choose the one that ran last.',
+    hasAuth:
+      'Authentication is on. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
     submitNone: 'Recover',
     begins: '{node} starts a new cluster with its data, as the only member.',
     lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its last 100 ms of writes may be missing, too.',

@@ -61,17 +61,25 @@ it('does not suggest a node whose data was deleted, although it was further', ()
 it('suggests the node that runs when authentication hides how far it has come', () => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([killed, killed, up]);
-  const hidden = sampleRow(2, { ...asksForUser, status: sampleStatus(2, { raftIndex: '1200' }) });
+  const hidden = sampleRow(2, {
+    ...asksForUser,
+    hidStatus: true,
+    status: sampleStatus(2, { raftIndex: '1200' }),
+  });
   const members = sampleMembers([sampleRow(0), sampleRow(1), hidden]);
   const props = { open: true, cluster, nodes: viewNodes(cluster, members, sampleTrail) };
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
   expect(text).toContain('Recover from n3');
+  expect(text).toContain('The other nodes cannot join');
 });
 
-it('suggests no node when none has told how far it has come', () => {
+it.each([
+  ['none has told how far it has come', []],
+  ['all have hidden how far they have come', [0, 1, 2].map((index) => sampleRow(index, { hidStatus: true }))],
+])('suggests no node when %s', (_, rows) => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([killed, killed, killed]);
-  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers([]), sampleTrail) };
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(rows), sampleTrail) };
   const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
   expect(dialog.text()).toContain('Choose the one that ran last');
   expect(dialog.get('button:disabled').text()).toBe('Recover');

@@ -27,6 +27,8 @@ const candidates = computed(() =>
     .filter(({ node }) => !isDataGone(node.state))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
+/** With authentication on, the last counts of the nodes say nothing about which one is ahead. */
+const hasAuth = computed(() => nodes.some(({ row }) => row?.hidStatus));
 /**
  * A running node that hides its status comes first, since it may be far ahead. Otherwise the node with the highest count.
  * Empty when any choice would be a guess.
@@ -34,7 +36,7 @@ const candidates = computed(() =>
 const best = computed(
   () =>
     candidates.value.find(({ node, row }) => isAlive(node) && row && keepsStatus(row))?.name ??
-    candidates.value.reduce<NodeView | null>((most, node) => {
+    (hasAuth.value ? [] : candidates.value).reduce<NodeView | null>((most, node) => {
       const [has, other] = [indexOf(node), most && indexOf(most)];
       return has !== null && (other === null || BigInt(has) > BigInt(other)) ? node : most;
     }, null)?.name ??
@@ -86,7 +88,10 @@ async function confirm(): Promise<void> {
         :begins="t('local.recovery.node.begins', { node: survivor })"
         :lost="t('local.recovery.node.lost', { node: survivor })"
         :busy="isBusy"
-      />
+        ><p v-if="hasAuth && nodes.length > 1" class="text-warn">
+          {{ t('local.recovery.node.hasAuth') }}
+        </p></RecoverySteps
+      >
       <p v-else-if="candidates.length > 0" class="text-warn">{{ t('local.recovery.node.choose') }}</p>
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>
