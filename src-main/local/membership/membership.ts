@@ -24,7 +24,7 @@ import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import type { NodeProcess } from '../process/node-process';
-import { checkPorts, consecutive, findPorts, firstPort } from '../process/ports';
+import { checkPorts, consecutive, findPorts } from '../process/ports';
 import type { NodeRecord } from '../record/record';
 import { AGAIN_MS, MemberCalls, memberOf } from './member-calls';
 import { saveIndex } from './save-index';
@@ -92,7 +92,9 @@ export class Membership {
         field: 'size',
         reason: { kind: 'other-type', expected: `<=${MOST_NODES}`, received: String(nodes.length + 1) },
       });
-    const port = await findPorts(firstPort(), { count: 2, reserved: reserved() });
+    // The user may have chosen these ports to keep etcd's default port free.
+    const lowest = Math.min(...nodes.map(({ record }) => record.clientPort));
+    const port = await findPorts(lowest, { count: 2, reserved: reserved() });
     const name = unusedName(nodes);
     await this.#alone(name, 'joining', async () => {
       await refuseUnusableEtcd();

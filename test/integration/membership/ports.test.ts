@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
-import { findPorts } from '../../../src-main/local/process/ports';
+import { findPorts, firstPort } from '../../../src-main/local/process/ports';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
 import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
@@ -38,6 +38,14 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     const highest = Math.max(...clusterOf(clusters, id).nodes.map(({ peerPort }) => peerPort));
     await clusters.moveNode(id, node, await findPorts(highest + 1, { count: 2, reserved: new Map() }));
   }
+
+  it('at its creation gets a new neighbour above them, and not at the default ports', async () => {
+    const own = await findPorts(firstPort() + 6, { count: 2, reserved: new Map() });
+    id = await clusters.create(plan(1, { firstPort: own }));
+    await allNodes(clusters, id, 'up');
+    await clusters.addNode(id, false);
+    expect(nodeOf(clusters, id, 'n2').clientPort).toBeGreaterThan(own);
+  });
 
   it('keeps its old peer port from a new node, which would be taken for the same member', async () => {
     await createWithStoppedLearner();
