@@ -49,15 +49,19 @@ describe('the etcdctl of a terminal', () => {
 
   it.each([
     ['ill,b,c', 'b'],
+    ['ill,locked,c', 'locked'],
     ['ill,ill', 'ill,ill'],
   ])('saves a snapshot of the first healthy member among %s', (endpoints, asked) => {
-    appendFileSync(join(folder, 'etcdctl'), '[ "$ETCDCTL_ENDPOINTS" != ill ]\n');
+    appendFileSync(
+      join(folder, 'etcdctl'),
+      'case $ETCDCTL_ENDPOINTS in ill) exit 1 ;; locked) echo user name is empty >&2; exit 1 ;; esac\n',
+    );
     const given = { PATH: env.PATH, ETCDCTL_ENDPOINTS: endpoints };
-    const { stdout } = spawnSync(join(folder, 'script'), ['snapshot', 'save', 'a,b'], {
+    const { stdout } = spawnSync(join(folder, 'script'), ['--user=me', 'snapshot', 'save', 'a,b'], {
       env: given,
       encoding: 'utf8',
     });
-    expect(stdout).toBe(`ETCDCTL_ENDPOINTS=${asked} <snapshot><save><a,b>`);
+    expect(stdout).toBe(`ETCDCTL_ENDPOINTS=${asked} <--user=me><snapshot><save><a,b>`);
   });
 
   it('asks the endpoints in its file, unless others are set or the file is gone', () => {

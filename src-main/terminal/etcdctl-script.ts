@@ -60,18 +60,23 @@ unset quorate_endpoints
 `;
 }
 
-/** A member that is cut off would give an old snapshot. When none is healthy, etcdctl asks the user to choose one. */
+/**
+ * A member that is cut off would give an old snapshot. A linearizable read shows which one is up to date, even when etcd then refuses
+ * the user; `endpoint health` would fail under an alarm. When no member is, etcdctl asks the user to choose one.
+ */
 function forSnapshot(etcdctl: string): string {
-  return `# A snapshot comes from one member: the first healthy one.
-case "\${1-} \${2-} \${ETCDCTL_ENDPOINTS-}" in
-'snapshot save '*,*)
+  return `# A snapshot comes from one member: the first that is up to date.
+case " $* |\${ETCDCTL_ENDPOINTS-}" in
+*' snapshot save '*'|'*,*)
   set -f
   IFS=,
   for quorate_endpoint in $ETCDCTL_ENDPOINTS; do
-    if ETCDCTL_ENDPOINTS=$quorate_endpoint ${quote(etcdctl)} endpoint health </dev/null >/dev/null 2>&1; then
+    case $(ETCDCTL_ENDPOINTS=$quorate_endpoint ${quote(etcdctl)} get health </dev/null 2>&1 >/dev/null && echo answered) in
+    *answered | *'user name is empty'* | *'permission denied'*)
       ETCDCTL_ENDPOINTS=$quorate_endpoint
       break
-    fi
+      ;;
+    esac
   done
   ;;
 esac
