@@ -127,6 +127,7 @@ describe('a change of etcd', () => {
     await clusters.stop(id);
     await clusters.setEtcd(id, binaryOf(to));
     expect(clusterOf(clusters, id).etcdBefore).toEqual({ version: from.version, path: binaryOf(from) });
+    expect(clusters.observer(id).state.value.rows.map(({ status }) => status)).toEqual([null, null, null]);
     await servesAgain(id);
     await dataOf(id, to.version);
     expect(clusterOf(clusters, id).etcdBefore).toBeNull();

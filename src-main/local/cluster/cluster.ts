@@ -239,6 +239,7 @@ export class LocalCluster implements Disposable {
   async setEtcd(etcd: ClusterRecord['etcd']): Promise<void> {
     this.#busy.refuseAny();
     await this.change(this.#etcd.changeTo(etcd));
+    this.watch.forgetAnswers(this.nodes);
   }
 
   /** Reads the version of the data again, unless a node runs. */

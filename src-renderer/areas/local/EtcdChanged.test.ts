@@ -4,7 +4,7 @@ import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { useRemotes } from '../../connection/remotes';
 import type { StorePart } from '../../connection/store-part.fixture';
-import { sampleCluster, up } from '../../members/sample';
+import { killed, sampleCluster, up } from '../../members/sample';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import EtcdChanged from './EtcdChanged.vue';
@@ -46,7 +46,9 @@ describe('a cluster whose etcd was changed', () => {
   });
 
   it('says that the change is not finished, or that it failed', () => {
-    expect(show([stopped]).text()).toContain('Start all nodes of demo to finish the change to etcd 3.6.16');
+    expect(show([stopped, killed]).text()).toContain(
+      'Start all nodes of demo to finish the change to etcd 3.6.16',
+    );
     expect(show([exited]).text()).toContain('demo does not run with etcd 3.6.16');
   });
 

@@ -21,7 +21,9 @@ const named = computed(() => ({
   before: before.value?.version ?? '',
 }));
 const title = computed(() => {
-  const hasFailed = cluster.value?.nodes.some(({ state }) => state.kind !== 'stopped');
+  const hasFailed = cluster.value?.nodes.some(({ state }) =>
+    state.kind === 'crashed' ? !state.byUs : state.kind !== 'stopped',
+  );
   return hasFailed ? t('local.etcd.failed', named.value) : t('local.etcd.notYet', named.value);
 });
 const failure = shallowRef<unknown>(null);
