@@ -39,7 +39,7 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     await clusters.moveNode(id, node, await findPorts(highest + 1, { count: 2, reserved: new Map() }));
   }
 
-  it('at its creation gets a new neighbour above them, and not at the default ports', async () => {
+  it('from the start keeps new nodes off the default ports', async () => {
     const own = await findPorts(firstPort() + 6, { count: 2, reserved: new Map() });
     id = await clusters.create(plan(1, { firstPort: own }));
     await allNodes(clusters, id, 'up');
