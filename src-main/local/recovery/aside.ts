@@ -5,9 +5,12 @@ import { PRIVATE_FOLDER } from '../../base/private';
 import { erase, move } from '../data/folders';
 import type { LocalNode } from '../node/node';
 
-/** The name of a moment, to the second, for a folder. */
-export function stamp(): string {
-  return new Date().toISOString().replace(/\D/g, '').slice(0, 14);
+/** The time to the second, for a folder's name. It is a later second when that name is taken, or an undo would put older data back. */
+export function unusedStamp(nodes: readonly LocalNode[]): string {
+  for (let at = Date.now(); ; at += 1000) {
+    const stamp = new Date(at).toISOString().replace(/\D/g, '').slice(0, 14);
+    if (!nodes.some((node) => existsSync(asideOf(node, stamp)))) return stamp;
+  }
 }
 
 /** Where the data of a node lies aside since that moment. */

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import type { SnapshotFile } from '@shared/contract/local';
 import { Failure, isFailure } from '../../base/failure';
@@ -8,7 +9,7 @@ import type { LocalNode } from '../node/node';
 import { refuseWithoutData } from '../node/without-data';
 import { untilServing } from '../node/until-serving';
 import type { ClusterRecord } from '../record/record';
-import { asideOf, forgetEmpty, putAside, stamp, takeBack } from './aside';
+import { asideOf, forgetEmpty, putAside, takeBack, unusedStamp } from './aside';
 import { contentsOf, refuseDamaged } from './snapshot-contents';
 import { SnapshotTool } from './snapshot-tool';
 
@@ -162,7 +163,7 @@ export class Recovery {
     const made = `${dataFolder}.new`;
     await erase(made);
     try {
-      const token = `quorate-${this.#cluster.record().id}-${stamp()}`;
+      const token = `quorate-${this.#cluster.record().id}-${randomUUID()}`;
       const begins = await tool.restore(file, { node: record, token, dataFolder: made, behind });
       if (begins > this.#raisedTo && begins < MOST_RAISED) await this.#cluster.noteRaised(String(begins));
     } catch (error) {
@@ -178,7 +179,7 @@ export class Recovery {
     const others = nodes().filter((node) => node !== first);
     const roles = others.map(roleOf);
     const joined = nodes().map((node) => [node, node.record.joins ?? null] as const);
-    const aside = stamp();
+    const aside = unusedStamp(nodes());
     await refuseWithoutEtcd();
     await stop();
     await noteAside(aside);

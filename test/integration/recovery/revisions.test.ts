@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareMinors } from '@shared/etcd/versions';
-import { expect, it, onTestFinished } from 'vitest';
-import { type EtcdFolder, etcdFolders } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { type EtcdFolder, etcdFolders, isLast } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
 
 /** A cluster of one node, and a snapshot of it. */
 async function withSnapshot(etcd: EtcdFolder) {
@@ -54,5 +55,20 @@ it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0)
     await clusters.restore(id, join(`${file}.data`, 'member', 'snap', 'db'));
     await clusters.restore(id, file);
     expect(await billions()).toBe(1);
+  },
+);
+
+it.each(etcdFolders().filter(isLast))(
+  'two restores in one second each keep the old data, with etcd $version',
+  async (etcd) => {
+    const { clusters, id, file } = await withSnapshot(etcd);
+    vi.useFakeTimers({ toFake: ['Date'] });
+    try {
+      for (let time = 0; time < 2; time++) await clusters.restore(id, file);
+    } finally {
+      vi.useRealTimers();
+    }
+    const kept = readdirSync(nodeOf(clusters, id, 'n1').folder).filter((name) => /^data-\d+$/.test(name));
+    expect(kept).toHaveLength(2);
   },
 );
