@@ -19,6 +19,8 @@ interface Called {
  * Milliseconds.
  */
 const CONNECTS_WITHIN_MS = 10_000;
+/** Followers hear of a new leader at once, and are asked again within this time. Milliseconds. */
+const FOLLOWS_WITHIN_MS = 3000;
 /** How a change fails while the members elect a leader. */
 const ofElections: ReadonlySet<string> = new Set([
   'NODE_NOT_JOINED',
@@ -108,6 +110,14 @@ export class MemberCalls {
     } finally {
       channel.dispose();
     }
+  }
+
+  /** Waits until these nodes serve and name that leader, or until that takes too long. */
+  async untilFollowing(nodes: readonly LocalNode[], leader: LocalNode): Promise<void> {
+    const follows = (node: LocalNode) =>
+      node.serves && this.row(node)?.status?.leader === this.row(leader)?.status?.memberId;
+    const until = performance.now() + FOLLOWS_WITHIN_MS;
+    while (!nodes.every(follows) && performance.now() < until) await pause(AGAIN_MS);
   }
 
   /** What the observer knows of a node. */

@@ -364,7 +364,11 @@ export class Membership {
       const status = this.#members.row(node)?.status;
       return node.serves && status?.isLearner === false && status.memberId !== hexId(ID);
     });
-    if (next) await this.lead(next);
+    if (!next) return;
+    const serving = this.#cluster.nodes.filter(({ serves }) => serves);
+    await this.lead(next);
+    // A follower knows no leader for a moment, and would count as down.
+    await this.#members.untilFollowing(serving, next);
   }
 
   #refuseNeeded(node: LocalNode, members: readonly NamedMember[]): void {
