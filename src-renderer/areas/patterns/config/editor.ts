@@ -106,13 +106,11 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     });
 
   const isMasked = shallowRef(true);
-  const hasSavedSecrets = computed(() => {
+  const hasSecrets = computed(() => {
     const earlier = state().history.flatMap(({ keys }) => keys.map(({ before }) => before));
-    return [...state().entries.map(({ value }) => value), ...earlier].some(hasSecret);
+    const now = [...state().entries, ...drafts.value].map(({ value }) => value);
+    return [...now, ...earlier].some(hasSecret);
   });
-  const hasSecrets = computed(
-    () => hasSavedSecrets.value || drafts.value.some(({ value }) => hasSecret(value)),
-  );
 
   /** A value in a few words, without its secrets while those are masked. */
   function briefly(value: string | null, longest = 60): string {
