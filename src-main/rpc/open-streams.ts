@@ -37,7 +37,7 @@ export interface CallContext {
   /** Whether it came by the audience's link. */
   readonly isAudience?: boolean;
   readonly audienceLink?: string;
-  /** Of a transport that can be slow: waits until nearly all that it was given has arrived. */
+  /** Set when the transport can be slow. `caughtUp` waits until nearly everything sent so far has arrived. */
   readonly receipts?: { caughtUp(signal?: AbortSignal): Promise<void> };
 }
 

@@ -168,7 +168,7 @@ export const leases = {
   keepAliveOnce: procedure.input(v.object(ofLease)).output(v.object({ ttl: v.number() })),
   /** Renews a lease now and keeps renewing it, with or without a window, until told to stop. LEASE_NOT_FOUND. */
   keepAlive: procedure.input(v.object(ofLease)).output(v.void()),
-  /** Of all connections. It does not ask etcd. */
+  /** Reports the leases of any connection that can no longer be kept alive. It does not ask etcd. */
   endedRenewals: live(v.object({}), endedRenewals),
   /** Stops keeping a lease alive, or acknowledges that this has ended. The lease lives on for its remaining time. */
   stopKeepAlive: procedure.input(v.object(ofLease)).output(v.void()),

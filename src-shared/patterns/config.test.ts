@@ -32,7 +32,7 @@ it('a canary that somebody has overwritten is none', () => {
   expect(['', '1', '{"apps":1}'].map(canaryOf)).toEqual([null, null, null]);
 });
 
-it('of a huge schema or canary, only what a form can use is read', () => {
+it('a form reads only the usable part of a huge schema or canary', () => {
   const read = vi.fn(() => 'a');
   const huge = Object.defineProperty(new Array<string>(2000).fill('a'), 1500, { get: read });
   const properties = Object.fromEntries(huge.map((_, at) => [`k${at}`, { enum: at === 1 ? [1] : huge }]));

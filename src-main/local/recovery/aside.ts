@@ -5,7 +5,7 @@ import { PRIVATE_FOLDER } from '../../base/private';
 import { erase, move } from '../data/folders';
 import type { LocalNode } from '../node/node';
 
-/** The time to the second, for a folder's name. It is a later second when that name is taken, or an undo would put older data back. */
+/** A timestamp for a folder's name. It skips names that are taken, because an undo would restore the older data in them. */
 export function unusedStamp(nodes: readonly LocalNode[]): string {
   for (let at = Date.now(); ; at += 1000) {
     const stamp = new Date(at).toISOString().replace(/\D/g, '').slice(0, 14);
