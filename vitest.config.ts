@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { isFullMatrix } from './test/support/matrix';
 import { vueWithVisibleText } from './visible-templates';
 
 const isDesktop = process.env['QUORATE_E2E_HOST'] === 'desktop';
@@ -23,6 +24,18 @@ const PAGE_ALONE = [
   'test/e2e/auth-switched-on.test.ts',
   'test/e2e/grpc-proxy.test.ts',
 ];
+
+/** Window tests of what Electron does in its own way. The others run in Electron only in the full matrix. */
+const HOST_MATTERS = [
+  // Starting, closing, and the transport.
+  ...['desktop', 'life', 'cluster', 'newer-data', 'unsaved'],
+  // Keys, mouse buttons, menus and notifications.
+  ...['places', 'interface-size', 'context-menus', 'dock/keyboard-dock', 'watch/tools'],
+  // TLS, stored passwords, and downloads.
+  ...['connections', 'toolchain'],
+  // Threads, child processes and native modules.
+  ...['faults', 'keys/values', 'patterns/restore', 'dock/terminal'],
+].map((name) => `test/e2e/${name}.test.ts`);
 
 /** These only end a test that hangs, so they leave room for a busy machine. The benches hold speed. Milliseconds. */
 const DEADLINES = { testTimeout: 120_000, hookTimeout: 120_000, expect: { poll: { timeout: 30_000 } } };
@@ -86,7 +99,7 @@ export default defineConfig({
         resolve: { alias },
         test: {
           name: 'e2e',
-          include: ['test/e2e/**/*.test.ts'],
+          include: isDesktop && !isFullMatrix ? HOST_MATTERS : ['test/e2e/**/*.test.ts'],
           setupFiles: [
             'test/support/app/report-screens.ts',
             ...(isDesktop ? ['test/support/app/own-display.ts'] : []),

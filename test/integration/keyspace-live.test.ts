@@ -9,7 +9,7 @@ import { UserTokens } from '../../src-main/etcd/links/token';
 import { etcdSource } from '../../src-main/keys/source/etcd-source';
 import { Keyspace } from '../../src-main/keys/keyspace';
 import { prefixEnd } from '../../src-shared/bytes';
-import { etcdFolders, startCluster } from '../support/etcd/etcd';
+import { scenarioEtcds, startCluster } from '../support/etcd/etcd';
 import { TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/until';
 
@@ -41,7 +41,7 @@ function stateOf(keyspace: Keyspace, kind: string) {
   );
 }
 
-describe.each(etcdFolders())('the live keys of etcd $version', ({ folder }) => {
+describe.each(scenarioEtcds())('the live keys of etcd $version', ({ folder }) => {
   it('go on through the death of the leader, without a key missed', async () => {
     const cluster = await startCluster({ folder, size: 3 });
     store.add(cluster);

@@ -16,7 +16,7 @@ import { Jobs } from '../../src-main/jobs/jobs';
 import { Leases } from '../../src-main/leases/leases';
 import { type LeaseSource, leaseSource } from '../../src-main/leases/source';
 import { cleanEnv } from '../support/etcd/clean-env';
-import { etcdFolders, isLast, startCluster, type TestCluster } from '../support/etcd/etcd';
+import { etcdFolders, isLast, scenarioEtcds, startCluster, type TestCluster } from '../support/etcd/etcd';
 import { until } from '../support/until';
 
 const connection: ConnectionRef = { kind: 'local', cluster: 'c' };
@@ -312,7 +312,7 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
   });
 });
 
-describe.each(etcdFolders())('a lease that is kept alive on etcd $version', ({ folder }) => {
+describe.each(scenarioEtcds())('a lease that is kept alive on etcd $version', ({ folder }) => {
   it('survives the death of the leader, and ends by itself once it is not kept any more', async () => {
     const cluster = await startCluster({ folder, size: 3 });
     open.push(cluster);

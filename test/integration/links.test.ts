@@ -8,14 +8,14 @@ import { rulesOf } from '../../src-main/local/links/faults';
 import { Links } from '../../src-main/local/links/links';
 import { findPorts, firstPort } from '../../src-main/local/process/ports';
 import type { LinkFault } from '../../src-shared/contract/links';
-import { etcdFolders, planCluster, type TestCluster } from '../support/etcd/etcd';
+import { scenarioEtcds, planCluster, type TestCluster } from '../support/etcd/etcd';
 import { until } from '../support/until';
 
 /** Where a node listens whose links go through the app. */
 const behind = (peerPort: number) => peerPort - 10_000;
 const portOf = (url: string) => Number(new URL(url).port);
 
-describe.each(etcdFolders())('the links between nodes of etcd $version', ({ folder }) => {
+describe.each(scenarioEtcds())('the links between nodes of etcd $version', ({ folder }) => {
   const ends: (() => unknown)[] = [];
   afterEach(async () => {
     for (const end of ends.splice(0).reverse()) await end();

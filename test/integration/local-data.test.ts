@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
-import { etcdFolders } from '../support/etcd/etcd';
+import { scenarioEtcds } from '../support/etcd/etcd';
 import { until } from '../support/until';
 import {
   allNodes,
@@ -16,7 +16,7 @@ import {
   plan,
 } from '../support/local-clusters';
 
-describe.each(etcdFolders())('the data of a node, with etcd $version,', (etcd) => {
+describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;

@@ -9,7 +9,7 @@ import { localShells } from '../../src-main/local/shell';
 import { loadNodePty } from '../../src-main/terminal/node-pty';
 import { Terminals } from '../../src-main/terminal/terminals';
 import { cleanEnv } from '../support/etcd/clean-env';
-import { etcdFolders, startCluster } from '../support/etcd/etcd';
+import { scenarioEtcds, startCluster } from '../support/etcd/etcd';
 import { allNodes, LocalFixture, nodeOf, nodeState, plan } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
@@ -17,7 +17,7 @@ import { TerminalScreen } from '../support/terminal';
 /** Prints OK, or where etcdctl found nobody. */
 const PUT = 'etcdctl put foo ours --command-timeout=1s 2>&1 | grep -o "^OK\\|no-node-runs"';
 
-describe.each(etcdFolders())('an open terminal of a local cluster of etcd $version', (etcd) => {
+describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $version', (etcd) => {
   let home: string;
   let fixture: LocalFixture;
   let clusters: LocalClusters;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { findPorts, firstPort } from '../../../src-main/local/process/ports';
-import { etcdFolders, isLast } from '../../support/etcd/etcd';
+import { scenarioEtcds, isLast } from '../../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
@@ -21,7 +21,7 @@ interface Listed {
   readonly votes: boolean;
 }
 
-describe.each(etcdFolders())('the members of a local cluster with etcd $version', (etcd) => {
+describe.each(scenarioEtcds())('the members of a local cluster with etcd $version', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;

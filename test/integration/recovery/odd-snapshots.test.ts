@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
-import { etcdFolders } from '../../support/etcd/etcd';
+import { scenarioEtcds } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
 import { allNodes, clusterOf, LocalFixture, leader, nodeOf, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
@@ -11,7 +11,7 @@ import { until } from '../../support/until';
 /** A restore makes a new cluster and lets a node join it. */
 const LIMIT_MS = 120_000;
 
-describe.each(etcdFolders())('a snapshot of a cluster in an odd state, with etcd $version', (etcd) => {
+describe.each(scenarioEtcds())('a snapshot of a cluster in an odd state, with etcd $version', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;

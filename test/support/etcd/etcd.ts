@@ -6,6 +6,7 @@ import { delimiter, join } from 'node:path';
 import { cleanEnv } from './clean-env';
 import { TestNode } from './etcd-node';
 import { etcdctlAt } from './etcdctl';
+import { isFullMatrix } from '../matrix';
 import { freePorts } from '../ports';
 
 /** A folder with an etcd and its etcdctl, and the etcd's version, such as 3.6.14. */
@@ -24,6 +25,11 @@ export function etcdFolders(): EtcdFolder[] {
   if (folders.length === 0)
     throw new Error('No etcd on PATH, and QUORATE_TEST_ETCD names no folder with one');
   return folders.map((folder) => ({ version: versionOf(join(folder, 'etcd')), folder }));
+}
+
+/** The etcds for scenarios that take long on each: the oldest and the newest, or all of them in the full matrix. */
+export function scenarioEtcds(): EtcdFolder[] {
+  return etcdFolders().filter((_, index, all) => isFullMatrix || index === 0 || index === all.length - 1);
 }
 
 /**

@@ -1,0 +1,5 @@
+/**
+ * Every run has every test. With QUORATE_TEST_MATRIX=full, it also repeats the slow scenarios on every etcd, and the window
+ * tests in both hosts.
+ */
+export const isFullMatrix = process.env['QUORATE_TEST_MATRIX'] === 'full';
