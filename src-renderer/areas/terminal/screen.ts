@@ -13,7 +13,7 @@ import { keyAction } from './keys';
 import { onTheme } from '../../ui/on-theme';
 import { fontFamily, hitColours, themeOf } from './look';
 import { concealsText, isWebLink, openLink } from './links';
-import { forgetOldLinks } from './limits/old-links';
+import { limitLinks } from './limits/links';
 import type { OutputSink } from './output';
 import { refuseEndlessColours, refuseEndlessRepeats } from './limits/repeats';
 import { searchByRows } from './limits/search-by-rows';
@@ -114,7 +114,7 @@ export class Screen implements OutputSink {
     refuseEndlessRepeats(this.#terminal);
     refuseEndlessColours(this.#terminal);
     limitAccents(this.#terminal);
-    forgetOldLinks(this.#terminal);
+    limitLinks(this.#terminal);
     this.#listen();
     this.#ends.push(
       onTheme(() => (this.#terminal.options.theme = themeOf())),

@@ -1,6 +1,6 @@
 import { Terminal } from '@xterm/xterm';
 import { expect, it } from 'vitest';
-import { forgetOldLinks } from './old-links';
+import { limitLinks } from './links';
 
 const LINK = '\u001b]8;;https://etcd.io/\u0007';
 
@@ -9,9 +9,19 @@ it.each([
   ['lines of one link', `${LINK}${'\r\nx'.repeat(5000)}`, 5000],
 ])('keeps the newest of thousands of %s', async (_, printed, line) => {
   const terminal = new Terminal({ allowProposedApi: true, scrollback: 10_000 });
-  forgetOldLinks(terminal);
+  limitLinks(terminal);
   await new Promise<void>((resolve) => terminal.write(printed, resolve));
   expect(terminal.markers.length).toBeLessThanOrEqual(2000);
   expect(terminal.markers.at(-1)?.line).toBe(line);
+  terminal.dispose();
+});
+
+it('shows the text of a link that is too long to open, without the link', async () => {
+  const terminal = new Terminal({ allowProposedApi: true });
+  limitLinks(terminal);
+  const link = LINK.replace('etcd.io/', `etcd.io/${'a'.repeat(20_000)}`);
+  await new Promise<void>((resolve) => terminal.write(`${link}text`, resolve));
+  expect(terminal.markers).toHaveLength(0);
+  expect(terminal.buffer.active.getLine(0)?.translateToString(true)).toBe('text');
   terminal.dispose();
 });
