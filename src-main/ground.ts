@@ -105,7 +105,7 @@ export async function openGround(options: GroundOptions, parts: DisposableStore)
     ),
     bindings,
     timelines,
-    workloads: parts.add(openWorkloads({ ...options, connections, timelines })),
+    workloads: parts.add(openWorkloads({ ...options, connections, clusters, timelines })),
     patterns: parts.add(
       new PerConnection((to) => new Patterns(to, { ...options, connections, timelines }), Infinity),
     ),

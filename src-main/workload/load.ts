@@ -116,14 +116,14 @@ class Load {
   }
 
   async run(): Promise<void> {
-    const { id, plan, access, isAudited } = this.#order;
+    const { id, plan, access, quota, isAudited } = this.#order;
     const { minutes, perSecond } = plan;
     const auditors = isAudited ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`) : null;
     const answering = (await this.#client.check()).flatMap((each) =>
       each.state === 'fails' ? [] : each.endpoint,
     );
     // A drill may fill its own cluster.
-    const room = isAudited ? MOST_WRITTEN : await roomAt(this.#client, answering);
+    const room = isAudited ? MOST_WRITTEN : await roomAt(this.#client, answering, quota);
     this.#writesLeft = Math.floor(room / (plan.valueBytes + WRITE_BYTES));
     if (this.#writesLeft <= 0 && plan.readPercent < 100) this.end({ kind: 'size' });
     this.#answerMs = this.#client.limitMs(PATIENCE_MS);

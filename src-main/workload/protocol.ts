@@ -11,6 +11,8 @@ export interface Order {
   readonly isAudited: boolean;
   /** Where the clients go. */
   readonly access: Access;
+  /** The database's quota, for members that do not report it. Bytes. */
+  readonly quota: number;
   /** The lease that all keys are attached to; the thread keeps it alive. */
   readonly lease: bigint;
   /** Where the history is written. */

@@ -11,15 +11,19 @@ export const MOST_WRITTEN = DEFAULT_QUOTA * SHARE;
 
 /**
  * How many bytes a workload may write: a quarter of what the fullest of these members has left. Each write stays in etcd's history,
- * and a full database refuses the writes of all clients. Before etcd 3.6 a member does not tell its quota, so the default counts.
+ * and a full database refuses the writes of all clients. Before etcd 3.6 a member does not tell its quota, so `quota` counts.
  */
-export async function roomAt(client: EtcdClient, endpoints: readonly string[]): Promise<number> {
+export async function roomAt(
+  client: EtcdClient,
+  endpoints: readonly string[],
+  quota: number,
+): Promise<number> {
   const rooms = endpoints.map(async (endpoint) => {
     try {
       const { dbSize, dbSizeQuota } = await client.callAt(endpoint, Maintenance.method.status, {});
-      const left = (Number(dbSizeQuota) || DEFAULT_QUOTA) - Number(dbSize);
-      // A database above a quota that it does not tell has a larger one, or none.
-      return left < 0 && dbSizeQuota <= 0n ? Infinity : left * SHARE;
+      const left = (Number(dbSizeQuota) || quota) - Number(dbSize);
+      // A database above the default quota has a larger one, or none.
+      return left < 0 && dbSizeQuota <= 0n && quota === DEFAULT_QUOTA ? Infinity : left * SHARE;
     } catch (error) {
       if (!isFailure(error)) throw error;
       return Infinity;

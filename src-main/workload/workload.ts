@@ -25,6 +25,8 @@ export interface WorkloadNeeds {
   /** The connection's own client, which refuses writes when the connection is read-only. */
   readonly client: () => EtcdClient;
   readonly access: () => Promise<Access>;
+  /** See `Order`. */
+  readonly quota: () => number;
   readonly timeline: Pick<Timeline, 'add' | 'addClients'>;
   /** Where histories are kept. */
   readonly folder: string;
@@ -78,12 +80,12 @@ export class Workload implements Disposable {
   }
 
   async #start(plan: WorkloadPlan, isAudited: boolean): Promise<void> {
-    const { client, folder } = this.#needs;
+    const { client, folder, quota } = this.#needs;
     const access = await this.#accessOf(plan);
     const id = randomBytes(4).toString('hex');
     const history = placeForHistory(folder, id);
     const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS });
-    this.#run({ id, plan, isAudited, access, lease, history }, client().lineage.clusterId);
+    this.#run({ id, plan, isAudited, access, quota: quota(), lease, history }, client().lineage.clusterId);
   }
 
   async #accessOf({ endpoints }: WorkloadPlan): Promise<Access> {

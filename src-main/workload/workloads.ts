@@ -1,14 +1,17 @@
 import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { DEFAULT_QUOTA } from '@shared/contract/members';
 import type { HostCapabilities } from '../base/host';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
 import type { Connections } from '../connections/connections';
+import type { LocalClusters } from '../local/local-clusters';
 import type { Timelines } from '../timeline/timelines';
 import { Workload } from './workload';
 
 interface Needs {
   readonly connections: Pick<Connections, 'client' | 'access'>;
+  readonly clusters: Pick<LocalClusters, 'state'>;
   readonly timelines: Pick<Timelines, 'of'>;
   readonly dataFolder: string;
   readonly host: Pick<HostCapabilities, 'threads'>;
@@ -18,11 +21,14 @@ interface Needs {
 export type Workloads = PerConnection<Workload>;
 
 /** The workload of each connection, whether a user or a drill starts it. */
-export function openWorkloads({ connections, timelines, dataFolder, host, log }: Needs): Workloads {
+export function openWorkloads({ connections, clusters, timelines, dataFolder, host, log }: Needs): Workloads {
+  const tuningOf = (to: ConnectionRef) =>
+    clusters.state.value.clusters.find(({ id }) => to.kind === 'local' && id === to.cluster)?.tuning;
   const make = (connection: ConnectionRef) =>
     new Workload({
       client: () => connections.client(connection),
       access: () => connections.access(connection),
+      quota: () => tuningOf(connection)?.quotaBytes || DEFAULT_QUOTA,
       timeline: timelines.of(connection),
       folder: join(dataFolder, 'workloads'),
       thread: host.threads === null ? null : join(host.threads, 'workload.js'),

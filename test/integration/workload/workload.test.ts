@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { prefixEnd } from '../../../src-shared/bytes';
+import { defaultTuning } from '../../../src-shared/contract/local';
+import { DEFAULT_QUOTA } from '../../../src-shared/contract/members';
 import type { WorkloadPlan, WorkloadRun } from '../../../src-shared/contract/workload';
 import { WORKLOAD_PREFIX } from '../../../src-shared/contract/workload';
 import { compareMinors } from '../../../src-shared/etcd/versions';
@@ -17,9 +19,11 @@ import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import type { HistoryEnd, HistoryHead, HistoryLine } from '../../../src-main/workload/history';
 import { Timeline } from '../../../src-main/timeline/timeline';
 import { Workload, type WorkloadNeeds } from '../../../src-main/workload/workload';
+import { withGround } from '../../support/drills';
 import { endpointStatus } from '../../support/etcd/endpoint-status';
 import { etcdFolders, isLast, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { enableAuth, startTlsCluster } from '../../support/etcd/secured';
+import { leader, plan as clusterPlan } from '../../support/local-clusters';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
 
@@ -54,7 +58,9 @@ async function workloadWith(needs: Pick<WorkloadNeeds, 'client' | 'access' | 'th
   const folder = await mkdtemp(join(tmpdir(), 'quorate-test-workload-'));
   store.defer(() => rm(folder, { recursive: true }));
   const client = needs.client();
-  const workload = store.add(new Workload({ ...needs, timeline: new Timeline(), folder, log: silentLog }));
+  const workload = store.add(
+    new Workload({ ...needs, quota: () => DEFAULT_QUOTA, timeline: new Timeline(), folder, log: silentLog }),
+  );
   const figures = () => workload.state.value.run?.figures ?? null;
   const acknowledged = (count: number) =>
     until(`${count} are acknowledged`, () => (figures()?.acknowledged ?? 0) >= count && figures());
@@ -312,4 +318,22 @@ it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0)
     expect(figures()?.acknowledged).toBe(9);
     expect(await cluster.etcdctl(['alarm', 'list'])).toBe('');
   },
+);
+
+it.for(etcdFolders().slice(0, 1))(
+  'a workload ends before it fills the quota of a local cluster of etcd $version',
+  (etcd) =>
+    withGround(etcd, async ({ clusters, workloads }) => {
+      const id = await clusters.create(
+        clusterPlan(1, { tuning: { ...defaultTuning, quotaBytes: 4_000_000 } }),
+      );
+      await leader(clusters, id);
+      const workload = workloads.get({ kind: 'local', cluster: id });
+      await workload.start({ ...plan, readPercent: 0, valueBytes: 100_000 });
+      await expect.poll(() => workload.state.value.run?.phase.kind).toBe('ended');
+      expect(workload.state.value.run).toMatchObject({
+        phase: { why: { kind: 'size' } },
+        figures: { acknowledged: 9 },
+      });
+    }),
 );
