@@ -22,6 +22,7 @@ it.each([
     'open',
   ],
   ['a URL whose password is a long token', `mysql://app:${'hunter2'.repeat(200)}@db`, '@db'],
+  ['a URL whose password has slashes', 'postgres://app:3x/hunter2+/y==@db/x', '@db/x'],
   ['a SecretList', '{"kind":"SecretList","items":[{"metadata":{"annotations":{"last":"hunter2"}}}]}', 'last'],
   ['a List in YAML', 'items:\n- data:\n    pw: hunter2\n  kind: Secret\nkind: List', 'kind: Secret'],
 ])('hides the secret in %s, and keeps the rest', (_, text, kept) => {
@@ -32,6 +33,7 @@ it.each([
 });
 
 it.each([
+  'http://registry:4873/@scope/name http://[::1]:80/a@b',
   '{"url":"http://a:2379","mail":"a@b"}',
   '-----BEGIN CERTIFICATE-----\nabc\n-----END CERTIFICATE-----',
   'kind: ConfigMap\ndata:\n  kind: Secret',

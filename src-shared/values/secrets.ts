@@ -3,8 +3,11 @@ export const MASK = '••••••••';
 
 /** Up to its end, or to the end of a text that was cut. */
 const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----)[^]*?(?=-----END |$)/g;
-/** A password may be a long token. Each try ends at the next slash, so the search stays linear. */
-const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]*:)[^\s/"]+@/g;
+/**
+ * A password may be a long token, or base64 with slashes; digits before a slash are a port. Each try ends at the next "://", so the
+ * search stays linear.
+ */
+const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]*:)(?:[^\s/"]+|(?!\d+\\?\/)[\w+=/\\]+)@/g;
 /** The fields of a Kubernetes Secret that hold its data. kubectl keeps a copy of it in an annotation. */
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 /** With more entries or lines, a text is hidden whole: masking would take seconds, and make it several times as long. */
