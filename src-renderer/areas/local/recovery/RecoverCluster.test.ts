@@ -1,4 +1,5 @@
-import { enableAutoUnmount, mount } from '@vue/test-utils';
+import { ORPCError } from '@orpc/client';
+import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
 import { viewNodes } from '../../../members/nodes';
@@ -83,4 +84,28 @@ it.each([
   const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
   expect(dialog.text()).toContain('Choose the one that ran last');
   expect(dialog.get('button:disabled').text()).toBe('Recover');
+});
+
+it('does not warn of authentication that was turned off after a node had stopped', () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, up]);
+  const members = sampleMembers([sampleRow(0, { hidStatus: true }), sampleRow(1), sampleRow(2)]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, members, sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('Recover from n3');
+  expect(text).not.toContain('The other nodes cannot join');
+});
+
+it('offers only Close once the node runs the new cluster alone', async () => {
+  setActivePinia(createPinia());
+  fakeEngine.local.recoverFrom.mockRejectedValue(
+    new ORPCError('RECOVERED_ALONE', { defined: true, data: { node: 'n3' } }),
+  );
+  const cluster = sampleCluster([killed, killed, up]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  await dialog.findAll('button').at(-1)?.trigger('click');
+  await flushPromises();
+  expect(dialog.text()).toContain('n3 now runs the new cluster');
+  expect(dialog.findAll('button').at(-1)?.text()).toBe('Close');
 });

@@ -5,6 +5,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { isAlive, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import type { NodeView } from '../../../members/nodes';
+import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -28,7 +29,11 @@ const candidates = computed(() =>
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
 /** With authentication on, the last counts of the nodes say nothing about which one is ahead. */
-const hasAuth = computed(() => nodes.some(({ row }) => row?.hidStatus));
+const hadAuth = computed(() => nodes.some(({ row }) => row?.hidStatus));
+/** It is off again once a node reports its status. */
+const hasAuth = computed(
+  () => hadAuth.value && !nodes.some(({ node, row }) => isAlive(node) && row?.status && !row.failure),
+);
 /**
  * A running node that hides its status comes first, since it may be far ahead. Otherwise the node with the highest count.
  * Empty when any choice would be a guess.
@@ -36,7 +41,7 @@ const hasAuth = computed(() => nodes.some(({ row }) => row?.hidStatus));
 const best = computed(
   () =>
     candidates.value.find(({ node, row }) => isAlive(node) && row && keepsStatus(row))?.name ??
-    (hasAuth.value ? [] : candidates.value).reduce<NodeView | null>((most, node) => {
+    (hadAuth.value ? [] : candidates.value).reduce<NodeView | null>((most, node) => {
       const [has, other] = [indexOf(node), most && indexOf(most)];
       return has !== null && (other === null || BigInt(has) > BigInt(other)) ? node : most;
     }, null)?.name ??
@@ -64,6 +69,8 @@ function hintOf(view: NodeView): string {
 const options = computed(() =>
   nodes.map((view) => ({ value: view.name, label: view.name, hint: hintOf(view) })),
 );
+/** The cluster runs again. A second try would end the same way. */
+const isDone = computed(() => failureOf(failed.value)?.code === 'RECOVERED_ALONE');
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function confirm(): Promise<void> {
@@ -96,8 +103,8 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>
     <template #footer>
-      <UiDialogCancel :sent="isBusy" @leave="open = false" />
-      <UiButton variant="danger" :busy="isBusy" :disabled="!survivor" @click="confirm">
+      <UiDialogCancel :sent="isBusy" :ended="isDone" @leave="open = false" />
+      <UiButton v-if="!isDone" variant="danger" :busy="isBusy" :disabled="!survivor" @click="confirm">
         {{
           survivor ? t('local.recovery.node.submit', { node: survivor }) : t('local.recovery.node.submitNone')
         }}

@@ -3,6 +3,7 @@ import type { Cluster, SnapshotFile } from '@shared/contract/local';
 import { computed, ref, shallowRef, watch } from 'vue';
 import PathField from '../../../app/PathField.vue';
 import { t } from '../../../i18n/text';
+import { failureOf } from '../../../rpc/failure';
 import type { Outcome } from '../../../rpc/outcome';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -45,6 +46,8 @@ const words = computed(() => {
     goesBack: raises ? null : t('local.recovery.snapshot.goesBack', named),
   };
 });
+/** The cluster runs again. A second try would end the same way, and drop what was written since. */
+const isDone = computed(() => failureOf(failed.value)?.code === 'RECOVERED_ALONE');
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function look(): Promise<void> {
@@ -95,12 +98,12 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>
-      <UiDialogCancel :sent="isBusy" @leave="open = false" />
-      <UiButton v-if="words" variant="danger" :busy="isBusy" @click="confirm">
+      <UiDialogCancel :sent="isBusy" :ended="isDone" @leave="open = false" />
+      <UiButton v-if="words && !isDone" variant="danger" :busy="isBusy" @click="confirm">
         {{ t('local.recovery.snapshot.submit') }}
       </UiButton>
       <UiButton
-        v-else
+        v-else-if="!words"
         variant="primary"
         :busy="clusters.busy(`look ${cluster.id}`)"
         :disabled="file.trim() === ''"
