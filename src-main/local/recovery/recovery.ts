@@ -173,7 +173,7 @@ export class Recovery {
     return made;
   }
 
-  /** `prepare` makes the data of the first node; what it had before lies aside then. Throws RECOVERED_ALONE. */
+  /** `prepare` makes the data of the first node; what it had before lies aside then. Throws RECOVERED_ALONE, RECOVERED_IN_PART. */
   async #begin(first: LocalNode, prepare: (aside: string) => Promise<void>): Promise<void> {
     const { forgetAnswers, nodes, noteAside, refuseWithoutEtcd, roleOf, start, stop } = this.#cluster;
     const others = nodes().filter((node) => node !== first);
@@ -203,8 +203,10 @@ export class Recovery {
     for (const node of nodes()) node.noteCopy(undefined);
     for (const node of nodes()) await forgetEmpty(node, aside);
     await joinInTurn(others, start).catch((error: unknown) => {
-      if (!isFailure(error) || error.code !== 'MEMBERS_NEED_USER') throw error;
-      throw new Failure('RECOVERED_ALONE', { node: first.name }, { cause: error });
+      if (!isFailure(error)) throw error;
+      // By itself, the failure would read as if nothing had changed.
+      const code = error.code === 'MEMBERS_NEED_USER' ? 'RECOVERED_ALONE' : 'RECOVERED_IN_PART';
+      throw new Failure(code, { node: first.name }, { cause: error });
     });
   }
 

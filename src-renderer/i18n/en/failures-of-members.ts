@@ -97,6 +97,10 @@ export default {
     what: '{node} now runs the new cluster, but the other nodes cannot join it while authentication is on.',
     next: 'Close this dialog, open a terminal and type: etcdctl --user root auth disable. Then press “Start stopped nodes”. Once they have joined, type: etcdctl auth enable.',
   },
+  RECOVERED_IN_PART: {
+    what: '{node} now runs the new cluster, but not all nodes could join it.',
+    next: 'Close this dialog and press “Start stopped nodes”. If a node still cannot join, Quorate says why.',
+  },
   QUORUM_NEEDS_NODE: {
     what: 'The cluster needs {node}: without it, {left} voting members would be up, and {needed} are needed.',
     next: 'Start the nodes that are down first, or remove one of those instead.',

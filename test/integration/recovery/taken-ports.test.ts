@@ -33,11 +33,14 @@ describe.each(etcdFolders().filter(isLast))('a recovery with a taken port, with 
     });
   });
 
-  it('lets the nodes join whose ports are free', async () => {
+  it('lets the nodes join whose ports are free, and says that it took place', async () => {
     await takePortOf('n2');
     await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({
-      value: { code: 'NODE_PORT_TAKEN', data: { node: 'n2' } },
+      value: { code: 'RECOVERED_IN_PART', data: { node: 'n1' } },
     });
     expect(nodeOf(clusters, id, 'n3')).toMatchObject({ joins: null, state: { kind: 'up' } });
+    await expect(clusters.start(id)).rejects.toMatchObject({
+      value: { code: 'NODE_PORT_TAKEN', data: { node: 'n2' } },
+    });
   });
 });

@@ -5,7 +5,6 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { isAlive, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import type { NodeView } from '../../../members/nodes';
-import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -13,6 +12,7 @@ import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatClock, formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
+import { isRecovered } from './recovered';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Brings a cluster without a majority back from one of its nodes, and explains first what that costs. */
@@ -69,8 +69,7 @@ function hintOf(view: NodeView): string {
 const options = computed(() =>
   nodes.map((view) => ({ value: view.name, label: view.name, hint: hintOf(view) })),
 );
-/** The cluster runs again. A second try would end the same way. */
-const isDone = computed(() => failureOf(failed.value)?.code === 'RECOVERED_ALONE');
+const isDone = computed(() => isRecovered(failed.value));
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function confirm(): Promise<void> {

@@ -3,7 +3,6 @@ import type { Cluster, SnapshotFile } from '@shared/contract/local';
 import { computed, ref, shallowRef, watch } from 'vue';
 import PathField from '../../../app/PathField.vue';
 import { t } from '../../../i18n/text';
-import { failureOf } from '../../../rpc/failure';
 import type { Outcome } from '../../../rpc/outcome';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -11,6 +10,7 @@ import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
+import { isRecovered } from './recovered';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Begins a cluster anew with the data of a snapshot file, and tells first what is in it and what is lost. */
@@ -46,8 +46,7 @@ const words = computed(() => {
     goesBack: raises ? null : t('local.recovery.snapshot.goesBack', named),
   };
 });
-/** The cluster runs again. A second try would end the same way, and drop what was written since. */
-const isDone = computed(() => failureOf(failed.value)?.code === 'RECOVERED_ALONE');
+const isDone = computed(() => isRecovered(failed.value));
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function look(): Promise<void> {
@@ -82,7 +81,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
         :hint="t('local.recovery.snapshot.fileHint')"
         placeholder="/backups/snapshot.db"
       />
-      <template v-if="words">
+      <template v-if="words && !isDone">
         <p class="font-medium">{{ words.holds }}</p>
         <p v-if="words.needs">{{ words.needs }}</p>
         <RecoverySteps
