@@ -243,6 +243,21 @@ describe('a change of etcd', () => {
     },
   );
 
+  it.for(downgrades)(
+    'from %s down to %s lets nodes join once the members run the older one',
+    async ([, , from, to]) => {
+      const id = await made(from, 2);
+      await fixture.etcdctl(clusterOf(clusters, id), 'downgrade', 'enable', to.version);
+      await dataOf(id, to.version.replace(/^(\d+\.\d+).*/, '$1'));
+      await clusters.stop(id);
+      await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'RECOVERED_IN_PART' });
+      await expect(clusters.start(id)).rejects.toMatchObject({ code: 'DOWNGRADE_ENABLED' });
+      await clusters.stop(id);
+      await clusters.setEtcd(id, binaryOf(to));
+      await servesAgain(id);
+    },
+  );
+
   /** A program that claims to be the next minor version, and ends like an etcd that cannot read its data. */
   async function failing(): Promise<{ path: string; version: string }> {
     const path = join(fixture.folder, '.failing');

@@ -1,5 +1,5 @@
 import { Cluster } from '../gen/cluster_pb';
-import { Maintenance } from '../gen/maintenance_pb';
+import { DowngradeRequest_DowngradeAction, Maintenance } from '../gen/maintenance_pb';
 import { isFailure } from '../../base/failure';
 import { shown } from '../../base/large-parts';
 import { pause } from '../../base/live';
@@ -77,4 +77,13 @@ export async function removeMember(channel: EtcdChannel, ID: bigint): Promise<vo
 /** Makes the asked member, which must be the leader, hand over to another one; returns once that leads. */
 export async function moveLeader(channel: EtcdChannel, targetID: bigint): Promise<void> {
   await channel.unary(Maintenance.method.moveLeader, { targetID }, changes);
+}
+
+/** Ends a downgrade. Through Raft. Throws ETCD_ERROR on 3.5 when none is enabled. Since etcd 3.5. */
+export async function cancelDowngrade(channel: EtcdChannel): Promise<void> {
+  await channel.unary(
+    Maintenance.method.downgrade,
+    { action: DowngradeRequest_DowngradeAction.CANCEL },
+    changes,
+  );
 }

@@ -26,6 +26,7 @@ import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import type { NodeProcess } from '../process/node-process';
 import { checkPorts, consecutive, findPorts } from '../process/ports';
 import type { NodeRecord } from '../record/record';
+import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { AGAIN_MS, MemberCalls, memberOf } from './member-calls';
 import { saveIndex } from './save-index';
 
@@ -124,8 +125,10 @@ export class Membership {
   async join(node: LocalNode): Promise<void> {
     const url = peerUrl(node.record);
     await this.#members.change(node, async (channel, member) => {
+      const { rows } = this.#cluster.observer().state.value;
+      await finishDowngrade(channel, rows, this.#cluster.did);
       if (member) return this.#tellPort(channel, member, url);
-      this.#refuseDowngrade();
+      refuseDowngrade(rows);
       await addLearner(channel, url);
       this.#cluster.did({
         words: ['member', 'add'],
@@ -323,22 +326,13 @@ export class Membership {
    * down, or two lost nodes would keep each other from being replaced.
    */
   #refuseNoWayBack(node: LocalNode, members: readonly NamedMember[], endpoint: string): void {
-    this.#refuseDowngrade();
+    refuseDowngrade(this.#cluster.observer().state.value.rows);
     const others = members.filter((member) => member !== memberOf(node, members));
     if (others.filter(({ isLearner }) => isLearner).length >= this.#cluster.mostLearners())
       throw new Failure('TOO_MANY_LEARNERS', { endpoint });
     const voters = others.filter(({ isLearner }) => !isLearner);
     if (node.serves && this.#cluster.nodes.some((each) => !each.serves && memberOf(each, voters)))
       throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
-  }
-
-  /** During a downgrade a new node can be added, but it exits at once because its etcd is too new. */
-  #refuseDowngrade(): void {
-    for (const { status, failure } of this.#cluster.observer().state.value.rows) {
-      if (failure || !status?.downgrade?.enabled) continue;
-      const { target } = status.downgrade;
-      if (compareMinors(status.version, target) > 0) throw new Failure('DOWNGRADE_ENABLED', { target });
-    }
   }
 
   /** Takes a node out of the members, if they list it and `check` does not throw, and ends it. */
