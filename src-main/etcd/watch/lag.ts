@@ -5,11 +5,10 @@ import type { Lineage } from '../links/lineage';
 import type { Patience } from '../links/patience';
 
 /**
- * A watch that has not heard of a revision half of this time after the cluster is known to have reached it asks its
- * member for its progress, and is behind when no answer brings it there in the other half. On a link without delay;
- * milliseconds.
+ * A watch that lacks a known revision for this long asks its member for its progress. It is behind when the answer takes this
+ * much longer than a round trip. Milliseconds.
  */
-const BEHIND_MS = 1000;
+const GRACE_MS = 500;
 /** While nobody could confirm what the cluster is said to have reached, that is tried again. Milliseconds. */
 const CONFIRM_AGAIN_MS = 5000;
 
@@ -71,8 +70,8 @@ export class Lag implements Disposable {
   }
 
   #wait(): void {
-    const { patience } = this.#options;
-    this.#timer = setTimeout(() => this.#due(), patience.answerMs(BEHIND_MS) / 2);
+    const travelMs = this.#hasAsked ? this.#options.patience.roundTripMs : 0;
+    this.#timer = setTimeout(() => this.#due(), GRACE_MS + travelMs);
   }
 
   #due(): void {

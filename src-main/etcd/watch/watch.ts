@@ -101,6 +101,8 @@ export class WatchSession implements Disposable {
   #staying = new AbortController();
   /** Whether large revisions are asked for in parts, since one was too large as a whole. */
   #inParts = false;
+  /** A watch can be behind before it counts as open. */
+  #behind: bigint | null = null;
 
   constructor(client: EtcdClient, range: WatchRange, listener: WatchListener, log: Log) {
     this.#client = client;
@@ -193,6 +195,7 @@ export class WatchSession implements Disposable {
       link = found;
       if (this.#ended.signal.aborted) return { link, failure: null };
       this.#staying = new AbortController();
+      this.#behind = null;
       const { signal } = this.#staying;
       const { key, rangeEnd = new Uint8Array(0), prevKv = false, filters = [] } = this.#range;
       const startRevision = this.#assembler.next;
@@ -227,6 +230,7 @@ export class WatchSession implements Disposable {
   }
 
   #tellBehind(behind: bigint | null): void {
+    this.#behind = behind;
     const state = this.#state.value;
     if (state.kind === 'open') this.#state.value = { ...state, behind };
   }
@@ -236,7 +240,7 @@ export class WatchSession implements Disposable {
     const { signal } = this.#staying;
     const open = () => {
       if (this.#staying.signal !== signal || signal.aborted) return;
-      this.#state.value = { kind: 'open', endpoint: link.endpoint, behind: null };
+      this.#state.value = { kind: 'open', endpoint: link.endpoint, behind: this.#behind };
     };
     const isSlow = start > 0n && start <= reached && losesDeletions(link.version);
     if (!isSlow) open();

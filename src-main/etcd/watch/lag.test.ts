@@ -1,0 +1,22 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Lineage } from '../links/lineage';
+import { Patience } from '../links/patience';
+import { Lag } from './lag';
+
+it('a watch on a slow link is behind after a second and one round trip, until its member answers', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const [lineage, ask, tell] = [new Lineage(), vi.fn(), vi.fn()];
+  const confirm = () => Promise.resolve();
+  const lag = new Lag({ lineage, patience: new Patience(2000), covered: () => 5n, ask, confirm, tell });
+  onTestFinished(() => lag.dispose());
+
+  lineage.reached(8n);
+  vi.advanceTimersByTime(500);
+  expect(ask).toHaveBeenCalledOnce();
+  vi.advanceTimersByTime(2499);
+  expect(tell).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(1);
+  lag.heard(8n);
+  expect(tell.mock.calls).toEqual([[8n], [null]]);
+});
