@@ -1,5 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import { type PeerCertificate, TLSSocket } from 'node:tls';
+import { peerCertificate } from './peer-certificate';
 
 /** What `checkServerIdentity` reads of a certificate. */
 interface Names {
@@ -10,13 +11,12 @@ interface Names {
 /**
  * Makes `getPeerCertificate` return only a certificate's names, for all TLS connections of the process. Node calls it in each
  * handshake, and the original crashes the process when a key usage has an OID that it cannot print.
- * Each connection whose names are read leaks the rest of its server's chain: Node's `getPeerX509Certificate` never frees it.
  */
 export function limitPeerCertificates(): void {
   const known = new WeakMap<TLSSocket, Names>();
   TLSSocket.prototype.getPeerCertificate = function (this: TLSSocket) {
     // In Node 20, `getPeerX509Certificate` returns the certificate only once.
-    const names = known.get(this) ?? namesOf(this.getPeerX509Certificate());
+    const names = known.get(this) ?? namesOf(peerCertificate(this));
     if (names) known.set(this, names);
     return (names ?? {}) as PeerCertificate;
   } as TLSSocket['getPeerCertificate'];

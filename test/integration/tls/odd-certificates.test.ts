@@ -51,12 +51,25 @@ describe('a key usage that Node cannot print does not end the process', () => {
   });
 });
 
-it('the chain of an untrusted server is not read, because Node never frees it', async () => {
+it('a certificate that is hidden inside the server’s own does not name the server', async () => {
+  const hidden = otherCa.issue('hidden', { name: 'etcd', hosts: ['etcd.example'] });
+  const usages = [der(0x06, Buffer.from('\n'), await readFile(hidden.certificate))];
+  const endpoint = await webServerWith(
+    ca.issue('hiding', { name: 'etcd', hosts: ['other.example'], usages }),
+  );
+  const client = clientOf(endpoint, { ca: ca.file, serverName: 'etcd.example' });
+  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_OTHER_NAME' });
+});
+
+it.each([
+  ['an untrusted', () => otherCa, 'CERTIFICATE_UNTRUSTED'],
+  ['a trusted', () => ca, 'NOT_ETCD'],
+])('the chain of %s server is not read, because Node never frees it', async (_, trusted, code) => {
   const read = vi.spyOn(TLSSocket.prototype, 'getPeerX509Certificate');
   onTestFinished(() => read.mockRestore());
   const endpoint = await webServerWith(ca.issue('plain', { name: 'etcd', hosts: ['127.0.0.1'] }));
-  const client = clientOf(endpoint, { ca: otherCa.file });
-  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_UNTRUSTED' });
+  const client = clientOf(endpoint, { ca: trusted().file });
+  await expect(getKey(client, key)).rejects.toMatchObject({ code });
   expect(read).not.toHaveBeenCalled();
 });
 
