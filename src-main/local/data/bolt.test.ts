@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { boltEntries, readBolt } from './bolt';
+import { allBoltEntries, boltEntries, checksumOf, readBolt } from './bolt';
 import { circle, leaf, meta, PAGE, withLarge } from './bolt-pages.fixture';
 import { dataSays, databaseOf } from './data-says';
 
@@ -120,4 +120,28 @@ it('entries that overlap do not take more than their page', () => {
   };
   expect(read).toThrow();
   expect(bytes).toBeLessThan(4096 * PAGE);
+});
+
+/** Where `database` has the page that is inside its bucket. */
+const INLINE = 2 * PAGE + 32 + 'cluster'.length + 16;
+
+it.each<[string, (whole: Buffer) => unknown]>([
+  ['a branch inside a bucket’s value', (whole) => circle(0n).copy(whole, INLINE)],
+  ['a bucket inside a bucket', (whole) => whole.writeUInt32LE(1, INLINE + 16)],
+  ['more pages than its file', (whole) => whole.writeBigUInt64LE(2n ** 33n, PAGE + 56)],
+  [
+    'two page sizes',
+    (whole) => {
+      whole.copy(whole, 4 * PAGE, 2 * PAGE, 3 * PAGE);
+      whole.writeUInt32LE(2 * PAGE, PAGE + 24);
+    },
+  ],
+])('a database with %s is damaged', (_, damage) => {
+  const whole = Buffer.concat([database()], 8 * PAGE);
+  writeFileSync(file, whole);
+  expect([...allBoltEntries(file)]).toHaveLength(2);
+  damage(whole);
+  whole.writeBigUInt64LE(checksumOf(whole.subarray(PAGE)), PAGE + 72);
+  writeFileSync(file, whole);
+  expect(() => [...allBoltEntries(file)]).toThrow();
 });

@@ -19,15 +19,19 @@ const LEAF = 0x02;
 const MOST_BYTES = 16 * 1024 * 1024;
 /** A bucket's value begins with the ID of its root page and a sequence number. */
 const BUCKET_HEADER = 16;
-/** Stands for the page of the buckets: the first page of a file is never one of a tree. */
-const ROOT = 0n;
+/** The flag of an entry whose value is a bucket. */
+const BUCKET = 0x01;
+/** A file begins with its meta pages, which belong to no tree. */
+const META_PAGES = 2n;
 /** Levels of a tree, at most. One with ten million keys has five. */
 const DEEPEST = 32;
 
 /** The file is no bbolt file, or is damaged. */
 class BoltDamaged extends Error {}
 
-type PageAt = (id: bigint) => Buffer;
+/** Without an ID, the page of the buckets. */
+type PageAt = (id?: bigint) => Buffer;
+type Entry = readonly [key: Buffer, value: Buffer, isBucket: boolean];
 
 /**
  * The value of `key` in the top-level `bucket` of the bbolt file at `path`; null when there is no such key. The file
@@ -45,7 +49,7 @@ export function readBolt(path: string, bucket: string, key: string): Buffer | nu
 }
 
 /** Each key of such a bucket with its value, in order; views that are valid until the next one. Throws as `readBolt`. */
-export function* boltEntries(path: string, bucket: string): Generator<readonly [key: Buffer, value: Buffer]> {
+export function* boltEntries(path: string, bucket: string): Generator<Entry> {
   const descriptor = openRegularSync(path, 'read');
   try {
     const pageAt = pagesOf(descriptor);
@@ -56,28 +60,33 @@ export function* boltEntries(path: string, bucket: string): Generator<readonly [
   }
 }
 
-/** The entries of all top-level buckets, which are all that etcd has. Throws as `readBolt`. */
-export function* allBoltEntries(path: string): Generator<readonly [key: Buffer, value: Buffer]> {
+/** The entries of all top-level buckets, which are all that etcd has. Throws as `readBolt`, also for a nested bucket. */
+export function* allBoltEntries(path: string): Generator<Entry> {
   const descriptor = openRegularSync(path, 'read');
   try {
     const pageAt = pagesOf(descriptor);
-    for (const entry of entriesUnder(pageAt, pageAt(ROOT))) {
+    for (const entry of entriesUnder(pageAt, pageAt())) {
       yield entry;
-      yield* entriesUnder(pageAt, firstPage(pageAt, entry[1]));
+      for (const inner of entriesUnder(pageAt, firstPage(pageAt, entry[1]))) {
+        const [, , isBucket] = inner;
+        if (isBucket) throw new BoltDamaged();
+        yield inner;
+      }
     }
   } finally {
     closeSync(descriptor);
   }
 }
 
-/** `pageAt` for the root has the page of the buckets. */
 function pagesOf(descriptor: number): PageAt {
   const { size } = fstatSync(descriptor);
-  const { pageSize, root } = newestMeta(descriptor);
+  const { pageSize, root, pages } = newestMeta(descriptor);
+  // bbolt takes memory for each page. Free ones at the end may never have been written.
+  if (pages * pageSize > 2 * size) throw new BoltDamaged();
   // A tree has each page once; in that of a damaged file they may lead in circles, or overlap.
   let left = size;
-  return (id) => {
-    const page = readPage(descriptor, { id: id === ROOT ? root : id, pageSize, size });
+  return (id = root) => {
+    const page = readPage(descriptor, { id, pageSize, size });
     left -= page.length;
     if (left < 0) throw new BoltDamaged();
     return page;
@@ -85,40 +94,50 @@ function pagesOf(descriptor: number): PageAt {
 }
 
 function bucketPage(pageAt: PageAt, bucket: string): Buffer | null {
-  const found = search(pageAt, pageAt(ROOT), Buffer.from(bucket));
+  const found = search(pageAt, pageAt(), Buffer.from(bucket));
   return found && firstPage(pageAt, found);
 }
 
 function firstPage(pageAt: PageAt, bucket: Buffer): Buffer {
   const own = bucket.readBigUInt64LE(0);
+  if (own !== 0n) return pageAt(own);
   // A small bucket has its only page within its value.
-  return own === 0n ? bucket.subarray(BUCKET_HEADER) : pageAt(own);
+  const page = bucket.subarray(BUCKET_HEADER);
+  if (page.readUInt16LE(8) !== LEAF) throw new BoltDamaged();
+  return page;
 }
 
 interface Meta {
   readonly pageSize: number;
   readonly root: bigint;
+  /** How many pages are in use or free. */
+  readonly pages: number;
+  readonly transaction: bigint;
 }
 
-/** Of the two meta pages, the one of the later transaction; a write that broke off leaves the other one valid. */
+/**
+ * Of the two meta pages, the one of the later transaction. The first must be valid, because it gives bbolt the page size:
+ * with another size, we would read other pages than etcd does.
+ */
 function newestMeta(descriptor: number): Meta {
-  const first = readBytes(descriptor, 0, 4096);
-  const pageSize = first.readUInt32LE(HEADER + 8);
-  const pages = [first, ...(isPageSize(pageSize) ? [readBytes(descriptor, pageSize, 4096)] : [])];
-  const metas = pages.flatMap((page) => {
-    if (page.readUInt32LE(HEADER) !== MAGIC || page.readUInt32LE(HEADER + 4) !== FORMAT) return [];
-    if (page.readBigUInt64LE(CHECKSUM) !== checksumOf(page)) return [];
-    const size = page.readUInt32LE(HEADER + 8);
-    if (!isPageSize(size)) return [];
-    return {
-      pageSize: size,
-      root: page.readBigUInt64LE(HEADER + 16),
-      transaction: page.readBigUInt64LE(HEADER + 48),
-    };
-  });
-  const [newest] = metas.sort((a, b) => Number(b.transaction - a.transaction));
-  if (!newest) throw new BoltDamaged();
-  return newest;
+  const first = metaAt(descriptor, 0);
+  if (!first || !isPageSize(first.pageSize)) throw new BoltDamaged();
+  const second = metaAt(descriptor, first.pageSize) ?? first;
+  if (second.pageSize !== first.pageSize) throw new BoltDamaged();
+  return second.transaction > first.transaction ? second : first;
+}
+
+/** null when the page is not valid. */
+function metaAt(descriptor: number, at: number): Meta | null {
+  const page = readBytes(descriptor, at, 4096);
+  if (page.readUInt32LE(HEADER) !== MAGIC || page.readUInt32LE(HEADER + 4) !== FORMAT) return null;
+  if (page.readBigUInt64LE(CHECKSUM) !== checksumOf(page)) return null;
+  return {
+    pageSize: page.readUInt32LE(HEADER + 8),
+    root: page.readBigUInt64LE(HEADER + 16),
+    pages: Number(page.readBigUInt64LE(HEADER + 40)),
+    transaction: page.readBigUInt64LE(HEADER + 48),
+  };
 }
 
 /** What a whole meta page has as its checksum: FNV-1a of 64 bits. */
@@ -141,7 +160,7 @@ interface Place {
 
 function readPage(descriptor: number, { id, pageSize, size }: Place): Buffer {
   const at = Number(id) * pageSize;
-  if (!(at + pageSize <= size)) throw new BoltDamaged();
+  if (id < META_PAGES || !(at + pageSize <= size)) throw new BoltDamaged();
   const header = readBytes(descriptor, at, HEADER);
   const bytes = (header.readUInt32LE(12) + 1) * pageSize;
   if (bytes > MOST_BYTES) throw new BoltDamaged();
@@ -185,15 +204,16 @@ function searchLeaf(page: Buffer, count: number, key: Buffer): Buffer | null {
   return null;
 }
 
-function entryAt(page: Buffer, index: number): readonly [key: Buffer, value: Buffer] {
+function entryAt(page: Buffer, index: number): Entry {
   const at = HEADER + index * ELEMENT;
   const from = at + page.readUInt32LE(at + 4);
   const middle = from + page.readUInt32LE(at + 8);
-  return [page.subarray(from, middle), page.subarray(middle, middle + page.readUInt32LE(at + 12))];
+  const end = middle + page.readUInt32LE(at + 12);
+  return [page.subarray(from, middle), page.subarray(middle, end), (page.readUInt32LE(at) & BUCKET) !== 0];
 }
 
 /** Whoever takes the entries can rest between them: only a leaf that is a whole tree may be empty. */
-function* entriesUnder(pageAt: PageAt, page: Buffer, level = 0): Generator<readonly [Buffer, Buffer]> {
+function* entriesUnder(pageAt: PageAt, page: Buffer, level = 0): Generator<Entry> {
   const flags = page.readUInt16LE(8);
   const count = page.readUInt16LE(10);
   if ((flags !== LEAF && flags !== BRANCH) || level === DEEPEST) throw new BoltDamaged();
