@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { readPasted } from './pasted';
+import { END, Scope, shellWords } from './shell-words';
 
 const COMMAND = 'etcdctl --endpoints=a:2379 get foo';
 const compose = (ports: string) => `services:\n  etcd:\n    command: ${COMMAND}\n    ports:\n${ports}`;
@@ -26,4 +27,12 @@ it.each([
   ['after a variable that names itself', `A: "$A; $A; etcdctl version"\nrun: "$A; ${COMMAND}"`],
 ])('a command %s is read', (_, text) => {
   expect(readPasted(text)?.connection.endpoints).toEqual(['http://a:2379']);
+});
+
+it('an empty variable does not multiply what is missing in it', () => {
+  const scope = new Scope([['A', { text: '', missing: Array<string>(10_000).fill('$B') }]]);
+  const missing = [...shellWords('$A$A$A '.repeat(50), scope)].flatMap((word) =>
+    word === END ? [] : word.missing,
+  );
+  expect(missing.length).toBeLessThan(200_000);
 });

@@ -12,6 +12,9 @@ export const END = 'end';
 /** What all uses of variables in one text may stand for together. Characters. */
 const MOST_REPLACED = 200_000;
 
+/** What is missing counts, too: an empty value can have any number of those. */
+const sizeOf = ({ text, missing }: Word) => text.length + missing.length;
+
 /** The variables that the text has set so far. */
 export class Scope extends Map<string, Word> {
   #left = MOST_REPLACED;
@@ -19,8 +22,8 @@ export class Scope extends Map<string, Word> {
   /** The value for one use of a variable. A few letters can name a long value again and again, so all uses share a limit. */
   use(name: string): Word | undefined {
     const value = this.get(name);
-    if (!value || value.text.length > this.#left) return undefined;
-    this.#left -= value.text.length;
+    if (!value || sizeOf(value) > this.#left) return undefined;
+    this.#left -= sizeOf(value);
     return value;
   }
 }
@@ -38,12 +41,12 @@ export function* shellWords(text: string, scope: Scope): Generator<Word | typeof
   const word: { text: string; missing: string[]; begun: boolean } = { text: '', missing: [], begun: false };
   let quoted = false;
   let at = 0;
-  const add = ({ text: said, missing }: Word) => {
+  const add = (part: Word) => {
     word.begun = true;
     // Variables of variables double what a word has with each line.
-    if (word.text.length + said.length > LONGEST) return;
-    word.text += said;
-    word.missing.push(...missing);
+    if (sizeOf(word) + sizeOf(part) > LONGEST) return;
+    word.text += part.text;
+    word.missing.push(...part.missing);
   };
   const end = (): Word[] => {
     const { text: whole, missing, begun } = word;
