@@ -1,4 +1,3 @@
-import { ORPCError } from '@orpc/client';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -98,9 +97,7 @@ it('does not warn of authentication that was turned off after a node had stopped
 
 it('offers only Close once the node runs the new cluster alone', async () => {
   setActivePinia(createPinia());
-  fakeEngine.local.recoverFrom.mockRejectedValue(
-    new ORPCError('RECOVERED_ALONE', { defined: true, data: { node: 'n3' } }),
-  );
+  fakeEngine.local.recoverFrom.mockRejectedValue({ code: 'RECOVERED_ALONE', data: { node: 'n3' } });
   const cluster = sampleCluster([killed, killed, up]);
   const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
   const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
