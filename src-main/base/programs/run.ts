@@ -15,6 +15,8 @@ export interface RunOptions {
   readonly signal: AbortSignal;
   /** Whether its children in the background count as part of it, and all end with the app, even a killed one. Not on Windows. */
   readonly isTied?: boolean;
+  /** How much memory a tied program may allocate; mapped files do not count. Only Linux enforces it. Bytes. */
+  readonly memoryBytes?: number;
 }
 
 /** Runs a program to its end and returns its output; throws a `RunError` that explains a failure. */
@@ -42,12 +44,16 @@ const TIE = '( (read _ <&3; kill -s KILL 0) >/dev/null 2>&1 & ); exec "$@" 3<&- 
 function start(
   file: string,
   args: readonly string[],
-  { environment, folder, input, isTied }: RunOptions,
+  { environment, folder, input, isTied, memoryBytes }: RunOptions,
 ): ChildProcess {
   const options = { env: { ...environment }, cwd: folder, detached: ownGroup, windowsHide: true };
   const stdio = [input ? 'pipe' : 'ignore', 'pipe', 'pipe'] as const;
   if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: [...stdio] });
-  const child = spawn('/bin/sh', ['-c', TIE, 'sh', file, ...args], { ...options, stdio: [...stdio, 'pipe'] });
+  const limit = memoryBytes ? `ulimit -d ${Math.ceil(memoryBytes / 1024)} 2>/dev/null; ` : '';
+  const child = spawn('/bin/sh', ['-c', limit + TIE, 'sh', file, ...args], {
+    ...options,
+    stdio: [...stdio, 'pipe'],
+  });
   const release = () => child.stdio[3]?.destroy();
   return child.once('exit', () => (child.stdout?.closed ? release() : child.stdout?.once('close', release)));
 }

@@ -31,6 +31,8 @@ export function meta(transaction: bigint, root: bigint, format = 2): Buffer {
   page.writeUInt32LE(format, 20);
   page.writeUInt32LE(PAGE, 24);
   page.writeBigUInt64LE(root, 32);
+  // No freelist.
+  page.fill(0xff, 48, 56);
   page.writeBigUInt64LE(transaction, 64);
   page.writeBigUInt64LE(checksumOf(page), 72);
   return page;

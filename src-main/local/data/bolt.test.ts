@@ -128,6 +128,24 @@ const INLINE = 2 * PAGE + 32 + 'cluster'.length + 16;
 it.each<[string, (whole: Buffer) => unknown]>([
   ['a branch inside a bucket’s value', (whole) => circle(0n).copy(whole, INLINE)],
   ['a bucket inside a bucket', (whole) => whole.writeUInt32LE(1, INLINE + 16)],
+  ['a page inside a value that has an ID', (whole) => whole.writeBigUInt64LE(5n, INLINE)],
+  ['a value that ends outside its page', (whole) => whole.writeUInt32LE(PAGE, INLINE + 28)],
+  [
+    'a branch whose key ends outside its page',
+    (whole) => {
+      circle(2n)
+        .fill(0xff, 20, 24)
+        .copy(whole, 5 * PAGE);
+      whole.writeBigUInt64LE(5n, PAGE + 32);
+    },
+  ],
+  [
+    'a freelist of billions of pages',
+    (whole) => {
+      whole.writeUInt32LE(0xfffffff0, 5 * PAGE + 12);
+      whole.writeBigUInt64LE(5n, PAGE + 48);
+    },
+  ],
   ['more pages than its file', (whole) => whole.writeBigUInt64LE(2n ** 33n, PAGE + 56)],
   [
     'two page sizes',

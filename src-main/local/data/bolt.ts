@@ -23,6 +23,7 @@ const BUCKET_HEADER = 16;
 const BUCKET = 0x01;
 /** A file begins with its meta pages, which belong to no tree. */
 const META_PAGES = 2n;
+const NO_FREELIST = 2n ** 64n - 1n;
 /** Levels of a tree, at most. One with ten million keys has five. */
 const DEEPEST = 32;
 
@@ -80,9 +81,11 @@ export function* allBoltEntries(path: string): Generator<Entry> {
 
 function pagesOf(descriptor: number): PageAt {
   const { size } = fstatSync(descriptor);
-  const { pageSize, root, pages } = newestMeta(descriptor);
+  const { pageSize, root, freelist, pages } = newestMeta(descriptor);
   // bbolt takes memory for each page. Free ones at the end may never have been written.
   if (pages * pageSize > 2 * size) throw new BoltDamaged();
+  // bbolt frees as many pages as the freelist's header claims.
+  if (freelist !== NO_FREELIST) readPage(descriptor, { id: freelist, pageSize, size });
   // A tree has each page once; in that of a damaged file they may lead in circles, or overlap.
   let left = size;
   return (id = root) => {
@@ -103,13 +106,14 @@ function firstPage(pageAt: PageAt, bucket: Buffer): Buffer {
   if (own !== 0n) return pageAt(own);
   // A small bucket has its only page within its value.
   const page = bucket.subarray(BUCKET_HEADER);
-  if (page.readUInt16LE(8) !== LEAF) throw new BoltDamaged();
+  if (page.readBigUInt64LE(0) !== 0n || page.readUInt16LE(8) !== LEAF) throw new BoltDamaged();
   return page;
 }
 
 interface Meta {
   readonly pageSize: number;
   readonly root: bigint;
+  readonly freelist: bigint;
   /** How many pages are in use or free. */
   readonly pages: number;
   readonly transaction: bigint;
@@ -135,6 +139,7 @@ function metaAt(descriptor: number, at: number): Meta | null {
   return {
     pageSize: page.readUInt32LE(HEADER + 8),
     root: page.readBigUInt64LE(HEADER + 16),
+    freelist: page.readBigUInt64LE(HEADER + 32),
     pages: Number(page.readBigUInt64LE(HEADER + 40)),
     transaction: page.readBigUInt64LE(HEADER + 48),
   };
@@ -184,11 +189,9 @@ function search(pageAt: PageAt, page: Buffer, key: Buffer): Buffer | null {
     if (!(flags & BRANCH)) throw new BoltDamaged();
     let next: bigint | null = null;
     for (let index = 0; index < count; index++) {
-      const at = HEADER + index * ELEMENT;
-      const from = at + current.readUInt32LE(at);
-      const first = current.subarray(from, from + current.readUInt32LE(at + 4));
+      const [first, child] = childAt(current, index);
       if (index > 0 && Buffer.compare(first, key) > 0) break;
-      next = current.readBigUInt64LE(at + 8);
+      next = child;
     }
     if (next === null) return null;
     current = pageAt(next);
@@ -209,7 +212,16 @@ function entryAt(page: Buffer, index: number): Entry {
   const from = at + page.readUInt32LE(at + 4);
   const middle = from + page.readUInt32LE(at + 8);
   const end = middle + page.readUInt32LE(at + 12);
+  if (end > page.length) throw new BoltDamaged();
   return [page.subarray(from, middle), page.subarray(middle, end), (page.readUInt32LE(at) & BUCKET) !== 0];
+}
+
+function childAt(branch: Buffer, index: number): readonly [firstKey: Buffer, id: bigint] {
+  const at = HEADER + index * ELEMENT;
+  const from = at + branch.readUInt32LE(at);
+  const end = from + branch.readUInt32LE(at + 4);
+  if (end > branch.length) throw new BoltDamaged();
+  return [branch.subarray(from, end), branch.readBigUInt64LE(at + 8)];
 }
 
 /** Whoever takes the entries can rest between them: only a leaf that is a whole tree may be empty. */
@@ -227,7 +239,9 @@ function* entriesUnder(pageAt: PageAt, page: Buffer, level = 0): Generator<Entry
       if (left < 0) throw new BoltDamaged();
       yield entry;
     } else {
-      const next = page.readBigUInt64LE(HEADER + index * ELEMENT + 8);
+      const [first, next] = childAt(page, index);
+      left -= first.length;
+      if (left < 0) throw new BoltDamaged();
       yield* entriesUnder(pageAt, pageAt(next), level + 1);
     }
   }

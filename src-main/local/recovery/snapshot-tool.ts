@@ -12,6 +12,8 @@ import type { ClusterRecord, NodeRecord } from '../record/record';
 
 /** A snapshot can have gigabytes, and the disk may be slow. Milliseconds. */
 const LIMIT_MS = 10 * 60_000;
+/** A crafted file of a few kB can make the tool take all memory. Bytes. */
+const memoryFor = (size: number) => 2 ** 30 + 4 * size;
 /** A database has whole pages; `snapshot save` appends its SHA-256 to them. Bytes. */
 const [SECTOR, CHECKSUM] = [512, 32];
 /**
@@ -54,6 +56,7 @@ export class SnapshotTool {
     const { size } = await onDisk(file, 'read', () => stat(file));
     await this.#run(
       file,
+      size,
       `--name=${node.name}`,
       `--data-dir=${dataFolder}`,
       `--initial-advertise-peer-urls=${peerUrl(node)}`,
@@ -67,12 +70,18 @@ export class SnapshotTool {
 
   /** Whether it can raise the revisions: since 3.6, and in the later patches of 3.4 and 3.5. */
   async raises(): Promise<boolean> {
-    return (await this.#run('', '--help')).includes('--bump-revision');
+    return (await this.#run('', 0, '--help')).includes('--bump-revision');
   }
 
-  async #run(file: string, ...flags: readonly string[]): Promise<string> {
+  async #run(file: string, size: number, ...flags: readonly string[]): Promise<string> {
     const environment = { ...nodeEnvironment(process.env, this.#version), ETCDCTL_API: '3' };
-    const options = { environment, timeoutMs: LIMIT_MS, signal: new AbortController().signal, isTied: true };
+    const options = {
+      environment,
+      timeoutMs: LIMIT_MS,
+      signal: new AbortController().signal,
+      isTied: true,
+      memoryBytes: memoryFor(size),
+    };
     try {
       return await runProgram(this.#path, ['snapshot', 'restore', ...flags, '--', file], options);
     } catch (error) {
