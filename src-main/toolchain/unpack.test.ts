@@ -216,3 +216,9 @@ describe('a .tar.gz with odd entries', () => {
     expect(await unpacked([pax('mtime=99999999999999999999'), etcd], LINUX)).toEqual(['etcd']);
   });
 });
+
+it('a tar with megabytes of extended headers is refused', async () => {
+  const header: ArchiveEntry = { name: 'header', kind: 'pax', body: Buffer.alloc(100_000, '\n') };
+  const entries = [...Array<ArchiveEntry>(20).fill(header), { name: 'etcd', body: program(LINUX, '') }];
+  await expect(unpacked(entries, LINUX)).rejects.toMatchObject({ data: { reason: { kind: 'too-large' } } });
+});

@@ -28,6 +28,8 @@ const MAX_RATIO = 100;
 const MAX_DEPTH = 8;
 /** Far more than a release has. A zip with 60,000 empty files took more than 12 s to read. */
 const MAX_ZIP_ENTRIES = 2000;
+/** Of all extended headers in a tar. 90 MB of them took 23 s to read. Characters. */
+const MAX_HEADERS = 1024 * 1024;
 /** The folder is ours and empty, so only the names in an archive can cause these errors. */
 const OF_NAMES: ReadonlySet<string | null> = new Set(['EEXIST', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
 
@@ -145,6 +147,11 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
   // It would collect what follows the end of the archive, and copy all of that for each piece.
   let write = (part: Buffer) => parser.write(part);
   parser.on('eof', () => (write = () => true));
+  let headers = 0;
+  parser.on('meta', (text: string) => {
+    latest = 'PaxHeader';
+    headers += text.length;
+  });
   // The library would unpack a whole piece of the file at once, which can be thousands of times as large.
   const file = createReadStream(archive);
   const gunzip = createGunzip();
@@ -154,7 +161,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
     for await (const chunk of file.pipe(gunzip)) {
       const part = chunk as Buffer;
       bytes += part.length;
-      if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead)
+      if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead || headers > MAX_HEADERS)
         throw new ArchiveError({ kind: 'too-large', name: shown(basename(latest)) });
       const hasRoom = write(part);
       if (refusals.length > 0) throw refusals[0];
