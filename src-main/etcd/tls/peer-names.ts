@@ -24,7 +24,8 @@ export function limitPeerCertificates(): void {
 
 function namesOf(certificate: X509Certificate | undefined): Names | null {
   if (!certificate) return null;
-  const names = commonNames(certificate);
+  // Node would accept the common name beside a list of IP addresses.
+  const names = certificate.subjectAltName === undefined ? commonNames(certificate) : [];
   const subject = names.length === 0 ? {} : { CN: names };
   return { subject, subjectaltname: certificate.subjectAltName };
 }

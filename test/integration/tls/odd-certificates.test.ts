@@ -80,6 +80,12 @@ describe('a common name', () => {
     expect(clientOf('https://127.0.0.1:1', ca.issue('named', { name })).certificateUser).toBe(name);
   });
 
+  it('does not name a server that lists its addresses', async () => {
+    const endpoint = await webServerWith(ca.issue('named', { name: 'etcd.example', hosts: ['10.9.9.9'] }));
+    const client = clientOf(endpoint, { ca: ca.file, serverName: 'etcd.example' });
+    await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_OTHER_NAME' });
+  });
+
   it.each([['etcd.example', 'NOT_ETCD'], ...tricks.map((name) => [name, 'CERTIFICATE_OTHER_NAME'])])(
     'names a server without other names only as a whole: %j',
     async (name, code) => {
