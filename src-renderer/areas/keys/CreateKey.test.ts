@@ -91,6 +91,15 @@ describe('the form of a new key', () => {
     expect(opened).toHaveBeenCalledExactlyOnceWith(key);
   });
 
+  it('takes no more typing into a value that is being sent', async () => {
+    const { field, value, submit } = show();
+    put.mockReturnValue(new Promise(() => undefined));
+    await field('Key').setValue('/app/color');
+    expect(value().element.readOnly).toBe(false);
+    await submit();
+    expect(value().element.readOnly).toBe(true);
+  });
+
   it('creates the key only in the cluster that was shown when it opened, until the user was told of the other', async () => {
     const ofCluster = (clusterId: string): KeysStatus => {
       const phase = { kind: 'live' } as const;

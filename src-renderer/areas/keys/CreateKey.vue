@@ -260,15 +260,20 @@ function openExisting(key: Uint8Array): void {
             :shown="shown"
             :mode="value.mode"
             :label="t('keys.create.value')"
-            :readonly="false"
+            :readonly="busy"
             editor-key="new"
             :error="errors.value"
             @mode="(mode) => value && (value = inMode(value, mode))"
             @text="(text) => value && (value = valueTyped(value.mode, text))"
           >
-            <UiButton size="sm" variant="ghost" :icon="FileUp" :disabled="shown.text !== ''" @click="load">{{
-              t('values.file.load')
-            }}</UiButton>
+            <UiButton
+              size="sm"
+              variant="ghost"
+              :icon="FileUp"
+              :disabled="busy || shown.text !== ''"
+              @click="load"
+              >{{ t('values.file.load') }}</UiButton
+            >
           </ValueEditor>
         </div>
       </div>

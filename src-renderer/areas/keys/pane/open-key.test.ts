@@ -177,3 +177,23 @@ it('a save is a conflict when, after a restore, the same revisions stand for ano
   expect(calls.put).not.toHaveBeenCalled();
   expect(await open.saveOver(theirs)).toBe('saved');
 });
+
+it('the old value that is typed back during a save stays as an edit of the saved one', async () => {
+  const open = await opened();
+  await saves(open, 'bad', () => {
+    open.type('old');
+    return open.reload();
+  });
+  expect(open.draft.value).toMatchObject({ text: 'old', base: { value: bytes('bad'), modRevision: '3' } });
+});
+
+it('the old value stays as an edit until the key can be read', async () => {
+  (await opened()).type('bad');
+  calls.get.mockRejectedValue(new Error('no leader'));
+  const open = await opened();
+  open.type('old');
+  expect(open.draft.value?.text).toBe('old');
+  calls.get.mockResolvedValue({ current: now, revision: '2' });
+  await open.reload();
+  expect(open.draft.value).toBeNull();
+});

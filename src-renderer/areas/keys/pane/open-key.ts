@@ -5,6 +5,7 @@ import { computed, onScopeDispose, type Ref, ref, shallowRef, type ShallowRef, w
 import { useLiveOf } from '../../../rpc/live';
 import {
   asReadOf,
+  asTyped,
   decodedOf,
   type Draft,
   draftWith,
@@ -108,7 +109,8 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       endedLease.value = null;
       // Someone else has written the same bytes, so nothing is left to save.
       const mine = draft.value && storedOf(draft.value);
-      if (mine && bytesEqual(mine, now.value)) keys.keepDraft(connection, key, null);
+      if (mine && bytesEqual(mine, now.value) && !keys.isSaving(connection, key))
+        keys.keepDraft(connection, key, null);
     } else if (before.kind !== 'absent') {
       const last = before.kind === 'there' ? before.now : (draft.value?.base ?? null);
       state.value = { kind: 'absent', last, revision };
@@ -333,7 +335,11 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       const from = current.value && view.now.value;
       const { base, decoded } = draft.value ?? { base: from?.of ?? null, decoded: decodedOf(from) };
       renewed.value = null;
-      const next = edited(shown.value, key, base, mode.value, text, decoded);
+      // The old value is an edit, too, while a save is about to replace it or the present one is not known.
+      const mayDiffer = saving.value || keys.isSaving(connection, key) || state.value.kind === 'unread';
+      const next =
+        edited(shown.value, key, base, mode.value, text, decoded) ??
+        (mayDiffer ? asTyped(key, base, mode.value, text, decoded) : null);
       if (!next) chosenMode.value = mode.value;
       keep(next);
     },

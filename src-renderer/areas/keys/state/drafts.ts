@@ -41,19 +41,24 @@ export function textLike({ mode, reformats }: Draft, bytes: Uint8Array): string 
   return showValue(bytes, mode === 'json' && !reformats ? 'text' : mode).text;
 }
 
-/** The draft of a typed text; null when the text equals the key's value. */
-export function typed(
+/** The draft of a typed text. */
+export function asTyped(
   key: Uint8Array,
   base: KeyValue | null,
   mode: ValueMode,
   text: string,
   decoded?: Decoded,
-): Draft | null {
+): Draft {
   const value = readTyped(text, mode);
   const bytes = value.ok ? value.bytes : null;
-  const origin = originOf({ base, decoded });
-  if (origin && bytes && bytesEqual(bytes, origin)) return null;
   return { key, base, mode, text, bytes, reformats: false, decoded };
+}
+
+/** The same, but null when the text equals the key's value. */
+export function typed(...input: Parameters<typeof asTyped>): Draft | null {
+  const draft = asTyped(...input);
+  const origin = originOf(draft);
+  return origin && draft.bytes && bytesEqual(draft.bytes, origin) ? null : draft;
 }
 
 /**

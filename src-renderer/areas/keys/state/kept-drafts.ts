@@ -74,6 +74,7 @@ export function useKeptDrafts() {
       if (saves.get(id) === abort) saves.delete(id);
     }
   }
+  const isSaving = (connection: ConnectionRef, key: Uint8Array) => saves.has(idOf(connection, key));
   /** Drops the edit of a key, and takes back its save, unless that was sent. */
   function discardDraft(connection: ConnectionRef, key: Uint8Array): void {
     saves.get(idOf(connection, key))?.abort();
@@ -135,7 +136,7 @@ export function useKeptDrafts() {
     }
   });
 
-  return { drafts, draftOf, keepDraft, saveDraft, discardDraft, discard };
+  return { drafts, draftOf, keepDraft, saveDraft, isSaving, discardDraft, discard };
 }
 
 /** What was typed as a new key. A key that is not valid yet is taken as it stands there. */
