@@ -184,7 +184,7 @@ export const cluster = v.object({
   dataVersion: v.nullable(v.string()),
   /** What it last ran well with, while another etcd is selected that has not served yet; null when there is no way back. */
   etcdBefore: v.nullable(v.object({ version: v.string(), path: v.string() })),
-  /** Whether a restore or recovery was cut short and undone, and no node has started since. */
+  /** Whether a restore or recovery did not finish and was undone, and no node has started since. */
   recoveryUndone: v.boolean(),
   tuning: clusterTuning,
   /** Whether its nodes keep running when the app closes. */
@@ -264,6 +264,8 @@ export const snapshotFile = v.object({
   raises: v.boolean(),
   /** Whether authentication is on in it. Then only root can let the other nodes join. */
   hasAuth: v.boolean(),
+  /** Whether it has a downgrade enabled to an older etcd than the cluster's. Then no other node can join. */
+  isDowngrading: v.boolean(),
 });
 export type SnapshotFile = v.InferOutput<typeof snapshotFile>;
 

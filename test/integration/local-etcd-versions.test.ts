@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
 import { droppedFlags, flagsFor } from '../../src-shared/etcd/flags';
 import { defaultTuning } from '../../src-shared/contract/local';
+import { databaseOf } from '../../src-main/local/data/data-says';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders } from '../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../support/local-clusters';
@@ -250,6 +251,8 @@ describe('a change of etcd', () => {
       await fixture.etcdctl(clusterOf(clusters, id), 'downgrade', 'enable', to.version);
       await dataOf(id, to.version.replace(/^(\d+\.\d+).*/, '$1'));
       await clusters.stop(id);
+      const database = databaseOf(join(clusterOf(clusters, id).folder, 'n1', 'data'));
+      expect(await clusters.lookAtSnapshot(id, database)).toMatchObject({ isDowngrading: true });
       await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'RECOVERED_IN_PART' });
       await expect(clusters.start(id)).rejects.toMatchObject({ code: 'DOWNGRADE_ENABLED' });
       await clusters.stop(id);

@@ -28,7 +28,7 @@ export function dataSays(folders: readonly string[]): DataSays {
 }
 
 /** Whether a downgrade to that minor version is enabled in a database. */
-function goesDownTo(minor: string, file: string): boolean {
+export function goesDownTo(minor: string, file: string): boolean {
   try {
     const text = readBolt(file, 'cluster', 'downgrade')?.toString() ?? '{}';
     const { enabled, 'target-version': target } = JSON.parse(text) as Readonly<Record<string, unknown>>;

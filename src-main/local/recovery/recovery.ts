@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import type { SnapshotFile } from '@shared/contract/local';
+import { compareMinors } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
-import { databaseOf, minorIn } from '../data/data-says';
+import { databaseOf, goesDownTo, minorIn } from '../data/data-says';
 import { copy, erase, move } from '../data/folders';
 import { joinInTurn } from '../membership/join-in-turn';
 import type { LocalNode } from '../node/node';
@@ -53,7 +54,7 @@ export interface Recovered {
  * new one.
  */
 export class Recovery {
-  /** Set when `undoUnfinished` has put data back; the next start of a node resets it. */
+  /** Set when the old data was put back; the next start of a node resets it. */
   wasUndone = false;
   readonly #cluster: Recovered;
 
@@ -97,8 +98,10 @@ export class Recovery {
   async look(file: string): Promise<SnapshotFile> {
     await this.#refuse(file);
     const { revision, keys, minor, hasAuth } = await contentsOf(file);
-    const raises = await new SnapshotTool(this.#cluster.record().etcd).raises();
-    return { revision: String(revision), keys, etcd: minor, raises, hasAuth };
+    const { etcd } = this.#cluster.record();
+    const raises = await new SnapshotTool(etcd).raises();
+    const isDowngrading = minor !== null && compareMinors(minor, etcd.version) < 0 && goesDownTo(minor, file);
+    return { revision: String(revision), keys, etcd: minor, raises, hasAuth, isDowngrading };
   }
 
   /**
@@ -107,7 +110,9 @@ export class Recovery {
    */
   async fromSnapshot(file: string): Promise<void> {
     const { during, nodes, record, roleOf } = this.#cluster;
-    const first = nodes().find((node) => roleOf(node) === 'voter') ?? nodes()[0];
+    const voters = nodes().filter((node) => roleOf(node) === 'voter');
+    // A node that is down may not be able to start.
+    const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
     if (!first) return;
     await during('starting', async () => {
       await this.#refuse(file);
@@ -134,10 +139,7 @@ export class Recovery {
     const { during, nodes, record } = this.#cluster;
     const { aside } = record();
     if (aside === undefined) return;
-    await during('stopping', async () => {
-      await this.#putBack(aside, nodes());
-      this.wasUndone = true;
-    });
+    await during('stopping', () => this.#putBack(aside, nodes()));
   }
 
   get #raisedTo(): bigint {
@@ -217,6 +219,7 @@ export class Recovery {
     forgetAnswers(ran);
     for (const node of nodes()) await takeBack(node, aside);
     await noteAside(undefined);
+    this.wasUndone = true;
   }
 }
 

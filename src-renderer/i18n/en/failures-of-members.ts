@@ -95,11 +95,11 @@ export default {
   },
   RECOVERED_ALONE: {
     what: '{node} now runs the new cluster, but the other nodes cannot join it while authentication is on.',
-    next: 'Close this dialog, open a terminal and type: etcdctl --user root auth disable. Then press “Start stopped nodes”. Once they have joined, type: etcdctl auth enable.',
+    next: 'Open a terminal and type: etcdctl --user root auth disable. Then press “Start stopped nodes”. Once they have joined, type: etcdctl auth enable.',
   },
   RECOVERED_IN_PART: {
     what: '{node} now runs the new cluster, but not all nodes could join it.',
-    next: 'Close this dialog and press “Start stopped nodes”. If a node still cannot join, Quorate says why.',
+    next: 'Press “Start stopped nodes” in the Cluster area. If a node still cannot join, Quorate says why.',
   },
   QUORUM_NEEDS_NODE: {
     what: 'The cluster needs {node}: without it, {left} voting members would be up, and {needed} are needed.',

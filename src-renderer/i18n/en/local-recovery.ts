@@ -12,9 +12,10 @@ export default {
     text: 'Starting the nodes again loses nothing. If their data is gone:',
   },
 
+  inPart: 'The cluster is back, but nodes are missing',
   undone: {
     title: '{name} was not restored',
-    text: 'Quorate ended before the restore or recovery was complete, so every node has its old data back. Start the cluster as it was, or try again.',
+    text: 'The restore or recovery did not finish, so every node has its old data back. Start the cluster as it was, or try again.',
   },
 
   node: {
@@ -49,6 +50,8 @@ export default {
     lost: 'Writes after revision {revision} are no longer in the cluster, even if they were acknowledged.',
     lostUpTo:
       'Writes after revision {revision} are no longer in the cluster, even if they were acknowledged. It was at revision {last}.',
+    isDowngrading:
+      'This file was saved during a downgrade. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
     goesBack:
       'Revisions continue after {revision}. Restart clients that watch keys: they would silently miss changes.',
     hasAuth:

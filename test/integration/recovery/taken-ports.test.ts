@@ -1,9 +1,11 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+import { etcdctlAt } from '../../support/etcd/etcdctl';
+import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
 
 describe.each(etcdFolders().filter(isLast))('a recovery with a taken port, with etcd $version', (etcd) => {
   let fixture: LocalFixture;
@@ -30,6 +32,18 @@ describe.each(etcdFolders().filter(isLast))('a recovery with a taken port, with 
     const port = await takePortOf('n1');
     await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({
       value: { code: 'NODE_PORT_TAKEN', data: { node: 'n1', port } },
+    });
+    expect(clusterOf(clusters, id).recoveryUndone).toBe(true);
+  });
+
+  it('restores a snapshot to a node that runs', async () => {
+    await takePortOf('n1');
+    await expect(clusters.start(id)).rejects.toMatchObject({ code: 'NODE_PORT_TAKEN' });
+    await nodeState(clusters, id, 'n2', 'up');
+    const file = join(fixture.folder, 'saved.db');
+    await etcdctlAt(etcd.folder, [nodeOf(clusters, id, 'n2').clientUrl])('snapshot', 'save', file);
+    await expect(clusters.restore(id, file)).rejects.toMatchObject({
+      value: { code: 'RECOVERED_IN_PART', data: { node: 'n2' } },
     });
   });
 

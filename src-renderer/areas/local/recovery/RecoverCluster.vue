@@ -12,7 +12,7 @@ import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatClock, formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
-import { isRecovered } from './recovered';
+import { isRecovered } from '../state/recovered';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Brings a cluster without a majority back from one of its nodes, and explains first what that costs. */

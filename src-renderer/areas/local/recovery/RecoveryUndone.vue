@@ -3,7 +3,7 @@ import { t } from '../../../i18n/text';
 import UiBanner from '../../../ui/UiBanner.vue';
 import { useClusters } from '../state/clusters';
 
-/** Warns that a restore was interrupted, so the current cluster still has its old data. */
+/** Warns that a restore did not finish, so the current cluster still has its old data. */
 const clusters = useClusters();
 </script>
 

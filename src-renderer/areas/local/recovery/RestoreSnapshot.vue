@@ -10,7 +10,7 @@ import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
-import { isRecovered } from './recovered';
+import { isRecovered } from '../state/recovered';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Begins a cluster anew with the data of a snapshot file, and tells first what is in it and what is lost. */
@@ -33,7 +33,7 @@ watch([open, file], () => {
 
 const words = computed(() => {
   if (!found.value) return null;
-  const { keys, etcd, raises, hasAuth } = found.value;
+  const { keys, etcd, raises, hasAuth, isDowngrading } = found.value;
   const named = { revision: formatNumber(found.value.revision) };
   const isBehind = revision !== null && BigInt(revision) > BigInt(found.value.revision);
   return {
@@ -43,6 +43,8 @@ const words = computed(() => {
       ? t('local.recovery.snapshot.lostUpTo', { ...named, last: formatNumber(revision) })
       : t('local.recovery.snapshot.lost', named),
     hasAuth: hasAuth && cluster.nodes.length > 1 ? t('local.recovery.snapshot.hasAuth') : null,
+    isDowngrading:
+      isDowngrading && cluster.nodes.length > 1 ? t('local.recovery.snapshot.isDowngrading') : null,
     goesBack: raises ? null : t('local.recovery.snapshot.goesBack', named),
   };
 });
@@ -76,6 +78,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
   >
     <form class="flex flex-col gap-3" @submit.prevent="look">
       <PathField
+        v-if="!isDone"
         v-model="file"
         :label="t('local.recovery.snapshot.file')"
         :hint="t('local.recovery.snapshot.fileHint')"
@@ -91,6 +94,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
           :busy="isBusy"
         >
           <p v-if="words.hasAuth" class="text-warn">{{ words.hasAuth }}</p>
+          <p v-if="words.isDowngrading" class="text-warn">{{ words.isDowngrading }}</p>
           <p v-if="words.goesBack" class="text-warn">{{ words.goesBack }}</p>
         </RecoverySteps>
       </template>

@@ -65,6 +65,17 @@ describe('the store of clusters', () => {
     for (const { id } of toasts.value) dismissToast(id);
   });
 
+  it('does not call a restore failed that took place', async () => {
+    calls.restore.mockRejectedValue({ code: 'RECOVERED_IN_PART', data: { node: 'n1' } });
+    const clusters = useClusters();
+    clusters.asking = { about: 'restore', cluster: 'running' };
+    const restored = clusters.restore('running', '/snapshot.db');
+    clusters.asking = null;
+    await restored;
+    expect(toasts.value).toMatchObject([{ title: 'The cluster is back, but nodes are missing' }]);
+    for (const { id } of toasts.value) dismissToast(id);
+  });
+
   it('shows a new cluster as soon as it is told of it', async () => {
     told(running);
     calls.suggest.mockResolvedValue({ name: 'demo', firstPort: null });

@@ -3,7 +3,9 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { useConnection } from '../../../connection/current';
+import { t } from '../../../i18n/text';
 import { actions } from './actions';
+import { isRecovered } from './recovered';
 import { showConnection } from '../../../navigation/show-connection';
 import { openArea } from '../../../navigation/shown-area';
 import { useClusterFeed } from '../../../connection/local-feed';
@@ -51,7 +53,8 @@ export const useClusters = defineStore('clusters', () => {
     const dialog = openDialog();
     const outcome = await act(name, action);
     const wasClosed = dialog !== null && dialog !== openDialog();
-    if (wasClosed && !outcome.ok && outcome.error !== null) announceFailure(outcome.error);
+    if (wasClosed && !outcome.ok && outcome.error !== null)
+      announceFailure(outcome.error, isRecovered(outcome.error) ? t('local.recovery.inPart') : undefined);
     return outcome;
   }
 
