@@ -163,3 +163,8 @@ it.each<[string, (whole: Buffer) => unknown]>([
   writeFileSync(file, whole);
   expect(() => [...allBoltEntries(file)]).toThrow();
 });
+
+it('a database whose first meta page is torn is read by its second one', () => {
+  writeFileSync(file, database().fill(0, 40, 80));
+  expect(readBolt(file, 'cluster', 'clusterVersion')?.toString()).toBe('3.6.0');
+});

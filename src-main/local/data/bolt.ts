@@ -81,7 +81,7 @@ export function* allBoltEntries(path: string): Generator<Entry> {
 
 function pagesOf(descriptor: number): PageAt {
   const { size } = fstatSync(descriptor);
-  const { pageSize, root, freelist, pages } = newestMeta(descriptor);
+  const { pageSize, root, freelist, pages } = newestMeta(descriptor, size);
   // bbolt takes memory for each page. Free ones at the end may never have been written.
   if (pages * pageSize > 2 * size) throw new BoltDamaged();
   // bbolt frees as many pages as the freelist's header claims.
@@ -120,15 +120,26 @@ interface Meta {
 }
 
 /**
- * Of the two meta pages, the one of the later transaction. The first must be valid, because it gives bbolt the page size:
- * with another size, we would read other pages than etcd does.
+ * Of the two meta pages, the one of the later transaction. A write that broke off leaves the other one valid.
+ * The page size must be beyond doubt, or we might read other pages than etcd does.
  */
-function newestMeta(descriptor: number): Meta {
-  const first = metaAt(descriptor, 0);
+function newestMeta(descriptor: number, size: number): Meta {
+  const first = metaAt(descriptor, 0) ?? onlyMeta(descriptor, size);
   if (!first || !isPageSize(first.pageSize)) throw new BoltDamaged();
   const second = metaAt(descriptor, first.pageSize) ?? first;
   if (second.pageSize !== first.pageSize) throw new BoltDamaged();
   return second.transaction > first.transaction ? second : first;
+}
+
+/** Looks for the second meta page at every page size, as bbolt does. null unless there is exactly one. */
+function onlyMeta(descriptor: number, size: number): Meta | null {
+  let found: Meta | null = null;
+  for (let at = 512; isPageSize(at) && at + HEADER <= size; at *= 2) {
+    const meta = metaAt(descriptor, at);
+    if (meta && (found || meta.pageSize !== at)) return null;
+    found ??= meta;
+  }
+  return found;
 }
 
 /** null when the page is not valid. */
