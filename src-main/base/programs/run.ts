@@ -15,7 +15,7 @@ export interface RunOptions {
   readonly signal: AbortSignal;
   /** Whether its children in the background count as part of it, and all end with the app, even a killed one. Not on Windows. */
   readonly isTied?: boolean;
-  /** How much memory a tied program may allocate; mapped files do not count. Only Linux enforces it. Bytes. */
+  /** How much memory a tied program may allocate; mapped files do not count. Only on Linux. Bytes. */
   readonly memoryBytes?: number;
 }
 
@@ -49,7 +49,10 @@ function start(
   const options = { env: { ...environment }, cwd: folder, detached: ownGroup, windowsHide: true };
   const stdio = [input ? 'pipe' : 'ignore', 'pipe', 'pipe'] as const;
   if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: [...stdio] });
-  const limit = memoryBytes ? `ulimit -d ${Math.ceil(memoryBytes / 1024)} 2>/dev/null; ` : '';
+  const limit =
+    memoryBytes && process.platform === 'linux'
+      ? `ulimit -d ${Math.ceil(memoryBytes / 1024)} 2>/dev/null; `
+      : '';
   const child = spawn('/bin/sh', ['-c', limit + TIE, 'sh', file, ...args], {
     ...options,
     stdio: [...stdio, 'pipe'],
