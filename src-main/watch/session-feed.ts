@@ -58,9 +58,10 @@ function openSession(
       const state = session.state.value;
       const wasServed = served;
       served = state.kind === 'open';
-      if (state.kind === 'open' && wasServed) listener.behind(state.behind);
-      else if (state.kind === 'open') listener.following(state.endpoint, covered() + 1n);
-      else if (state.kind === 'failed') void tellFailed(state);
+      if (state.kind === 'open') {
+        if (!wasServed) listener.following(state.endpoint, covered() + 1n);
+        if (wasServed || state.behind !== null) listener.behind(state.behind);
+      } else if (state.kind === 'failed') void tellFailed(state);
       else listener.lost(state.failure);
     }),
   );
