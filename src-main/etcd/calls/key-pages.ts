@@ -56,11 +56,16 @@ export async function* keyPages(
   rest.revision ||= (
     await onePage(client, { ...rest, rangeEnd: new Uint8Array() }, FIRST_PAGE, signal)
   ).page.revision;
+  const asked = client.lineage.ask();
+  function* runsOf(page: RawPage) {
+    const newest = yield* page.runs((error) => unreadable(error, client));
+    if (newest) client.lineage.saw(asked, newest);
+  }
   const take = (page: RawPage, count: number | null): KeyPage => {
     if (page.lastKey && !endsBefore(page.lastKey, range)) throw unreadable(new Damaged('other-key'), client);
     rest.count -= page.length;
     if (page.lastKey) rest.key = nextKey(page.lastKey);
-    return { revision: rest.revision, count, runs: () => page.runs((error) => unreadable(error, client)) };
+    return { revision: rest.revision, count, runs: () => runsOf(page) };
   };
   for await (const { page, count } of streamed(client, { ...rest }, signal)) yield take(page, count);
   // A range of one key has no rest.

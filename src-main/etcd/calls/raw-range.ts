@@ -7,6 +7,7 @@ import type { RangeRequest, RangeRequestSchema } from '../gen/kv_pb';
 import { KV } from '../gen/kv_pb';
 import { MOST_OTHER_FIELDS } from '../limits';
 import { decodedHeader, rawOutput } from '../links/answer';
+import type { Landmark } from '../links/lineage';
 import { checkHeader } from './kv-answers';
 
 /**
@@ -18,17 +19,20 @@ export const rawRange: DescMethodUnary<typeof RangeRequestSchema, typeof BytesVa
   output: rawOutput(KV.method.range.input, checkPage),
 };
 
-/** Field numbers of RangeResponse, and of a KeyValue's key. */
+/** Field numbers of RangeResponse, and of KeyValue. */
 const HEADER = 1;
 const KVS = 2;
 const MORE = 3;
 const COUNT = 4;
 const KEY = 1;
+const CREATE_REVISION = 2;
+const MOD_REVISION = 3;
 
 /** Keys in an answer without a limit, at most. That is a part of a stream, which etcd keeps at about 1.5 MiB. */
 const MOST_UNASKED = 500_000;
 
 type Explain = (error: Damaged) => Error;
+type Runs = Generator<KeyRun, Landmark | null, void>;
 
 /** The answer of a `rawRange`. */
 export interface RawPage {
@@ -41,8 +45,11 @@ export interface RawPage {
   readonly length: number;
   /** null when the page is empty. */
   readonly lastKey: Uint8Array | null;
-  /** Its keys; each run is valid until the next. Throws Damaged, or what `explain` makes of it, also when a key is out of order. */
-  runs(explain?: Explain): Generator<KeyRun, void, void>;
+  /**
+   * Yields its keys, and returns the one that was put last. Each run is valid until the next. Throws Damaged, or what
+   * `explain` makes of it, also when a key is out of order.
+   */
+  runs(explain?: Explain): Runs;
 }
 
 /** Scans the answer to a request for the keys from `first` on once: 2 ms for 100,000 keys. Throws Damaged. */
@@ -63,11 +70,12 @@ export function rawPage({ value: bytes }: BytesValue, first: Uint8Array): RawPag
   return { revision, count, more, length, lastKey, runs: (explain) => runsOf(bytes, first, explain) };
 }
 
-function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Generator<KeyRun, void, void> {
+function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Runs {
   const fields = new Fields(bytes, 0, bytes.length);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const run = new KeyRun(view);
   let last: Fields | null = null;
+  const newest = { start: 0, end: 0, revision: 0 };
   const fill = () => {
     run.clear();
     while (!run.isFull && fields.next()) {
@@ -77,6 +85,11 @@ function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Gener
         throw new Damaged('order');
       run.add(key.start, key.end);
       last = key;
+      const revision = modRevisionIn(new Fields(bytes, key.end, fields.end));
+      if (revision <= newest.revision) continue;
+      newest.start = key.start;
+      newest.end = key.end;
+      newest.revision = revision;
     }
     return run.count > 0;
   };
@@ -85,6 +98,14 @@ function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Gener
   } catch (error) {
     throw explain && error instanceof Damaged ? explain(error) : error;
   }
+  if (newest.revision === 0 || !Number.isSafeInteger(newest.revision)) return null;
+  return { key: bytes.subarray(newest.start, newest.end), modRevision: BigInt(newest.revision) };
+}
+
+/** Reads on after the key of a KeyValue; 0 unless the fields are in etcd's order. */
+function modRevisionIn(fields: Fields): number {
+  if (fields.next() && fields.no === CREATE_REVISION) fields.next();
+  return fields.no === MOD_REVISION ? fields.value : 0;
 }
 
 /** Compares two keys of an answer in place, four bytes at a time: `Buffer.compare` takes 0.2 s for a million. */

@@ -1,6 +1,7 @@
 import type { DescMethod, Message } from '@bufbuild/protobuf';
 import { isMessage } from '@bufbuild/protobuf';
 import { BytesValueSchema } from '@bufbuild/protobuf/wkt';
+import { MAX_PATH } from '@shared/contract/keys';
 import { isDeepStrictEqual } from 'node:util';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
@@ -24,7 +25,7 @@ export interface ClusterGroup {
 
 /**
  * What was at revision `from` answers from revision `to`: the cluster went back to an earlier state, or another cluster
- * answers at the same addresses.
+ * answers at the same addresses. A cluster that went back may have passed `from` again.
  */
 export interface WentBack {
   readonly kind: 'earlier' | 'other-cluster';
@@ -37,6 +38,12 @@ export interface Asked {
   readonly order: number;
   readonly history: number;
   readonly proven: bigint;
+}
+
+/** A key that was put at a revision. A cluster that lacks it at that revision has another history. */
+export interface Landmark {
+  readonly key: Uint8Array;
+  readonly modRevision: bigint;
 }
 
 /** The revision that the last answer of an endpoint told, when nothing proves it. */
@@ -88,6 +95,7 @@ export class Lineage {
   #history = 0;
   #clusterId = 0n;
   #proven = 0n;
+  #landmark: Landmark | null = null;
   /** What was known before `restart`, until an answer shows whether it still holds. */
   #former: { readonly clusterId: bigint; readonly proven: bigint } | null = null;
   #claims: ReadonlyMap<string, Claim> = new Map();
@@ -110,6 +118,11 @@ export class Lineage {
   /** The ID of the cluster that answers; 0 before the first answer. */
   get clusterId(): bigint {
     return this.#clusterId;
+  }
+
+  /** The newest put that was seen in the present history; null for none. */
+  get landmark(): Landmark | null {
+    return this.#landmark;
   }
 
   /** Whether that ID is known to be another one than that of the cluster that answers; 0 is none. */
@@ -149,6 +162,7 @@ export class Lineage {
     this.#history++;
     this.#clusterId = 0n;
     this.#proven = 0n;
+    this.#landmark = null;
     this.times.clear();
     this.#refuted.clear();
     this.keep([]);
@@ -211,18 +225,31 @@ export class Lineage {
     if (this.newest !== before) this.#moved.tell();
   }
 
+  /** Notes a put that a listing or a watch has brought. */
+  saw({ history }: Asked, { key, modRevision }: Landmark): void {
+    if (history !== this.#history || modRevision > this.#proven || key.length > MAX_PATH) return;
+    if (modRevision > (this.#landmark?.modRevision ?? 0n))
+      this.#landmark = { key: new Uint8Array(key), modRevision };
+  }
+
+  /** The answer with this header shows that the cluster lacks a landmark. */
+  lacks({ history }: Asked, { modRevision }: Landmark, { clusterId, revision }: ResponseHeader): void {
+    if (history !== this.#history || this.isOther(clusterId)) return;
+    this.#goBack(clusterId, revision, modRevision);
+  }
+
   /** Whether no other endpoint still tells another ID than this one. */
   #hasMoved(endpoint: string, clusterId: bigint): boolean {
     const others = [...this.#sights].filter(([other]) => other !== endpoint);
     return this.#endpoints.includes(endpoint) && others.every(([, sight]) => sight.clusterId === clusterId);
   }
 
-  #goBack(clusterId: bigint, to: bigint): void {
-    const from = this.#proven;
+  #goBack(clusterId: bigint, to: bigint, from = this.#proven): void {
     const kind = this.isOther(clusterId) ? 'other-cluster' : 'earlier';
     this.#history++;
     this.#clusterId = clusterId;
     this.#proven = to;
+    this.#landmark = null;
     this.times.clear();
     this.#refuted.clear();
     this.#claim([]);

@@ -3,6 +3,7 @@ import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
 import { range } from '../calls/kv';
+import { kvCalls } from '../calls/kv-answers';
 
 /** The start of a watch at a member. */
 export interface WatchStart {
@@ -31,6 +32,30 @@ export async function startIsCertain(client: EtcdClient, watch: WatchStart): Pro
   if (!(await isCompacted(client, watch, start - 1n))) return true;
   // A compaction above the start has ended the watch.
   return isCompacted(client, watch, start);
+}
+
+/** A member reads one key from its own store within this time, or longer on a slow link. Milliseconds. */
+const LANDMARK_MS = 1000;
+
+/**
+ * Tells the client's lineage when the member lacks its landmark. That reveals a restored cluster that has already passed
+ * the old revision. Costs one read of one key, which needs no leader. Never rejects: a read that fails proves nothing, as
+ * after a compaction.
+ */
+export async function checkLandmark(
+  client: EtcdClient,
+  link: EndpointLink,
+  signal: AbortSignal,
+): Promise<void> {
+  const { lineage } = client;
+  const [asked, landmark] = [lineage.ask(), lineage.landmark];
+  if (!landmark) return;
+  const { key, modRevision: revision } = landmark;
+  const request = { key, revision, keysOnly: true, serializable: true };
+  const options = { signal, deadlineMs: client.limitMs(LANDMARK_MS) };
+  const answer = await link.channel.unary(kvCalls.range, request, options).catch(() => null);
+  if (!answer?.header || answer.header.revision < revision) return;
+  if ((answer.kvs[0]?.modRevision ?? 0n) < revision) lineage.lacks(asked, landmark, answer.header);
 }
 
 /**

@@ -7,7 +7,7 @@ import type { Live } from '../../base/live';
 import { LiveValue, pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import { asFailure, isTokenStale } from '../failures';
-import type { Event } from '../gen/mvcc_pb';
+import { type Event, Event_EventType } from '../gen/mvcc_pb';
 import type { WatchCreateRequest_FilterType } from '../gen/watch_pb';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
@@ -15,7 +15,7 @@ import type { WentBack } from '../links/lineage';
 import { linkedAbort } from '../signals';
 import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
-import { losesDeletions, startIsCertain } from './watch-start';
+import { checkLandmark, losesDeletions, startIsCertain } from './watch-start';
 import type { WatchAnswer } from './watch-response';
 import { watchAt } from './watch-stay';
 
@@ -101,6 +101,7 @@ export class WatchSession implements Disposable {
   #staying = new AbortController();
   /** Whether large revisions are asked for in parts, since one was too large as a whole. */
   #inParts = false;
+  #wasInterrupted = false;
   /** A watch can be behind before it counts as open. */
   #behind: bigint | null = null;
 
@@ -149,6 +150,7 @@ export class WatchSession implements Disposable {
     while (!signal.aborted) {
       const { link, failure } = await this.#stay(avoid);
       this.#assembler.cut();
+      this.#wasInterrupted = failure !== null;
       if (this.#ended.signal.aborted || this.#client.disposed) return;
       avoid = failure ? link : null;
       if (failure?.code === 'ANSWER_TOO_LARGE') this.#inParts = true;
@@ -193,6 +195,7 @@ export class WatchSession implements Disposable {
     try {
       const found = await this.#client.pick(avoid ? { avoid } : {});
       link = found;
+      if (this.#wasInterrupted) await checkLandmark(this.#client, found, this.#ended.signal);
       if (this.#ended.signal.aborted) return { link, failure: null };
       this.#staying = new AbortController();
       this.#behind = null;
@@ -289,7 +292,9 @@ export class WatchSession implements Disposable {
   *#handOut(completed: Completed | null, endpoint: string): Generator<'long' | undefined, void> {
     const last = completed?.runs.at(-1)?.last;
     if (!completed || last === undefined) return;
-    this.#client.lineage.reached(last);
+    const { lineage } = this.#client;
+    const asked = lineage.ask();
+    lineage.reached(last);
     const from = this.#assembler.next;
     let batch: Event[] = [];
     let bytes = 0;
@@ -314,7 +319,11 @@ export class WatchSession implements Disposable {
           (event.kv?.key.length ?? 0) + (event.kv?.value.length ?? 0) + (event.prevKv?.value.length ?? 0);
       }
     }
-    if (!this.#client.disposed) give(completed.next);
+    if (this.#client.disposed) return;
+    // Only the last event is sure to hold: a transaction can delete what it has put, and a filter would hide that.
+    const { type, kv } = batch.at(-1) ?? {};
+    if (kv && type === Event_EventType.PUT && !this.#range.filters?.length) lineage.saw(asked, kv);
+    give(completed.next);
   }
 }
 

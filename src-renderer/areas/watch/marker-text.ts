@@ -13,8 +13,10 @@ export function markerText(marker: WatchMarker): string {
     return t(`watch.marker.${one}`, { from: formatNumber(marker.from), to: formatNumber(marker.to) });
   }
   const revision = formatNumber(marker.revision);
-  if (kind === 'other-history')
-    return t('watch.marker.otherHistory', { last: formatNumber(marker.last), revision });
+  if (kind === 'other-history') {
+    const how = BigInt(marker.revision) < BigInt(marker.last) ? 'otherHistory' : 'changeGone';
+    return t(`watch.marker.${how}`, { last: formatNumber(marker.last), revision });
+  }
   if (kind === 'other-cluster')
     return t('watch.marker.otherCluster', { last: formatNumber(marker.last), revision });
   if (kind === 'uncertain') return t('watch.marker.uncertain', { revision });

@@ -85,6 +85,8 @@ export default {
     relistedHint:
       'Revisions before {revision} were compacted before they reached this list, so all keys were loaded again. The list is complete; what happened in between is not known.',
     otherHistory: 'Reloaded at {at}: the cluster went back to an earlier state',
+    changeGoneHint:
+      'It no longer has the change of revision {from}, as after a snapshot was restored. All keys were loaded again. What happened in between is not known.',
     otherHistoryHint:
       'It was at revision {from} and then answered from revision {to}, as after a snapshot was restored. All keys were loaded again. What happened in between is not known.',
     otherCluster: 'Reloaded at {at}: another cluster answers at this address',

@@ -159,6 +159,41 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     await until('the keys, too', () => textsOf(keyspace).includes('after'));
   });
 
+  it.each(['listed', 'watched'])(
+    'another history is noticed past the old revision, by a key that was %s',
+    async (how) => {
+      const [old, restored] = [
+        await start({ folder, size: 1, flags: twin }),
+        await start({ folder, size: 1, flags: twin }),
+      ];
+      const putAll = async ({ node }: typeof old, keys: readonly string[]) => {
+        const direct = clientOf([node.clientUrl]);
+        for (const key of keys) await put(direct, { key: bytes(key), value: bytes('') });
+      };
+      await putAll(restored, ['a', 'z', 'new1', 'new2']);
+      await putAll(old, how === 'listed' ? ['a', 'z', 'lost'] : ['a', 'z']);
+      const proxy = store.add(await TcpProxy.open(old.node.clientPort));
+      const client = clientOf([proxy.url]);
+      const keyspace = keysOf(client);
+      await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
+      if (how === 'watched') await putAll(old, ['lost']);
+      await until('the tree has the key', () => textsOf(keyspace).includes('lost'));
+      const { watch, markers } = await logOf(client, 5n);
+
+      proxy.cut();
+      proxy.heal();
+      await until('the watch resumes', () => markers().some(({ kind }) => kind === 'resumed'));
+      expect(markers()).toMatchObject([{ kind: 'started' }, { kind: 'resumed', complete: true }]);
+
+      proxy.redirect(restored.node.clientPort);
+      await until('the tree has the new keys', () => textsOf(keyspace).includes('new2'));
+      await until('the keys are live again', () => keyspace.status.value.phase.kind === 'live');
+      expect(textsOf(keyspace)).toEqual(['a', 'new1', 'new2', 'z']);
+      expect(markers()[2]).toEqual({ kind: 'other-history', last: '4', revision: '5' });
+      await until('the watch is live', () => watch.info.phase.kind === 'live');
+    },
+  );
+
   it('another cluster behind the same address is told as such, and nothing of the first one is taken for its own', async () => {
     const [first, second] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
     for (const [{ node }, name] of [

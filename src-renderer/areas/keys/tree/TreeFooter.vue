@@ -64,7 +64,10 @@ const relisted = computed(() => {
   const [from, to] = [formatNumber(why.from), formatNumber(why.to)];
   return {
     text: t('keys.status.otherHistory', { at }),
-    hint: t('keys.status.otherHistoryHint', { from, to }),
+    hint: t(
+      BigInt(why.to) < BigInt(why.from) ? 'keys.status.otherHistoryHint' : 'keys.status.changeGoneHint',
+      { from, to },
+    ),
   };
 });
 </script>
