@@ -35,3 +35,13 @@ it('`npm start -- --help` lists the same options as the headless host, ends with
     expect(texts.commandLine.usage).toContain(named);
   expect(linesOf(help)).toEqual(linesOf(texts.commandLine.usage));
 });
+
+it.each([
+  ['a chosen port', ['--port', '8080'], 'linux', { DISPLAY: ':0' }],
+  ['a chosen host', ['--host', 'localhost'], 'linux', { DISPLAY: ':0' }],
+  ['no display', [], 'linux', {}],
+  ['WSL', [], 'linux', { DISPLAY: ':0', WSL_DISTRO_NAME: 'Debian' }],
+  ['macOS', [], 'darwin', { DISPLAY: ':0' }],
+] as const)('with %s the address is 127.0.0.1', (_what, args, platform, env) => {
+  expect(parseOptions(args, { platform, env })).toMatchObject({ options: { host: '127.0.0.1' } });
+});

@@ -4,7 +4,7 @@ import { chmod, mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';
 import { putAll } from '../support/etcd/put-all';
 import { until } from '../support/until';
@@ -41,7 +41,7 @@ function host(...args: string[]) {
 }
 
 it('the host prints one line with its address, and one for programs when asked', async () => {
-  const running = host('--json');
+  const running = host('--json', '--host', 'localhost');
   const url = await running.address();
   const lines = await until('both lines', () => {
     const all = running.said.out.trimEnd().split('\n');
@@ -51,6 +51,22 @@ it('the host prints one line with its address, and one for programs when asked',
   const told: unknown = JSON.parse(lines[1] ?? '');
   expect(told).toEqual({ url, port: Number(new URL(url).port), pid: running.child.pid, dataFolder: data });
   expect(new URL(url).hostname).toBe('127.0.0.1');
+});
+
+it.runIf(process.platform === 'linux')('on a desktop each start has another loopback address', async () => {
+  vi.stubEnv('DISPLAY', ':0');
+  vi.stubEnv('WSL_DISTRO_NAME', '');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  async function addressOfStart() {
+    const running = host();
+    const url = await running.address();
+    expect(url).toMatch(/^http:\/\/127\./);
+    expect((await session(url)).cookie).toContain('quorate_');
+    running.child.kill();
+    await running.ended;
+    return new URL(url).hostname;
+  }
+  expect(await addressOfStart()).not.toBe(await addressOfStart());
 });
 
 it('a second host on the same data folder ends with 3 and says who has it and at which address; the first goes on', async () => {
@@ -165,7 +181,7 @@ it.each([
 });
 
 it('a port that is taken is said, and the folder is free again', async () => {
-  const first = host();
+  const first = host('--host', 'localhost');
   const { port } = new URL(await first.address());
   data = join(data, 'other');
   const second = host('--port', port);

@@ -66,12 +66,12 @@ describe('the session of the headless host', () => {
       cookies.push(request.headers.cookie ?? '');
       response.setHeader('content-type', 'text/html').end('<p>');
     });
-    other.listen(0, '127.0.0.1');
+    const { origin, host, hostname } = new URL(app.server.url);
+    other.listen(0, hostname);
     await once(other, 'listening');
     const { port } = other.address() as AddressInfo;
     const tab = await app.page.context().newPage();
-    await tab.goto(`http://127.0.0.1:${port}/`);
-    const { origin, host } = new URL(app.server.url);
+    await tab.goto(`http://${hostname}:${port}/`);
     expect(cookies[0]).toContain('quorate_');
 
     const socket = new WebSocket(`ws://${host}/rpc`, { headers: { cookie: cookies[0] ?? '', origin } });

@@ -126,10 +126,11 @@ export const en = {
   commandLine: {
     usage: `Usage: serve [--port N] [--host ADDRESS] [--terminal] [--json]
 
-  --port N         listen on this port; any free one unless told. While Quorate is off, another user of
-                   this machine can listen on a port that they know, and pose as Quorate in your browser
-  --host ADDRESS   listen on this IP address; 127.0.0.1 unless told. Traffic is not encrypted:
-                   on any address but 127.0.0.1, others in the network can read it
+  --port N         listen on this port; the default is any free one
+  --host ADDRESS   listen on this IP address. On a Linux or Windows desktop without --port, the default is a
+                   random loopback address; otherwise it is 127.0.0.1. Another user of this machine can take
+                   over a session at an address that they know beforehand: use a new private window there.
+                   Traffic is not encrypted: outside loopback, others in the network can read it
   --terminal       offer the terminal: the printed address has a secret key in it, and whoever has
                    that address has a shell
   --json           also print the address as a line of JSON
