@@ -48,8 +48,12 @@ it.each(values)('a long value shows at once when it is %s', async (key, value) =
   await expect.poll(() => keys.value.innerText()).toContain('the next value');
 });
 
-it('of a letter with thousands of accents only the first are drawn, and a save keeps all', async () => {
-  const value = `e${'\u0301'.repeat(19_000)}\n`.repeat(20);
+it('of a letter with thousands of accents and joiners only the first are drawn, and a save keeps all', async () => {
+  const piles = ['\u0301'.repeat(19_000), `${'\u0301'.repeat(99)}\u200d`.repeat(190)];
+  const value = piles
+    .map((pile) => `e${pile}\n`)
+    .join('')
+    .repeat(10);
   await putAll(endpoint, [['piled', value]]);
   await keys.open();
   await keys.show('piled');

@@ -49,11 +49,17 @@ it.each([
 it.each([
   ['long values that are slow to lay out', many(5, 'a\u0628'.repeat(9000)), 1],
   ['values of many lines', many(5, '\n'.repeat(4999)), 4],
+  ['values of many tabs', many(5, 'a\t'.repeat(4999)), 4],
   ['many choices', schemaOf(many(7, { enum: Array.from({ length: 100 }, (_, index) => index) })), 5],
 ])('of settings with %s the first are shown, and the filter finds the rest', (_what, values, rows) => {
   const { form } = formOf(values);
   expect(form.findAll('li')).toHaveLength(rows);
   expect(form.text()).toContain('more. Filter to find them.');
+});
+
+it('a value with control characters gets no field', () => {
+  const { form } = formOf({ a: 'a\u0001b', b: 'a\tb' });
+  expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
 });
 
 it('long values in ASCII are all shown', () => {

@@ -35,11 +35,11 @@ const filter = ref('');
 const matching = computed(() =>
   names.value.filter((name) => name.toLowerCase().includes(filter.value.toLowerCase())),
 );
-/** How slow a setting is to draw, in characters: see `shortened`. In ASCII only the lines count, and a value that is too long is not drawn. */
+/** How slow a setting is to draw, in characters: see `shortened`. In ASCII only lines and tabs count, and a value that is too long is not drawn. */
 function weightOf(name: string): number {
   const text = readingOf(editor.saved(name)).plain ?? '';
   const drawn = text.length <= LONGEST_VALUE ? text : '';
-  const characters = /\P{ASCII}/u.test(drawn) ? drawn.length : drawn.split('\n').length - 1;
+  const characters = /\P{ASCII}/u.test(drawn) ? drawn.length : drawn.split(/[\n\t]/).length - 1;
   return Math.max(characters, CHOICE * (properties.value.get(name)?.enum?.length ?? 0));
 }
 /** Together they are no slower to draw than the slowest setting can be. */

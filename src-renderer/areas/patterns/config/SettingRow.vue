@@ -36,9 +36,13 @@ const text = computed({
 });
 const savedText = computed(() => readingOf(editor.saved(name)).plain ?? '');
 const type = computed(() => typeOf(savedText.value, property));
-/** A browser's fields change carriage returns. */
+/** A browser's fields change carriage returns. Other control characters are hard to see there, and slow to draw. */
 const isEditable = computed(
-  () => plain.value !== null && savedText.value.length <= LONGEST_VALUE && !/[\r\0]/.test(plain.value),
+  () =>
+    plain.value !== null &&
+    savedText.value.length <= LONGEST_VALUE &&
+    !/[\r\0]/.test(plain.value) &&
+    !/[^\P{Cc}\t\n]/u.test(savedText.value),
 );
 /** A field that the user types a password into stays until the edit ends, or the secrets are hidden again. */
 const isTyped = ref(false);
