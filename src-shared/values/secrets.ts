@@ -24,8 +24,12 @@ export function maskSecrets(text: string): string {
 
 /** A Kubernetes Secret as it is stored in protobuf or CBOR, where each name follows its length. */
 const ENCODED_SECRET = /^k8s.{5}v1..Secret|kind[Ff]Secret/s;
-/** The start of what may be a Secret in JSON or YAML. kubectl writes the data before the kind. */
-const CUT_SECRET = /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*\bkind\b)/s;
+/**
+ * The start of what may be a Secret in JSON or YAML. kubectl writes the data before the kind. Each try ends where the next
+ * one begins, so the search stays linear.
+ */
+const CUT_SECRET =
+  /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*?(\bkind\b|apiVersion\W+v1\W+data\W))/s;
 
 /** As `maskSecrets`, for up to a few kB of a value that is not decoded and may be cut. It may hide all of a Secret. */
 export function maskStored(text: string, isCut: boolean): string {

@@ -61,3 +61,11 @@ it('a damaged Lease has no term, or one that is a date', () => {
   });
   fc.assert(holds, { numRuns: 20_000 });
 });
+
+it('very deep JSON is shown as text', () => {
+  const deep = `${'{"":'.repeat(800)}1${'}'.repeat(800)}`;
+  expect(meaningOf('discovery', 'web/one', Buffer.from(deep))).toMatchObject({
+    who: `${deep.slice(0, 300)}…`,
+    metadata: '',
+  });
+});

@@ -6,8 +6,10 @@ import { maskSecrets, maskStored } from '@shared/values/secrets';
 import * as v from 'valibot';
 import { kubernetesLease } from './kubernetes-lease';
 
-/** No registration is larger, and JSON of this size cannot nest deeply enough to overflow the stack. Bytes. */
+/** No registration is larger. Bytes. */
 const LARGEST_READ = 4096;
+/** Objects and lists in a registration, at most. The time to write them out grows with the square of their depth. */
+const MOST_PARTS = 200;
 /** Characters that are shown of a name, an address or metadata. */
 const LONGEST = 300;
 
@@ -20,7 +22,9 @@ export const registrations = {
 
 /** undefined when a value is not JSON, or too large for a registration. */
 export function jsonIn(value: Uint8Array): unknown {
-  return value.length > LARGEST_READ ? undefined : jsonOf(Buffer.from(value).toString());
+  if (value.length > LARGEST_READ) return undefined;
+  const text = Buffer.from(value).toString();
+  return text.split(/[[{]/).length > MOST_PARTS ? undefined : jsonOf(text);
 }
 
 /** What a key stands for in a pattern. Secrets are masked. */
