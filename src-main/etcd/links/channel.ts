@@ -23,7 +23,7 @@ import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
 import { Patience } from './patience';
 import { EtcdStream, type StreamListener } from './stream';
-import { noTokens, type Tokens } from './token';
+import { noTokens, SignIns, type Tokens } from './token';
 import { showsLife } from './verdict';
 import { Wire } from './wire';
 
@@ -95,6 +95,7 @@ export class EtcdChannel implements Disposable {
   readonly #security: Security;
   readonly #route: Route;
   readonly #tokens: Tokens;
+  readonly #signIns = new SignIns();
   readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<{ fail(error: unknown): void }>();
@@ -248,7 +249,7 @@ export class EtcdChannel implements Disposable {
   #token(options: ChannelCallOptions): Promise<string | null> {
     if (options.anonymous === true) return Promise.resolve(null);
     return this.#tokens.get((request) =>
-      this.#told(authenticate, create(authenticate.input, request), options, null),
+      this.#signIns.try(() => this.#told(authenticate, create(authenticate.input, request), options, null)),
     );
   }
 

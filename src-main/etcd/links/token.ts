@@ -1,6 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { isFailure } from '../../base/failure';
+import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
+import { Backoff } from '../../base/pace/backoff';
 import type { AuthenticateRequestSchema, AuthenticateResponse } from '../gen/auth_pb';
 
 /** Asks the member behind a channel for a token. */
@@ -72,6 +73,30 @@ export class UserTokens implements Tokens {
     );
     this.#token = { value };
     return value;
+  }
+}
+
+/** Failures of a sign-in that the member answered. */
+const REFUSALS: ReadonlySet<string> = new Set(['AUTH_FAILED', 'ANSWER_UNREADABLE', 'ANSWER_TOO_LARGE']);
+
+/**
+ * The sign-ins at one member. After refusals in a row, the last one stands for up to a second: otherwise each call would make
+ * the member hash a wrong password again.
+ */
+export class SignIns {
+  readonly #backoff = new Backoff();
+  #refused: { readonly failure: Failure; readonly until: number } | null = null;
+
+  /** Fails as `signIn` does, or as it did last. */
+  async try<T>(signIn: () => Promise<T>): Promise<T> {
+    if (this.#refused && performance.now() < this.#refused.until) throw this.#refused.failure;
+    try {
+      return await signIn();
+    } catch (error) {
+      if (isFailure(error) && REFUSALS.has(error.code))
+        this.#refused = { failure: error, until: performance.now() + this.#backoff.next() };
+      throw error;
+    }
   }
 }
 

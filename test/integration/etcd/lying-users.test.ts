@@ -109,6 +109,20 @@ describe('a server that lies about a user', () => {
     expect(await getKey(client, key)).toBe(null);
   });
 
+  it.each([
+    ['an unusable token', token('\n'), 'ANSWER_UNREADABLE'],
+    [
+      'a refusal',
+      refusing('etcdserver: authentication failed, invalid user ID or password', 3),
+      'AUTH_FAILED',
+    ],
+  ])('with %s for each sign-in is not asked again at each call', async (_what, lie, code) => {
+    const { server, client } = await connect([Auth.method.authenticate, lie]);
+    for (let call = 0; call < 50; call++)
+      await expect(getKey(client, Uint8Array.of(1))).rejects.toMatchObject({ code });
+    expect(server.calls.get('Authenticate')).toBeLessThan(20);
+  });
+
   it('with roles that change again after each sign-in is asked again, and does not blame the password', async () => {
     const outdated = refusing('etcdserver: revision of auth store is old', 3);
     let asked = 0;
