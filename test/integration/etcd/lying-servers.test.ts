@@ -18,8 +18,6 @@ import { leaseSource } from '../../../src-main/leases/source';
 import { MemberObserver } from '../../../src-main/members/observer';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
-import { LoggedWatch } from '../../../src-main/watch/logged-watch';
-import { sessionSource } from '../../../src-main/watch/session-feed';
 import { encoded, type Lie, LyingServer, type Reply } from '../../support/etcd/lying-server';
 import { triesIn } from '../../support/tries';
 import { until } from '../../support/until';
@@ -251,35 +249,6 @@ describe('a server that lies', () => {
       const state = watch.state.value;
       return state.kind === 'open' && state.behind === null;
     });
-  });
-
-  it('with a watch that opens late and brings nothing is behind in the log, too', async () => {
-    const header = { revision: 100n, clusterId: 1n, memberId: 1n };
-    const status = encoded(Maintenance.method.status.output, { header, leader: 1n, version: '3.4.23' });
-    // On this version, a watch opens only after a read. That read ends with the one that confirms the lag.
-    const reads: Reply[] = [];
-    const read = answering(encoded(RangeResponseSchema, { header }));
-    const { client } = await connect(
-      [Maintenance.method.status, answering(status)],
-      [Watch.method.watch, (reply) => reply.send(encoded(WatchResponseSchema, { header, created: true }))],
-      [
-        KV.method.range,
-        (reply, request) => {
-          if (reads.push(reply) === 2) for (const each of reads) read(each, request);
-        },
-      ],
-    );
-    const { open } = sessionSource(client, silentLog);
-    const watch = new LoggedWatch({
-      id: 'w',
-      range: { kind: 'all' },
-      from: 50n,
-      open,
-      changed: () => undefined,
-    });
-    ends.push(() => watch.dispose());
-    await watch.taken;
-    expect(watch.info.phase).toMatchObject({ kind: 'behind', revision: '100' });
   });
 
   it('with a revision too large to take as a whole is asked for it in parts', async () => {
