@@ -32,19 +32,29 @@ const typed = ref('');
 const ready = computed(() => count.value !== 0 && typed.value.replace(/\D/g, '') === String(count.value));
 const { busy, error, attempt } = useAttempt(announceFailure);
 
-/** How many keys go, as a sentence. */
-const loss = ref('');
+/** The keys of the marked leases; null while counting. */
+const attached = ref<{ readonly keys: number; readonly isAll: boolean } | null>(null);
+/** The user is asked again only once, or a steady writer would prevent the revoke. */
+const hasGrown = ref(false);
+const loss = computed(() => {
+  if (!attached.value) return t('leases.revokeShown.counting');
+  const { keys, isAll } = attached.value;
+  return t(isAll ? 'leases.revokeShown.keys' : 'leases.revokeShown.atLeast', { n: formatNumber(keys) }, keys);
+});
+let counting = new AbortController();
 watch([count, open], async ([marked, isOpen], _before, onCleanup) => {
   if (!marked || !isOpen) return;
-  const abort = new AbortController();
-  onCleanup(() => abort.abort());
-  loss.value = t('leases.revokeShown.counting');
-  const { keys, isAll } = await engine.leases
-    .countMarked({ list }, { signal: abort.signal })
-    .catch(() => ({ keys: 0, isAll: false }));
-  const sentence = isAll ? 'leases.revokeShown.keys' : 'leases.revokeShown.atLeast';
-  if (!abort.signal.aborted) loss.value = t(sentence, { n: formatNumber(keys) }, keys);
+  counting = new AbortController();
+  onCleanup(() => counting.abort());
+  attached.value = null;
+  await countKeys(counting.signal);
 });
+
+async function countKeys(signal: AbortSignal): Promise<number> {
+  const now = await engine.leases.countMarked({ list }, { signal }).catch(() => ({ keys: 0, isAll: false }));
+  if (!signal.aborted) attached.value = now;
+  return now.keys;
+}
 
 async function mark(): Promise<void> {
   count.value = null;
@@ -57,6 +67,11 @@ void mark();
 async function confirm(): Promise<void> {
   if (!ready.value) return;
   await attempt(async () => {
+    const [confirmed, { signal }] = [attached.value, counting];
+    if (confirmed?.isAll && !hasGrown.value) {
+      hasGrown.value = (await countKeys(signal)) > confirmed.keys;
+      if (hasGrown.value || signal.aborted) return;
+    }
     await engine.leases.revokeMarked({ list });
     open.value = false;
   });
@@ -80,6 +95,7 @@ async function confirm(): Promise<void> {
           {{ t('leases.revokeShown.byId', named) }}
         </p>
         <p v-if="count > 0" aria-live="polite" class="font-medium">{{ loss }}</p>
+        <p v-if="hasGrown" role="alert" class="text-warn">{{ t('leases.revokeShown.grown') }}</p>
         <UiField v-if="count > 0" v-slot="field" :label="t('leases.revoke.typeCount', named)">
           <UiTextInput ref="first" v-bind="field" v-model="typed" mono />
         </UiField>

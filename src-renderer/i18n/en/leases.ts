@@ -148,6 +148,8 @@ export default {
     keys: 'No key is attached now. | This deletes 1 key. | This deletes {n} keys.',
     atLeast:
       'It is not known how many keys this deletes. | This deletes at least 1 key: not all leases were counted. | This deletes at least {n} keys: not all leases were counted.',
+    grown:
+      'More keys were attached meanwhile, so nothing was revoked. Confirm again to delete them, and any that follow.',
     byId: 'They match by their ID. To search their keys, type key:{search}',
     found:
       'No lease matches “{search}” any more. | 1 lease matches “{search}”. | {n} leases match “{search}”.',

@@ -1,0 +1,42 @@
+import { flushPromises, mount } from '@vue/test-utils';
+import { expect, it, vi } from 'vitest';
+import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import RevokeShown from './RevokeShown.vue';
+
+vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+
+const { mark, countMarked, revokeMarked } = fakeEngine.leases;
+
+/** The dialog for one lease without keys, ready to be confirmed. */
+async function show() {
+  mark.mockResolvedValue({ count: 1 });
+  countMarked.mockResolvedValue({ keys: 0, isAll: true });
+  revokeMarked.mockResolvedValue({ job: 'j' });
+  const dialog = mount(RevokeShown, {
+    props: { open: true, connection: { kind: 'local', cluster: 'c1' }, list: 'l', search: '' },
+    global: { stubs: { UiDialog: { template: '<div><slot /></div>' }, KubernetesWarning: true } },
+  });
+  await flushPromises();
+  await dialog.get('input').setValue('1');
+  return { dialog, confirm: () => dialog.get('form').trigger('submit').then(flushPromises) };
+}
+
+it('asks again, once, when more keys are attached than it said', async () => {
+  const { dialog, confirm } = await show();
+  countMarked.mockResolvedValue({ keys: 5, isAll: true });
+  await confirm();
+  expect(revokeMarked).not.toHaveBeenCalled();
+  expect(dialog.text()).toContain('This deletes 5 keys.');
+  countMarked.mockResolvedValue({ keys: 6, isAll: true });
+  await confirm();
+  expect(revokeMarked).toHaveBeenCalledOnce();
+  dialog.unmount();
+});
+
+it('revokes nothing when it is closed while it counts again', async () => {
+  const { dialog, confirm } = await show();
+  const confirmed = confirm();
+  dialog.unmount();
+  await confirmed;
+  expect(revokeMarked).not.toHaveBeenCalled();
+});
