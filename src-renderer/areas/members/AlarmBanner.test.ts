@@ -1,6 +1,7 @@
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { shallowReactive } from 'vue';
 import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import { memberIds, sampleMembers, sampleRow, sampleStatus } from '../../members/sample';
@@ -9,7 +10,7 @@ import AlarmBanner from './AlarmBanner.vue';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 const ref = { kind: 'local', cluster: 'c1' } as const;
-const connection: StorePart<typeof useConnection, 'ref'> = { ref };
+const connection: StorePart<typeof useConnection, 'ref'> = shallowReactive({ ref });
 vi.mock('../../connection/current', () => ({ useConnection: () => connection }));
 enableAutoUnmount(afterEach);
 
@@ -155,4 +156,17 @@ test('once the member that differed is replaced, only disarming is left', async 
   };
   expect(await among(['n1', 'n2', 'n3', 'not asked'])).toContain('Replace that member');
   expect(await among(['n1', 'n2', 'n3'])).not.toContain('Replace that member');
+});
+
+test('a step that ends after the user has switched connections is not marked as done there', async () => {
+  const wrapper = show(raised('NOSPACE'));
+  onTestFinished(() => void Object.assign(connection, { ref }));
+  fakeEngine.members.compact.mockImplementation(() => {
+    Object.assign(connection, { ref: { kind: 'local', cluster: 'c2' } });
+    return Promise.resolve({ revision: '9' });
+  });
+  await wrapper.get('button').trigger('click');
+  await flushPromises();
+  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref });
+  expect(wrapper.text()).not.toContain('Done');
 });

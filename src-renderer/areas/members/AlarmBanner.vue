@@ -17,7 +17,10 @@ import { formatBytes, formatQuota, shortened } from '../../words/format';
 /** The alarms of a cluster: which members raised them, what to do in which order, and what of that is done already. */
 const { state } = defineProps<{ state: MembersState | null }>();
 const connection = useConnection();
-const { busy, run } = useUnderWay();
+const underWay = useUnderWay();
+/** A step belongs to the connection where it began. */
+const nameOf = (step: string) => `alarm ${JSON.stringify(connection.ref)} ${step}`;
+const busy = (step: string) => underWay.busy(nameOf(step));
 
 const alarms = computed(() => alarmsOf(state));
 const noSpace = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'nospace'));
@@ -72,9 +75,12 @@ const space = computed(() => {
 function step(id: string, action: (to: NonNullable<typeof connection.ref>) => Promise<unknown>): void {
   const to = connection.ref;
   if (!to) return;
-  void run(`alarm ${id}`, () => action(to)).then((done) => {
-    if (done) taken.add(id);
-  });
+  const name = nameOf(id);
+  void underWay
+    .run(name, () => action(to))
+    .then((done) => {
+      if (done && name === nameOf(id)) taken.add(id);
+    });
 }
 const compact = () => step('compact', (to) => engine.members.compact({ connection: to }));
 const defragment = (endpoint: string) =>
@@ -93,9 +99,7 @@ function disarm(): void {
   <div v-if="alarms.length > 0" class="flex shrink-0 flex-col gap-2 px-3 pb-2">
     <UiBanner v-if="corrupt.length > 0" tone="danger" :title="corruptWords.title" :text="corruptWords.text">
       <template #actions>
-        <UiButton size="sm" :busy="busy('alarm disarm')" @click="disarm">{{
-          t('members.alarm.disarm')
-        }}</UiButton>
+        <UiButton size="sm" :busy="busy('disarm')" @click="disarm">{{ t('members.alarm.disarm') }}</UiButton>
       </template>
     </UiBanner>
     <UiBanner
@@ -116,7 +120,7 @@ function disarm(): void {
             >{{ t('members.alarm.compactStep') }} <span class="text-ink-muted">{{ space }}</span></span
           >
           <span v-if="taken.has('compact')" class="sr-only">{{ t('members.alarm.taken') }}</span>
-          <UiButton size="sm" :busy="busy('alarm compact')" @click="compact">
+          <UiButton size="sm" :busy="busy('compact')" @click="compact">
             {{ t('members.alarm.compact') }}
           </UiButton>
         </li>
@@ -139,11 +143,7 @@ function disarm(): void {
           <span v-if="taken.has(`defragment ${each.endpoint}`)" class="sr-only">{{
             t('members.alarm.taken')
           }}</span>
-          <UiButton
-            size="sm"
-            :busy="busy(`alarm defragment ${each.endpoint}`)"
-            @click="defragment(each.endpoint)"
-          >
+          <UiButton size="sm" :busy="busy(`defragment ${each.endpoint}`)" @click="defragment(each.endpoint)">
             {{ t('members.alarm.defragment') }}
           </UiButton>
         </li>
@@ -164,7 +164,7 @@ function disarm(): void {
             v-if="corrupt.length === 0"
             size="sm"
             variant="primary"
-            :busy="busy('alarm disarm')"
+            :busy="busy('disarm')"
             @click="disarm"
           >
             {{ t('members.alarm.disarm') }}
