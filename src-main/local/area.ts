@@ -72,7 +72,9 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     lookAtSnapshot: os.lookAtSnapshot.handler(({ input }) =>
       clusters.lookAtSnapshot(input.cluster, input.file),
     ),
-    restore: os.restore.handler(({ input }) => clusters.restore(input.cluster, input.file)),
+    restore: os.restore.handler(({ input }) =>
+      clusters.restore(input.cluster, input.file, input.fingerprint),
+    ),
     dropLink: os.dropLink.handler(async ({ input: { cluster, between } }) => {
       await clusters.dropLink(cluster, between);
       flag(cluster, between[0], { kind: 'dropped', peer: between[1] });

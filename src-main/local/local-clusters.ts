@@ -293,9 +293,9 @@ export class LocalClusters implements Disposable {
     return this.#cluster(cluster).recovery.look(withHome(file));
   }
 
-  async restore(cluster: string, file: string): Promise<void> {
+  async restore(cluster: string, file: string, fingerprint?: string): Promise<void> {
     this.#refuseWhenClosing();
-    await this.#cluster(cluster).recovery.fromSnapshot(withHome(file));
+    await this.#cluster(cluster).recovery.fromSnapshot(withHome(file), fingerprint);
   }
 
   /** Disturbs the links of a cluster; returns the ID of the fault. Throws NOT_FOUND, LINKS_DIRECT. */

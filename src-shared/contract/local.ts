@@ -255,6 +255,8 @@ export type LinkedFolder = v.InferOutput<typeof linkedFolder>;
 
 /** What a snapshot of etcd's data holds. */
 export const snapshotFile = v.object({
+  /** Changes when the file is written or replaced. */
+  fingerprint: v.string(),
   revision: v.string(),
   /** How many keys there are at that revision. */
   keys: v.number(),
@@ -367,7 +369,7 @@ export const local = {
    * Stops all nodes; then one begins a new cluster with the data of such a file, and the others join it. The data of before is
    * kept in a folder beside it. Returns once they are members.
    */
-  restore: procedure.input(ofSnapshot).output(done),
+  restore: procedure.input(v.object({ ...ofSnapshot.entries, fingerprint: v.string() })).output(done),
   /** Closes the connections between two nodes once; etcd connects again. Refused as `disturb`. */
   dropLink: procedure
     .input(v.object({ cluster: v.string(), between: v.tuple([v.string(), v.string()]) }))

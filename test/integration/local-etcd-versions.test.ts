@@ -64,6 +64,17 @@ async function updateInSteps(id: string, from: EtcdFolder, to: EtcdFolder): Prom
     await clusters.setEtcd(id, binaryOf(step));
     await servesAgain(id);
     await dataOf(id, step.version);
+    await updatedTo(id, step.version);
+  }
+}
+
+/** Waits until each node knows that all members run that minor version. */
+async function updatedTo(id: string, version: string): Promise<void> {
+  for (const { name, clientUrl } of clusterOf(clusters, id).nodes) {
+    await until(`${name} knows of the update`, async () => {
+      const { etcdcluster } = (await (await fetch(`${clientUrl}/version`)).json()) as { etcdcluster: string };
+      return version.startsWith(etcdcluster.replace(/0$/, ''));
+    });
   }
 }
 
@@ -120,6 +131,28 @@ describe('a change of etcd', () => {
       await writeFile(file, unaware);
       clusters = await fixture.open();
       expect(clusterOf(clusters, id)).toMatchObject({ dataVersion: to.version, etcdBefore: null });
+    },
+  );
+
+  const detours = of('free', 'advised').flatMap(([, , from, over]) =>
+    of('free', 'advised').flatMap(([, , next, to]) =>
+      next === over ? [[from.version, to.version, from, over, to] as const] : [],
+    ),
+  );
+  it.for(detours)(
+    'from %s to %s is refused while a node has missed the step between',
+    async ([, , from, over, to]) => {
+      const id = await made(from, 3);
+      await updatedTo(id, from.version);
+      await clusters.stop(id);
+      await clusters.setEtcd(id, binaryOf(over));
+      for (const name of ['n1', 'n2']) await clusters.startNode(id, name);
+      for (const name of ['n1', 'n2']) await nodeState(clusters, id, name, 'up');
+      await clusters.stop(id);
+      // Since 3.6 the members say themselves that their data is still the old one.
+      const code = over.version.startsWith('3.5.') ? 'ETCD_UPDATE_UNFINISHED' : 'ETCD_STEPWISE';
+      await expect(clusters.setEtcd(id, binaryOf(to))).rejects.toMatchObject({ code });
+      await updateInSteps(id, from, to);
     },
   );
 

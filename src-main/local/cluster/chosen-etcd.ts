@@ -1,6 +1,7 @@
 import type { MemberStatus } from '@shared/contract/members';
+import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';
-import { dataSays } from '../data/data-says';
+import { databaseOf, dataSays, minorIn } from '../data/data-says';
 import type { LocalNode } from '../node/node';
 import type { ClusterRecord } from '../record/record';
 import { refuseFor, servedVersion, withData, withEtcd, withOther, writtenBy } from './data-version';
@@ -40,12 +41,11 @@ export class ChosenEtcd {
     this.#written = writtenBy(record(), says);
   }
 
-  /** The fields of the record that select another etcd. Throws CLUSTER_RUNNING, ETCD_DOWNGRADE, ETCD_STEPWISE. */
+  /** The fields of the record that select another etcd. Throws CLUSTER_RUNNING, and as `usable` for the data. */
   changeTo(etcd: ClusterRecord['etcd']): ReturnType<typeof withEtcd> {
     const { nodes, record } = this.#cluster;
     if (nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: record().name });
-    this.lookAtData();
-    refuseFor(this.#written, etcd.version);
+    this.#refuse(etcd.version);
     return withEtcd(record(), etcd, this.#written);
   }
 
@@ -55,11 +55,10 @@ export class ChosenEtcd {
     return ownEtcd(record().etcd, resolve);
   }
 
-  /** As `find`, and throws as `refuseFor` when that etcd cannot read the data. */
+  /** As `find`, and throws ETCD_DOWNGRADE, ETCD_STEPWISE or ETCD_UPDATE_UNFINISHED when that etcd cannot read the data. */
   async usable(): Promise<ClusterRecord['etcd']> {
     const etcd = await this.find();
-    this.lookAtData();
-    refuseFor(this.#written, etcd.version);
+    this.#refuse(etcd.version);
     return etcd;
   }
 
@@ -80,5 +79,18 @@ export class ChosenEtcd {
     this.#cluster.note({ dataVersion, before });
     this.#written = dataVersion ?? this.#written;
     return true;
+  }
+
+  #refuse(version: string): void {
+    this.lookAtData();
+    const [{ nodes }, written] = [this.#cluster, this.#written];
+    refuseFor(written, version);
+    if (written === null || compareMinors(version, written) <= 0 || nodes.some(({ lives }) => lives)) return;
+    // A node that skips a version can end up with other members than the rest.
+    for (const { dataFolder } of nodes) {
+      const older = minorIn(databaseOf(dataFolder));
+      if (older !== null && updateOf(older, version).kind === 'stepwise')
+        throw new Failure('ETCD_UPDATE_UNFINISHED', { version, written, older });
+    }
   }
 }

@@ -57,6 +57,7 @@ export class LocalCluster implements Disposable {
   readonly dataFaults = new DataFaults({
     during: (name, work) => this.#busy.onNode(name, 'copying', work),
     kill: (node) => this.#kill(node),
+    forgetAnswers: (node) => this.watch.forgetAnswers([node]),
     save: () => this.#saver.save(),
     start: (node) => this.#start([node]),
   });
@@ -234,7 +235,7 @@ export class LocalCluster implements Disposable {
 
   /**
    * Selects another etcd; takes effect at the next start. Flags that its version dropped get their new names. Throws
-   * BUSY, CLUSTER_RUNNING, and for data that it must not have ETCD_DOWNGRADE or ETCD_STEPWISE.
+   * BUSY, CLUSTER_RUNNING, and for data that it must not have ETCD_DOWNGRADE, ETCD_STEPWISE or ETCD_UPDATE_UNFINISHED.
    */
   async setEtcd(etcd: ClusterRecord['etcd']): Promise<void> {
     this.#busy.refuseAny();

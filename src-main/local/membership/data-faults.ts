@@ -11,6 +11,7 @@ interface DamagedIn {
   readonly during: (node: string, work: () => Promise<void>) => Promise<void>;
   /** Does nothing for a node that has no process. */
   readonly kill: (node: LocalNode) => Promise<void>;
+  readonly forgetAnswers: (node: LocalNode) => void;
   readonly start: (node: LocalNode) => Promise<void>;
   readonly save: () => Promise<void>;
 }
@@ -55,6 +56,7 @@ export class DataFaults {
       await onDisk(copyOf(node), 'read', () => access(copyOf(node)));
       await this.#cluster.kill(node);
       await copy(copyOf(node), node.dataFolder);
+      this.#cluster.forgetAnswers(node);
       await this.#cluster.start(node);
     });
   }

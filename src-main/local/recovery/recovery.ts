@@ -96,19 +96,21 @@ export class Recovery {
 
   /** What a snapshot file holds. Throws as `fromSnapshot`. */
   async look(file: string): Promise<SnapshotFile> {
+    const fingerprint = await fingerprintOf(file);
     await this.#refuse(file);
     const { revision, keys, minor, hasAuth } = await contentsOf(file);
     const { etcd } = this.#cluster.record();
     const raises = await new SnapshotTool(etcd).raises();
     const isDowngrading = minor !== null && compareMinors(minor, etcd.version) < 0 && goesDownTo(minor, file);
-    return { revision: String(revision), keys, etcd: minor, raises, hasAuth, isDowngrading };
+    return { fingerprint, revision: String(revision), keys, etcd: minor, raises, hasAuth, isDowngrading };
   }
 
   /**
    * Goes on with a snapshot file, or with the database of a data folder. All later writes are not in the cluster any more.
-   * Throws SNAPSHOT_IN_USE, SNAPSHOT_UNUSABLE, ETCD_DOWNGRADE or ETCD_STEPWISE, and then no node was stopped.
+   * Throws SNAPSHOT_IN_USE, SNAPSHOT_UNUSABLE, ETCD_DOWNGRADE or ETCD_STEPWISE, and SNAPSHOT_CHANGED when the file no longer
+   * has the `fingerprint` that `look` gave. Then no node was stopped.
    */
-  async fromSnapshot(file: string): Promise<void> {
+  async fromSnapshot(file: string, fingerprint?: string): Promise<void> {
     const { during, nodes, record, roleOf } = this.#cluster;
     const voters = nodes().filter((node) => roleOf(node) === 'voter');
     // A node that is down may not be able to start.
@@ -119,6 +121,8 @@ export class Recovery {
       const behind = this.#raisedTo && this.#raisedTo - (await contentsOf(file)).revision;
       const made = await this.#make(file, first, new SnapshotTool(record().etcd), behind > 0n ? behind : 0n);
       try {
+        if (fingerprint !== undefined && fingerprint !== (await fingerprintOf(file)))
+          throw new Failure('SNAPSHOT_CHANGED', { path: file });
         await this.#begin(first, () => move(made, first.dataFolder));
       } finally {
         await erase(made);
@@ -227,4 +231,10 @@ export class Recovery {
 async function served(node: LocalNode): Promise<void> {
   await untilServing(node, SERVES_WITHIN_MS);
   if (!node.serves) throw new Failure('RECOVERY_UNDONE', { node: node.name });
+}
+
+/** Empty when the file cannot be found. */
+async function fingerprintOf(file: string): Promise<string> {
+  const found = await stat(file).catch(() => null);
+  return found ? `${found.ino} ${found.size} ${found.mtimeMs}` : '';
 }

@@ -46,6 +46,10 @@ export default {
     because: 'etcd cannot restore {path}: {reason}.',
     next: 'Choose another file. The cluster was left as it was.',
   },
+  SNAPSHOT_CHANGED: {
+    what: '{path} has changed since it was read. Nothing was restored.',
+    next: 'Read the file again, and check what it holds now.',
+  },
   SNAPSHOT_IN_USE: {
     what: 'etcd still writes to {path} (process {pid}).',
     next: 'Stop that node first, or save a snapshot of it with “etcdctl snapshot save” and choose that.',

@@ -141,4 +141,8 @@ export default {
     what: '{node} reaches the other nodes without Quorate, so its links cannot be disturbed.',
     next: 'Switch off “Keep running when Quorate closes” and restart the nodes, one after the other.',
   },
+  ETCD_UPDATE_UNFINISHED: {
+    what: 'The update to etcd {written} has not finished: at least one node still has data from etcd {older}.',
+    next: 'Run all nodes together with etcd {written} for ten seconds, and replace any node that cannot start. Then change to {version}.',
+  },
 };

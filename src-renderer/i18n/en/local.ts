@@ -212,7 +212,7 @@ export default {
     },
     remove: {
       title: 'Remove {node} from {name}?',
-      text: 'Its process ends, and its data is deleted. The other nodes continue without it.',
+      text: 'Its process ends, and its folder is deleted: its data, its log, and any old data that a recovery or restore has kept there. The other nodes continue without it.',
       submit: 'Remove node and data',
     },
     catchingUp:

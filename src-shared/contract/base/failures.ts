@@ -129,6 +129,8 @@ const single = {
    * versions to run before, each or a later patch of it.
    */
   ETCD_STEPWISE: v.object({ version: v.string(), written: v.string(), first: v.array(v.string()) }),
+  /** The cluster ran with `written`, but a node's data is still that of `older`, so it would skip a version. */
+  ETCD_UPDATE_UNFINISHED: v.object({ version: v.string(), written: v.string(), older: v.string() }),
   /** A node of the cluster has a process, and the action needs all to be stopped. */
   /** The links of that node do not go through the app, so it cannot disturb them. */
   LINKS_DIRECT: v.object({ node: v.string() }),
@@ -137,6 +139,8 @@ const single = {
   ETCD_UNUSABLE: v.object({ path: v.string(), reason: binaryReason }),
   /** The file is no snapshot of etcd's data, or is damaged; `reason` is how etcd's own tool ended, null when it was not asked. */
   SNAPSHOT_UNUSABLE: v.object({ path: v.string(), reason: v.nullable(binaryReason) }),
+  /** The file is no longer the one that the user confirmed. */
+  SNAPSHOT_CHANGED: v.object({ path: v.string() }),
   /** An etcd still writes to the file. */
   SNAPSHOT_IN_USE: v.object({ path: v.string(), pid: v.number() }),
   /** The binary is older than the oldest supported version. */

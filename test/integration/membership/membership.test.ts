@@ -244,7 +244,11 @@ describe.each(scenarioEtcds())('the members of a local cluster with etcd $versio
     await clusters.onData(id, node, 'keepCopy');
     expect(nodeOf(clusters, id, node).state.kind).not.toBe('paused');
     for (let n = 0; n < 5; n++) await put(`later-${n}`);
+    const revision = () =>
+      clusters.observer(id).state.value.rows.find(({ name }) => name === node)?.status?.revision;
+    await until('the node has reported all writes', () => revision() === '7');
     await clusters.onData(id, node, 'useCopy');
+    expect(revision()).not.toBe('7');
     const { reason } = await nodeState(clusters, id, node, 'exited');
     expect(reason?.trouble).toBe('data-older');
     await clusters.replaceNode(id, node);

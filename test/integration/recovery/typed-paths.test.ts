@@ -10,7 +10,7 @@ afterEach(async () => {
 });
 
 it.each(etcdFolders().filter(isLast))(
-  'a snapshot file is found below ~, and a folder is refused, with etcd $version',
+  'a snapshot file is found below ~, and a folder or a file that has changed is refused, with etcd $version',
   async (etcd) => {
     fixture = await LocalFixture.make(etcd);
     const clusters = await fixture.open();
@@ -23,7 +23,15 @@ it.each(etcdFolders().filter(isLast))(
     for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, fixture.folder);
     expect(await clusters.lookAtSnapshot(id, '~/saved.db')).toMatchObject({ keys: 1 });
     await expect(clusters.lookAtSnapshot(id, '~')).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
-    await clusters.restore(id, '~/saved.db');
+    const { fingerprint } = await clusters.lookAtSnapshot(id, '~/saved.db');
+    await clusters.restore(id, '~/saved.db', fingerprint);
     expect(await etcdctl('get', 'kept', '--print-value-only')).toBe('value\n');
+
+    await etcdctl('snapshot', 'save', join(fixture.folder, 'saved.db'));
+    await etcdctl('put', 'kept', 'later');
+    await expect(clusters.restore(id, '~/saved.db', fingerprint)).rejects.toMatchObject({
+      code: 'SNAPSHOT_CHANGED',
+    });
+    expect(await etcdctl('get', 'kept', '--print-value-only')).toBe('later\n');
   },
 );

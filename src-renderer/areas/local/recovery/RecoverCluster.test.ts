@@ -106,3 +106,17 @@ it('offers only Close once the node runs the new cluster alone', async () => {
   expect(dialog.text()).toContain('n3 now runs the new cluster');
   expect(dialog.findAll('button').at(-1)?.text()).toBe('Close');
 });
+
+it('does not suggest a node whose data turned out to be an older copy', () => {
+  setActivePinia(createPinia());
+  const reason = { trouble: 'data-older', detail: '' } as const;
+  const cluster = sampleCluster([
+    { kind: 'exited', how: 'itself', code: 2, at: killed.at, reason, tail: [] },
+    killed,
+    killed,
+  ]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('Recover from n2');
+  expect(text.match(/had entries/g)).toHaveLength(2);
+});

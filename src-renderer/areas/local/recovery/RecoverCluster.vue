@@ -21,7 +21,10 @@ const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
 
 /** The last entry that a node is known to have; null for none. */
-const indexOf = ({ row }: NodeView) => row?.status?.raftIndex ?? null;
+function indexOf({ row, node: { state } }: NodeView): string | null {
+  const isOlderCopy = state.kind === 'exited' && state.reason?.trouble === 'data-older';
+  return isOlderCopy ? null : (row?.status?.raftIndex ?? null);
+}
 /** Those that run come first: the data of the others may be gone. */
 const candidates = computed(() =>
   nodes

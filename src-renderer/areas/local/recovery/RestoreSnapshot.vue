@@ -3,6 +3,7 @@ import type { Cluster, SnapshotFile } from '@shared/contract/local';
 import { computed, ref, shallowRef, watch } from 'vue';
 import PathField from '../../../app/PathField.vue';
 import { t } from '../../../i18n/text';
+import { failureOf } from '../../../rpc/failure';
 import type { Outcome } from '../../../rpc/outcome';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -57,7 +58,9 @@ async function look(): Promise<void> {
   if (path !== file.value) found.value = null;
 }
 async function confirm(): Promise<void> {
-  await valueOf(clusters.restore(cluster.id, file.value));
+  if (!found.value) return;
+  await valueOf(clusters.restore(cluster.id, file.value, found.value.fingerprint));
+  if (failureOf(failed.value)?.code === 'SNAPSHOT_CHANGED') found.value = null;
   if (failed.value === null) open.value = false;
 }
 /** Shows why it failed instead. */

@@ -112,8 +112,8 @@ export function actions({ act, run, select, serves }: Runner) {
     lookAtSnapshot: (cluster: string, file: string) =>
       act(`look ${cluster}`, () => engine.local.lookAtSnapshot({ cluster, file })),
     /** Brings a cluster back from a snapshot file; see the contract. */
-    restore: (cluster: string, file: string) =>
-      act(`member ${cluster}`, () => engine.local.restore({ cluster, file })),
+    restore: (cluster: string, file: string, fingerprint: string) =>
+      act(`member ${cluster}`, () => engine.local.restore({ cluster, file, fingerprint })),
     promoteNode: (cluster: string, node: string) =>
       run(
         `promote ${cluster}/${node}`,

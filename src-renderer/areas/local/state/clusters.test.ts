@@ -56,9 +56,9 @@ describe('the store of clusters', () => {
     calls.restore.mockRejectedValue(new Error('no room'));
     const clusters = useClusters();
     clusters.asking = { about: 'restore', cluster: 'running' };
-    await clusters.restore('running', '/snapshot.db');
+    await clusters.restore('running', '/snapshot.db', '1');
     expect(toasts.value).toEqual([]);
-    const restored = clusters.restore('running', '/snapshot.db');
+    const restored = clusters.restore('running', '/snapshot.db', '1');
     clusters.asking = null;
     await restored;
     expect(toasts.value).toMatchObject([{ tone: 'danger' }]);
@@ -69,7 +69,7 @@ describe('the store of clusters', () => {
     calls.restore.mockRejectedValue({ code: 'RECOVERED_IN_PART', data: { node: 'n1' } });
     const clusters = useClusters();
     clusters.asking = { about: 'restore', cluster: 'running' };
-    const restored = clusters.restore('running', '/snapshot.db');
+    const restored = clusters.restore('running', '/snapshot.db', '1');
     clusters.asking = null;
     await restored;
     expect(toasts.value).toMatchObject([{ title: 'The cluster is back, but nodes are missing' }]);
