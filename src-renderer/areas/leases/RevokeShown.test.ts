@@ -40,3 +40,12 @@ it('revokes nothing when it is closed while it counts again', async () => {
   await confirmed;
   expect(revokeMarked).not.toHaveBeenCalled();
 });
+
+it('revokes nothing when it cannot count again', async () => {
+  const { dialog, confirm } = await show();
+  countMarked.mockRejectedValue({ code: 'NO_LEADER', data: { endpoint: 'http://n1:2379' } });
+  await confirm();
+  expect(revokeMarked).not.toHaveBeenCalled();
+  expect(dialog.text()).toContain('leader');
+  dialog.unmount();
+});

@@ -47,14 +47,10 @@ watch([count, open], async ([marked, isOpen], _before, onCleanup) => {
   counting = new AbortController();
   onCleanup(() => counting.abort());
   attached.value = null;
-  await countKeys(counting.signal);
-});
-
-async function countKeys(signal: AbortSignal): Promise<number> {
+  const { signal } = counting;
   const now = await engine.leases.countMarked({ list }, { signal }).catch(() => ({ keys: 0, isAll: false }));
   if (!signal.aborted) attached.value = now;
-  return now.keys;
-}
+});
 
 async function mark(): Promise<void> {
   count.value = null;
@@ -69,7 +65,11 @@ async function confirm(): Promise<void> {
   await attempt(async () => {
     const [confirmed, { signal }] = [attached.value, counting];
     if (confirmed?.isAll && !hasGrown.value) {
-      hasGrown.value = (await countKeys(signal)) > confirmed.keys;
+      attached.value = await engine.leases.countMarked({ list }, { signal }).catch((failure: unknown) => {
+        if (signal.aborted) return confirmed;
+        throw failure;
+      });
+      hasGrown.value = attached.value.keys > confirmed.keys;
       if (hasGrown.value || signal.aborted) return;
     }
     await engine.leases.revokeMarked({ list });
