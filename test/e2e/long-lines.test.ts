@@ -49,11 +49,15 @@ it.each(values)('a long value shows at once when it is %s', async (key, value) =
 });
 
 it('of a letter with thousands of accents and joiners only the first are drawn, and a save keeps all', async () => {
-  const piles = ['\u0301'.repeat(19_000), `${'\u0301'.repeat(99)}\u200d`.repeat(190)];
+  const piles = [
+    '\u0301'.repeat(19_000),
+    `${'\u0301'.repeat(99)}\u200d`.repeat(190),
+    `${'\u0301'.repeat(99)}i`.repeat(190),
+  ];
   const value = piles
     .map((pile) => `e${pile}\n`)
     .join('')
-    .repeat(10);
+    .repeat(7);
   await putAll(endpoint, [['piled', value]]);
   await keys.open();
   await keys.show('piled');

@@ -29,10 +29,10 @@ export type EditorLanguage = Language | 'hex';
 /** Accents and other characters without width, such as joiners. */
 const NO_WIDTH = String.raw`[\p{M}\p{Default_Ignorable_Code_Point}]`;
 /**
- * After a letter's first hundred accents, one sign replaces the rest. Accents have no width, so all of them would be on the
+ * After a letter's first ten accents, one sign replaces the rest. Accents have no width, so all of them would be on the
  * screen at once: 30 letters with 20,000 accents each take 5 s to draw.
  */
-const PILED_ACCENTS = new RegExp(`(?<=${NO_WIDTH}{100})${NO_WIDTH}+`, 'u');
+const PILED_ACCENTS = new RegExp(`(?<=${NO_WIDTH}{10})${NO_WIDTH}+`, 'u');
 
 /** The carriage return of a line end gets a quiet sign that every font has. */
 function signOf(code: number, description: string | null, placeholder: string): HTMLElement {
