@@ -92,3 +92,19 @@ describe('the answer of a raw range', () => {
     },
   );
 });
+
+it('a page returns the key that was put last', () => {
+  const revisions = fc.uniqueArray(fc.bigInt(1n, 2n ** 53n - 1n), { minLength: 1 });
+  fc.assert(
+    fc.property(revisions, fc.bigInt(1n, 2n ** 62n), (some, createRevision) => {
+      const keys = some.map((modRevision, at) => ({ key: Uint8Array.of(at), modRevision }));
+      const response = create(RangeResponseSchema, {
+        kvs: keys.map((each) => ({ ...each, createRevision })),
+      });
+      const runs = page(toBinary(RangeResponseSchema, response)).runs();
+      runs.next();
+      const newest = keys.reduce((most, each) => (each.modRevision > most.modRevision ? each : most));
+      expect(runs.next().value).toEqual({ kind: 'put', ...newest });
+    }),
+  );
+});

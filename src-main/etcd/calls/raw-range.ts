@@ -19,14 +19,16 @@ export const rawRange: DescMethodUnary<typeof RangeRequestSchema, typeof BytesVa
   output: rawOutput(KV.method.range.input, checkPage),
 };
 
-/** Field numbers of RangeResponse, and of KeyValue. */
+/** Field numbers of RangeResponse, and of a KeyValue's key. */
 const HEADER = 1;
 const KVS = 2;
 const MORE = 3;
 const COUNT = 4;
 const KEY = 1;
-const CREATE_REVISION = 2;
-const MOD_REVISION = 3;
+/** The first bytes of a KeyValue's two revisions, and the most that both take. */
+const CREATE_REVISION_TAG = 0x10;
+const MOD_REVISION_TAG = 0x18;
+const REVISIONS_BYTES = 22;
 
 /** Keys in an answer without a limit, at most. That is a part of a stream, which etcd keeps at about 1.5 MiB. */
 const MOST_UNASKED = 500_000;
@@ -85,7 +87,7 @@ function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Runs 
         throw new Damaged('order');
       run.add(key.start, key.end);
       last = key;
-      const revision = modRevisionIn(new Fields(bytes, key.end, fields.end));
+      const revision = modRevisionIn(bytes, key.end, fields.end);
       if (revision <= newest.revision) continue;
       newest.start = key.start;
       newest.end = key.end;
@@ -99,13 +101,25 @@ function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Runs 
     throw explain && error instanceof Damaged ? explain(error) : error;
   }
   if (newest.revision === 0 || !Number.isSafeInteger(newest.revision)) return null;
-  return { key: bytes.subarray(newest.start, newest.end), modRevision: BigInt(newest.revision) };
+  return { kind: 'put', key: bytes.subarray(newest.start, newest.end), modRevision: BigInt(newest.revision) };
 }
 
-/** Reads on after the key of a KeyValue; 0 unless the fields are in etcd's order. */
-function modRevisionIn(fields: Fields): number {
-  if (fields.next() && fields.no === CREATE_REVISION) fields.next();
-  return fields.no === MOD_REVISION ? fields.value : 0;
+/**
+ * Reads a KeyValue from the end of its key; 0 unless the fields are in etcd's order. `Fields` would take 0.25 s more for a
+ * million keys.
+ */
+function modRevisionIn(bytes: Uint8Array, start: number, limit: number): number {
+  const end = Math.min(limit, start + REVISIONS_BYTES);
+  let at = start;
+  if (bytes[at++] !== CREATE_REVISION_TAG) return 0;
+  while (at < end && (bytes[at] ?? 0) >= 0x80) at++;
+  if (bytes[++at] !== MOD_REVISION_TAG) return 0;
+  for (let revision = 0, factor = 1; ++at < end; factor *= 0x80) {
+    const byte = bytes[at] ?? 0;
+    revision += (byte & 0x7f) * factor;
+    if (byte < 0x80) return revision;
+  }
+  return 0;
 }
 
 /** Compares two keys of an answer in place, four bytes at a time: `Buffer.compare` takes 0.2 s for a million. */

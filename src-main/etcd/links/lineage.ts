@@ -40,8 +40,9 @@ export interface Asked {
   readonly proven: bigint;
 }
 
-/** A key that was put at a revision. A cluster that lacks it at that revision has another history. */
+/** A change of a key at a revision. A cluster that lacks it has another history. */
 export interface Landmark {
+  readonly kind: 'put' | 'delete';
   readonly key: Uint8Array;
   readonly modRevision: bigint;
 }
@@ -95,7 +96,8 @@ export class Lineage {
   #history = 0;
   #clusterId = 0n;
   #proven = 0n;
-  #landmark: Landmark | null = null;
+  /** They outlast `restart`, because the same cluster ID at other endpoints may be a restored one. */
+  readonly #landmarks = new Map<Landmark['kind'], Landmark>();
   /** What was known before `restart`, until an answer shows whether it still holds. */
   #former: { readonly clusterId: bigint; readonly proven: bigint } | null = null;
   #claims: ReadonlyMap<string, Claim> = new Map();
@@ -120,9 +122,9 @@ export class Lineage {
     return this.#clusterId;
   }
 
-  /** The newest put that was seen in the present history; null for none. */
-  get landmark(): Landmark | null {
-    return this.#landmark;
+  /** The newest put and the newest deletion that were seen in the present history. */
+  get landmarks(): readonly Landmark[] {
+    return [...this.#landmarks.values()];
   }
 
   /** Whether that ID is known to be another one than that of the cluster that answers; 0 is none. */
@@ -162,7 +164,6 @@ export class Lineage {
     this.#history++;
     this.#clusterId = 0n;
     this.#proven = 0n;
-    this.#landmark = null;
     this.times.clear();
     this.#refuted.clear();
     this.keep([]);
@@ -203,7 +204,9 @@ export class Lineage {
     const [isOther, from] = [this.#former.clusterId !== clusterId, this.#former.proven];
     if (!isOther && !isProof) return;
     this.#former = null;
-    if (isOther || to < from) this.#wentBack.tell({ kind: isOther ? 'other-cluster' : 'earlier', from, to });
+    if (!isOther && to >= from) return;
+    this.#landmarks.clear();
+    this.#wentBack.tell({ kind: isOther ? 'other-cluster' : 'earlier', from, to });
   }
 
   /**
@@ -225,16 +228,17 @@ export class Lineage {
     if (this.newest !== before) this.#moved.tell();
   }
 
-  /** Notes a put that a listing or a watch has brought. */
-  saw({ history }: Asked, { key, modRevision }: Landmark): void {
+  /** Notes a change that a listing or a watch has brought. */
+  saw({ history }: Asked, { kind, key, modRevision }: Landmark): void {
     if (history !== this.#history || modRevision > this.#proven || key.length > MAX_PATH) return;
-    if (modRevision > (this.#landmark?.modRevision ?? 0n))
-      this.#landmark = { key: new Uint8Array(key), modRevision };
+    if (modRevision > (this.#landmarks.get(kind)?.modRevision ?? 0n))
+      this.#landmarks.set(kind, { kind, key: new Uint8Array(key), modRevision });
   }
 
   /** The answer with this header shows that the cluster lacks a landmark. */
   lacks({ history }: Asked, { modRevision }: Landmark, { clusterId, revision }: ResponseHeader): void {
     if (history !== this.#history || this.isOther(clusterId)) return;
+    this.#former = null;
     this.#goBack(clusterId, revision, modRevision);
   }
 
@@ -249,7 +253,7 @@ export class Lineage {
     this.#history++;
     this.#clusterId = clusterId;
     this.#proven = to;
-    this.#landmark = null;
+    this.#landmarks.clear();
     this.times.clear();
     this.#refuted.clear();
     this.#claim([]);

@@ -38,24 +38,28 @@ export async function startIsCertain(client: EtcdClient, watch: WatchStart): Pro
 const LANDMARK_MS = 1000;
 
 /**
- * Tells the client's lineage when the member lacks its landmark. That reveals a restored cluster that has already passed
- * the old revision. Costs one read of one key, which needs no leader. Never rejects: a read that fails proves nothing, as
+ * Tells the client's lineage when the member lacks a landmark. That reveals a restored cluster that has already passed
+ * the old revision. Costs up to two reads of one key, which need no leader. Never rejects: a read that fails proves nothing, as
  * after a compaction.
  */
-export async function checkLandmark(
+export async function checkLandmarks(
   client: EtcdClient,
   link: EndpointLink,
   signal: AbortSignal,
 ): Promise<void> {
   const { lineage } = client;
-  const [asked, landmark] = [lineage.ask(), lineage.landmark];
-  if (!landmark) return;
-  const { key, modRevision: revision } = landmark;
-  const request = { key, revision, keysOnly: true, serializable: true };
+  const asked = lineage.ask();
   const options = { signal, deadlineMs: client.limitMs(LANDMARK_MS) };
-  const answer = await link.channel.unary(kvCalls.range, request, options).catch(() => null);
-  if (!answer?.header || answer.header.revision < revision) return;
-  if ((answer.kvs[0]?.modRevision ?? 0n) < revision) lineage.lacks(asked, landmark, answer.header);
+  const checks = lineage.landmarks.map(async (landmark) => {
+    const { kind, key, modRevision: revision } = landmark;
+    const request = { key, revision, keysOnly: true, serializable: true };
+    const answer = await link.channel.unary(kvCalls.range, request, options).catch(() => null);
+    const found = answer?.kvs[0]?.modRevision ?? 0n;
+    // A server that ignores the revision proves nothing either.
+    if (!answer?.header || answer.header.revision < revision || found > revision) return;
+    if (found !== (kind === 'put' ? revision : 0n)) lineage.lacks(asked, landmark, answer.header);
+  });
+  await Promise.all(checks);
 }
 
 /**

@@ -15,7 +15,7 @@ import type { WentBack } from '../links/lineage';
 import { linkedAbort } from '../signals';
 import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
-import { checkLandmark, losesDeletions, startIsCertain } from './watch-start';
+import { checkLandmarks, losesDeletions, startIsCertain } from './watch-start';
 import type { WatchAnswer } from './watch-response';
 import { watchAt } from './watch-stay';
 
@@ -195,7 +195,8 @@ export class WatchSession implements Disposable {
     try {
       const found = await this.#client.pick(avoid ? { avoid } : {});
       link = found;
-      if (this.#wasInterrupted) await checkLandmark(this.#client, found, this.#ended.signal);
+      const isInThePast = this.revision !== null && this.revision < this.#client.lineage.newest;
+      if (this.#wasInterrupted || isInThePast) await checkLandmarks(this.#client, found, this.#ended.signal);
       if (this.#ended.signal.aborted) return { link, failure: null };
       this.#staying = new AbortController();
       this.#behind = null;
@@ -322,7 +323,9 @@ export class WatchSession implements Disposable {
     if (this.#client.disposed) return;
     // Only the last event is sure to hold: a transaction can delete what it has put, and a filter would hide that.
     const { type, kv } = batch.at(-1) ?? {};
-    if (kv && type === Event_EventType.PUT && !this.#range.filters?.length) lineage.saw(asked, kv);
+    const kind = type === Event_EventType.PUT ? 'put' : 'delete';
+    if (kv && !this.#range.filters?.length)
+      lineage.saw(asked, { kind, key: kv.key, modRevision: kv.modRevision });
     give(completed.next);
   }
 }

@@ -235,7 +235,7 @@ export default {
     otherHistory:
       'The cluster went back from revision {last} to {revision}, as after a snapshot was restored. The watch continues from there; what changed in between is not known',
     changeGone:
-      'The cluster no longer has the change of revision {last}, as after a snapshot was restored. The watch continues from revision {revision}; what changed in between is not known',
+      'The cluster no longer has the change of revision {last}, as after a snapshot was restored. What changed up to revision {revision} is not known',
     otherCluster:
       'Another cluster answers at this address. The watch was at revision {last} of the first cluster and continues after revision {revision} of this one',
     ended: 'Ended: {reason}',

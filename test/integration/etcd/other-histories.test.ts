@@ -159,40 +159,56 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     await until('the keys, too', () => textsOf(keyspace).includes('after'));
   });
 
-  it.each(['listed', 'watched'])(
-    'another history is noticed past the old revision, by a key that was %s',
-    async (how) => {
-      const [old, restored] = [
-        await start({ folder, size: 1, flags: twin }),
-        await start({ folder, size: 1, flags: twin }),
-      ];
-      const putAll = async ({ node }: typeof old, keys: readonly string[]) => {
+  describe('a restore that has passed the old revision is noticed', () => {
+    /** Two histories of one cluster ID that agree up to revision 3. The client reaches the old one. */
+    async function histories() {
+      const withKeys = async (...keys: string[]) => {
+        const { node } = await start({ folder, size: 1, flags: twin });
         const direct = clientOf([node.clientUrl]);
         for (const key of keys) await put(direct, { key: bytes(key), value: bytes('') });
+        return node;
       };
-      await putAll(restored, ['a', 'z', 'new1', 'new2']);
-      await putAll(old, how === 'listed' ? ['a', 'z', 'lost'] : ['a', 'z']);
-      const proxy = store.add(await TcpProxy.open(old.node.clientPort));
-      const client = clientOf([proxy.url]);
+      const [old, restored] = await Promise.all([withKeys('a', 'z'), withKeys('a', 'z', 'new1', 'new2')]);
+      const proxy = store.add(await TcpProxy.open(old.clientPort));
+      return { restored, proxy, client: clientOf([proxy.url]) };
+    }
+    const lost = { key: bytes('lost'), value: bytes('') };
+    const marker = { kind: 'other-history', last: '4', revision: '5' };
+
+    it.each(['listed', 'put', 'deleted'])('by a key that was %s', async (how) => {
+      const { restored, proxy, client } = await histories();
+      if (how === 'listed') await put(client, lost);
       const keyspace = keysOf(client);
       await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
-      if (how === 'watched') await putAll(old, ['lost']);
-      await until('the tree has the key', () => textsOf(keyspace).includes('lost'));
-      const { watch, markers } = await logOf(client, 5n);
+      if (how === 'put') await put(client, lost);
+      if (how === 'deleted') await deleteRange(client, { key: bytes('a') });
+      await until('the tree has the change', () => keyspace.status.value.revision === '4');
+      const { markers } = await logOf(client, 5n);
 
       proxy.cut();
       proxy.heal();
-      await until('the watch resumes', () => markers().some(({ kind }) => kind === 'resumed'));
+      await until('the watch resumes', () => markers().length > 1);
       expect(markers()).toMatchObject([{ kind: 'started' }, { kind: 'resumed', complete: true }]);
 
-      proxy.redirect(restored.node.clientPort);
+      proxy.redirect(restored.clientPort);
       await until('the tree has the new keys', () => textsOf(keyspace).includes('new2'));
       await until('the keys are live again', () => keyspace.status.value.phase.kind === 'live');
       expect(textsOf(keyspace)).toEqual(['a', 'new1', 'new2', 'z']);
-      expect(markers()[2]).toEqual({ kind: 'other-history', last: '4', revision: '5' });
-      await until('the watch is live', () => watch.info.phase.kind === 'live');
-    },
-  );
+      expect(markers()[2]).toEqual(marker);
+    });
+
+    it.each(['running', 'held back'])('at another endpoint, by a watch that is %s', async (how) => {
+      const { restored, client } = await histories();
+      const { watch, markers, keys } = await logOf(client, 4n);
+      const hold = how === 'held back' ? watch.holdBack() : null;
+      await put(client, lost);
+      await until('the log has the put', () => keys().includes('lost'));
+      client.reconnect({ endpoints: [restored.clientUrl] });
+      await hold?.dispose();
+      await until('the watch goes on', () => markers().length > 1);
+      expect(markers()[1]).toEqual(marker);
+    });
+  });
 
   it('another cluster behind the same address is told as such, and nothing of the first one is taken for its own', async () => {
     const [first, second] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
