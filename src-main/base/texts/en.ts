@@ -130,6 +130,7 @@ export const en = {
   --host ADDRESS   listen on this IP address. On a Linux or Windows desktop without --port, the default is a
                    random loopback address; otherwise it is 127.0.0.1. Another user of this machine can take
                    over a session at an address that they know beforehand: use a new private window there.
+                   Once Quorate has ended, they can pose as it at any address: close its tabs.
                    Traffic is not encrypted: outside loopback, others in the network can read it
   --terminal       offer the terminal: the printed address has a secret key in it, and whoever has
                    that address has a shell

@@ -36,7 +36,7 @@ if (!isAudience) {
 
 async function copyLink(): Promise<void> {
   const url = await engine.app.audienceLink();
-  const isNear = url !== null && ['127.0.0.1', '[::1]'].includes(new URL(url).hostname);
+  const isNear = url !== null && /^(127\.|\[::1\])/.test(new URL(url).hostname);
   await copyAnnounced(url ?? '', t(isNear ? 'members.stage.copiedNear' : 'members.stage.copied'));
 }
 </script>
