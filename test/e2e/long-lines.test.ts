@@ -43,7 +43,8 @@ afterAll(async () => {
 it.each(values)('a long value shows at once when it is %s', async (key, value) => {
   await keys.open();
   await keys.show(key);
-  expect(value.startsWith((await keys.value.innerText()).slice(0, 100))).toBe(true);
+  // The editor draws a letter with ten accents at most.
+  expect((await keys.value.innerText()).slice(0, 11)).toBe(value.slice(0, 11));
   await keys.show('small');
   await expect.poll(() => keys.value.innerText()).toContain('the next value');
 });
