@@ -1,5 +1,6 @@
 import { Failure } from '../../base/failure';
 import { pause } from '../../base/live';
+import { Backoff } from '../../base/pace/backoff';
 import { asFailure } from '../failures';
 import { orCancelled } from '../signals';
 import type { EndpointLink } from './endpoint-link';
@@ -80,6 +81,7 @@ export async function attempts<T>(
   const guard: GuardOptions = { signal, needsLeader: read, hungAfterMs };
   let avoid: EndpointLink | null = null;
   let learners = 0;
+  const refusals = new Backoff(client.clock);
   for (;;) {
     const picked = await pickFor(client, timed, avoid);
     const { link } = picked;
@@ -100,7 +102,8 @@ export async function attempts<T>(
       if (verdict === 'final' || verdict === 'answered') throw failure;
       learners = failure.code === 'LEARNER' ? learners + 1 : 0;
       if (learners >= LEARNERS_MOST) throw failure;
-      await waitBefore(client, timed, failure, AGAIN_PAUSE_MS);
+      const restMs = failure.code === 'ETCD_ERROR' ? refusals.next() : 0;
+      await waitBefore(client, timed, failure, Math.max(AGAIN_PAUSE_MS, restMs));
       avoid = link;
     }
   }

@@ -248,8 +248,10 @@ export class EtcdChannel implements Disposable {
 
   #token(options: ChannelCallOptions): Promise<string | null> {
     if (options.anonymous === true) return Promise.resolve(null);
-    return this.#tokens.get((request) =>
-      this.#signIns.try(() => this.#told(authenticate, create(authenticate.input, request), options, null)),
+    return this.#tokens.get(
+      (request) =>
+        this.#signIns.try(() => this.#told(authenticate, create(authenticate.input, request), options, null)),
+      this.patience,
     );
   }
 

@@ -1,21 +1,41 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { create } from '@bufbuild/protobuf';
 import { expect, it, vi } from 'vitest';
 import { AuthenticateResponseSchema } from '../gen/auth_pb';
+import { Patience } from './patience';
 import { UserTokens } from './token';
 
+const fast = new Patience(0);
 const never = () => new Promise<never>(() => undefined);
 const answer = (token: string) => () => Promise.resolve(create(AuthenticateResponseSchema, { token }));
 
 it('a token is asked for once for all who want it at the same time', async () => {
   const tokens = new UserTokens('ann', 'secret');
   const other = vi.fn(answer('other'));
-  expect(await Promise.all([tokens.get(answer('one')), tokens.get(other)])).toEqual(['one', 'one']);
+  expect(await Promise.all([tokens.get(answer('one'), fast), tokens.get(other, fast)])).toEqual([
+    'one',
+    'one',
+  ]);
   expect(other).not.toHaveBeenCalled();
 });
 
 it('a member that hangs does not hold up who asks another for a token', async () => {
   const tokens = new UserTokens('ann', 'secret');
-  void tokens.get(never);
-  expect(await tokens.get(answer('other'))).toBe('other');
-  expect(await tokens.get(never)).toBe('other');
+  void tokens.get(never, fast);
+  expect(await tokens.get(answer('other'), fast)).toBe('other');
+  expect(await tokens.get(never, fast)).toBe('other');
+});
+
+it('callers wait longer for the first sign-in on a slow link', async () => {
+  const tokens = new UserTokens('ann', 'secret');
+  const slow = vi.fn(() => delay(700).then(answer('one')));
+  await Promise.all(Array.from({ length: 30 }, () => tokens.get(slow, new Patience(2000))));
+  expect(slow).toHaveBeenCalledOnce();
+});
+
+it('after a failed sign-in only one of the waiting callers tries again', async () => {
+  const tokens = new UserTokens('ann', 'secret');
+  const signIn = vi.fn(answer('one')).mockRejectedValueOnce(new Error('refused'));
+  await Promise.allSettled(Array.from({ length: 30 }, () => tokens.get(signIn, new Patience(2000))));
+  expect(signIn).toHaveBeenCalledTimes(2);
 });

@@ -3,6 +3,8 @@ import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { Backoff } from '../../base/pace/backoff';
 import type { AuthenticateRequestSchema, AuthenticateResponse } from '../gen/auth_pb';
+import type { Patience } from './patience';
+import { showsLife } from './verdict';
 
 /** Asks the member behind a channel for a token. */
 export type Authenticate = (
@@ -12,8 +14,11 @@ export type Authenticate = (
 /** The user of calls: etcd recognises a user by a token, which it issues for a password. */
 export interface Tokens {
   readonly user: string | null;
-  /** The token, requested at the first call; null without a user, or when the cluster has authentication off. */
-  get(authenticate: Authenticate): Promise<string | null>;
+  /**
+   * The token, requested at the first call; null without a user, or when the cluster has authentication off. `patience` is
+   * that of the link which `authenticate` uses.
+   */
+  get(authenticate: Authenticate, patience: Patience): Promise<string | null>;
   /** `token` was refused, so the next `get` requests another. False when a new token cannot help. */
   renew(token: string | null): boolean;
 }
@@ -25,7 +30,7 @@ export type Password = string | (() => Promise<string>);
 
 /**
  * How long to wait for another member's answer, whose token usually works for all. A hung member delays the others
- * no longer than this. Milliseconds.
+ * no longer than this, or a few round trips. Milliseconds.
  */
 const PATIENCE_MS = 500;
 
@@ -46,8 +51,11 @@ export class UserTokens implements Tokens {
   }
 
   /** Fails with AUTH_FAILED for a wrong name or password, and as calls do. */
-  async get(authenticate: Authenticate): Promise<string | null> {
-    if (!this.#token && this.#asking) await soon(this.#asking);
+  async get(authenticate: Authenticate, patience: Patience): Promise<string | null> {
+    const until = performance.now() + patience.answerMs(PATIENCE_MS);
+    // After a failure the first caller asks again, and the others go on waiting.
+    while (!this.#token && this.#asking && performance.now() < until)
+      await soon(this.#asking, until - performance.now());
     if (this.#token) return this.#token.value;
     // The previous request may have failed only because of its own member or caller.
     const asking = this.#ask(authenticate).finally(() => {
@@ -67,7 +75,7 @@ export class UserTokens implements Tokens {
     const value = await authenticate({ name: this.user, password }).then(
       ({ token }) => token,
       (error: unknown) => {
-        if (isFailure(error) && error.code === 'ETCD_ERROR' && isAuthOff(error.data)) return null;
+        if (isFailure(error) && isAuthOff(error)) return null;
         throw error;
       },
     );
@@ -76,8 +84,10 @@ export class UserTokens implements Tokens {
   }
 }
 
-/** Failures of a sign-in that the member answered. */
-const REFUSALS: ReadonlySet<string> = new Set(['AUTH_FAILED', 'ANSWER_UNREADABLE', 'ANSWER_TOO_LARGE']);
+/** Whether the member refused a sign-in. A missing leader does not count, because calls must go on as soon as there is one. */
+function isRefusal(failure: Failure): boolean {
+  return showsLife(failure) && !['CANCELLED', 'NO_LEADER'].includes(failure.code) && !isAuthOff(failure);
+}
 
 /**
  * The sign-ins at one member. After refusals in a row, the last one stands for up to a second: otherwise each call would make
@@ -93,7 +103,7 @@ export class SignIns {
     try {
       return await signIn();
     } catch (error) {
-      if (isFailure(error) && REFUSALS.has(error.code))
+      if (isFailure(error) && isRefusal(error))
         this.#refused = { failure: error, until: performance.now() + this.#backoff.next() };
       throw error;
     }
@@ -101,16 +111,16 @@ export class SignIns {
 }
 
 /** Resolves when the promise has settled either way, or the wait is over. */
-async function soon(promise: Promise<unknown>): Promise<void> {
+async function soon(promise: Promise<unknown>, waitMs: number): Promise<void> {
   const late = new AbortController();
   const settled = promise.then(
     () => late.abort(),
     () => late.abort(),
   );
-  await Promise.race([settled, pause(PATIENCE_MS, late.signal)]);
+  await Promise.race([settled, pause(waitMs, late.signal)]);
 }
 
 /** Authentication is off: anybody may do everything. */
-function isAuthOff(data: object): boolean {
-  return 'message' in data && data.message === 'authentication is not enabled';
+function isAuthOff({ value }: Failure): boolean {
+  return value.code === 'ETCD_ERROR' && value.data.message === 'authentication is not enabled';
 }

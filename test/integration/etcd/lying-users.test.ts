@@ -110,6 +110,7 @@ describe('a server that lies about a user', () => {
   });
 
   it.each([
+    ['an unknown error', refusing('etcdserver: boom', 2), 'ETCD_ERROR'],
     ['an unusable token', token('\n'), 'ANSWER_UNREADABLE'],
     [
       'a refusal',
@@ -121,6 +122,15 @@ describe('a server that lies about a user', () => {
     for (let call = 0; call < 50; call++)
       await expect(getKey(client, Uint8Array.of(1))).rejects.toMatchObject({ code });
     expect(server.calls.get('Authenticate')).toBeLessThan(20);
+  });
+
+  it('with too many requests is asked less and less often', async () => {
+    const { server, client } = await connect(
+      [Auth.method.authenticate, token('a.1')],
+      [KV.method.range, refusing('etcdserver: too many requests', 8)],
+    );
+    await expect(getKey(client, Uint8Array.of(1))).rejects.toMatchObject({ code: 'ETCD_ERROR' });
+    expect(server.calls.get('Range')).toBeLessThan(20);
   });
 
   it('with roles that change again after each sign-in is asked again, and does not blame the password', async () => {
