@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
+import { keepsStatus, type MemberRow, type MembersState, type MemberStatus } from '@shared/contract/members';
 import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import { LiveValue } from '../base/live';
@@ -143,9 +143,14 @@ export class MemberObserver implements Disposable {
     return this.#options.leaderByLog ? BESIDE_LOG_MS : FAST_MS;
   }
 
-  /** A learner refuses to list the members. */
+  /** A learner refuses to list the members, and one that is behind, as in a partition, may have an old list. */
   #answered(channel: EtcdChannel, { status }: MemberRow): void {
-    if (status && !status.isLearner) void this.#list.learn(channel);
+    if (!status || status.isLearner) return;
+    const isBehind = [...this.#probes.values()].some(
+      ({ row }) =>
+        row.failure === null && row.status?.isLearner === false && applied(row.status) > applied(status),
+    );
+    if (!isBehind) void this.#list.learn(channel);
   }
 
   #nameRows(): void {
@@ -219,4 +224,8 @@ function whatRuns({ url, running }: ObservedEndpoint): unknown {
 
 function sameItems(some: readonly unknown[], others: readonly unknown[]): boolean {
   return some.length === others.length && some.every((item, index) => item === others[index]);
+}
+
+function applied({ raftAppliedIndex }: MemberStatus): bigint {
+  return BigInt(raftAppliedIndex ?? 0);
 }

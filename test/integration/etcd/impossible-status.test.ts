@@ -2,10 +2,11 @@ import { membersState } from '@shared/contract/members';
 import * as v from 'valibot';
 import { afterEach, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
+import { Cluster } from '../../../src-main/etcd/gen/cluster_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { isLeaderLost } from '../../../src-main/members/leader';
 import { MemberObserver } from '../../../src-main/members/observer';
-import { encoded, LyingServer } from '../../support/etcd/lying-server';
+import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
 
 const ends: (() => unknown)[] = [];
@@ -59,4 +60,41 @@ it('a member whose figures cannot be true is shown without them, and nobody wait
   expect(observer.state.value.leader).toBeNull();
   expect(isLeaderLost(observer.state.value)).toBe(false);
   expect(v.is(membersState, observer.state.value)).toBe(true);
+});
+
+it('a member that is behind the others does not bring back its old member list', async () => {
+  const answering =
+    (answer: Uint8Array): Lie =>
+    (reply) => {
+      reply.send(answer);
+      reply.end();
+    };
+  const member = async (name: string, index: bigint, listed: string[]) => {
+    const [{ status }, { memberList }] = [Maintenance.method, Cluster.method];
+    const members = listed.map((each, at) => ({ ID: BigInt(at + 1), name: each }));
+    const header = { memberId: BigInt(listed.indexOf(name) + 1), clusterId: 1n, revision: 1n };
+    const server = await LyingServer.start([
+      [
+        status,
+        answering(encoded(status.output, { header, leader: 1n, raftIndex: index, raftAppliedIndex: index })),
+      ],
+      [memberList, answering(encoded(memberList.output, { members }))],
+    ]);
+    ends.push(() => server.stop());
+    return { url: server.endpoint, name, running: true };
+  };
+  let skippedMs = 0;
+  const clock = () => performance.now() + skippedMs;
+  const observer = new MemberObserver({ intervalMs: () => 1000, log: silentLog, clock });
+  ends.push(() => observer.dispose());
+  observer.setEndpoints([
+    await member('n1', 9n, ['n1', 'n2']),
+    await member('n2', 5n, ['n1', 'n2', 'removed']),
+  ]);
+  await until('the newer list is known', () => observer.state.value.voters?.length === 2);
+  for (let round = 0; round < 20; round++) {
+    skippedMs += 2000;
+    await observer.refresh('n2');
+    expect(observer.state.value.voters).toEqual(['n1', 'n2']);
+  }
 });
