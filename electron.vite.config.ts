@@ -65,6 +65,8 @@ export default defineConfig({
     plugins: [vueWithVisibleText(), tailwindcss()],
     build: {
       target: 'chrome130',
+      // Only scripts may load later, because only those are checked: see serve/pinned-page.ts.
+      cssCodeSplit: false,
       rolldownOptions: { input: resolve('src-renderer/index.html'), output: { minify } },
     },
   },

@@ -20,6 +20,7 @@ const PAGE_ALONE = [
   'test/e2e/long-lines.test.ts',
   'test/e2e/small-window.test.ts',
   'test/e2e/serve-session.test.ts',
+  'test/e2e/impostor.test.ts',
   'test/e2e/lost-engine.test.ts',
   'test/e2e/auth-switched-on.test.ts',
   'test/e2e/grpc-proxy.test.ts',

@@ -19,14 +19,14 @@ Options after --serve:
   --host ADDRESS   listen on this IP address. On a Linux or Windows desktop without --port, the default is a
                    random loopback address; otherwise it is 127.0.0.1. Another user of this machine can take
                    over a session at an address that they know beforehand: use a new private window there.
-                   Once Quorate has ended, they can pose as it at any address: close its tabs.
+                   Once Quorate has ended, they can take its address: close its tabs, and do not reload them.
                    Traffic is not encrypted: outside loopback, others in the network can read it
   --terminal       offer the terminal: the printed address has a secret key in it, and whoever has
                    that address has a shell
   --json           also print the address as a line of JSON
-  -h, --help       print this and end
+  -h, --help       print this help
 
-QUORATE_DATA sets the folder where data lives. Unless told: ~/.local/share/quorate (or $XDG_DATA_HOME/quorate) on
+QUORATE_DATA sets the folder where data lives. The default is ~/.local/share/quorate (or $XDG_DATA_HOME/quorate) on
 Linux, ~/Library/Application Support/Quorate on macOS, %APPDATA%\\Quorate on Windows.
 `;
 

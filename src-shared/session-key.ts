@@ -9,6 +9,17 @@
  */
 export const KEY_ITEM = 'quorate.key';
 
+/**
+ * The item of `localStorage` with a second secret, which the page never sends. The host greets with it, so a server that
+ * takes the address after the host has ended cannot pose as it. The audience has none, and nothing to give away.
+ */
+export const COUNTERSIGN_ITEM = 'quorate.countersign';
+
+/** The host's first message to a presenter. To the RPC library it is the abort of a call that does not exist. */
+export function greetingOf(countersign: string): string {
+  return `{"i":"host ${countersign}","t":4}`;
+}
+
 /** The protocol of the WebSocket. The page offers it together with `keyProtocol`; the host chooses this one. */
 export const SOCKET_PROTOCOL = 'quorate';
 

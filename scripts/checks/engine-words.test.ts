@@ -17,6 +17,7 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['… is missing', 'a bug of ours'],
   ['No way to the endpoint: ', 'a mark within gRPC’s errors, cut off before they are told'],
   ['<meta name="key"', 'HTML'],
+  ['<script type=', 'HTML'],
   ['<!doctype html>', 'HTML'],
   ['<meta charset=', 'HTML'],
   ['body{font:', 'CSS'],

@@ -25,6 +25,8 @@ export class Access {
   readonly #session = randomBytes(32).toString('base64url');
   /** What a page shows to use the engine; independent of the cookie. */
   readonly key = randomBytes(32).toString('base64url');
+  /** What the server shows in return: see `COUNTERSIGN_ITEM`. */
+  readonly countersign = randomBytes(32).toString('base64url');
   /** Token and key in one, for those who may only watch: see `isOpenToAudience`. */
   readonly #audienceKey = randomBytes(16).toString('base64url');
   readonly audienceLink: string;

@@ -36,7 +36,7 @@ async function talk() {
   const [, key = ''] = /name="key" content="([^"]+)"/.exec(await (await fetch(server.url)).text()) ?? [];
   const presenter = await join(key);
   presenter.send(request(1, 'link'));
-  await once(presenter, 'message');
+  await until('the link is known', () => seen.link !== '');
   const watch = () => join(new URL(seen.link).searchParams.get('token') ?? '');
   return { seen, logged, presenter, present: () => join(key), watch };
 }

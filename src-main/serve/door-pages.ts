@@ -1,4 +1,4 @@
-import { KEY_ITEM } from '@shared/session-key';
+import { COUNTERSIGN_ITEM, KEY_ITEM } from '@shared/session-key';
 import { noticePage } from '../base/notice-page';
 import { texts } from '../base/texts';
 
@@ -12,17 +12,18 @@ export const DOOR_SCRIPT_PATH = '/door.js';
 /**
  * Gives the page its key, which its script keeps, and moves on to '/', in the place of the address with the token. A
  * redirect would not do: it cannot hand over a key without another address that tells it, and after a link from
- * another site the browser would not send the new cookie. For `storage` see `KEY_ITEM`.
+ * another site the browser would not send the new cookie. The audience gets no `countersign`.
  */
-export function signedInPage(key: string, storage: 'local' | 'session'): string {
+export function signedInPage(key: string, countersign: string | null): string {
   return noticePage({
     ...texts.opening,
-    head: `<meta name="key" content="${key}" data-storage="${storage}Storage"><script src="${DOOR_SCRIPT_PATH}" defer></script>`,
+    head: `<meta name="key" content="${key}" data-countersign="${countersign ?? ''}"><script src="${DOOR_SCRIPT_PATH}" defer></script>`,
   });
 }
 
 export const doorScript = `sessionStorage.removeItem(${JSON.stringify(KEY_ITEM)});
-const { content, dataset } = document.querySelector('meta[name=key]');
-window[dataset.storage].setItem(${JSON.stringify(KEY_ITEM)}, content);
+const { content, dataset: { countersign } } = document.querySelector('meta[name=key]');
+if (countersign) localStorage.setItem(${JSON.stringify(COUNTERSIGN_ITEM)}, countersign);
+(countersign ? localStorage : sessionStorage).setItem(${JSON.stringify(KEY_ITEM)}, content);
 location.replace('/');
 `;

@@ -7,6 +7,7 @@ import { pageHeaders, type SiteFile } from '../base/site';
 import { texts } from '../base/texts';
 import type { Access } from './access';
 import { DOOR_SCRIPT_PATH, doorScript, signedInPage, signInPage, tooManyCookiesPage } from './door-pages';
+import { pinnedPage } from './pinned-page';
 import type { Refusals } from './refusals';
 
 const HTML = 'text/html; charset=utf-8';
@@ -34,13 +35,13 @@ export function requestListener(
   refusals: Refusals,
   log: Log,
 ): RequestListener {
-  const read = readingOnce();
+  const files = readingOnce(site);
   return (request, response) => {
     response.once('finish', () => {
       if (response.statusCode === 401 || response.statusCode === 421)
         refusals.add(String(response.statusCode));
     });
-    answer(request, response, site, access, read).catch((error: unknown) => {
+    answer(request, response, access, files).catch((error: unknown) => {
       log.error('a request failed', { url: request.url, reason: errorText(error) });
       if (!response.headersSent) send(response, 500, TEXT, `${texts.answers.fileNotRead}\n`);
       else response.destroy();
@@ -62,25 +63,36 @@ export function refuseUnreadable(error: Error, socket: Duplex): void {
   }
 }
 
-type ReadFile = (file: string) => Promise<Buffer>;
+/** Reads a file of the window by its path; undefined when there is none. */
+type Files = (path: string) => Promise<Content> | undefined;
+
+interface Content extends SiteFile {
+  readonly body: Buffer;
+  readonly inlineScript?: string;
+}
 
 /** Answers share the bytes of a file, because one connection can ask for it hundreds of times without reading any. */
-function readingOnce(): ReadFile {
-  const bodies = new Map<string, Promise<Buffer>>();
-  return (file) => {
-    const body = bodies.get(file) ?? readFile(file);
-    bodies.set(file, body);
-    body.catch(() => bodies.delete(file));
-    return body;
+function readingOnce(site: ReadonlyMap<string, SiteFile>): Files {
+  const contents = new Map<string, Promise<Content>>();
+  const read = async (path: string, found: SiteFile): Promise<Content> => {
+    const body = await readFile(found.file);
+    return { ...found, ...(path === '/' ? await pinnedPage(body, site) : { body }) };
+  };
+  return (path) => {
+    const found = site.get(path);
+    if (!found) return undefined;
+    const content = contents.get(path) ?? read(path, found);
+    contents.set(path, content);
+    content.catch(() => contents.delete(path));
+    return content;
   };
 }
 
 async function answer(
   request: IncomingMessage,
   response: ServerResponse,
-  site: ReadonlyMap<string, SiteFile>,
   access: Access,
-  read: ReadFile,
+  files: Files,
 ): Promise<void> {
   if (access.isAmbiguous(request)) {
     send(response, 307, TEXT, '', { location: `${access.origin}${request.url ?? '/'}` });
@@ -102,11 +114,13 @@ async function answer(
   }
   const token = path === '/' ? given : null;
   if (token !== null && access.admits(token)) {
-    send(response, LET_IN, HTML, signedInPage(access.key, 'local'), { 'set-cookie': access.sessionCookie });
+    send(response, LET_IN, HTML, signedInPage(access.key, access.countersign), {
+      'set-cookie': access.sessionCookie,
+    });
     return;
   }
   if (token !== null && access.isAudienceKey(token)) {
-    send(response, LET_IN, HTML, signedInPage(token, 'session'), { 'set-cookie': access.sessionCookie });
+    send(response, LET_IN, HTML, signedInPage(token, null), { 'set-cookie': access.sessionCookie });
     return;
   }
   if (path === DOOR_SCRIPT_PATH) {
@@ -121,17 +135,12 @@ async function answer(
     send(response, 401, HTML, signInPage);
     return;
   }
-  const found = site.get(path);
+  const found = await files(path);
   if (found) {
-    const body = await read(found.file);
-    send(
-      response,
-      200,
-      found.type,
-      body,
-      found.hashed ? { 'cache-control': FOREVER } : {},
-      request.headers.host,
-    );
+    send(response, 200, found.type, found.body, {
+      ...pageHeaders(`'self' ws://${request.headers.host ?? ''}`, found.inlineScript),
+      ...(found.hashed && { 'cache-control': FOREVER }),
+    });
   } else send(response, 404, TEXT, `${texts.answers.nothing}\n`);
 }
 
@@ -141,10 +150,9 @@ function send(
   type: string,
   body: string | Buffer,
   headers: Readonly<Record<string, string>> = {},
-  host?: string,
 ): void {
   response.writeHead(status, {
-    ...pageHeaders(host === undefined ? "'none'" : `'self' ws://${host}`),
+    ...pageHeaders("'none'"),
     'content-type': type,
     'content-length': Buffer.byteLength(body),
     'cache-control': 'no-store',

@@ -33,7 +33,8 @@ it('`npm start -- --help` lists the same options as the headless host, ends with
   for (const named of ['QUORATE_DATA', '~/.local/share/quorate']) expect(help).toContain(named);
   for (const named of ['QUORATE_DATA', '~/.local/share/quorate'])
     expect(texts.commandLine.usage).toContain(named);
-  expect(linesOf(help)).toEqual(linesOf(texts.commandLine.usage));
+  const [, options = 'missing'] = texts.commandLine.usage.split('\n\n');
+  expect(help).toContain(`:\n${options}\n\n`);
 });
 
 it.each([

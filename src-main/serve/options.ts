@@ -47,8 +47,8 @@ export function parseOptions(args: readonly string[], machine: Machine = process
 
 /**
  * A server that had our address and port before can leave cached scripts or a service worker in the browser, which then get
- * the session. It can cover all free ports in minutes, but not 16 million loopback addresses. Port forwarding leads to
- * 127.0.0.1, so that stays where the browser may be elsewhere. macOS has no other loopback address.
+ * the session. An attacker can prepare every port in minutes, but not 16 million loopback addresses. We keep 127.0.0.1 on
+ * macOS, which has no other, and when the browser may come through a forwarded port.
  */
 function defaultHost(port: number, { platform, env }: Machine): string {
   const hasDisplay = ['DISPLAY', 'WAYLAND_DISPLAY'].some((name) => env[name]);

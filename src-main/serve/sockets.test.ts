@@ -29,14 +29,19 @@ async function served(router: object, { isAudience = false, autoPong = true } = 
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   store.defer(() => void server.close());
-  const access = { isAudience: () => isAudience, audienceLink: '', refusedUpgrade: () => null };
+  const access = {
+    isAudience: () => isAudience,
+    audienceLink: '',
+    countersign: '',
+    refusedUpgrade: () => null,
+  };
   const refusals = store.add(new Refusals(silentLog));
   store.add(serveSockets(server, router as unknown as ServedRouter, { access, refusals, log: silentLog }));
   const address = server.address();
   const port = typeof address === 'object' ? address?.port : 0;
   const socket = new WebSocket(`ws://127.0.0.1:${port ?? 0}/rpc`, { autoPong });
   store.defer(() => socket.terminate());
-  await once(socket, 'open');
+  await once(socket, isAudience ? 'open' : 'message');
   const websocket = socket as unknown as globalThis.WebSocket;
   return { socket, link: new RPCLink({ websocket, ...wire }) };
 }
@@ -156,7 +161,12 @@ it('refused upgrades are closed although the other side does not, and are logged
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   store.defer(() => void server.close());
-  const access = { isAudience: () => false, audienceLink: '', refusedUpgrade: () => 'no-session' as const };
+  const access = {
+    isAudience: () => false,
+    audienceLink: '',
+    countersign: '',
+    refusedUpgrade: () => 'no-session' as const,
+  };
   const said: unknown[] = [];
   const log = { ...silentLog, warn: (message: string, fields?: object) => said.push([message, fields]) };
   const router = {} as unknown as ServedRouter;

@@ -1,7 +1,7 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { RPCHandler } from '@orpc/server/ws';
-import { SOCKET_PROTOCOL } from '@shared/session-key';
+import { greetingOf, SOCKET_PROTOCOL } from '@shared/session-key';
 import {
   announcementOf,
   LONG_MESSAGE_BYTES,
@@ -45,7 +45,11 @@ export function serveSockets(
     access,
     refusals,
     log,
-  }: { access: Pick<Access, 'refusedUpgrade' | 'isAudience' | 'audienceLink'>; refusals: Refusals; log: Log },
+  }: {
+    access: Pick<Access, 'refusedUpgrade' | 'isAudience' | 'audienceLink' | 'countersign'>;
+    refusals: Refusals;
+    log: Log;
+  },
 ): Disposable {
   const store = new DisposableStore();
   const taking = (limits: Pick<ServerOptions, 'maxPayload' | 'maxFragments'>) =>
@@ -68,6 +72,7 @@ export function serveSockets(
       if (isAudience) refusals.add('audience-message');
       else log.warn('a connection failed', { reason: error.message });
     });
+    if (!isAudience) socket.send(greetingOf(access.countersign));
     const receipts = new Receipts(socket);
     let isSilent = false;
     let heardAt = performance.now();

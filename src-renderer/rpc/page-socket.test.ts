@@ -1,3 +1,4 @@
+import { COUNTERSIGN_ITEM, greetingOf } from '@shared/session-key';
 import { announcementOf, MAX_MESSAGE_BYTES } from '@shared/socket';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Connection } from './connection';
@@ -8,13 +9,13 @@ import { connect } from './transport';
 const { sent, sockets } = vi.hoisted(() => {
   const messages: unknown[] = [];
   const made: EventTarget[] = [];
-  /** A socket that opens as soon as someone listens to it, and never gets an answer. */
+  /** A socket that is greeted as soon as someone listens to it, and never gets an answer. */
   class FakeSocket extends EventTarget {
     readonly readyState = 1;
     constructor() {
       super();
       made.push(this);
-      setTimeout(() => this.dispatchEvent(new Event('open')), 0);
+      setTimeout(() => this.dispatchEvent(new MessageEvent('message', { data: greetingOf('secret') })), 0);
     }
     send(message: unknown): void {
       messages.push(message);
@@ -29,6 +30,7 @@ const { sent, sockets } = vi.hoisted(() => {
 afterAll(() => vi.unstubAllGlobals());
 beforeEach(() => {
   sent.length = 0;
+  localStorage.setItem(COUNTERSIGN_ITEM, 'secret');
 });
 
 async function put(bytes: number) {

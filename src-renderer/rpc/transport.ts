@@ -1,7 +1,14 @@
 import { RPCLink as PortLink } from '@orpc/client/message-port';
 import { RPCLink as SocketLink } from '@orpc/client/websocket';
 import { PAGE_SCHEME, PORT_MESSAGE } from '@shared/port';
-import { KEY_HEADER, KEY_ITEM, keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
+import {
+  COUNTERSIGN_ITEM,
+  greetingOf,
+  KEY_HEADER,
+  KEY_ITEM,
+  keyProtocol,
+  SOCKET_PROTOCOL,
+} from '@shared/session-key';
 import { LinkLost } from './failure';
 import { PageSocket } from './page-socket';
 import type { Transport } from './session';
@@ -29,7 +36,10 @@ function connectPort(): Transport {
 async function connectSocket(): Promise<Transport> {
   const url = new URL('/rpc', location.href);
   url.protocol = url.protocol === 'https:' ? 'wss:' : 'ws:';
-  const key = sessionStorage.getItem(KEY_ITEM) ?? localStorage.getItem(KEY_ITEM);
+  const audienceKey = sessionStorage.getItem(KEY_ITEM);
+  const key = audienceKey ?? localStorage.getItem(KEY_ITEM);
+  const countersign = localStorage.getItem(COUNTERSIGN_ITEM);
+  const isHost = ({ data }: MessageEvent) => countersign !== null && data === greetingOf(countersign);
   const socket = new PageSocket(url, [SOCKET_PROTOCOL, ...(key === null ? [] : [keyProtocol(key)])]);
   const onClose = closeOf(socket);
   const opened = await new Promise<boolean>((resolve) => {
@@ -38,7 +48,8 @@ async function connectSocket(): Promise<Transport> {
       clearTimeout(limit);
       resolve(ok);
     };
-    socket.addEventListener('open', () => settle(true));
+    if (audienceKey !== null) socket.addEventListener('open', () => settle(true));
+    else socket.addEventListener('message', (first) => settle(isHost(first)), { once: true });
     socket.addEventListener('close', () => settle(false));
   });
   if (!opened) {

@@ -76,8 +76,8 @@ describe('the door', () => {
     const { status, headers, body } = await get(`/?token=${token()}`);
     // Browsers keep no page with this status in their history.
     expect(status).toBe(404);
-    expect(body).toContain(
-      `<meta name="key" content="${key}" data-storage="localStorage"><script src="/door.js" defer>`,
+    expect(body).toMatch(
+      new RegExp(`<meta name="key" content="${key}" data-countersign=".{43}"><script src="/door.js" defer>`),
     );
     expect((await get('/door.js')).body).toContain("location.replace('/')");
     expect([headers['content-security-policy'], headers['cache-control']]).toEqual([
@@ -145,7 +145,7 @@ describe('the window’s files', () => {
     expect([status, body]).toEqual([200, '<!doctype html><title>the page</title>']);
     const policy = headers['content-security-policy'];
     expect(policy).toContain("default-src 'none'");
-    expect(policy).toContain("script-src 'self';");
+    expect(policy).toMatch(/script-src 'self' 'sha256-.{44}';/);
     expect(policy).toContain("frame-ancestors 'none'");
     expect(policy).toContain(`connect-src 'self' ws://127.0.0.1:${server.port};`);
     expect(policy).not.toMatch(/unsafe-eval|script-src[^;]*unsafe-inline|\*/);
