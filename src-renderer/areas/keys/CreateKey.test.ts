@@ -91,13 +91,14 @@ describe('the form of a new key', () => {
     expect(opened).toHaveBeenCalledExactlyOnceWith(key);
   });
 
-  it('takes no more typing into a value that is being sent', async () => {
+  it('takes no more typing while the key is being sent', async () => {
     const { field, value, submit } = show();
     put.mockReturnValue(new Promise(() => undefined));
     await field('Key').setValue('/app/color');
-    expect(value().element.readOnly).toBe(false);
+    const locked = () => [field('Key'), value(), field('Lease')].map(({ element }) => element.readOnly);
+    expect(locked()).toEqual([false, false, false]);
     await submit();
-    expect(value().element.readOnly).toBe(true);
+    expect(locked()).toEqual([true, true, true]);
   });
 
   it('creates the key only in the cluster that was shown when it opened, until the user was told of the other', async () => {

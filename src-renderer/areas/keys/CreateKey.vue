@@ -231,6 +231,7 @@ function openExisting(key: Uint8Array): void {
           ref="keyField"
           v-bind="field"
           v-model="input.key"
+          :readonly="busy"
           :connection="connection"
           :select-from="start.nameAt"
         />
@@ -288,6 +289,7 @@ function openExisting(key: Uint8Array): void {
           :is="leaseField"
           v-bind="field"
           v-model="input.lease"
+          :readonly="busy"
           mono
           :placeholder="t('keys.create.noLease')"
         />

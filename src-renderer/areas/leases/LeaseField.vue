@@ -15,11 +15,12 @@ import { leftText } from './time/lease-time';
 import { useLeases } from './store';
 
 /** Asks for a lease, as `leaseField` of `Area`: an ID can be typed, or chosen from the leases of the connection. */
-const { id, invalid, describedBy, placeholder } = defineProps<{
+const { id, invalid, describedBy, placeholder, readonly } = defineProps<{
   id?: string | undefined;
   invalid?: boolean | undefined;
   describedBy?: string | undefined;
   placeholder?: string | undefined;
+  readonly?: boolean | undefined;
 }>();
 defineOptions({ inheritAttrs: false });
 const text = defineModel<string>({ required: true });
@@ -75,6 +76,7 @@ function choose(value: string): void {
     :list-label="t('leases.list')"
     :note="note"
     :placeholder="placeholder"
+    :readonly="readonly"
     :invalid="invalid"
     :described-by="describedBy"
     @search="(now) => (search = now)"

@@ -24,6 +24,7 @@ const {
   label,
   selectFrom,
   disabled,
+  readonly,
 } = defineProps<{
   /** Those for the text of the last `search`. */
   options: readonly ComboboxOption[];
@@ -47,6 +48,8 @@ const {
   label?: string | undefined;
   selectFrom?: number | undefined;
   disabled?: boolean | undefined;
+  /** Unlike `disabled`, this keeps the focus. */
+  readonly?: boolean | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
@@ -59,7 +62,7 @@ const field = useTemplateRef<HTMLElement>('field');
 const input = useTemplateRef<{ readonly focus: () => void; readonly select: () => void }>('input');
 
 const isAsked = ref(false);
-const open = computed(() => isAsked.value && (!completes || options.length > 0));
+const open = computed(() => isAsked.value && !readonly && (!completes || options.length > 0));
 const reached = ref<string | null>(null);
 /** The option that the arrows reached, unless it has gone from the list since. */
 const active = computed(() => options.find(({ value }) => value === reached.value)?.value ?? null);
@@ -132,6 +135,7 @@ defineExpose({ focus: () => input.value?.focus(), select: () => input.value?.sel
           :label="label"
           :select-from="selectFrom"
           :disabled="disabled"
+          :readonly="readonly"
           :placeholder="placeholder"
           :invalid="invalid"
           :described-by="describedBy"
