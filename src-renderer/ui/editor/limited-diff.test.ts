@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { limitedDiff } from './limited-diff';
 
@@ -13,4 +14,27 @@ it('tells each change of a text that does not', () => {
   const numbers = Array.from({ length: 20_000 }, (_, at) => at).join();
   const changes = limitedDiff(numbers, numbers.replace(',7,', ',seven,').replace(',19000,', ',a,'));
   expect(changes).toHaveLength(2);
+});
+
+it.each([1000, 4000])('gives one rough change for megabytes that repeat after %i characters', (period) => {
+  const text = `${'1'.repeat(period)}2`.repeat(3_000_000 / period);
+  const length = text.length + 2;
+  expect(limitedDiff(`a${text}a`, `b${text}b`)).toEqual([{ fromA: 0, toA: length, fromB: 0, toB: length }]);
+});
+
+it('its changes turn one text into the other, and split no letter', () => {
+  const words = Array.from({ length: 5000 }, (_, at) => `${at}😀`);
+  const edit = fc.tuple(fc.nat(5000), fc.nat(900), fc.constantFrom('', '😁', '7😀', '\u{1fa00}', 'x'));
+  fc.assert(
+    fc.property(fc.array(edit), (edits) => {
+      const before = words.join('');
+      const after = edits.reduce((all, each) => all.toSpliced(...each), words).join('');
+      let changed = before;
+      for (const { fromA, toA, fromB, toB } of limitedDiff(before, after).toReversed()) {
+        expect(after.slice(fromB, toB)).not.toMatch(/\p{Surrogate}/u);
+        changed = changed.slice(0, fromA) + after.slice(fromB, toB) + changed.slice(toA);
+      }
+      expect(changed === after).toBe(true);
+    }),
+  );
 });

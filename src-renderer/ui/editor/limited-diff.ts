@@ -1,31 +1,75 @@
 import { Change, diff } from '@codemirror/merge';
 
-/** Two large texts with little in common get a rough diff instead of one that takes seconds. */
-const LIMITS = { scanLimit: 500, timeout: 250 };
-
-/** Characters: a stretch that repeats itself, and the longest part that counts as repeated. */
-const STRETCH = 16_384;
-const LONGEST = 1000;
+/** After this time, each part that is left counts as one change. Milliseconds. */
+const MOST_MS = 250;
 
 /**
- * What has changed between two texts. Of texts that repeat themselves it is all from the first difference to the last: the
- * library looks for each part everywhere, without a limit, and 140 kB of `1,1,1,…` took it 6 s.
+ * The library compares parts of up to this many characters. It ignores its timeout in texts that repeat themselves, and its
+ * time grows with the square of their length: 140 kB of `1,1,1,…` took 6 s.
  */
+const SHORT = 8192;
+
+/** Longer parts are split at a sample that occurs once in each. These are the samples' lengths, and where they are taken. */
+const SAMPLE_LENGTHS = [64, 12, 240];
+const SAMPLE_PLACES = [0.25, 0.375, 0.5, 0.625, 0.75];
+
+/** What has changed between two texts. Large texts with little in common, or that repeat themselves, get a rough diff. */
 export function limitedDiff(before: string, after: string): readonly Change[] {
-  if (!repeatsItself(before) && !repeatsItself(after)) return diff(before, after, LIMITS);
-  const shorter = Math.min(before.length, after.length);
-  let from = 0;
-  while (from < shorter && before[from] === after[from]) from++;
-  let same = 0;
-  while (same < shorter - from && before.at(-1 - same) === after.at(-1 - same)) same++;
-  return before === after ? [] : [new Change(from, before.length - same, from, after.length - same)];
+  const until = performance.now() + MOST_MS;
+  const changesIn = (whole: Change): readonly Change[] => {
+    const part = trimmed(before, after, whole);
+    const { fromA, toA, fromB, toB } = part;
+    const [a, b] = [before.slice(fromA, toA), after.slice(fromB, toB)];
+    const timeout = until - performance.now();
+    if (a === b) return [];
+    if (timeout <= 0) return [part];
+    if (a.length <= SHORT && b.length <= SHORT)
+      return diff(a, b, { scanLimit: 500, timeout }).map(
+        (each) => new Change(fromA + each.fromA, fromA + each.toA, fromB + each.fromB, fromB + each.toB),
+      );
+    const split = splitOf(a, b);
+    if (!split) return [part];
+    const [atA, atB] = [fromA + split.inA, fromB + split.inB];
+    return [new Change(fromA, atA, fromB, atB), new Change(atA, toA, atB, toB)].flatMap(changesIn);
+  };
+  return changesIn(new Change(0, before.length, 0, after.length));
 }
 
-function repeatsItself(text: string): boolean {
-  for (let at = 0; at + STRETCH <= text.length; at += STRETCH) {
-    const stretch = text.slice(at, at + STRETCH);
-    const period = stretch.slice(1, 2 * LONGEST).indexOf(stretch.slice(0, LONGEST)) + 1;
-    if (period > 0 && stretch.startsWith(stretch.slice(0, -period), period)) return true;
+/** The part from its first difference to its last. */
+function trimmed(a: string, b: string, { fromA, toA, fromB, toB }: Change): Change {
+  const shorter = Math.min(toA - fromA, toB - fromB);
+  let [head, tail] = [0, 0];
+  while (head < shorter && a.charCodeAt(fromA + head) === b.charCodeAt(fromB + head)) head++;
+  if (head > 0 && isInsideLetter(a, fromA + head)) head--;
+  while (tail < shorter - head && a.charCodeAt(toA - tail - 1) === b.charCodeAt(toB - tail - 1)) tail++;
+  if (tail > 0 && isInsideLetter(a, toA - tail)) tail--;
+  return new Change(fromA + head, toA - tail, fromB + head, toB - tail);
+}
+
+/** A place where both texts are the same; null when no sample shows one. */
+function splitOf(a: string, b: string): { inA: number; inB: number } | null {
+  const shorter = a.length < b.length ? a : b;
+  for (const length of SAMPLE_LENGTHS.filter((each) => each <= shorter.length)) {
+    const found = SAMPLE_PLACES.flatMap((place) => {
+      const sample = shorter.slice((shorter.length - length) * place).slice(0, length);
+      const middle = length / 2 + Number(isInsideLetter(sample, length / 2));
+      const [inA, inB] = [onlyIndexOf(a, sample), onlyIndexOf(b, sample)];
+      return inA < 0 || inB < 0 ? [] : { inA: inA + middle, inB: inB + middle };
+    });
+    // The median skips a sample from a few lines that have moved.
+    const split = found.sort((x, y) => x.inA - x.inB - (y.inA - y.inB))[found.length >> 1];
+    if (split) return split;
   }
-  return false;
+  return null;
+}
+
+/** -1 unless the sample occurs exactly once. */
+function onlyIndexOf(text: string, sample: string): number {
+  const at = text.indexOf(sample);
+  return at >= 0 && text.includes(sample, at + 1) ? -1 : at;
+}
+
+/** Whether the position is between the halves of a surrogate pair. */
+function isInsideLetter(text: string, at: number): boolean {
+  return (text.codePointAt(at - 1) ?? 0) > 0xffff;
 }
