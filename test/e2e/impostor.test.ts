@@ -60,4 +60,9 @@ describe('a server that takes the address after the headless host has ended', ()
     await page.evaluate(`import('${script() ?? ''}').catch(() => undefined)`);
     expect(await page.evaluate('window.planted')).toBeUndefined();
   });
+
+  it('is not helped by a button that reloads the window', async () => {
+    await page.getByRole('button', { name: 'Show it again' }).waitFor();
+    expect(await page.getByRole('button', { name: 'Reload the window' }).count()).toBe(0);
+  });
 });
