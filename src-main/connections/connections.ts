@@ -1,4 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { HeldWrites } from '@shared/contract/members';
+import { type Live, LiveValue } from '../base/live';
 import type { EtcdClient } from '../etcd/links/client';
 import type { Access } from '../etcd/links/credentials';
 import type { MembersSource } from '../members/source';
@@ -18,10 +20,18 @@ export interface LocalConnections {
 export class Connections {
   readonly #local: LocalConnections;
   readonly #remote: RemoteConnections;
+  readonly #held = new LiveValue<HeldWrites>([]);
+  readonly #followed = new WeakSet<EtcdClient>();
+  readonly #holding = new Map<EtcdClient, HeldWrites[number]>();
 
   constructor(local: LocalConnections, remote: RemoteConnections) {
     this.#local = local;
     this.#remote = remote;
+  }
+
+  /** The writes that wait for a leader, for each connection that has any. */
+  get held(): Live<HeldWrites> {
+    return this.#held;
   }
 
   has(ref: ConnectionRef): boolean {
@@ -33,7 +43,20 @@ export class Connections {
    * `RemoteConnections`.
    */
   client(ref: ConnectionRef): EtcdClient {
-    return ref.kind === 'local' ? this.#local.client(ref.cluster) : this.#remote.client(ref.id);
+    const client = ref.kind === 'local' ? this.#local.client(ref.cluster) : this.#remote.client(ref.id);
+    if (!this.#followed.has(client)) this.#follow(ref, client);
+    return client;
+  }
+
+  /** The listener lives as long as the client. */
+  #follow(connection: ConnectionRef, client: EtcdClient): void {
+    this.#followed.add(client);
+    const { state } = client.held;
+    state.onChange(() => {
+      if (state.value.length === 0) this.#holding.delete(client);
+      else this.#holding.set(client, { connection, ids: state.value.map(({ id }) => id) });
+      this.#held.value = [...this.#holding.values()];
+    });
   }
 
   members(ref: ConnectionRef): MembersSource {

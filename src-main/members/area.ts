@@ -18,6 +18,7 @@ import type { MembersSource } from './source';
 
 interface Needs {
   readonly connections: {
+    readonly held: Live<HeldWrites>;
     members(connection: ConnectionRef): MembersSource;
     client(connection: ConnectionRef): EtcdClient;
   };
@@ -30,16 +31,7 @@ const refreshCommand: EtcdctlCommand = { words: ['endpoint', 'status'], flags: [
 /** Registers the area of the members' status. */
 export function membersArea({ connections, commands }: Needs, os: Implementer['members']) {
   const router = {
-    held: os.held.handler(({ input, signal }) => {
-      const { state } = connections.client(input.connection).held;
-      const asData: Live<HeldWrites> = {
-        get value() {
-          return { writes: [...state.value] };
-        },
-        onChange: (listener) => state.onChange(listener),
-      };
-      return serveLive(asData, signal);
-    }),
+    held: os.held.handler(({ signal }) => serveLive(connections.held, signal)),
     compact: os.compact.handler(async ({ input: { connection }, signal }) => {
       const client = connections.client(connection);
       const revision = await presentRevision(client, { ...(signal && { signal }) });
@@ -57,7 +49,9 @@ export function membersArea({ connections, commands }: Needs, os: Implementer['m
         disarm(connections.client(connection), alarm, { ...(signal && { signal }) }),
       ),
     ),
-    cancelHeld: os.cancelHeld.handler(({ input }) => connections.client(input.connection).held.cancel()),
+    cancelHeld: os.cancelHeld.handler(({ input }) =>
+      connections.client(input.connection).held.cancel(input.ids),
+    ),
     watch: os.watch.handler(({ input, signal }) =>
       serveLive(connections.members(input.connection).state, signal),
     ),

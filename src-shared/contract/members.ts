@@ -117,21 +117,14 @@ export const membersState = v.object({
 });
 export type MembersState = v.InferOutput<typeof membersState>;
 
-/** Writes that were not sent yet, because the cluster has no leader. */
-export const heldWrites = v.object({
-  writes: v.array(
-    v.object({
-      /** The call's name, such as Put. */
-      action: v.string(),
-      since: v.string(),
-    }),
-  ),
-});
+/** Writes that were not sent yet, because their cluster has no leader. */
+const held = v.object({ connection: connectionRef, ids: v.array(v.string()) });
+export const heldWrites = v.array(held);
 export type HeldWrites = v.InferOutput<typeof heldWrites>;
 
 export const members = {
-  /** The writes of this connection that wait for a leader, oldest first. */
-  held: live(v.object({ connection: connectionRef }), heldWrites),
+  /** The writes of all connections that wait for a leader. */
+  held: live(v.object({}), heldWrites),
   /**
    * Discards the history of all keys up to the present revision, which it returns. Keeps the current values. Waits until
    * the space is free for reuse.
@@ -144,8 +137,8 @@ export const members = {
   defragment: procedure.input(v.object({ connection: connectionRef, endpoint: v.string() })).output(v.void()),
   /** Ends an alarm. */
   disarm: procedure.input(v.object({ connection: connectionRef, alarm })).output(v.void()),
-  /** Cancels the writes that wait now: each fails with NOT_SENT. */
-  cancelHeld: procedure.input(v.object({ connection: connectionRef })).output(v.void()),
+  /** Cancels those writes if they still wait: each fails with NOT_SENT. */
+  cancelHeld: procedure.input(held).output(v.void()),
   watch: live(v.object({ connection: connectionRef }), membersState),
   /** Asks every member now. */
   refresh: procedure.input(v.object({ connection: connectionRef })).output(v.void()),

@@ -4,6 +4,7 @@ import { Maintenance } from '../../src-main/etcd/gen/maintenance_pb';
 import type { App } from '../support/app/app';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
+import { Keyboard } from '../support/app/keyboard';
 import { startCluster } from '../support/etcd/etcd';
 import { encoded, type Lie, LyingServer } from '../support/etcd/lying-server';
 import { openArea } from '../support/views/area';
@@ -90,6 +91,38 @@ describe('the window', () => {
     for (const name of ['n2', 'n3']) three.node(name).start();
     await held.waitFor({ state: 'detached' });
     await until('it is written', async () => (await three.etcdctl(['get', '/held'])).includes('later'));
+  });
+
+  it('keeps a held change in sight under another connection, and when another change is cancelled', async () => {
+    const { page } = app;
+    const [two, healthy] = [await cluster({ size: 2 }), await cluster({ size: 1 })];
+    await connect('stuck', two.endpoints);
+    await keys.open();
+    await keys.create('/doomed', 'there');
+    await new Keyboard(page).command('Delete the open key…');
+    const confirm = page.getByRole('dialog').getByRole('button', { name: /^Delete/ });
+    await confirm.click({ trial: true });
+    await two.node('n2').kill();
+    await page.getByRole('contentinfo', { includeHidden: true }).getByText('no leader').waitFor();
+    await confirm.click();
+    await page.getByRole('dialog').getByText('nothing was sent yet').waitFor();
+    await page.keyboard.press('Escape');
+    expect(await page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })))).toBe(
+      false,
+    );
+
+    await keys.openNew({ key: '/cancelled', value: 'never' });
+    await keys.submitNew();
+    await keys.newDialog.getByText('nothing was sent yet').waitFor();
+    await keys.newDialog.getByRole('button', { name: 'Cancel' }).click();
+    await keys.newDialog.getByText('Nothing was sent.').waitFor();
+    await keys.newDialog.getByRole('button', { name: 'Cancel' }).click();
+
+    await connect('healthy', healthy.endpoints);
+    const held = page.getByRole('status').filter({ hasText: /1 change has not been sent yet.*“stuck”/ });
+    await held.waitFor();
+    await held.getByRole('button', { name: 'Cancel' }).click();
+    await held.waitFor({ state: 'detached' });
   });
 
   it('shows an alarm with its steps, and ends it by them', async () => {

@@ -47,7 +47,7 @@ export interface Task {
 interface Timed extends Task {
   readonly until: number;
   /** See `HeldWrites.hold`. */
-  readonly cancelled?: number;
+  readonly call: symbol;
 }
 
 /** An endpoint to send a call to, and whether the call was held before. */
@@ -66,17 +66,20 @@ export interface Attempting {
   readonly retries: Retries;
 }
 
+type Send<T> = (link: EndpointLink, signal: AbortSignal, leftMs: number) => Promise<T>;
+
 /**
  * Retries until an attempt succeeds, the cluster itself refuses, or time is up. While the cluster has no leader, a write
  * that was not sent yet is held, for as long as it takes. `send` is told how many milliseconds are left.
  */
-export async function attempts<T>(
-  client: Attempting,
-  task: Task,
-  send: (link: EndpointLink, signal: AbortSignal, leftMs: number) => Promise<T>,
-): Promise<T> {
+export function attempts<T>(client: Attempting, task: Task, send: Send<T>): Promise<T> {
+  const timed = { ...task, call: Symbol(), until: client.clock() + task.deadlineMs };
+  return untilAnswered(client, timed, send).finally(() => client.held.forget(timed.call));
+}
+
+async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>): Promise<T> {
   const { read, signal } = task;
-  let timed: Timed = { ...task, until: client.clock() + task.deadlineMs };
+  let timed = task;
   const hungAfterMs = read ? READ_HUNG_MS : WRITE_HUNG_MS;
   const guard: GuardOptions = { signal, needsLeader: read, hungAfterMs };
   let avoid: EndpointLink | null = null;
@@ -85,8 +88,7 @@ export async function attempts<T>(
   for (;;) {
     const picked = await pickFor(client, timed, avoid);
     const { link } = picked;
-    if (picked.held)
-      timed = { ...task, until: client.clock() + task.deadlineMs, cancelled: client.held.cancelled };
+    if (picked.held) timed = { ...task, until: client.clock() + task.deadlineMs };
     try {
       const leftMs = Math.max(1, timed.until - client.clock());
       const answer = await guarded(link, (attempt) => send(link, attempt, leftMs), guard);
@@ -140,7 +142,7 @@ async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | nu
 /** The endpoint to send a write to, as soon as the cluster has a leader. Fails with CANCELLED, or when none answers. */
 function heldUntilLed(
   client: Attempting,
-  { action, heldAs = action, signal, unsent, cancelled }: Timed,
+  { action, heldAs = action, signal, unsent, call }: Timed,
 ): Promise<EndpointLink> {
   const untilLed = async (held: AbortSignal) => {
     const startedAt = client.clock();
@@ -160,7 +162,7 @@ function heldUntilLed(
       }
     }
   };
-  return client.held.hold(heldAs, [signal, unsent], untilLed, cancelled);
+  return client.held.hold(call, heldAs, [signal, unsent], untilLed);
 }
 
 /** Pauses before another attempt; fails with `failure` when too little time is left for one. */

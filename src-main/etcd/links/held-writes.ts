@@ -1,68 +1,61 @@
+import { randomUUID } from 'node:crypto';
 import { Failure } from '../../base/failure';
 import { type Live, LiveValue } from '../../base/live';
 import { linkedAbort } from '../signals';
 
 /** A write that was not sent yet, because the cluster has no leader. */
 export interface HeldWrite {
+  /** Stays the same when a member refuses the write and it waits again. */
+  readonly id: string;
   /** The call's name, such as Put. */
   readonly action: string;
-  /** ISO 8601. */
-  readonly since: string;
 }
 
 /** The writes of a client that wait for a leader. */
 export class HeldWrites {
   readonly #state = new LiveValue<readonly HeldWrite[]>([]);
-  readonly #cancels = new Map<HeldWrite, () => void>();
-  #cancelled = 0;
+  /** The calls that wait or have waited, until they end. */
+  readonly #calls = new Map<symbol, { readonly id: string; readonly cancel: AbortController }>();
 
   get state(): Live<readonly HeldWrite[]> {
     return this.#state;
   }
 
-  /** How often writes were cancelled. */
-  get cancelled(): number {
-    return this.#cancelled;
-  }
-
-  /** Cancels those that wait now. Nothing of them was sent; each fails with NOT_SENT. */
-  cancel(): void {
-    this.#cancelled++;
-    const cancels = [...this.#cancels.values()];
-    this.#cancels.clear();
-    for (const cancel of cancels) cancel();
+  /**
+   * Cancels those writes, or all. Each that waits fails with NOT_SENT. One that is being sent goes on, but does not wait
+   * again.
+   */
+  cancel(ids?: readonly string[]): void {
+    for (const { id, cancel } of this.#calls.values()) if (ids?.includes(id) ?? true) cancel.abort();
   }
 
   /**
    * Holds a write while `wait` runs. The signal that `wait` gets follows `signals`, and also aborts when the write is
-   * cancelled here: NOT_SENT. A write that waited before, and was refused since, gives what `cancelled` was then: it may
-   * have been cancelled in between.
+   * cancelled here: NOT_SENT. `call` identifies the write over all its attempts: `forget` it after the last.
    */
   async hold<T>(
+    call: symbol,
     action: string,
     signals: readonly (AbortSignal | undefined)[],
     wait: (signal: AbortSignal) => Promise<T>,
-    cancelled = this.#cancelled,
   ): Promise<T> {
-    if (cancelled !== this.#cancelled) throw new Failure('NOT_SENT', { action });
-    const abort = linkedAbort(...signals);
-    const write: HeldWrite = { action, since: new Date().toISOString() };
-    this.#cancels.set(write, () => abort.abort());
-    this.#publish();
+    const { id, cancel } = this.#calls.get(call) ?? { id: randomUUID(), cancel: new AbortController() };
+    this.#calls.set(call, { id, cancel });
+    const abort = linkedAbort(cancel.signal, ...signals);
+    this.#state.value = [...this.#state.value, { id, action }];
     try {
       const done = await wait(abort.signal);
       if (abort.signal.aborted) throw new Failure('CANCELLED', { action });
       return done;
     } catch (error) {
-      throw this.#cancels.has(write) ? error : new Failure('NOT_SENT', { action });
+      throw cancel.signal.aborted ? new Failure('NOT_SENT', { action }) : error;
     } finally {
-      this.#cancels.delete(write);
       void abort.dispose();
-      this.#publish();
+      this.#state.value = this.#state.value.filter((write) => write.id !== id);
     }
   }
 
-  #publish(): void {
-    this.#state.value = [...this.#cancels.keys()];
+  forget(call: symbol): void {
+    this.#calls.delete(call);
   }
 }

@@ -4,7 +4,7 @@ import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import ChangeLease from './ChangeLease.vue';
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ count: 0 }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
 const { put } = fakeEngine.keys;

@@ -7,7 +7,7 @@ import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import CreateKey from './CreateKey.vue';
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ count: 0 }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
 const { put } = fakeEngine.keys;

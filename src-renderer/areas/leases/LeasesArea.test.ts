@@ -32,7 +32,7 @@ const shown = reactive<StorePart<typeof useConnection, 'ref' | 'ready' | 'cluste
   cluster: null,
 });
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ count: 0 }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/list', async () => (await import('../../rpc/fake-list.fixture')).listModule);

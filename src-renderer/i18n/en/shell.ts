@@ -94,7 +94,7 @@ export default {
   deleted: { what: '{name} was deleted', instead: 'This window now shows {name}.' },
   held: {
     what: 'Waiting for a leader.',
-    next: '{n} change has not been sent yet and is sent as soon as a member leads. | {n} changes have not been sent yet and are sent as soon as a member leads.',
+    next: '{n} change has not been sent yet. It is sent as soon as “{name}” has a leader. | {n} changes have not been sent yet. They are sent as soon as “{name}” has a leader.',
     cancel: 'Cancel',
   },
   link: {

@@ -103,7 +103,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
     </form>
     <ConfirmObject v-if="word !== null" :word="word" @answer="answer" />
     <template #footer>
-      <WriteCancel :sent="busy" @leave="open = false" />
+      <WriteCancel :sent="busy" :to="to" @leave="open = false" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">
         {{ t('contents.copyTo.submit') }}
       </UiButton>
