@@ -9,11 +9,14 @@ const MOST_MS = 250;
  */
 const SHORT = 8192;
 
-/** Longer parts are split at a sample that occurs once in each. These are the samples' lengths, and where they are taken. */
+/** Longer parts are split at a sample that occurs in both. These are the samples' lengths. */
 const SAMPLE_LENGTHS = [64, 12, 240];
-const SAMPLE_PLACES = [0.25, 0.375, 0.5, 0.625, 0.75];
+/** Where they are taken. Even steps would all hit the same spot of regular records. */
+const SAMPLE_PLACES = [0.236, 0.382, 0.487, 0.618, 0.707];
+/** A sample that is not unique must match this many characters on each side of the split. */
+const AROUND = 120;
 
-/** What has changed between two texts. Large texts with little in common, or that repeat themselves, get a rough diff. */
+/** What has changed between two texts. Large texts with little in common get a rough diff. */
 export function limitedDiff(before: string, after: string): readonly Change[] {
   const until = performance.now() + MOST_MS;
   const changesIn = (whole: Change): readonly Change[] => {
@@ -27,7 +30,7 @@ export function limitedDiff(before: string, after: string): readonly Change[] {
       return diff(a, b, { scanLimit: 500, timeout }).map(
         (each) => new Change(fromA + each.fromA, fromA + each.toA, fromB + each.fromB, fromB + each.toB),
       );
-    const split = splitOf(a, b);
+    const split = uniqueSplit(a, b) ?? nearestSplit(a, b);
     if (!split) return [part];
     const [atA, atB] = [fromA + split.inA, fromB + split.inB];
     return [new Change(fromA, atA, fromB, atB), new Change(atA, toA, atB, toB)].flatMap(changesIn);
@@ -46,8 +49,14 @@ function trimmed(a: string, b: string, { fromA, toA, fromB, toB }: Change): Chan
   return new Change(fromA + head, toA - tail, fromB + head, toB - tail);
 }
 
-/** A place where both texts are the same; null when no sample shows one. */
-function splitOf(a: string, b: string): { inA: number; inB: number } | null {
+/** A place where both texts are the same. */
+interface Split {
+  readonly inA: number;
+  readonly inB: number;
+}
+
+/** null when no sample occurs exactly once in each text. */
+function uniqueSplit(a: string, b: string): Split | null {
   const shorter = a.length < b.length ? a : b;
   for (const length of SAMPLE_LENGTHS.filter((each) => each <= shorter.length)) {
     const found = SAMPLE_PLACES.flatMap((place) => {
@@ -60,6 +69,18 @@ function splitOf(a: string, b: string): { inA: number; inB: number } | null {
     const split = found.sort((x, y) => x.inA - x.inB - (y.inA - y.inB))[found.length >> 1];
     if (split) return split;
   }
+  return null;
+}
+
+/** For texts that repeat themselves: the middle of `a`, where it is closest to the middle of `b`. null unless it is near. */
+function nearestSplit(a: string, b: string): Split | null {
+  const inA = (a.length >> 1) + Number(isInsideLetter(a, a.length >> 1));
+  const sample = a.slice(inA - AROUND, inA + AROUND);
+  const middle = b.length >> 1;
+  if (inA <= AROUND) return null;
+  for (let away = 0; away < Math.min(SHORT, middle - AROUND); away++)
+    for (const inB of [middle - away, middle + away])
+      if (b.startsWith(sample, inB - AROUND)) return { inA, inB };
   return null;
 }
 
