@@ -4,7 +4,10 @@ import { computed, shallowRef, watch } from 'vue';
 import UiDialogCancel from '../ui/overlays/UiDialogCancel.vue';
 import { useHeldWrites } from './held-writes';
 
-/** Leaves a dialog that writes, or takes its write back while that waits for a leader. */
+/**
+ * Leaves a dialog that writes, or takes its write back while that waits for a leader. Mount it before the write begins; until
+ * then, the slot can replace its button.
+ */
 const { sent, ended, to } = defineProps<{
   /** Whether the write is under way. */
   sent: boolean;
@@ -31,7 +34,9 @@ watch(own, (ids) => {
 </script>
 
 <template>
+  <slot v-if="!sent && $slots['default']" />
   <UiDialogCancel
+    v-else
     :sent="sent"
     :held="own.length > 0"
     :ended="ended"

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import ConflictDialog from './ConflictDialog.vue';
 import { typed } from '../state/drafts';
 
-vi.mock('../../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
+vi.mock('../../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => ['earlier'] }) }));
 const bytes = (text: string) => new TextEncoder().encode(text);
 /** Renders dialogs in place, and diffs as their two sides. */
 const stubs = {
@@ -87,6 +87,12 @@ describe('a key that two people changed', () => {
     await press('Keep mine');
     await press('Take theirs');
     expect([keepMine, takeTheirs].map((each) => each.mock.calls.length)).toEqual([1, 1]);
+  });
+
+  it('does not take a write that was already waiting for its own', async () => {
+    const { wrapper } = show('mine', keyValue('theirs', '9'));
+    await wrapper.setProps({ busy: true });
+    expect(wrapper.text()).toContain('Already sent');
   });
 
   it('says that keeping mine creates a key that was deleted', () => {

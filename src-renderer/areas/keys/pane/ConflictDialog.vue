@@ -87,8 +87,9 @@ watch([open, () => theirs?.modRevision], ([now], [before]) => {
       </p>
     </div>
     <template #footer>
-      <WriteCancel v-if="busy" sent @leave="open = false" />
-      <UiButton v-else class="mr-auto" @click="open = false">{{ t('keys.conflict.edit') }}</UiButton>
+      <WriteCancel :sent="busy" @leave="open = false">
+        <UiButton class="mr-auto" @click="open = false">{{ t('keys.conflict.edit') }}</UiButton>
+      </WriteCancel>
       <UiButton @click="emit('takeTheirs')">{{ t('keys.conflict.takeTheirs') }}</UiButton>
       <UiButton :busy="busy" @click="emit('keepMine')">{{ t('keys.conflict.keepMine') }}</UiButton>
       <UiButton v-if="canMerge" variant="primary" :disabled="busy" @click="emit('merge')">{{
