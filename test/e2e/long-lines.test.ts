@@ -44,7 +44,8 @@ it.each(values)('a long value shows at once when it is %s', async (key, value) =
   await keys.open();
   await keys.show(key);
   // The editor draws a letter with ten accents at most.
-  expect((await keys.value.innerText()).slice(0, 11)).toBe(value.slice(0, 11));
+  const drawn = key.includes('accents') ? 11 : 100;
+  expect((await keys.value.innerText()).slice(0, drawn)).toBe(value.slice(0, drawn));
   await keys.show('small');
   await expect.poll(() => keys.value.innerText()).toContain('the next value');
 });
