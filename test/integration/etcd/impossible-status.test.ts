@@ -6,7 +6,7 @@ import { Cluster } from '../../../src-main/etcd/gen/cluster_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { isLeaderLost } from '../../../src-main/members/leader';
 import { MemberObserver } from '../../../src-main/members/observer';
-import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
 
 const ends: (() => unknown)[] = [];
@@ -63,12 +63,6 @@ it('a member whose figures cannot be true is shown without them, and nobody wait
 });
 
 it('a member that is behind the others does not bring back its old member list', async () => {
-  const answering =
-    (answer: Uint8Array): Lie =>
-    (reply) => {
-      reply.send(answer);
-      reply.end();
-    };
   const member = async (name: string, index: bigint, listed: string[]) => {
     const [{ status }, { memberList }] = [Maintenance.method, Cluster.method];
     const members = listed.map((each, at) => ({ ID: BigInt(at + 1), name: each }));

@@ -8,7 +8,7 @@ import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
-import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
 
 describe('a server that lies about a user', () => {
@@ -32,12 +32,6 @@ describe('a server that lies about a user', () => {
     await until('the keys have failed', () => phase().kind === 'failed', { deadlineMs: 15_000 });
     return phase();
   }
-  const answering =
-    (bytes: Uint8Array): Lie =>
-    (reply) => {
-      reply.send(bytes);
-      reply.end();
-    };
   const token = (text: string) => answering(encoded(Auth.method.authenticate.output, { token: text }));
   const refusing =
     (message: string, code: number): Lie =>

@@ -93,6 +93,14 @@ export function encoded<T extends DescMessage>(schema: T, message: MessageInitSh
   return toBinary(schema, create(schema, message));
 }
 
+/** Answers every call with that message. */
+export function answering(message: Uint8Array): Lie {
+  return (reply) => {
+    reply.send(message);
+    reply.end();
+  };
+}
+
 /** The status of a member that leads. */
 export const honestStatus: Lie = (reply) => {
   const { output } = Maintenance.method.status;
