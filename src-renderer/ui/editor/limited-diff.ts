@@ -72,7 +72,7 @@ function uniqueSplit(a: string, b: string): Split | null {
   return null;
 }
 
-/** For texts that repeat themselves: the middle of `a`, where it is closest to the middle of `b`. null unless it is near. */
+/** Looks for the middle of `a` near the middle of `b`, which suits repetitive texts. null when it is not there. */
 function nearestSplit(a: string, b: string): Split | null {
   const inA = (a.length >> 1) + Number(isInsideLetter(a, a.length >> 1));
   const sample = a.slice(inA - AROUND, inA + AROUND);

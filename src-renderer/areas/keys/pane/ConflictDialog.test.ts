@@ -89,7 +89,7 @@ describe('a key that two people changed', () => {
     expect([keepMine, takeTheirs].map((each) => each.mock.calls.length)).toEqual([1, 1]);
   });
 
-  it('does not take a write that was already waiting for its own', async () => {
+  it('does not mistake an earlier held write for its own', async () => {
     const { wrapper } = show('mine', keyValue('theirs', '9'));
     await wrapper.setProps({ busy: true });
     expect(wrapper.text()).toContain('Already sent');
