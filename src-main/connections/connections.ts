@@ -54,7 +54,7 @@ export class Connections {
     const { state } = client.held;
     state.onChange(() => {
       if (state.value.length === 0) this.#holding.delete(client);
-      else this.#holding.set(client, { connection, ids: state.value.map(({ id }) => id) });
+      else this.#holding.set(client, { connection, writes: [...state.value] });
       this.#held.value = [...this.#holding.values()];
     });
   }

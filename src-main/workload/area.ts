@@ -7,7 +7,9 @@ import type { Workloads } from './workloads';
 export function workloadArea({ workloads }: { readonly workloads: Workloads }, os: Implementer['workload']) {
   const router = {
     watch: os.watch.handler(({ input, signal }) => serveLive(workloads.get(input.connection).state, signal)),
-    start: os.start.handler(({ input }) => workloads.get(input.connection).start(input.plan)),
+    start: os.start.handler(({ input, signal }) =>
+      workloads.get(input.connection).start(input.plan, { unsent: signal }),
+    ),
     stop: os.stop.handler(({ input }) => workloads.get(input.connection).stop()),
     dismiss: os.dismiss.handler(({ input }) => workloads.get(input.connection).dismiss()),
   };

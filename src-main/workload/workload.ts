@@ -35,6 +35,13 @@ export interface WorkloadNeeds {
   readonly log: Log;
 }
 
+interface StartOptions {
+  /** See `Order`. */
+  readonly isAudited?: boolean;
+  /** Cancels the start while it waits for a leader. */
+  readonly unsent?: AbortSignal | undefined;
+}
+
 interface WorkloadState {
   readonly run: WorkloadRun | null;
 }
@@ -56,10 +63,10 @@ export class Workload implements Disposable {
     return this.#state;
   }
 
-  /** Does nothing while one starts or runs. For the failures see the contract, for `isAudited` see `Order`. */
-  start(plan: WorkloadPlan, { isAudited = false } = {}): Promise<void> {
+  /** Does nothing while one starts or runs. For the failures see the contract. */
+  start(plan: WorkloadPlan, options: StartOptions = {}): Promise<void> {
     if (this.#loading) return Promise.resolve();
-    this.#starting ??= this.#start(plan, isAudited).finally(() => (this.#starting = null));
+    this.#starting ??= this.#start(plan, options).finally(() => (this.#starting = null));
     return this.#starting;
   }
 
@@ -79,12 +86,12 @@ export class Workload implements Disposable {
     await this.#ended;
   }
 
-  async #start(plan: WorkloadPlan, isAudited: boolean): Promise<void> {
+  async #start(plan: WorkloadPlan, { isAudited = false, unsent }: StartOptions): Promise<void> {
     const { client, folder, quota } = this.#needs;
     const access = await this.#accessOf(plan);
     const id = randomBytes(4).toString('hex');
     const history = placeForHistory(folder, id);
-    const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS });
+    const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS }, { unsent });
     this.#run({ id, plan, isAudited, access, quota: quota(), lease, history }, client().lineage.clusterId);
   }
 

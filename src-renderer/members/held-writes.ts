@@ -1,11 +1,12 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { defineStore } from 'pinia';
-import { computed, shallowReactive } from 'vue';
+import { computed } from 'vue';
 import { useUnderWay } from '../actions/under-way';
 import { isSameConnection, nameOf } from '../connection/choice';
 import { useConnection } from '../connection/current';
 import { engine } from '../rpc/engine';
 import { useLive } from '../rpc/live';
+import { type Sender, THIS_WINDOW } from '../rpc/wire';
 import { askBeforeLeaving } from '../ui/form/unsaved';
 
 /** The writes of all connections that wait for a leader and were not sent yet. */
@@ -14,28 +15,33 @@ export const useHeldWrites = defineStore('heldWrites', () => {
   const { busy, run } = useUnderWay();
   const feed = useLive((signal) => engine.members.held({}, { signal }));
   const all = computed(() => (feed.stale.value ? [] : (feed.state.value ?? [])));
-  const own = shallowReactive(new Set<string>());
-  askBeforeLeaving(() => all.value.some(({ ids }) => ids.some((id) => own.has(id))));
+  // This window's writes would end with it.
+  askBeforeLeaving(() =>
+    all.value.some(({ writes }) => writes.some(({ sender }) => sender?.startsWith(THIS_WINDOW))),
+  );
   const cancelling = (at: ConnectionRef) => `cancelHeld ${nameOf(at)}`;
 
   return {
     /** The connections where writes wait; none while the engine does not answer. */
     waiting: computed(() =>
-      all.value.map(({ connection: at, ids }) => ({
+      all.value.map(({ connection: at, writes }) => ({
         at,
-        ids,
+        ids: writes.map(({ id }) => id),
         name: connection.connections.find(({ ref }) => isSameConnection(ref, at))?.name ?? '',
         isCancelling: busy(cancelling(at)),
       })),
     ),
-    /** The writes that wait at a connection, by default the one that is shown. */
-    idsAt: (at = connection.ref): readonly string[] =>
-      all.value.find((each) => isSameConnection(each.connection, at))?.ids ?? [],
-    /** Marks a write as this window's. It would end with the window, so the window asks before it closes. */
-    claim: (id: string): void => void own.add(id),
+    /** The write of that sender, if it waits. A sender writes one thing at a time. */
+    of({ context }: Sender): { readonly at: ConnectionRef; readonly id: string } | null {
+      for (const { connection: at, writes } of all.value) {
+        const own = writes.find(({ sender }) => sender === context.sender);
+        if (own) return { at, id: own.id };
+      }
+      return null;
+    },
     /** Takes those writes back: each fails with NOT_SENT. */
-    cancel(ids: readonly string[], at = connection.ref): void {
-      if (at) void run(cancelling(at), () => engine.members.cancelHeld({ connection: at, ids: [...ids] }));
+    cancel(ids: string[], at: ConnectionRef): void {
+      void run(cancelling(at), () => engine.members.cancelHeld({ connection: at, ids }));
     },
   };
 });

@@ -1,4 +1,5 @@
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
+import { newSender, type Sender } from './wire';
 
 interface Attempt {
   /** Whether an action is running. */
@@ -7,6 +8,8 @@ interface Attempt {
   readonly error: ShallowRef<unknown>;
   /** Runs `action` unless one is already running. Resolves when it has ended and never rejects. */
   readonly attempt: (action: () => Promise<void>) => Promise<void>;
+  /** Pass it with each write, and to `WriteCancel`. */
+  readonly sender: Sender;
 }
 
 /**
@@ -33,5 +36,5 @@ export function useAttempt(announce: (failure: unknown) => void, isOpen = () => 
     }
   }
 
-  return { busy, error, attempt };
+  return { busy, error, attempt, sender: newSender() };
 }

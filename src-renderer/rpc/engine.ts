@@ -3,8 +3,9 @@ import type { ContractRouterClient } from '@orpc/contract';
 import type { contract } from '@shared/contract/contract';
 import { Connection } from './connection';
 import { connect } from './transport';
+import type { Sender } from './wire';
 
-export type Engine = ContractRouterClient<typeof contract>;
+export type Engine = ContractRouterClient<typeof contract, Sender['context']>;
 
 /** The page's only connection. Areas use `engine` and `link` below. */
 export const connection = new Connection(connect);

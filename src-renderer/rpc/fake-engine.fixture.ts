@@ -1,7 +1,7 @@
 import { type AnyContractRouter, isContractProcedure } from '@orpc/contract';
 import type { AppInfo } from '@shared/contract/app';
 import { contract } from '@shared/contract/contract';
-import { afterEach, beforeEach, type Mock, vi } from 'vitest';
+import { afterEach, beforeEach, expect, type Mock, vi } from 'vitest';
 import { ref, shallowRef } from 'vue';
 import type { Connection, LinkState } from './connection';
 import type * as realModule from './engine';
@@ -47,6 +47,9 @@ function spyOf(path: string): Mock {
  */
 // The walk over the contract loses its types; `Engine` has them from the same contract.
 export const fakeEngine = fakeOf(contract, []) as Fake<Engine>;
+
+/** Matches the options of a call that names its sender. */
+export const anySender = { context: { sender: expect.any(String) as unknown } };
 
 /** What the test says about the engine's host; null at the start of each test. */
 export const fakeInfo = shallowRef<AppInfo | null>(null);

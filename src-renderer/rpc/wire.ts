@@ -23,5 +23,22 @@ export function pageBase64(native: NativeBytes = Uint8Array as NativeBytes): Bas
   };
 }
 
-/** What the page's link needs to carry bytes. */
-export const wire = wireWith(pageBase64());
+/** The options of a call that say which part of the window makes it: `engine.keys.put(input, sender)`. */
+export interface Sender {
+  readonly context: { readonly sender?: string };
+}
+
+/** The sender of a call that names none, and the start of every other sender's name. */
+export const THIS_WINDOW = crypto.getRandomValues(new Uint32Array(2)).join('-');
+let senders = 0;
+
+/** A sender that differs from all others, in any window. */
+export function newSender(): Sender {
+  return { context: { sender: `${THIS_WINDOW}/${++senders}` } };
+}
+
+/** What the page's link needs to carry bytes, and to say who makes a call. */
+export const wire = {
+  ...wireWith(pageBase64()),
+  headers: ({ context }: Sender) => ({ sender: context.sender ?? THIS_WINDOW }),
+};

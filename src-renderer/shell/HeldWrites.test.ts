@@ -16,7 +16,8 @@ vi.mock('../connection/current', () => ({ useConnection: () => connection }));
 const held = fakeLive(fakeEngine.members.held);
 enableAutoUnmount(afterEach);
 
-const waiting = (...ids: string[]) => (ids.length > 0 ? [{ connection: ref, ids }] : []);
+const waiting = (...ids: string[]) =>
+  ids.length > 0 ? [{ connection: ref, writes: ids.map((id) => ({ id, sender: null })) }] : [];
 
 test('changes that wait for a leader are said to, until they are sent, and can be taken back', async () => {
   setActivePinia(createPinia());

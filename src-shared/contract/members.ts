@@ -117,9 +117,13 @@ export const membersState = v.object({
 });
 export type MembersState = v.InferOutput<typeof membersState>;
 
-/** Writes that were not sent yet, because their cluster has no leader. */
-const held = v.object({ connection: connectionRef, ids: v.array(v.string()) });
-export const heldWrites = v.array(held);
+/** A write that was not sent yet, because its cluster has no leader. */
+const heldWrite = v.object({
+  id: v.string(),
+  /** The `sender` header of the call that it ends with; null when it belongs to no call, as in a job. */
+  sender: v.nullable(v.string()),
+});
+export const heldWrites = v.array(v.object({ connection: connectionRef, writes: v.array(heldWrite) }));
 export type HeldWrites = v.InferOutput<typeof heldWrites>;
 
 export const members = {
@@ -138,7 +142,9 @@ export const members = {
   /** Ends an alarm. */
   disarm: procedure.input(v.object({ connection: connectionRef, alarm })).output(v.void()),
   /** Cancels those writes if they still wait: each fails with NOT_SENT. */
-  cancelHeld: procedure.input(held).output(v.void()),
+  cancelHeld: procedure
+    .input(v.object({ connection: connectionRef, ids: v.array(v.string()) }))
+    .output(v.void()),
   watch: live(v.object({ connection: connectionRef }), membersState),
   /** Asks every member now. */
   refresh: procedure.input(v.object({ connection: connectionRef })).output(v.void()),

@@ -114,6 +114,10 @@ describe('the window', () => {
     await keys.openNew({ key: '/cancelled', value: 'never' });
     await keys.submitNew();
     await keys.newDialog.getByText('nothing was sent yet').waitFor();
+    // The dialog still knows its own write when it is opened again.
+    await page.keyboard.press('Escape');
+    await keys.newDialog.waitFor({ state: 'detached' });
+    await new Keyboard(page).command('New key…');
     await keys.newDialog.getByRole('button', { name: 'Cancel' }).click();
     await keys.newDialog.getByText('Nothing was sent.').waitFor();
     await keys.newDialog.getByRole('button', { name: 'Cancel' }).click();

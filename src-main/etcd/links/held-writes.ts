@@ -1,14 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { Failure } from '../../base/failure';
 import { type Live, LiveValue } from '../../base/live';
+import { senderOf } from '../../base/senders';
 import { linkedAbort } from '../signals';
 
 /** A write that was not sent yet, because the cluster has no leader. */
 export interface HeldWrite {
   /** Stays the same when a member refuses the write and it waits again. */
   readonly id: string;
-  /** The call's name, such as Put. */
-  readonly action: string;
+  /** See `senderOf`. */
+  readonly sender: string | null;
 }
 
 /** The writes of a client that wait for a leader. */
@@ -42,7 +43,7 @@ export class HeldWrites {
     const { id, cancel } = this.#calls.get(call) ?? { id: randomUUID(), cancel: new AbortController() };
     this.#calls.set(call, { id, cancel });
     const abort = linkedAbort(cancel.signal, ...signals);
-    this.#state.value = [...this.#state.value, { id, action }];
+    this.#state.value = [...this.#state.value, { id, sender: senderOf(signals) }];
     try {
       const done = await wait(abort.signal);
       if (abort.signal.aborted) throw new Failure('CANCELLED', { action });

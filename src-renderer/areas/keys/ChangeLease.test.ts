@@ -1,10 +1,10 @@
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import ChangeLease from './ChangeLease.vue';
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
 const { put } = fakeEngine.keys;
@@ -49,13 +49,16 @@ it('shows the lease of a key, and attaches the key to another with exactly the v
   const { wrapper, submit, isOpen } = show();
   expect(wrapper.get('input').element.value).toBe('000000000000007b');
   await submit('7c');
-  expect(put).toHaveBeenCalledExactlyOnceWith({
-    connection,
-    key: key.key,
-    value: key.value,
-    lease: { kind: 'lease', id: '7c' },
-    guard: { kind: 'unchanged', createRevision: '2', modRevision: '2', version: '1', value: key.value },
-  });
+  expect(put).toHaveBeenCalledExactlyOnceWith(
+    {
+      connection,
+      key: key.key,
+      value: key.value,
+      lease: { kind: 'lease', id: '7c' },
+      guard: { kind: 'unchanged', createRevision: '2', modRevision: '2', version: '1', value: key.value },
+    },
+    anySender,
+  );
   expect(isOpen()).toBe(false);
 });
 
@@ -70,6 +73,7 @@ it('keeps a value that somebody else wrote in the meantime', async () => {
   await submit('');
   expect(put).toHaveBeenLastCalledWith(
     expect.objectContaining({ value: theirs.value, lease: { kind: 'none' } }),
+    anySender,
   );
   expect(isOpen()).toBe(false);
 });

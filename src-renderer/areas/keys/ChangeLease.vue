@@ -34,7 +34,7 @@ const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue
 const open = defineModel<boolean>('open', { required: true });
 const leaseField = useLeaseField();
 const form = useId();
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt, sender } = useAttempt(announceFailure);
 
 const current = shallowRef(of);
 const isChanged = ref(false);
@@ -67,7 +67,7 @@ async function submit(): Promise<void> {
 
 /** Each try grants its own lease, so that the key gets the whole time. */
 async function attachToNew(seconds: number): Promise<void> {
-  const { id } = await engine.leases.grant({ connection, ttl: seconds, id: null });
+  const { id } = await engine.leases.grant({ connection, ttl: seconds, id: null }, sender);
   // If this fails, the empty lease runs out by itself.
   const takeBack = () => engine.leases.revoke({ connection, id, confirmed: 0 }).catch(() => undefined);
   try {
@@ -82,7 +82,10 @@ async function attachToNew(seconds: number): Promise<void> {
 /** Returns whether the key was written. */
 async function attach(to: LeaseChoice): Promise<boolean> {
   const { key, value } = current.value;
-  const result = await engine.keys.put({ connection, key, value, lease: to, guard: guardOf(current.value) });
+  const result = await engine.keys.put(
+    { connection, key, value, lease: to, guard: guardOf(current.value) },
+    sender,
+  );
   if (result.kind === 'conflict' && result.current) {
     current.value = result.current;
     isChanged.value = true;
@@ -131,7 +134,7 @@ async function attach(to: LeaseChoice): Promise<boolean> {
       <UiFailure v-if="error && !isFieldWrong" :error="error" />
     </form>
     <template #footer>
-      <WriteCancel :sent="busy" @leave="open = false" />
+      <WriteCancel :sender="sender" :sent="busy" @leave="open = false" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{
         t('keys.changeLease.submit')
       }}</UiButton>

@@ -3,11 +3,11 @@ import type { KeysStatus } from '@shared/contract/keys';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import CreateKey from './CreateKey.vue';
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
 const { put } = fakeEngine.keys;
@@ -80,13 +80,16 @@ describe('the form of a new key', () => {
     await field('Lease').setValue('007B');
     await submit();
     const key = Uint8Array.of(...bytes('/app/color'), 0xff);
-    expect(put).toHaveBeenCalledExactlyOnceWith({
-      connection,
-      key,
-      value: bytes('blue'),
-      lease: { kind: 'lease', id: '7b' },
-      guard: { kind: 'absent' },
-    });
+    expect(put).toHaveBeenCalledExactlyOnceWith(
+      {
+        connection,
+        key,
+        value: bytes('blue'),
+        lease: { kind: 'lease', id: '7b' },
+        guard: { kind: 'absent' },
+      },
+      anySender,
+    );
     expect(wrapper.find('[role="dialog"]').exists()).toBe(false);
     expect(opened).toHaveBeenCalledExactlyOnceWith(key);
   });
@@ -141,6 +144,7 @@ describe('the form of a new key', () => {
     await submit();
     expect(put).toHaveBeenCalledWith(
       expect.objectContaining({ lease: { kind: 'lease', id: 'fffffffffffffffb' } }),
+      anySender,
     );
   });
 
@@ -289,6 +293,7 @@ describe('the form of a new key', () => {
     await submit();
     expect(put).toHaveBeenCalledExactlyOnceWith(
       expect.objectContaining({ key: bytes('/app/alan'), value: bytes('{"a":1}') }),
+      anySender,
     );
   });
 

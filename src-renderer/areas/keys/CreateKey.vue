@@ -32,6 +32,7 @@ import { useLeaseField } from './lease-field';
 import { engine } from '../../rpc/engine';
 import { failureOf } from '../../rpc/failure';
 import { useLiveOf } from '../../rpc/live';
+import { newSender } from '../../rpc/wire';
 import { problemIn } from './pane/value-check';
 import ValueEditor from './pane/ValueEditor.vue';
 import { loadValue } from './value/value-files';
@@ -83,6 +84,7 @@ const tried = ref(false);
 /** What was refused once because it is not valid in its language; sent again, it is taken. */
 const doubted = ref<string | null>(null);
 const busy = ref(false);
+const sender = newSender();
 const failed = shallowRef<{ readonly error: unknown; readonly sent: string } | null>(null);
 /** The key that already exists, and its mod revision. */
 const exists = shallowRef<{
@@ -173,13 +175,16 @@ async function submit(): Promise<void> {
       doubted.value = sent;
       return;
     }
-    const result = await engine.keys.put({
-      connection,
-      key: key.bytes,
-      value: bytes,
-      lease: chosen.lease,
-      guard: { kind: 'absent', clusterId: shownCluster.value },
-    });
+    const result = await engine.keys.put(
+      {
+        connection,
+        key: key.bytes,
+        value: bytes,
+        lease: chosen.lease,
+        guard: { kind: 'absent', clusterId: shownCluster.value },
+      },
+      sender,
+    );
     if (result.kind === 'conflict') {
       const revision = formatNumber(result.current?.modRevision ?? '0');
       exists.value = { key: key.bytes, text: input.value.key, revision };
@@ -297,7 +302,7 @@ function openExisting(key: Uint8Array): void {
       <UiFailure v-if="failure && failure.field === null" :error="failure.error" />
     </form>
     <template #footer>
-      <WriteCancel :sent="busy" @leave="leave" />
+      <WriteCancel :sender="sender" :sent="busy" @leave="leave" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{
         t(isDoubted ? 'keys.invalid.create' : 'keys.create.submit')
       }}</UiButton>

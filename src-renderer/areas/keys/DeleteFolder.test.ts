@@ -4,11 +4,11 @@ import { createPinia } from 'pinia';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { toasts } from '../../ui/overlays/toast';
 import type { Job, JobOf } from '@shared/contract/jobs';
-import { answerAlways, fakeEngine } from '../../rpc/fake-engine.fixture';
+import { anySender, answerAlways, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import DeleteFolder from './DeleteFolder.vue';
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
 const calls = fakeEngine.keys;
@@ -60,7 +60,7 @@ describe('the deletion of a folder', () => {
     expect(button('Delete 42 keys')?.attributes('disabled')).toBeUndefined();
     await submit();
     const confirmed = { count: 42, revision: '1204' };
-    expect(calls.removePrefix).toHaveBeenCalledExactlyOnceWith({ connection, prefix, confirmed });
+    expect(calls.removePrefix).toHaveBeenCalledExactlyOnceWith({ connection, prefix, confirmed }, anySender);
     expect(removed).toHaveBeenCalledExactlyOnceWith(prefix);
     expect(wrapper.find('[role="dialog"]').exists()).toBe(false);
     expect(toasts.value.at(-1)?.title).toBe('Deleted 42 keys');
@@ -174,7 +174,7 @@ describe('the deletion of a folder', () => {
     calls.removePrefix.mockResolvedValue({ kind: 'removed', revision: '1305', deleted: 7 });
     await submit();
     const confirmed = { count: 7, revision: '1300' };
-    expect(calls.removePrefix).toHaveBeenLastCalledWith({ connection, prefix, within, confirmed });
+    expect(calls.removePrefix).toHaveBeenLastCalledWith({ connection, prefix, within, confirmed }, anySender);
     expect(toasts.value.at(-1)?.text).toBe('In the permitted ranges of /app/, at revision 1,305');
   });
 
@@ -229,7 +229,10 @@ describe('the deletion of a folder', () => {
     expect(wrapper.text()).toContain('7 keys are in these ranges.');
     await submit();
     const confirmed = { count: 7, revision: '1300' };
-    expect(calls.removePrefix).toHaveBeenLastCalledWith({ connection, prefix, within: [part], confirmed });
+    expect(calls.removePrefix).toHaveBeenLastCalledWith(
+      { connection, prefix, within: [part], confirmed },
+      anySender,
+    );
   });
 
   it('shows a job that is deleting the folder already, and leaves the folder when it is done', async () => {

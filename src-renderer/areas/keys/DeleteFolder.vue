@@ -67,7 +67,7 @@ engine.keys.isAt({ connection, key: prefix, modRevision: '0' }).then(
 const typed = ref('');
 const changed = ref(false);
 const scope = ref<string>('existing');
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt, sender } = useAttempt(announceFailure);
 const { job, starting, start, forget } = useRemovalJob(connection, prefix);
 const refusal = computed(() => error.value ?? countError.value);
 /** What can be deleted instead of all that was refused. */
@@ -109,7 +109,7 @@ async function confirm(): Promise<void> {
   await attempt(() => (inBatches.value ? removeInBatches(confirmed) : remove(confirmed)));
 }
 async function remove(confirmed: Counted): Promise<void> {
-  const result = await engine.keys.removePrefix({ connection, ...folder(), confirmed });
+  const result = await engine.keys.removePrefix({ connection, ...folder(), confirmed }, sender);
   if (result.kind === 'changed') {
     counted.value = result;
     changed.value = true;
@@ -253,7 +253,7 @@ watch(
     </form>
     <template #footer>
       <div ref="footer" class="flex flex-1 items-center justify-end gap-2">
-        <WriteCancel :sent="busy" :ended="job !== null || gone" @leave="open = false" />
+        <WriteCancel :sender="sender" :sent="busy" :ended="job !== null || gone" @leave="open = false" />
         <UiButton
           v-if="!job && !gone"
           variant="danger"

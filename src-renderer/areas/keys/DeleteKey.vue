@@ -36,7 +36,7 @@ const name = toText(path);
 const current = shallowRef<KeyValue | null>(null);
 const read = ref(false);
 const changed = ref(false);
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt, sender } = useAttempt(announceFailure);
 
 async function load(): Promise<void> {
   try {
@@ -63,7 +63,7 @@ const facts = computed(() => {
 async function confirm(): Promise<void> {
   if (!current.value) return;
   await attempt(async () => {
-    const result = await engine.keys.remove({ connection, key: path, guard: guardOf(current.value) });
+    const result = await engine.keys.remove({ connection, key: path, guard: guardOf(current.value) }, sender);
     if (result.kind === 'conflict') {
       current.value = result.current;
       changed.value = result.current !== null;
@@ -107,7 +107,7 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="error" :error="error" />
     </form>
     <template #footer>
-      <WriteCancel :sent="busy" :ended="read && !current" @leave="open = false" />
+      <WriteCancel :sender="sender" :sent="busy" :ended="read && !current" @leave="open = false" />
       <UiButton
         v-if="!read || current"
         variant="danger"

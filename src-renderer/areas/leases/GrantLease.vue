@@ -39,7 +39,7 @@ const forms = useGrantForms();
 const formName = JSON.stringify(connection);
 const { ttl, id, form: idForm, keep } = toRefs(forms.of(formName));
 const tried = ref(false);
-const { busy, error: failed, attempt } = useAttempt(announceFailure, () => open.value);
+const { busy, error: failed, attempt, sender } = useAttempt(announceFailure, () => open.value);
 watch([ttl, id, idForm], () => (failed.value = null));
 watch(open, () => {
   tried.value = false;
@@ -81,7 +81,7 @@ async function submit(): Promise<void> {
   if (!checked.value.ok) return;
   const { ttl: seconds, id: wanted } = checked.value;
   await attempt(async () => {
-    const granted = await engine.leases.grant({ connection, ttl: seconds, id: wanted });
+    const granted = await engine.leases.grant({ connection, ttl: seconds, id: wanted }, sender);
     if (keep.value) await leases.keepAlive(granted.id);
     open.value = false;
     forms.clear(formName);
@@ -129,7 +129,7 @@ async function submit(): Promise<void> {
       <UiFailure v-if="failed !== null && failedField === null" :error="failed" />
     </form>
     <template #footer>
-      <WriteCancel :sent="busy" @leave="open = false" />
+      <WriteCancel :sender="sender" :sent="busy" @leave="open = false" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{
         t('leases.grant.submit')
       }}</UiButton>

@@ -15,7 +15,7 @@ const { state: named } = fakeLive(calls.lease);
 const { rows, asked } = fakeList(calls);
 const shown: StorePart<typeof useConnection, 'ref'> = { ref: { kind: 'local', cluster: 'c1' } };
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/list', async () => (await import('../../rpc/fake-list.fixture')).listModule);

@@ -7,7 +7,7 @@ import { nextTick, reactive } from 'vue';
 import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import { firstRows } from '../../lists/first-rows.fixture';
-import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { sampleCluster, sampleRow, unreachable } from '../../members/sample';
@@ -32,7 +32,7 @@ const shown = reactive<StorePart<typeof useConnection, 'ref' | 'ready' | 'cluste
   cluster: null,
 });
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/list', async () => (await import('../../rpc/fake-list.fixture')).listModule);
@@ -337,7 +337,7 @@ describe('a new lease', () => {
     await field(view, 0).setValue(90);
     await field(view, 1).setValue('0x7B');
     await submit(view);
-    expect(calls.grant).toHaveBeenCalledWith({ connection: shown.ref, ttl: 90, id: '7b' });
+    expect(calls.grant).toHaveBeenCalledWith({ connection: shown.ref, ttl: 90, id: '7b' }, anySender);
     expect(view.find('[role=dialog]').exists()).toBe(false);
     expect(view.find('section').attributes('aria-label')).toBe('Lease 000000000000007b');
     expect(calls.keepAlive).not.toHaveBeenCalled();
@@ -401,7 +401,7 @@ describe('the end of a lease', () => {
     expect(view.find('[role=dialog]').text()).toContain('3 keys are deleted with it');
     expect(isReady(view)).toBe(true);
     await submit(view);
-    expect(calls.revoke).toHaveBeenCalledWith({ connection: shown.ref, id: '7b', confirmed: 3 });
+    expect(calls.revoke).toHaveBeenCalledWith({ connection: shown.ref, id: '7b', confirmed: 3 }, anySender);
     expect(view.find('[role=dialog]').exists()).toBe(false);
   });
 
@@ -424,7 +424,10 @@ describe('the end of a lease', () => {
     expect(view.find('[role=dialog]').text()).toContain('5 keys are deleted with it');
     expect(view.find('[role=dialog]').text()).toContain('Nothing was done');
     await submit(view);
-    expect(calls.revoke).toHaveBeenLastCalledWith({ connection: shown.ref, id: '7b', confirmed: 5 });
+    expect(calls.revoke).toHaveBeenLastCalledWith(
+      { connection: shown.ref, id: '7b', confirmed: 5 },
+      anySender,
+    );
   });
 
   it('is meant for the cluster where the keys were counted, also at a second confirmation', async () => {
@@ -432,7 +435,10 @@ describe('the end of a lease', () => {
     const view = await asking(3, 'c1');
     for (const confirmed of [3, 5]) {
       await submit(view);
-      expect(calls.revoke).toHaveBeenLastCalledWith(expect.objectContaining({ confirmed, clusterId: 'c1' }));
+      expect(calls.revoke).toHaveBeenLastCalledWith(
+        expect.objectContaining({ confirmed, clusterId: 'c1' }),
+        anySender,
+      );
     }
   });
 });

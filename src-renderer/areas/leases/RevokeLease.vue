@@ -41,7 +41,7 @@ const counted = shallowRef<{ readonly keys: number | null; readonly clusterId?: 
 );
 const changed = ref(false);
 const typed = ref('');
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt, sender } = useAttempt(announceFailure);
 
 /** What the user must type: the number of keys to be deleted, or the lease when that is unknown; null for nothing. */
 const toType = computed(() => {
@@ -72,7 +72,7 @@ async function confirm(): Promise<void> {
   if (!counted.value || !ready.value) return;
   const { keys, clusterId } = counted.value;
   await attempt(async () => {
-    const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys, clusterId });
+    const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys, clusterId }, sender);
     if (result.kind === 'changed') {
       counted.value = { keys: result.keys, clusterId };
       changed.value = true;
@@ -128,7 +128,7 @@ async function confirm(): Promise<void> {
       </UiFailure>
     </form>
     <template #footer>
-      <WriteCancel :sent="busy" @leave="open = false" />
+      <WriteCancel :sender="sender" :sent="busy" @leave="open = false" />
       <UiButton variant="danger" type="submit" :form="form" :busy="busy" :disabled="!ready">{{
         t('leases.revoke.submit')
       }}</UiButton>

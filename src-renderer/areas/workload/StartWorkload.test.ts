@@ -19,7 +19,7 @@ const shown: StorePart<typeof useConnection, 'ref' | 'name' | 'cluster'> = {
 };
 const members: StorePart<typeof useMembers, 'state'> = { state: null };
 
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../members/members', () => ({ useMembers: () => members }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);

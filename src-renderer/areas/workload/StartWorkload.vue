@@ -31,7 +31,7 @@ const id = useId();
 const isConfirming = ref(false);
 const isMoreOpen = ref(false);
 
-const { busy, error, attempt } = useAttempt(announceFailure, () => workload.asking);
+const { busy, error, attempt, sender } = useAttempt(announceFailure, () => workload.asking);
 watch(
   () => workload.asking,
   () => (error.value = null),
@@ -104,7 +104,7 @@ function start(): void {
   const asked = plan.value;
   if (!asked) return;
   void attempt(async () => {
-    await workload.start(connection, asked);
+    await workload.start(connection, asked, sender);
     workload.asking = false;
   });
 }
@@ -188,7 +188,7 @@ function start(): void {
       <UiFailure v-if="error !== null" :error="error" />
     </form>
     <template #footer>
-      <WriteCancel :sent="busy" @leave="workload.asking = false" />
+      <WriteCancel :sender="sender" :sent="busy" @leave="workload.asking = false" />
       <UiButton variant="primary" type="submit" :form="id" :busy="busy">{{
         t('workload.form.submit')
       }}</UiButton>

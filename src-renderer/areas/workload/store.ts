@@ -8,6 +8,7 @@ import { isRunning } from '../../connection/running';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
+import type { Sender } from '../../rpc/wire';
 import { copyAnnounced } from '../../words/announce';
 
 /** The workload of the window's connection. */
@@ -35,7 +36,8 @@ export const useWorkload = defineStore('workload', () => {
     ),
     /** Whether the dialog is open. */
     asking: ref(false),
-    start: (to: ConnectionRef, plan: WorkloadPlan) => engine.workload.start({ connection: to, plan }),
+    start: (to: ConnectionRef, plan: WorkloadPlan, sender: Sender) =>
+      engine.workload.start({ connection: to, plan }, sender),
     stop: () => on('stop', (to) => engine.workload.stop(to)),
     isStopping: computed(() => busy('workload stop')),
     dismiss: () => on('dismiss', (to) => engine.workload.dismiss(to)),

@@ -30,7 +30,7 @@ const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 const { connection: to, text, place, mistake, confirm } = useTarget({ connection, path: of.key });
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt, sender } = useAttempt(announceFailure);
 watch(place, () => (error.value = null));
 
 const refused = shallowRef<{ readonly target: KeyPlace; readonly current: KeyValue | null } | null>(null);
@@ -55,13 +55,16 @@ function writeOver(known: KeyValue | null): Promise<void> {
   return attempt(async () => {
     const target = await confirm();
     if (!target) return;
-    const result = await engine.keys.put({
-      connection: target.connection,
-      key: target.path,
-      value: of.value,
-      lease: { kind: 'keep' },
-      guard: guardOf(known),
-    });
+    const result = await engine.keys.put(
+      {
+        connection: target.connection,
+        key: target.path,
+        value: of.value,
+        lease: { kind: 'keep' },
+        guard: guardOf(known),
+      },
+      sender,
+    );
     if (result.kind === 'conflict') {
       refused.value = { target, current: result.current };
       return;
@@ -103,7 +106,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
     </form>
     <ConfirmObject v-if="word !== null" :word="word" @answer="answer" />
     <template #footer>
-      <WriteCancel :sent="busy" :to="to" @leave="open = false" />
+      <WriteCancel :sender="sender" :sent="busy" @leave="open = false" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">
         {{ t('contents.copyTo.submit') }}
       </UiButton>

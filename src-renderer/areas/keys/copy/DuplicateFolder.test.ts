@@ -6,7 +6,6 @@ import { fakeLive } from '../../../rpc/fake-live.fixture';
 import DuplicateFolder from './DuplicateFolder.vue';
 import TargetFields from './TargetFields.vue';
 
-vi.mock('../../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => [] }) }));
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 enableAutoUnmount(afterEach);
 

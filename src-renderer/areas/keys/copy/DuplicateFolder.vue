@@ -9,12 +9,12 @@ import { t } from '../../../i18n/text';
 import JobProgress from '../../../jobs/JobProgress.vue';
 import { useJobs } from '../../../jobs/jobs';
 import { troubleOf } from '../../../jobs/words';
-import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../rpc/attempt';
 import { engine } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
@@ -103,7 +103,7 @@ watch(
     </form>
     <template #footer>
       <div ref="footer" class="flex flex-1 items-center justify-end gap-2">
-        <WriteCancel :sent="busy" :ended="job !== null" @leave="open = false" />
+        <UiDialogCancel :sent="busy" :ended="job !== null" @leave="open = false" />
         <UiButton v-if="!job" variant="primary" type="submit" :form="form" :busy="busy || started !== null">
           {{ t('contents.duplicate.submit') }}
         </UiButton>

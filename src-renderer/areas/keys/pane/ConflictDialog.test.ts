@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import ConflictDialog from './ConflictDialog.vue';
 import { typed } from '../state/drafts';
 
-vi.mock('../../../members/held-writes', () => ({ useHeldWrites: () => ({ idsAt: () => ['earlier'] }) }));
+vi.mock('../../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 const bytes = (text: string) => new TextEncoder().encode(text);
 /** Renders dialogs in place, and diffs as their two sides. */
 const stubs = {
@@ -43,6 +43,7 @@ function show(text: string, theirs: KeyValue | null, mode: 'text' | 'json' = 'te
       open: true,
       draft,
       theirs,
+      sender: { context: {} },
       busy: false,
       error,
       onKeepMine: keepMine,
@@ -89,7 +90,7 @@ describe('a key that two people changed', () => {
     expect([keepMine, takeTheirs].map((each) => each.mock.calls.length)).toEqual([1, 1]);
   });
 
-  it('does not mistake an earlier held write for its own', async () => {
+  it('says that closing does not take back a write that was sent', async () => {
     const { wrapper } = show('mine', keyValue('theirs', '9'));
     await wrapper.setProps({ busy: true });
     expect(wrapper.text()).toContain('Already sent');

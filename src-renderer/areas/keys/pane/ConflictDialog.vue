@@ -3,6 +3,7 @@ import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
+import type { Sender } from '../../../rpc/wire';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDiff from '../../../ui/UiDiff.vue';
@@ -12,10 +13,11 @@ import { type Draft, isOfOtherHistory } from '../state/drafts';
 import { isText, showValue } from '../../../values/value-mode';
 
 /** Both versions of a key that two people edited, and the choice between them. Writes nothing before that. */
-const { draft, theirs, busy, error, canMerge } = defineProps<{
+const { draft, theirs, sender, busy, error, canMerge } = defineProps<{
   draft: Draft;
   /** The key as the cluster has it; null when it was deleted. */
   theirs: KeyValue | null;
+  sender: Sender;
   busy: boolean;
   error: unknown;
   canMerge?: boolean | undefined;
@@ -87,9 +89,8 @@ watch([open, () => theirs?.modRevision], ([now], [before]) => {
       </p>
     </div>
     <template #footer>
-      <WriteCancel :sent="busy" @leave="open = false">
-        <UiButton class="mr-auto" @click="open = false">{{ t('keys.conflict.edit') }}</UiButton>
-      </WriteCancel>
+      <WriteCancel v-if="busy" :sender="sender" sent @leave="open = false" />
+      <UiButton v-else class="mr-auto" @click="open = false">{{ t('keys.conflict.edit') }}</UiButton>
       <UiButton @click="emit('takeTheirs')">{{ t('keys.conflict.takeTheirs') }}</UiButton>
       <UiButton :busy="busy" @click="emit('keepMine')">{{ t('keys.conflict.keepMine') }}</UiButton>
       <UiButton v-if="canMerge" variant="primary" :disabled="busy" @click="emit('merge')">{{

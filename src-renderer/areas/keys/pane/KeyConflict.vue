@@ -2,16 +2,18 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
+import type { Sender } from '../../../rpc/wire';
 import { useDecoded } from '../../../values/decoded';
 import { isText } from '../../../values/value-mode';
 import { decodedOf, type Draft, originOf, textLike, typed } from '../state/drafts';
 import ConflictDialog from './ConflictDialog.vue';
 
 /** A conflict from the comparison to the merge. Their value is decoded by the steps of the edit. */
-const { connection, draft, theirs, busy, error } = defineProps<{
+const { connection, draft, theirs, sender, busy, error } = defineProps<{
   connection: ConnectionRef;
   draft: Draft;
   theirs: KeyValue | null;
+  sender: Sender;
   busy: boolean;
   error: unknown;
 }>();
@@ -57,6 +59,7 @@ function merged(text: string): void {
     open
     :draft="draft"
     :theirs="now && { ...now.of, value: now.content }"
+    :sender="sender"
     :busy="busy"
     :error="error"
     :can-merge="mergeable !== null"

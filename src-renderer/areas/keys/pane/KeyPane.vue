@@ -238,6 +238,7 @@ defineExpose({ focus });
       :connection="connection"
       :draft="draft"
       :theirs="now"
+      :sender="open.sender"
       :busy="saving"
       :error="open.saveError.value"
       @close="comparing = false"

@@ -20,6 +20,7 @@ import {
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
 import { readAgainWhenServed, useStoppedCluster } from '../../../members/stopped';
+import { newSender, type Sender } from '../../../rpc/wire';
 import { useKeys } from '../state/store';
 import { decodedAhead } from '../../../values/decoded';
 import { autoMode, type ValueMode } from '../../../values/value-mode';
@@ -50,6 +51,8 @@ export interface OpenKey {
   /** The bytes of the edit, or of the key after its steps; null while the typed text is invalid. */
   readonly bytes: Readonly<Ref<Uint8Array | null>>;
   readonly saving: Readonly<Ref<boolean>>;
+  /** The sender of its saves. */
+  readonly sender: Sender;
   /** Why the latest save failed, until the user types. */
   readonly saveError: Readonly<ShallowRef<unknown>>;
   /** Why the edit does not fit its format, until the user types. */
@@ -173,6 +176,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   const isKnown = (change: KeyChange) =>
     change?.kind === 'put' && change.revision === current.value?.modRevision;
   const saving = ref(false);
+  const sender = newSender();
   /** The last change that was reported during a save, whose answer may tell the same. */
   let duringSave: KeyChange = null;
   watch(changes.state, (change) => {
@@ -260,7 +264,9 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       const lease = over ? ({ kind: 'keep' } as const) : ({ kind: 'none' } as const);
       const guard = guardOf(over, state.value.kind === 'absent' ? state.value.last?.clusterId : undefined);
       const wanted = { connection, key, value, lease, guard };
-      const result = await keys.saveDraft(connection, key, (signal) => engine.keys.put(wanted, { signal }));
+      const result = await keys.saveDraft(connection, key, (signal) =>
+        engine.keys.put(wanted, { ...sender, signal }),
+      );
       if (!result) {
         outcome = 'nothing';
         return outcome;
@@ -320,6 +326,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     view,
     bytes: computed(() => (draft.value ? draft.value.bytes : (view.now.value?.content ?? null))),
     saving,
+    sender,
     saveError,
     misfit,
     encode,

@@ -33,7 +33,7 @@ const { base, text, review, notice, isEdited, restart, startReview, save } = use
   prefix,
   delimiter,
 );
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt, sender } = useAttempt(announceFailure);
 if (!isEdited.value) void attempt(restart);
 watch(useTemplateRef<{ readonly focus: () => void }>('editor'), (editor) => editor?.focus());
 onUnmounted(() => {
@@ -68,7 +68,7 @@ async function goOn(event: UIEvent): Promise<void> {
   // The second half of a double click on "Review changes" must not save.
   if (!reviewed || event.detail > 1) return;
   await attempt(async () => {
-    if (!(await save(reviewed))) return;
+    if (!(await save(reviewed, sender))) return;
     const n = reviewed.changes.size;
     showToast({ tone: 'ok', title: t('subtree.saved', { n }, n) });
     open.value = false;
@@ -111,7 +111,7 @@ async function goOn(event: UIEvent): Promise<void> {
       <UiButton v-else-if="isEdited" class="mr-auto" @click="attempt(restart)">{{
         t('subtree.discard')
       }}</UiButton>
-      <WriteCancel :sent="busy && review !== null" :ended="!busy" @leave="open = false" />
+      <WriteCancel :sender="sender" :sent="busy && review !== null" :ended="!busy" @leave="open = false" />
       <UiButton
         v-if="base"
         :variant="review?.counts.deleted ? 'danger' : 'primary'"

@@ -28,7 +28,7 @@ it('a save names the value that each edited key had, because after a restore its
   await edit.restart();
   edit.text.value = 'a: mine\nb: old\nc: new\n';
   edit.startReview();
-  if (edit.review.value) await edit.save(edit.review.value);
+  if (edit.review.value) await edit.save(edit.review.value, { context: {} });
   expect(writeSubtree.mock.calls[0]?.[0].changes.map(({ read }) => read)).toEqual([bytes('old'), undefined]);
 });
 

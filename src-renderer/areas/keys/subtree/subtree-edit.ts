@@ -3,6 +3,7 @@ import { type KeyValue, MAX_SUBTREE } from '@shared/contract/keys';
 import { computed, ref, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
+import type { Sender } from '../../../rpc/wire';
 import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
 import { wordToOverwrite } from '../state/kubernetes';
@@ -78,18 +79,24 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
   }
 
   /** Whether it was saved. After a conflict, the same changes are up for review against the keys of now. */
-  async function save({ base: { keys }, changes }: ReturnType<typeof reviewOf>): Promise<boolean> {
-    const { saved } = await engine.keys.writeSubtree({
-      connection,
-      prefix,
-      clusterId: [...keys.values()][0]?.clusterId,
-      changes: [...changes].map(([path, value]) => ({
-        key: Uint8Array.from([...prefix, ...utf8(path)]),
-        value: value === null ? null : utf8(value),
-        modRevision: keys.get(path)?.modRevision ?? '0',
-        read: keys.get(path)?.value,
-      })),
-    });
+  async function save(
+    { base: { keys }, changes }: ReturnType<typeof reviewOf>,
+    sender: Sender,
+  ): Promise<boolean> {
+    const { saved } = await engine.keys.writeSubtree(
+      {
+        connection,
+        prefix,
+        clusterId: [...keys.values()][0]?.clusterId,
+        changes: [...changes].map(([path, value]) => ({
+          key: Uint8Array.from([...prefix, ...utf8(path)]),
+          value: value === null ? null : utf8(value),
+          modRevision: keys.get(path)?.modRevision ?? '0',
+          read: keys.get(path)?.value,
+        })),
+      },
+      sender,
+    );
     if (saved) drafts.delete(id);
     const now = saved ? null : await read();
     if (now) {
