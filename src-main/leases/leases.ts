@@ -15,6 +15,7 @@ import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
 import { hexId } from '../etcd/ids';
+import type { CallOptions } from '../etcd/links/channel';
 import type { Jobs } from '../jobs/jobs';
 import { AttachedKeys } from './attached-keys';
 import { ConnectionLeases } from './connection-leases';
@@ -156,10 +157,10 @@ export class Leases implements Disposable {
   async countKeys(
     connection: ConnectionRef,
     id: string,
-    { signal, clusterId }: AskOptions = {},
+    { clusterId, ...how }: AskOptions & Pick<CallOptions, 'heldAs'> = {},
   ): Promise<number | null> {
     try {
-      const options = { keys: true, signal, clusterId: clusterIdOf(clusterId) };
+      const options = { ...how, keys: true, clusterId: clusterIdOf(clusterId) };
       const life = await this.#of(connection).source.timeToLive(idOf(id), options);
       return life.keys.length;
     } catch (error) {
@@ -169,8 +170,8 @@ export class Leases implements Disposable {
   }
 
   /**
-   * Revokes the lease, unless more keys than `confirmed` are attached. Keys attached at the last instant are
-   * deleted, too.
+   * Revokes the lease, unless more keys than `confirmed` are attached. It waits for a leader before it counts them. Keys
+   * attached after the count are deleted, too.
    */
   async revoke(
     connection: ConnectionRef,
@@ -178,7 +179,8 @@ export class Leases implements Disposable {
     confirmed: number | null,
     options: AskOptions = {},
   ): Promise<RevokeResult> {
-    const keys = confirmed === null ? null : await this.countKeys(connection, id, options);
+    const keys =
+      confirmed === null ? null : await this.countKeys(connection, id, { ...options, heldAs: 'LeaseRevoke' });
     if (keys !== null && keys > (confirmed ?? 0)) return { kind: 'changed', keys };
     const leases = this.#of(connection);
     await this.#recorded(connection, revokeCommand(id), () =>

@@ -1,5 +1,6 @@
 import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
+import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
 import { Lease } from '../etcd/gen/lease_pb';
 import { hexId } from '../etcd/ids';
@@ -16,7 +17,10 @@ export interface LeaseSource {
   /** LEASE_NOT_FOUND; with `keys` also PERMISSION_DENIED; OTHER_CLUSTER as for `revoke`. */
   timeToLive(
     id: bigint,
-    options: { keys: boolean; signal?: AbortSignal | undefined; clusterId?: bigint },
+    options: { keys: boolean; signal?: AbortSignal | undefined; clusterId?: bigint } & Pick<
+      CallOptions,
+      'heldAs'
+    >,
   ): Promise<LeaseLife>;
   grant(
     lease: { ttl: number; id: bigint },
@@ -42,8 +46,8 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
   return {
     list: leaseLister(client),
     ofKeys: (prefix, signal) => leasesOfKeys(client(), prefix, signal),
-    async timeToLive(id, { keys, signal, clusterId = 0n }) {
-      const options = { clusterId, ...(signal && { signal }) };
+    async timeToLive(id, { keys, signal, clusterId = 0n, ...held }) {
+      const options = { ...held, clusterId, ...(signal && { signal }) };
       const answer = await client().call(Lease.method.leaseTimeToLive, { ID: id, keys }, options);
       const [ttl, grantedTtl] = [Number(answer.TTL), Number(answer.grantedTTL)];
       // etcd also reports a negative time for an overdue lease, but together with its granted TTL.
