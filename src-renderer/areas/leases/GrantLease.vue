@@ -81,8 +81,10 @@ async function submit(): Promise<void> {
   if (!checked.value.ok) return;
   const { ttl: seconds, id: wanted } = checked.value;
   await attempt(async () => {
-    const granted = await engine.leases.grant({ connection, ttl: seconds, id: wanted }, sender);
-    if (keep.value) await leases.keepAlive(granted.id);
+    // The grant can wait long for a leader, while the user goes on to another connection.
+    const [at, isKept] = [connection, keep.value];
+    const granted = await engine.leases.grant({ connection: at, ttl: seconds, id: wanted }, sender);
+    if (isKept) await leases.keepAlive(granted.id, at);
     open.value = false;
     forms.clear(formName);
     showToast({
@@ -108,6 +110,7 @@ async function submit(): Promise<void> {
         <UiNumberInput
           v-bind="field"
           v-model="ttl"
+          :readonly="busy"
           class="max-w-40"
           :min="1"
           :max="MAX_TTL"
@@ -116,16 +119,28 @@ async function submit(): Promise<void> {
       </UiField>
       <UiField v-slot="field" :label="t('leases.grant.id')" :hint="idHint" :error="errorOf('id')">
         <div class="flex items-center gap-2">
-          <UiTextInput v-bind="field" v-model="id" mono :placeholder="t('leases.grant.idPlaceholder')" />
+          <UiTextInput
+            v-bind="field"
+            v-model="id"
+            :readonly="busy"
+            mono
+            :placeholder="t('leases.grant.idPlaceholder')"
+          />
           <UiSegmented
             v-model="chosenForm"
+            :disabled="busy"
             :options="idForms"
             :label="t('leases.grant.idForm')"
             class="shrink-0"
           />
         </div>
       </UiField>
-      <UiSwitch v-model="keep" :label="t('leases.grant.keep')" :hint="t('leases.grant.keepHint')" />
+      <UiSwitch
+        v-model="keep"
+        :disabled="busy"
+        :label="t('leases.grant.keep')"
+        :hint="t('leases.grant.keepHint')"
+      />
       <UiFailure v-if="failed !== null && failedField === null" :error="failed" />
     </form>
     <template #footer>

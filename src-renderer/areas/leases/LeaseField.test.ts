@@ -7,6 +7,7 @@ import type { StorePart } from '../../connection/store-part.fixture';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import GrantLease from './GrantLease.vue';
 import LeaseField from './LeaseField.vue';
 
 const calls = fakeEngine.leases;
@@ -105,4 +106,23 @@ it('grants a new lease, and takes it', async () => {
   await flushPromises();
   expect(calls.grant).toHaveBeenCalledTimes(1);
   expect(input.element.value).toBe('0000000000000abc');
+});
+
+it('keeps a lease alive where it was granted, even if another connection is shown by then', async () => {
+  const connection = { kind: 'remote', id: 'left' } as const;
+  calls.keepAlive.mockResolvedValue();
+  let finish = (): void => undefined;
+  calls.grant.mockReturnValue(new Promise((resolve) => (finish = () => resolve({ id: '7b', ttl: 60 }))));
+  const view = mount(GrantLease, {
+    props: { open: true, connection },
+    global: { stubs: { UiDialog: plainDialog } },
+  });
+  await view.get('[role=switch]').trigger('click');
+  await view.get('form').trigger('submit');
+  const isLocked = view.findAll('input').every(({ element }) => element.readOnly || element.disabled);
+  view.unmount();
+  finish();
+  await flushPromises();
+  expect(calls.keepAlive).toHaveBeenCalledExactlyOnceWith({ connection, id: '7b' });
+  expect(isLocked).toBe(true);
 });

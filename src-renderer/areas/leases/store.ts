@@ -1,3 +1,4 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { leaseText } from '@shared/lease-id';
 import { defineStore } from 'pinia';
 import { computed, reactive, ref } from 'vue';
@@ -62,15 +63,12 @@ export const useLeases = defineStore('leases', () => {
       underWay.delete(name);
     }
   }
-  type Lease = NonNullable<typeof connection.value>;
   const onLease = (
     name: string,
     id: string,
-    run: (lease: { connection: Lease; id: string }) => Promise<unknown>,
-  ) => {
-    const to = connection.value;
-    return to ? act(`${name} ${id}`, () => run({ connection: to, id })) : Promise.resolve(false);
-  };
+    run: (lease: { connection: ConnectionRef; id: string }) => Promise<unknown>,
+    to = connection.value,
+  ) => (to ? act(`${name} ${id}`, () => run({ connection: to, id })) : Promise.resolve(false));
 
   return {
     connection,
@@ -86,7 +84,9 @@ export const useLeases = defineStore('leases', () => {
     /** Whether an action of this name (`renew`, `keep`) is running on that lease. */
     busy: (name: string, id: string) => underWay.has(`${name} ${id}`),
     keepAliveOnce: (id: string) => onLease('renew', id, (lease) => engine.leases.keepAliveOnce(lease)),
-    keepAlive: (id: string) => onLease('keep', id, (lease) => engine.leases.keepAlive(lease)),
+    /** `at` defaults to the connection that is shown. */
+    keepAlive: (id: string, at?: ConnectionRef) =>
+      onLease('keep', id, (lease) => engine.leases.keepAlive(lease), at),
     stopKeepAlive: (id: string) => onLease('keep', id, (lease) => engine.leases.stopKeepAlive(lease)),
     copyId: (id: string) => copyAnnounced(leaseText(id), t('leases.idCopied')),
   };

@@ -11,6 +11,7 @@ const {
   suffix,
   invalid,
   disabled,
+  readonly,
   describedBy,
   placeholder,
   label,
@@ -23,6 +24,7 @@ const {
   suffix?: string | undefined;
   invalid?: boolean | undefined;
   disabled?: boolean | undefined;
+  readonly?: boolean | undefined;
   describedBy?: string | undefined;
   placeholder?: string | undefined;
   /** Accessible name, when no visible label refers to it. */
@@ -53,6 +55,7 @@ function onInput(event: Event): void {
       :step="step"
       :placeholder="placeholder"
       :disabled="disabled"
+      :readonly="readonly"
       :aria-label="label"
       :aria-invalid="invalid || undefined"
       :aria-describedby="describedBy"
