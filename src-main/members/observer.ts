@@ -143,12 +143,18 @@ export class MemberObserver implements Disposable {
     return this.#options.leaderByLog ? BESIDE_LOG_MS : FAST_MS;
   }
 
-  /** A learner refuses to list the members, and one that is behind, as in a partition, may have an old list. */
+  /**
+   * A learner refuses to list the members, and one that is behind, as in a partition, may have an old list. Only a member
+   * without a leader is compared with silent ones: after a restore, their last figures mean nothing.
+   */
   #answered(channel: EtcdChannel, { status }: MemberRow): void {
     if (!status || status.isLearner) return;
+    const isCutOff = status.leader === null && this.#list.voters !== null;
     const isBehind = [...this.#probes.values()].some(
       ({ row }) =>
-        row.failure === null && row.status?.isLearner === false && applied(row.status) > applied(status),
+        (row.failure === null || (isCutOff && row.status?.clusterId === status.clusterId)) &&
+        row.status?.isLearner === false &&
+        applied(row.status) > applied(status),
     );
     if (!isBehind) void this.#list.learn(channel);
   }

@@ -1,6 +1,6 @@
 import { membersState } from '@shared/contract/members';
 import * as v from 'valibot';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { Cluster } from '../../../src-main/etcd/gen/cluster_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
@@ -62,33 +62,50 @@ it('a member whose figures cannot be true is shown without them, and nobody wait
   expect(v.is(membersState, observer.state.value)).toBe(true);
 });
 
-it('a member that is behind the others does not bring back its old member list', async () => {
-  const member = async (name: string, index: bigint, listed: string[]) => {
+describe('a member that is behind the others', () => {
+  async function member(name: string, index: bigint, listed: string[], leader = 1n) {
     const [{ status }, { memberList }] = [Maintenance.method, Cluster.method];
     const members = listed.map((each, at) => ({ ID: BigInt(at + 1), name: each }));
     const header = { memberId: BigInt(listed.indexOf(name) + 1), clusterId: 1n, revision: 1n };
     const server = await LyingServer.start([
       [
         status,
-        answering(encoded(status.output, { header, leader: 1n, raftIndex: index, raftAppliedIndex: index })),
+        answering(encoded(status.output, { header, leader, raftIndex: index, raftAppliedIndex: index })),
       ],
       [memberList, answering(encoded(memberList.output, { members }))],
     ]);
     ends.push(() => server.stop());
-    return { url: server.endpoint, name, running: true };
-  };
-  let skippedMs = 0;
-  const clock = () => performance.now() + skippedMs;
-  const observer = new MemberObserver({ intervalMs: () => 1000, log: silentLog, clock });
-  ends.push(() => observer.dispose());
-  observer.setEndpoints([
-    await member('n1', 9n, ['n1', 'n2']),
-    await member('n2', 5n, ['n1', 'n2', 'removed']),
-  ]);
-  await until('the newer list is known', () => observer.state.value.voters?.length === 2);
-  for (let round = 0; round < 20; round++) {
-    skippedMs += 2000;
-    await observer.refresh('n2');
-    expect(observer.state.value.voters).toEqual(['n1', 'n2']);
+    return { server, endpoint: { url: server.endpoint, name, running: true } };
   }
+
+  it.each([
+    { does: 'does not bring back its old member list', leader: 1n, isAlone: false, voters: 2 },
+    { does: 'does not bring it back when it alone answers', leader: 0n, isAlone: true, voters: 2 },
+    {
+      does: 'is believed when it alone answers and has a leader, as after a restore',
+      leader: 2n,
+      isAlone: true,
+      voters: 3,
+    },
+  ])('$does', async ({ leader, isAlone, voters }) => {
+    let skippedMs = 0;
+    const clock = () => performance.now() + skippedMs;
+    const observer = new MemberObserver({ intervalMs: () => 1000, log: silentLog, clock });
+    ends.push(() => observer.dispose());
+    const ahead = await member('n1', 9n, ['n1', 'n2']);
+    const behind = await member('n2', 5n, ['n1', 'n2', 'removed'], leader);
+    observer.setEndpoints([ahead.endpoint, behind.endpoint]);
+    await until('the newer list is known', () => observer.state.value.voters?.length === 2);
+    if (isAlone) {
+      await ahead.server.stop();
+      await until('n1 is silent', () => observer.state.value.rows[0]?.failure);
+    }
+    let most = 0;
+    for (let round = 0; round < 20; round++) {
+      skippedMs += 2000;
+      await observer.refresh('n2');
+      most = Math.max(most, observer.state.value.voters?.length ?? 0);
+    }
+    expect(most).toBe(voters);
+  });
 });
