@@ -79,12 +79,7 @@ function lease(id: string, remainingMs: number, more: Partial<LeaseRow> = {}): L
 function area() {
   return mount(LeasesArea, {
     attachTo: document.body,
-    global: {
-      stubs: {
-        UiVirtualList: firstRows,
-        UiDialog: plainDialog,
-      },
-    },
+    global: { stubs: { UiVirtualList: firstRows, UiDialog: plainDialog } },
   });
 }
 type Area = ReturnType<typeof area>;
