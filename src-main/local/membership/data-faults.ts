@@ -50,9 +50,10 @@ export class DataFaults {
     return this.#cluster.during(node.name, () => node.failDisk());
   }
 
-  /** Kills a node, and starts it with the copy in place of its data. Kills nothing when the copy is gone. */
+  /** Kills a node, and starts it with the copy in place of its data. Kills nothing when the copy is gone or retired. */
   useCopy(node: LocalNode): Promise<void> {
     return this.#cluster.during(node.name, async () => {
+      if (!node.record.copiedAt) throw new Failure('NOT_FOUND', { what: 'copy', name: node.name });
       await onDisk(copyOf(node), 'read', () => access(copyOf(node)));
       await this.#cluster.kill(node);
       await copy(copyOf(node), node.dataFolder);

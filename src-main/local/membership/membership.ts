@@ -28,7 +28,7 @@ import { checkPorts, consecutive, findPorts } from '../process/ports';
 import type { NodeRecord } from '../record/record';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { AGAIN_MS, MemberCalls, memberOf } from './member-calls';
-import { saveIndex } from './save-index';
+import { saveCommit, saveIndex } from './save-index';
 
 /** What it needs of its cluster. */
 export interface MembersOf {
@@ -130,6 +130,7 @@ export class Membership {
       if (member) return this.#tellPort(channel, member, url);
       refuseDowngrade(rows);
       await addLearner(channel, url);
+      this.#retireCopies();
       this.#cluster.did({
         words: ['member', 'add'],
         flags: ['--learner', `--peer-urls=${url}`],
@@ -293,6 +294,7 @@ export class Membership {
         const member = memberOf(node, await memberList(channel));
         if (member?.isLearner && node.record.joins === 'voter') {
           await promoteMember(channel, member.ID);
+          this.#retireCopies();
           this.#cluster.did({ words: ['member', 'promote'], args: [hexId(member.ID)] });
         }
         const version = this.#cluster.etcdVersion();
@@ -341,14 +343,22 @@ export class Membership {
     check?: (members: readonly NamedMember[], endpoint: string) => void,
   ): Promise<void> {
     await this.#members.change(node, async (channel, member, members) => {
-      if (!member) return;
-      this.#refuseNeeded(node, members);
-      check?.(members, channel.endpoint);
-      await this.#handOver(member);
-      await removeMember(channel, member.ID);
-      this.#cluster.did({ words: ['member', 'remove'], args: [hexId(member.ID)] });
+      if (member) {
+        this.#refuseNeeded(node, members);
+        check?.(members, channel.endpoint);
+        await this.#handOver(member);
+        await removeMember(channel, member.ID);
+        this.#cluster.did({ words: ['member', 'remove'], args: [hexId(member.ID)] });
+      }
+      this.#retireCopies();
+      await saveCommit(channel);
     });
     if (node.lives) await this.#cluster.stop(node);
+  }
+
+  /** A copy of a node's data lists the members of its time. The node would wait for removed ones, or elect itself without new ones. */
+  #retireCopies(): void {
+    for (const node of this.#cluster.nodes) if (node.record.copiedAt) node.noteCopy(undefined);
   }
 
   /** A leader that is to leave lets another one lead first: else the members would elect one only after a timeout. */

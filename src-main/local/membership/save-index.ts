@@ -1,6 +1,7 @@
 import { isFailure } from '../../base/failure';
 import type { EtcdctlCommand } from '../../base/recorder';
 import { Auth } from '../../etcd/gen/auth_pb';
+import { Maintenance } from '../../etcd/gen/maintenance_pb';
 import type { EtcdChannel } from '../../etcd/links/channel';
 
 const ROLE = 'quorate-save-index';
@@ -24,4 +25,15 @@ export async function saveIndex(channel: EtcdChannel, did: (command: EtcdctlComm
       if (!isFailure(error)) throw error;
     }
   }
+}
+
+/**
+ * Makes the members save how far their log is committed, which they do only with its next entry. Without that, a member of 3.4 to
+ * 3.6 that is killed after a removal can wait for the removed member's vote for ever. Listing the alarms adds an entry and changes
+ * nothing. A failed call is ignored.
+ */
+export async function saveCommit(channel: EtcdChannel): Promise<void> {
+  await channel.unary(Maintenance.method.alarm, {}, { needsLeader: true }).catch((error: unknown) => {
+    if (!isFailure(error)) throw error;
+  });
 }

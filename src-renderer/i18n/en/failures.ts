@@ -15,6 +15,7 @@ export default {
   NOT_FOUND: {
     cluster: 'This cluster no longer exists.',
     node: 'The node “{name}” no longer exists.',
+    copy: 'The node “{name}” has no copy to go back to.',
     etcd: 'The etcd “{name}” no longer exists.',
     list: 'This list no longer exists.',
     connection: 'This connection no longer exists.',

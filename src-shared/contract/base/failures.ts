@@ -40,6 +40,7 @@ const single = {
     what: v.picklist([
       'cluster',
       'node',
+      'copy',
       'etcd',
       'list',
       'connection',

@@ -1,0 +1,45 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { type EtcdFolder, etcdFolders, isLast } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+import { until } from '../../support/until';
+
+async function running(etcd: EtcdFolder, size: number) {
+  const fixture = await LocalFixture.make(etcd);
+  onTestFinished(() => fixture.dispose());
+  const clusters = await fixture.open();
+  const id = await clusters.create(plan(size));
+  await allNodes(clusters, id, 'up');
+  return { fixture, clusters, id };
+}
+
+it.each(etcdFolders())(
+  'the last node serves again when it is killed right after the others were removed; etcd $version',
+  async (etcd) => {
+    const { fixture, clusters, id } = await running(etcd, 3);
+    for (const node of ['n3', 'n2']) await clusters.removeNode(id, node);
+    await clusters.killNode(id, 'n1');
+    await clusters.startNode(id, 'n1');
+    await allNodes(clusters, id, 'up');
+    expect(await fixture.etcdctl(clusterOf(clusters, id), 'put', 'k', 'v')).toBe('OK\n');
+  },
+);
+
+it.each(etcdFolders().filter(isLast))(
+  'a node cannot go back to a copy from before a change of the members; etcd $version',
+  async (etcd) => {
+    const { clusters, id } = await running(etcd, 1);
+    const changes: (() => Promise<unknown> | void)[] = [
+      () => clusters.addNode(id, false),
+      () => clusters.promoteNode(id, 'n2'),
+      () => clusters.removeNode(id, 'n2'),
+    ];
+    for (const change of changes) {
+      await clusters.onData(id, 'n1', 'keepCopy');
+      await change();
+      await until('all have joined', () => clusterOf(clusters, id).nodes.every(({ joins }) => !joins));
+      await allNodes(clusters, id, 'up');
+      expect(nodeOf(clusters, id, 'n1').copiedAt).toBeNull();
+      await expect(clusters.onData(id, 'n1', 'useCopy')).rejects.toMatchObject({ code: 'NOT_FOUND' });
+    }
+  },
+);
