@@ -14,6 +14,7 @@ import { BESIDE_LOG_MS, FAST_MS, Trouble } from './pace';
 import { MemberProbe } from './probe';
 import type { ObservedEndpoint } from './row';
 import { Silences } from './silences';
+import { SplitBrain } from './split-brain';
 
 export interface MemberObserverOptions {
   /** The interval between two calls to a member while all is well, in milliseconds; read before each call. */
@@ -55,6 +56,8 @@ export class MemberObserver implements Disposable {
   readonly #list: KnownMembers;
   readonly #leaderless: Trouble;
   readonly #silences: Silences;
+  /** Only for a connection, whose lineage decides where calls go. */
+  readonly #splitBrain: SplitBrain | undefined;
   #endpoints: readonly ObservedEndpoint[] = [];
   #probes: ReadonlyMap<string, MemberProbe> = new Map();
   #expectUntil = 0;
@@ -66,6 +69,7 @@ export class MemberObserver implements Disposable {
     this.#clock = options.clock ?? (() => performance.now());
     this.#leaderless = new Trouble(this.#clock, false);
     this.#silences = new Silences(this.#clock, EXPECT_MS, () => this.#publish());
+    this.#splitBrain = options.credentials && new SplitBrain(options.credentials, this.#clock);
     this.#list = new KnownMembers(this.#clock, () => this.#publish(), options.log);
   }
 
@@ -112,6 +116,7 @@ export class MemberObserver implements Disposable {
   dispose(): void {
     for (const probe of this.#probes.values()) probe.dispose();
     this.#silences.dispose();
+    this.#splitBrain?.dispose();
     this.#probes = new Map();
     this.#endpoints = [];
     // What was known last stays, whoever still asks.
@@ -185,6 +190,7 @@ export class MemberObserver implements Disposable {
     const clusters = this.#clusters;
     const isLost = (row: MemberRow) => this.#silences.isRecent(row);
     this.#silences.update(rows);
+    if (clusters === null) this.#splitBrain?.look(rows);
     const byLog = this.#options.leaderByLog?.() ?? null;
     const { names, isProxied } = this.#list;
     const found = clusters === null ? leaderOf(rows, names, isLost, byLog) : null;

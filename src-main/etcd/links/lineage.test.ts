@@ -7,6 +7,7 @@ import { type Asked, Lineage, type WentBack } from './lineage';
 interface Told {
   readonly clusterId?: bigint;
   readonly memberId?: bigint;
+  readonly leader?: bigint;
   readonly term?: bigint;
   readonly index?: bigint;
   readonly revision?: bigint;
@@ -15,7 +16,7 @@ interface Told {
 function status(lineage: Lineage, endpoint: string, told: Told, asked: Asked = lineage.ask()): void {
   const { clusterId = 1n, memberId = 8n, term = 2n, index = 10n, revision = 5n } = told;
   const header = { clusterId, memberId, raftTerm: term, revision };
-  const answer = create(StatusResponseSchema, { header, raftIndex: index });
+  const answer = create(StatusResponseSchema, { header, raftIndex: index, leader: told.leader ?? 0n });
   lineage.heard(endpoint, asked, Maintenance.method.status, create(StatusRequestSchema), answer);
 }
 
@@ -245,3 +246,20 @@ test.each([
     expect(told).toEqual(expected);
   },
 );
+
+test('the sides of a split stay apart through an election, until all follow one leader', () => {
+  const lineage = lineageOf('a', 'b', 'c');
+  status(lineage, 'a', { memberId: 1n, leader: 1n });
+  status(lineage, 'b', { memberId: 2n, leader: 2n });
+  expect(groups(lineage)).toBeNull();
+  lineage.split('a', 'b');
+  status(lineage, 'c', { memberId: 3n });
+  expect(groups(lineage)).toEqual([['a'], ['b']]);
+  status(lineage, 'c', { memberId: 3n, leader: 2n });
+  expect(groups(lineage)).toEqual([['a'], ['b', 'c']]);
+  status(lineage, 'b', { memberId: 2n });
+  status(lineage, 'c', { memberId: 3n, leader: 3n, term: 3n });
+  expect(groups(lineage)).toEqual([['a'], ['b', 'c']]);
+  status(lineage, 'a', { memberId: 1n, leader: 3n, term: 3n });
+  expect(groups(lineage)).toBeNull();
+});

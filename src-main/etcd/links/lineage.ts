@@ -9,7 +9,7 @@ import { type Live, LiveValue } from '../../base/live';
 import { Fields } from '../fields';
 import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
 import { KV, RangeRequestSchema } from '../gen/kv_pb';
-import { StatusResponseSchema } from '../gen/maintenance_pb';
+import { type StatusResponse, StatusResponseSchema } from '../gen/maintenance_pb';
 import { hexId } from '../ids';
 import { COUNT_LIMIT } from '../limits';
 import { RevisionTimes } from '../revision-times';
@@ -58,6 +58,8 @@ interface Claim {
 interface Sight {
   readonly clusterId: bigint;
   readonly memberId: bigint;
+  /** 0 for none. */
+  readonly leader: bigint;
   readonly term: bigint;
   readonly index: bigint;
   /** Calls sent later have a higher `order`. */
@@ -71,7 +73,8 @@ const PROOF = 2;
  * Which cluster the endpoints of a connection lead to, and which history that cluster has, as told by every answer.
  *
  * Endpoints lead to different clusters when their cluster IDs differ. Two etcds that were started with default flags
- * have the same IDs; then their Raft term or index goes back from one endpoint to the other, again and again.
+ * have the same IDs; then their Raft term or index goes back from one endpoint to the other, again and again. Other members of
+ * one cluster ID are different clusters once `split` says so.
  *
  * A linearizable answer is never older than what was proven when its call was sent. One that is comes from another
  * history, as after the restore of a snapshot. So does any answer with another cluster ID, as when a port is forwarded to
@@ -92,6 +95,8 @@ export class Lineage {
   #steps = new Map<string, { readonly count: number; readonly order: number }>();
   /** Pairs that are proved to be two members. */
   #apart: readonly (readonly [string, string])[] = [];
+  /** After `split`: the side of each endpoint, named by the leader that it had then. */
+  readonly #sides = new Map<string, bigint>();
   #order = 0;
   #history = 0;
   #clusterId = 0n;
@@ -154,6 +159,8 @@ export class Lineage {
     this.#sights = new Map([...this.#sights].filter(([endpoint]) => endpoints.includes(endpoint)));
     this.#apart = this.#apart.filter((pair) => pair.every((endpoint) => endpoints.includes(endpoint)));
     this.#steps.clear();
+    for (const endpoint of this.#sides.keys())
+      if (!endpoints.includes(endpoint)) this.#sides.delete(endpoint);
     this.#claim([...this.#claims].filter(([endpoint]) => endpoints.includes(endpoint)));
     this.#judge();
   }
@@ -178,7 +185,7 @@ export class Lineage {
   heard(endpoint: string, asked: Asked, method: DescMethod, request: Message, answer: Message): void {
     const header = headerOf(answer);
     if (!header) return;
-    if (isMessage(answer, StatusResponseSchema)) this.#sighted(endpoint, asked, header, answer.raftIndex);
+    if (isMessage(answer, StatusResponseSchema)) this.#sighted(endpoint, asked, header, answer);
     if (asked.history !== this.#history) return;
     const { clusterId, revision } = header;
     const isOther = this.isOther(clusterId);
@@ -242,6 +249,24 @@ export class Lineage {
     this.#goBack(clusterId, revision, modRevision);
   }
 
+  /** The leaders that these two endpoints name are proved to have a quorum each. */
+  split(some: string, other: string): void {
+    const leaders = [some, other].map((endpoint) => this.#sights.get(endpoint)?.leader ?? 0n);
+    if (leaders.includes(0n)) return;
+    for (const [endpoint, { leader }] of this.#sights)
+      if (leaders.includes(leader)) this.#sides.set(endpoint, leader);
+    this.#judge();
+  }
+
+  /** An endpoint is on the side of those that follow the same leader in the same term. */
+  #takeSide(endpoint: string, { leader, term }: Sight): void {
+    if (leader === 0n) return;
+    for (const [other, side] of this.#sides) {
+      const its = this.#sights.get(other);
+      if (its?.leader === leader && its.term === term) this.#sides.set(endpoint, side);
+    }
+  }
+
   /** Whether no other endpoint still tells another ID than this one. */
   #hasMoved(endpoint: string, clusterId: bigint): boolean {
     const others = [...this.#sights].filter(([other]) => other !== endpoint);
@@ -285,15 +310,21 @@ export class Lineage {
     if (this.newest !== before) this.#moved.tell();
   }
 
-  #sighted(endpoint: string, { order }: Asked, header: ResponseHeader, index: bigint): void {
+  #sighted(
+    endpoint: string,
+    { order }: Asked,
+    header: ResponseHeader,
+    { leader, raftIndex: index }: StatusResponse,
+  ): void {
     if (!this.#endpoints.includes(endpoint)) return;
     const { clusterId, memberId, raftTerm: term } = header;
-    const sight: Sight = { clusterId, memberId, term, index, order: ++this.#order };
+    const sight: Sight = { clusterId, memberId, leader, term, index, order: ++this.#order };
     for (const [other, before] of this.#sights) {
       if (other !== endpoint && isSameMember(before, sight) && order > before.order)
         this.#compare(other, before, endpoint, sight);
     }
     this.#sights = new Map([...this.#sights, [endpoint, sight]]);
+    this.#takeSide(endpoint, sight);
     this.#judge();
   }
 
@@ -319,13 +350,18 @@ export class Lineage {
   }
 
   #judge(): void {
+    if (new Set(this.#sides.values()).size < 2) this.#sides.clear();
     const groups: { readonly first: Sight; readonly clusterId: string; readonly endpoints: string[] }[] = [];
     for (const endpoint of this.#endpoints) {
       const sight = this.#sights.get(endpoint);
-      if (!sight) continue;
+      const isOnNoSide = this.#sides.size > 0 && !this.#sides.has(endpoint);
+      if (!sight || isOnNoSide) continue;
       const own = groups.find(
         ({ first, endpoints }) =>
-          first.clusterId === sight.clusterId && !endpoints.some((each) => this.#areTwins(each, endpoint)),
+          first.clusterId === sight.clusterId &&
+          !endpoints.some(
+            (each) => this.#areTwins(each, endpoint) || this.#sides.get(each) !== this.#sides.get(endpoint),
+          ),
       );
       if (own) own.endpoints.push(endpoint);
       else groups.push({ first: sight, clusterId: hexId(sight.clusterId), endpoints: [endpoint] });

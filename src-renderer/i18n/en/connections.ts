@@ -170,7 +170,7 @@ export default {
     clusters: {
       title: 'These endpoints lead to different clusters',
       text: 'A connection is to one cluster. Quorate neither reads nor writes anything through this one until you choose.',
-      same: 'They have the same cluster ID, as etcds have that are started with default flags, but their histories differ.',
+      same: 'They have the same cluster ID, but their histories differ. That happens when they start with the same flags, or one starts with --force-new-cluster.',
       id: 'Cluster {id}',
       facts: '{members} · revision {revision} · etcd {version}',
       use: 'Use only this one',
