@@ -18,7 +18,7 @@ import NodeAccount from './node/NodeAccount.vue';
 import NodeLogButton from './node/NodeLogButton.vue';
 import NodeToolbar from './node/NodeToolbar.vue';
 import { useJustElected } from './just-elected';
-import { settled, tellStory } from './story';
+import { settled, type Story, tellStory } from './story';
 import { useStoryLines } from './story-lines';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
@@ -52,8 +52,8 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
   const refusal = computed(() => members.state?.rows.find(keepsStatus)?.failure ?? null);
   const elected = useJustElected(story, () => quorum.value.kind === 'held');
   /** An election that is news is told with its cause. */
-  const told = computed(
-    () => story.value && (elected.value ? story.value : settled(story.value, nodes.value)),
+  const told = computed<Story | null>(
+    (before) => story.value && (elected.value ? story.value : settled(story.value, nodes.value, before)),
   );
   const parts = computed(() => {
     const shown = cluster.value;

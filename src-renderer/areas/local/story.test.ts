@@ -66,6 +66,11 @@ describe('the story of a cluster', () => {
     expect(settled(story, nodesOf(killed))).toBe(story);
     const [line] = useStoryLines()(settled(story, nodesOf(up)), quorumOfNodes([], null));
     expect(line?.text).toMatch(/^n1 has led since .* \(term 7\)$/);
+
+    const told = settled(story, nodesOf(up));
+    expect(settled(story, nodesOf(killed), told)).toBe(told);
+    const next = { ...story, change: { ...change, electedAt: '2030-01-01T00:00:00.000Z' } };
+    expect(settled(next, nodesOf(killed), told)).toBe(next);
   });
 
   it('gives no duration when it is not known, nor for a first election', () => {

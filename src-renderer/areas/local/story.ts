@@ -19,7 +19,12 @@ export type Story =
   | { readonly kind: 'leads'; readonly leader: string; readonly term: string }
   | { readonly kind: 'no-leader'; readonly cause: Lost | null }
   | { readonly kind: 'electing'; readonly lost: Lost }
-  | { readonly kind: 'elected'; readonly change: LeaderChange; readonly afterMs: number | null };
+  | {
+      readonly kind: 'elected';
+      readonly change: LeaderChange;
+      readonly afterMs: number | null;
+      readonly isSettled?: true;
+    };
 
 /** Returns the latest change of leader, or that an election is running, or why there is no leader. */
 export function tellStory(
@@ -48,12 +53,17 @@ export function tellStory(
   return lost ? { kind: 'electing', lost } : { kind: 'no-leader', cause: null };
 }
 
-/** The same story once nobody needs to know any more how the last leader was lost: it is back, and serves. */
-export function settled(story: Story, nodes: readonly NodeView[]): Story {
+/**
+ * The same story once nobody needs to know any more how the last leader was lost: it is back, and serves. `told` is the previous
+ * result: an election stays settled, whatever happens to that node later.
+ */
+export function settled(story: Story, nodes: readonly NodeView[], told?: Story | null): Story {
   if (story.kind !== 'elected' || story.afterMs === null) return story;
+  if (told?.kind === 'elected' && told.isSettled && told.change.electedAt === story.change.electedAt)
+    return told;
   const before = nodes.find(({ name }) => name === story.change.lost?.node);
   if (!before || !serves(before.role) || (before.behind ?? 0n) > 0n) return story;
-  return { ...story, change: { ...story.change, lost: null }, afterMs: null };
+  return { ...story, change: { ...story.change, lost: null }, afterMs: null, isSettled: true };
 }
 
 function isDownOnPurpose(state: NodeState): boolean {
