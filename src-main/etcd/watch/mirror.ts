@@ -144,8 +144,13 @@ export class Mirror implements Disposable {
         void reconnects.dispose();
         resolve();
       };
+      // A batch can end in the middle of a revision.
+      let rest: Event[] = [];
       const events = (batch: readonly Event[]) => {
-        if (isOver || !this.#apply(batch)) end();
+        const all = [...rest, ...batch];
+        const whole = all.filter(({ kv }) => (kv?.modRevision ?? 0n) <= (session.revision ?? 0n));
+        rest = all.slice(whole.length);
+        if (isOver || !this.#apply(whole) || rest.length > 2 * MOST.keys) end();
         else this.#listeners.tell();
       };
       const reconnects = this.#client.onReconnect(end);

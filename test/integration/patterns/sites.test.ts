@@ -6,6 +6,7 @@ import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/
 import { grantLease } from '../../../src-main/etcd/calls/lease';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { Mirror } from '../../../src-main/etcd/watch/mirror';
 import { changeConfig } from '../../../src-main/patterns/config/change';
 import { findSites } from '../../../src-main/patterns/sites/find';
 import { storedLease } from '../../../src-main/patterns/sites/kubernetes-lease.fixture';
@@ -37,6 +38,19 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
 
   const set = async (key: string, value: string | Buffer, lease = 0n) =>
     (await put(client, { key: Buffer.from(key), value: Buffer.from(value), lease })).header?.revision ?? 0n;
+
+  it('a mirror never shows half of a large revision', async () => {
+    await Promise.all(Array.from({ length: 600 }, (_, index) => set(`whole/${index}`, '')));
+    const range = { key: Buffer.from('whole/'), rangeEnd: Buffer.from('whole0') };
+    const mirror = new Mirror(client, range, silentLog);
+    onTestFinished(() => mirror.dispose());
+    const sizes = new Set<number>();
+    mirror.onChange(() => sizes.add(mirror.keys.size));
+    await until('it has listed', () => mirror.isLive);
+    await deleteRange(client, range);
+    await until('it is empty', () => mirror.keys.size === 0);
+    expect([...sizes]).toEqual([600, 0]);
+  });
 
   function look(site: Site) {
     const own = connect();
