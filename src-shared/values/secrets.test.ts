@@ -69,3 +69,7 @@ it.each([
 ])('hides all of a Secret with too many %s', (_, text) => {
   expect(maskSecrets(text).slice(0, 20)).toBe(MASK);
 });
+
+it('hides a Secret of a million blank lines whole, instead of reading them all', () => {
+  expect(maskSecrets(`kind: Secret\ndata:\n${' \n'.repeat(1_000_000)}`)).toBe(MASK);
+});

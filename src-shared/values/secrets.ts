@@ -12,6 +12,8 @@ const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]*:)(?:[^\s/"]+|(?!\d+\\?\/)[\w+=/\\]+)
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 /** With more entries or lines, a text is hidden whole: masking would take seconds, and make it several times as long. */
 const MOST_ENTRIES = 10_000;
+/** The same for all lines of YAML, including those that masking drops. */
+const MOST_LINES = 100_000;
 const YAML_SECRET = /^kind: +["']?Secret(List)?\b/m;
 
 /**
@@ -50,7 +52,9 @@ function maskYaml(text: string): string {
   /** The indentation of the field that is being masked, and that of its entries. */
   let open: { readonly field: number; entries?: number } | null = null;
   const kept: string[] = [];
-  for (const line of text.split('\n')) {
+  const lines = text.split('\n', MOST_LINES + 1);
+  if (lines.length > MOST_LINES) return MASK;
+  for (const line of lines) {
     if (kept.length > MOST_ENTRIES) return MASK;
     const depth = line.search(/\S/);
     const colon = line.search(/:(\s|$)/);
