@@ -2,10 +2,15 @@ import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
 import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
-import { Lease } from '../etcd/gen/lease_pb';
 import { hexId } from '../etcd/ids';
 import { range } from '../etcd/calls/kv';
-import { grantLease, keepAliveOnce, type LeaseLife, revokeLease } from '../etcd/calls/lease';
+import {
+  checkedTimeToLive,
+  grantLease,
+  keepAliveOnce,
+  type LeaseLife,
+  revokeLease,
+} from '../etcd/calls/lease';
 import { type LeaseListing, leaseLister } from './listing';
 
 /** A source of leases: a cluster, or a test's. Failures are `Failure`s. */
@@ -48,7 +53,7 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
     ofKeys: (prefix, signal) => leasesOfKeys(client(), prefix, signal),
     async timeToLive(id, { keys, signal, clusterId = 0n, ...held }) {
       const options = { ...held, clusterId, ...(signal && { signal }) };
-      const answer = await client().call(Lease.method.leaseTimeToLive, { ID: id, keys }, options);
+      const answer = await client().call(checkedTimeToLive, { ID: id, keys }, options);
       const [ttl, grantedTtl] = [Number(answer.TTL), Number(answer.grantedTTL)];
       // etcd also reports a negative time for an overdue lease, but together with its granted TTL.
       if (ttl < 0 && grantedTtl === 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });

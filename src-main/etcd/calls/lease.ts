@@ -43,6 +43,14 @@ export async function revokeLease(client: EtcdClient, id: bigint, options?: Call
   await client.call(Lease.method.leaseRevoke, { ID: id }, options);
 }
 
+/** LeaseTimeToLive, for which a negative granted TTL is a damaged answer. */
+export const checkedTimeToLive = {
+  ...Lease.method.leaseTimeToLive,
+  output: checkedOutput(Lease.method.leaseTimeToLive, ({ grantedTTL }) => {
+    if (grantedTTL < 0n) throw new Damaged('ttl');
+  }),
+};
+
 /**
  * The remaining time of a lease, and its keys if asked for. Any member forwards the question to the leader, which
  * alone keeps the time. LEASE_NOT_FOUND. To see the keys, a user needs the right to read each of them, else
@@ -53,7 +61,7 @@ export async function leaseTimeToLive(
   id: bigint,
   { keys = false, ...options }: CallOptions & { readonly keys?: boolean } = {},
 ): Promise<LeaseLife> {
-  const answer = await client.call(Lease.method.leaseTimeToLive, { ID: id, keys }, options);
+  const answer = await client.call(checkedTimeToLive, { ID: id, keys }, options);
   const ttl = Number(answer.TTL);
   // etcd's answer for an unknown lease. A TTL of 0 is a lease about to expire.
   if (ttl < 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });

@@ -46,7 +46,10 @@ export async function inSessions(self: Self, round: (session: Session) => Promis
     // Each key needs a lease, so this keeps all writes out of another cluster.
     const { clusterId } = self.order;
     const granted = await self.insist(() => grantLease(self.etcd, { ttl: CLIENT_TTL }, { clusterId }));
-    if (!granted) continue;
+    if (!granted) {
+      await pause(backoff.next());
+      continue;
+    }
     const ending = new AbortController();
     self.lease = granted.id;
     self.believe({ lease: hexId(granted.id), isInTouch: true });

@@ -88,6 +88,7 @@ export default {
     'other-key': 'it has a key that was not asked for',
     responses: 'it does not fit the operations that were sent',
     count: 'its count is impossible',
+    ttl: 'its TTL is impossible',
     order: 'its keys are not in order',
     revision: 'a revision in it is impossible',
     more: 'what it says about further keys is impossible',

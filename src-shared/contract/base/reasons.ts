@@ -137,6 +137,7 @@ export const damages = [
   /** A transaction's answer does not have one response for each of its operations. */
   'responses',
   'count',
+  'ttl',
   'order',
   /** A revision is above what the member has, or below one that came before it. */
   'revision',
