@@ -9,7 +9,11 @@ const ABORT = 4;
 /** How many messages of one socket may wait for their turn. A window has up to 20 calls, and can abort each. */
 const MOST_WAITING = 64;
 
-const call = v.strictObject({ u: v.pipe(v.string(), v.startsWith('/')), b: v.optional(v.unknown()) });
+const call = v.strictObject({
+  u: v.pipe(v.string(), v.startsWith('/')),
+  h: v.optional(v.strictObject({ sender: v.string() })),
+  b: v.optional(v.unknown()),
+});
 const message = v.pipe(
   v.string(),
   v.parseJson(),
