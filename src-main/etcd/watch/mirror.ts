@@ -150,7 +150,8 @@ export class Mirror implements Disposable {
         const all = [...rest, ...batch];
         const whole = all.filter(({ kv }) => (kv?.modRevision ?? 0n) <= (session.revision ?? 0n));
         rest = all.slice(whole.length);
-        if (isOver || !this.#apply(whole) || rest.length > 2 * MOST.keys) end();
+        const restBytes = rest.reduce((sum, { kv }) => sum + sizeOf(kv), 0);
+        if (isOver || !this.#apply(whole) || isTooMuch(rest.length, restBytes)) end();
         else this.#listeners.tell();
       };
       const reconnects = this.#client.onReconnect(end);

@@ -1,9 +1,11 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
+import { Mirror } from '../../../src-main/etcd/watch/mirror';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { encoded, LyingServer } from '../../support/etcd/lying-server';
+import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
 
 const ends: (() => unknown)[] = [];
@@ -59,4 +61,35 @@ it.each([
 
 it('all watches of a connection together keep no more of such revisions', async () => {
   await watchesOf(4, partOf(20 * 2 ** 20), 8);
+});
+
+it('a mirror lists again instead of taking many megabytes of one revision at once', async () => {
+  const [{ range }, { watch }] = [KV.method, Watch.method];
+  const header = { revision: 6n };
+  const events = Array.from({ length: 100 }, () => ({
+    kv: { key, value: new Uint8Array(50_000), modRevision: 7n },
+  }));
+  const server = await LyingServer.start([
+    [range, answering(encoded(range.output, { header }))],
+    [
+      watch,
+      (reply) => {
+        reply.send(encoded(watch.output, { header, created: true }));
+        reply.send(encoded(watch.output, { header: { revision: 7n }, events }));
+      },
+    ],
+  ]);
+  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+  const follower = { listed: vi.fn(), changed: vi.fn() };
+  const mirror = new Mirror(client, { key, rangeEnd: Uint8Array.of(2) }, silentLog, follower);
+  ends.push(
+    () => server.stop(),
+    () => client.dispose(),
+    () => mirror.dispose(),
+  );
+  await until(
+    'it has dealt with them',
+    () => follower.listed.mock.calls.length > 1 || mirror.revision === 7n,
+  );
+  expect(follower.changed.mock.calls.length).toBe(0);
 });
