@@ -279,6 +279,7 @@ export class Membership {
   async #tellPort(channel: EtcdChannel, member: NamedMember, url: string): Promise<void> {
     if (member.peerUrls.includes(url)) return;
     await updateMember(channel, member.ID, url);
+    this.#retireCopies();
     this.#cluster.did({
       words: ['member', 'update'],
       flags: [`--peer-urls=${url}`],
@@ -356,7 +357,7 @@ export class Membership {
     if (node.lives) await this.#cluster.stop(node);
   }
 
-  /** A copy of a node's data lists the members of its time. The node would wait for removed ones, or elect itself without new ones. */
+  /** A copy of a node's data lists the members of its time. The node would wait for removed or moved ones, or elect itself without new ones. */
   #retireCopies(): void {
     for (const node of this.#cluster.nodes) if (node.record.copiedAt) node.noteCopy(undefined);
   }

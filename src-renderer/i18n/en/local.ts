@@ -154,7 +154,7 @@ export default {
     entry: 'Damage its data…',
     title: 'The data of {node}',
     text: 'Simulate a lost disk or a wrong restore, and see how etcd reacts.',
-    keepCopy: 'Copy the data now. You can go back to it until the cluster’s members change.',
+    keepCopy: 'Copy the data now. You can go back to it until the members or their ports change.',
     keepCopyNow: 'Copy',
     noCopy: 'Start on an older copy, as after a wrong restore. Make a copy first.',
     useCopy:

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { findPorts } from '../../../src-main/local/process/ports';
 import { type EtcdFolder, etcdFolders, isLast } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
@@ -28,9 +29,16 @@ it.each(etcdFolders().filter(isLast))(
   'a node cannot go back to a copy from before a change of the members; etcd $version',
   async (etcd) => {
     const { clusters, id } = await running(etcd, 1);
-    const changes: (() => Promise<unknown> | void)[] = [
+    const changes: (() => unknown)[] = [
       () => clusters.addNode(id, false),
       () => clusters.promoteNode(id, 'n2'),
+      async () => {
+        const port = await findPorts(nodeOf(clusters, id, 'n2').peerPort + 1, {
+          count: 2,
+          reserved: new Map(),
+        });
+        await clusters.moveNode(id, 'n2', port);
+      },
       () => clusters.removeNode(id, 'n2'),
     ];
     for (const change of changes) {
@@ -38,7 +46,7 @@ it.each(etcdFolders().filter(isLast))(
       await change();
       await until('all have joined', () => clusterOf(clusters, id).nodes.every(({ joins }) => !joins));
       await allNodes(clusters, id, 'up');
-      expect(nodeOf(clusters, id, 'n1').copiedAt).toBeNull();
+      await expect.poll(() => nodeOf(clusters, id, 'n1').copiedAt).toBeNull();
       await expect(clusters.onData(id, 'n1', 'useCopy')).rejects.toMatchObject({ code: 'NOT_FOUND' });
     }
   },
