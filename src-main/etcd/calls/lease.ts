@@ -20,7 +20,8 @@ export interface LeaseLife {
 
 const granting = {
   ...Lease.method.leaseGrant,
-  output: checkedOutput(Lease.method.leaseGrant, ({ ID }, asked) => {
+  output: checkedOutput(Lease.method.leaseGrant, ({ ID, TTL }, asked) => {
+    if (TTL < 0n) throw new Damaged('ttl');
     if (ID === 0n || (asked.ID !== 0n && ID !== asked.ID)) throw new Damaged('no-id');
   }),
 };
