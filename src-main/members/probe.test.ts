@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Failure } from '../base/failure';
+import { noTokens } from '../etcd/links/token';
 import { plainSecurity } from '../etcd/tls/security';
 import { MemberProbe } from './probe';
 
@@ -10,7 +11,7 @@ afterEach(() => void vi.useRealTimers());
 function probeOf(get: () => Promise<string>): MemberProbe {
   return new MemberProbe('http://127.0.0.1:1', {
     clock: () => 0,
-    channelOptions: { security: plainSecurity, tokens: { user: null, get, renew: () => false } },
+    channelOptions: { security: plainSecurity, tokens: { ...noTokens, at: () => ({ ...noTokens, get }) } },
     refreshMs: () => 1000,
     hurriedMs: () => null,
     changed: () => undefined,

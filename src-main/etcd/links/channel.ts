@@ -23,7 +23,7 @@ import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
 import { Patience } from './patience';
 import { EtcdStream, type StreamListener } from './stream';
-import { noTokens, SignIns, type Tokens } from './token';
+import { type Authenticate, noTokens, SignIns, type Tokens } from './token';
 import { showsLife } from './verdict';
 import { Wire } from './wire';
 
@@ -73,6 +73,7 @@ export interface ChannelCallOptions extends CallOptions {
 export type StreamOptions = Pick<CallOptions, 'signal'>;
 
 const DEFAULT_DEADLINE_MS = 5000;
+const SIGN_IN_AGAIN_MS = 10_000;
 
 /** A token goes into a header of each call: it is a text of ASCII, and short. etcd's own have up to a kilobyte. */
 const TOKEN = /^[!-~]{1,16384}$/;
@@ -99,6 +100,7 @@ export class EtcdChannel implements Disposable {
   readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<{ fail(error: unknown): void }>();
+  #signedInHereAt = -Infinity;
   #measuring = false;
   #closed = false;
 
@@ -141,7 +143,8 @@ export class EtcdChannel implements Disposable {
     try {
       return await this.#once(method, message, options, token);
     } catch (error) {
-      const renewable = options.anonymous !== true && wantsNewToken(error) && this.#tokens.renew(token);
+      const renewable =
+        options.anonymous !== true && wantsNewToken(error) && this.#tokens.at(this.endpoint).renew(token);
       if (!renewable) throw await this.#explain(error, method, message, options);
     }
     return this.#told(method, message, options, await this.#token(options));
@@ -167,7 +170,7 @@ export class EtcdChannel implements Disposable {
       message: (answer) => listener.message(answer as MessageShape<O>),
       ended: (error) => {
         this.#streams.delete(stream);
-        if (wantsNewToken(error)) this.#tokens.renew(token);
+        if (wantsNewToken(error)) this.#tokens.at(this.endpoint).renew(token);
         const failure = callFailure(error, { ...failed, deadlineMs: 0, cancelled: this.#closed });
         void this.#why(failure).then((explained) => listener.ended(explained));
       },
@@ -198,7 +201,7 @@ export class EtcdChannel implements Disposable {
         }
         return;
       } catch (error) {
-        if (!(renewable && wantsNewToken(error) && this.#tokens.renew(token)))
+        if (!(renewable && wantsNewToken(error) && this.#tokens.at(this.endpoint).renew(token)))
           throw await this.#explain(error, method, message, { ...options, deadlineMs: 0 });
       }
     }
@@ -207,7 +210,8 @@ export class EtcdChannel implements Disposable {
   /**
    * Learns how slow the link is now. Call this when an answer did not come in time: the link may have become slower than
    * every limit that follows from its earlier answers, so that no call would ever show it. Costs one call, which waits
-   * longer than any limit. A connection that hangs is replaced meanwhile, if another one works.
+   * longer than any limit. A connection that hangs is replaced meanwhile, if another one works. When the member answers, the
+   * token may be to blame, so `signInHere` follows.
    */
   async measure(): Promise<void> {
     if (this.#measuring) return;
@@ -217,14 +221,25 @@ export class EtcdChannel implements Disposable {
     const options = { anonymous: true, deadlineMs: this.patience.measuringMs };
     try {
       await this.unary(Maintenance.method.status, {}, options);
-      this.patience.measured(performance.now() - sentAt);
     } catch (error) {
       // A refusal takes as long as an answer.
-      if (isFailure(error) && error.code !== 'CANCELLED' && showsLife(error))
-        this.patience.measured(performance.now() - sentAt);
+      if (!isFailure(error) || error.code === 'CANCELLED' || !showsLife(error)) return;
     } finally {
       this.#measuring = false;
     }
+    this.patience.measured(performance.now() - sentAt);
+    void this.signInHere();
+  }
+
+  /**
+   * Gets a token from this very member, in case the shared one keeps it from answering (see `UserTokens`). Costs one sign-in, at
+   * most every 10 s. Never fails: without a quorum nobody can sign in, and the old token stays.
+   */
+  async signInHere(): Promise<void> {
+    if (performance.now() - this.#signedInHereAt < SIGN_IN_AGAIN_MS) return;
+    this.#signedInHereAt = performance.now();
+    const options = { needsLeader: true, deadlineMs: this.patience.measuringMs };
+    await this.#tokens.separate(this.endpoint, this.#authenticate(options)).catch(() => undefined);
   }
 
   /** Calls `listener` each time an open connection is lost, which reveals a killed process at once. */
@@ -248,11 +263,12 @@ export class EtcdChannel implements Disposable {
 
   #token(options: ChannelCallOptions): Promise<string | null> {
     if (options.anonymous === true) return Promise.resolve(null);
-    return this.#tokens.get(
-      (request) =>
-        this.#signIns.try(() => this.#told(authenticate, create(authenticate.input, request), options, null)),
-      this.patience,
-    );
+    return this.#tokens.at(this.endpoint).get(this.#authenticate(options), this.patience);
+  }
+
+  #authenticate(options: ChannelCallOptions): Authenticate {
+    return (request) =>
+      this.#signIns.try(() => this.#told(authenticate, create(authenticate.input, request), options, null));
   }
 
   /** One attempt; fails with a failure. */

@@ -21,9 +21,19 @@ export interface Tokens {
   get(authenticate: Authenticate, patience: Patience): Promise<string | null>;
   /** `token` was refused, so the next `get` requests another. False when a new token cannot help. */
   renew(token: string | null): boolean;
+  /** What to use at an endpoint: these tokens, or its own after `separate`. */
+  at(endpoint: string): Tokens;
+  /** Signs in at an endpoint, which has its own token from then on. Fails as `get` does, and then changes nothing. */
+  separate(endpoint: string, authenticate: Authenticate): Promise<void>;
 }
 
-export const noTokens: Tokens = { user: null, get: () => Promise.resolve(null), renew: () => false };
+export const noTokens: Tokens = {
+  user: null,
+  get: () => Promise.resolve(null),
+  renew: () => false,
+  at: () => noTokens,
+  separate: () => Promise.resolve(),
+};
 
 /** A password, or a function that gets it when it is needed. */
 export type Password = string | (() => Promise<string>);
@@ -37,9 +47,13 @@ const PATIENCE_MS = 500;
 /**
  * The token of one user, shared by all channels of a connection, since each member accepts the others' tokens. A
  * member forgets a token after five minutes without use, or when it restarts; a new one is then requested.
+ *
+ * A simple token names a Raft index, and a member does not answer until it has reached that. After a restore, or in another cluster,
+ * that can take for ever, so an endpoint can get its own token.
  */
 export class UserTokens implements Tokens {
   readonly #password: Password;
+  readonly #separate = new Map<string, UserTokens>();
   #token: { readonly value: string | null } | null = null;
   #asking: Promise<string | null> | null = null;
 
@@ -68,6 +82,16 @@ export class UserTokens implements Tokens {
   renew(token: string | null): boolean {
     if (this.#token?.value === token) this.#token = null;
     return true;
+  }
+
+  at(endpoint: string): Tokens {
+    return this.#separate.get(endpoint) ?? this;
+  }
+
+  async separate(endpoint: string, authenticate: Authenticate): Promise<void> {
+    const own = new UserTokens(this.user, this.#password);
+    await own.#ask(authenticate);
+    this.#separate.set(endpoint, own);
   }
 
   async #ask(authenticate: Authenticate): Promise<string | null> {
