@@ -7,6 +7,7 @@ import { Maintenance } from '../etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../etcd/links/channel';
 import type { Credentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
+import { Patience } from '../etcd/links/patience';
 import type { Clock } from './pace';
 
 /** The least time between two checks. Milliseconds. */
@@ -21,6 +22,7 @@ const AGAIN_MS = 2000;
  */
 export class SplitBrain implements Disposable {
   #channels: readonly EtcdChannel[] = [];
+  #checks = 0;
   #notBefore = -Infinity;
 
   constructor(
@@ -28,13 +30,14 @@ export class SplitBrain implements Disposable {
     private readonly clock: Clock,
   ) {}
 
-  /** Starts a check when the rows name different leaders. It costs two connections and three round trips. */
+  /** Starts a check when the rows name different leaders. It costs two connections and a few round trips. */
   look(rows: readonly MemberRow[]): void {
-    const [first, ...others] = rows.filter(
-      ({ status, failure }) => failure === null && status?.leader && !status.isLearner,
-    );
-    const second = others.find(({ status }) => status?.leader !== first?.status?.leader);
-    if (first && second && this.clock() >= this.#notBefore) void this.#check(first.endpoint, second.endpoint);
+    if (this.clock() < this.#notBefore) return;
+    const led = rows.filter(({ status, failure }) => failure === null && status?.leader && !status.isLearner);
+    const onePerLeader = [...new Map(led.map(({ status, endpoint }) => [status?.leader, endpoint])).values()];
+    // Pairs take turns, since one of three leaders may be an old one.
+    const [some, other] = [0, 1].map((next) => onePerLeader[(this.#checks + next) % onePerLeader.length]);
+    if (some && other && some !== other) void this.#check(some, other);
   }
 
   dispose(): void {
@@ -42,10 +45,12 @@ export class SplitBrain implements Disposable {
   }
 
   async #check(some: string, other: string): Promise<void> {
+    this.#checks++;
     this.#notBefore = Infinity;
+    const deadlineMs = new Patience(this.credentials.roundTripMs).measuringMs;
     // In the connection's lineage, these reads would look like one history that goes back.
     this.#channels = [some, other].map(
-      (endpoint) => new EtcdChannel(endpoint, { ...this.credentials, lineage: new Lineage() }),
+      (endpoint) => new EtcdChannel(endpoint, { ...this.credentials, deadlineMs, lineage: new Lineage() }),
     );
     // A member that does not answer proves nothing, and its row says why.
     const isSplit = await haveOwnQuorums(this.#channels).catch(() => false);
@@ -59,6 +64,7 @@ async function haveOwnQuorums(channels: readonly EtcdChannel[]): Promise<boolean
   const before = await Promise.all(channels.map(viewOf));
   const [some, other] = before.map(({ leader }) => leader);
   if (!some || !other || some === other) return false;
+  await Promise.all(channels.map((channel) => channel.signInHere()));
   const readers = await Promise.all(channels.map(readerAt));
   // A proxy may have passed the read to another member.
   if (readers.some((reader, index) => reader !== null && reader !== before[index]?.member)) return false;

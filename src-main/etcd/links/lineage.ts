@@ -45,7 +45,12 @@ export interface Landmark {
   readonly kind: 'put' | 'delete';
   readonly key: Uint8Array;
   readonly modRevision: bigint;
+  /** What was put, if that is known and short: a steady writer puts the same key at the same revisions in both histories. */
+  readonly value?: Uint8Array | undefined;
 }
+
+/** Even a narrow link brings such a value in time. Bytes. */
+const LONGEST_VALUE = 4096;
 
 /** The revision that the last answer of an endpoint told, when nothing proves it. */
 interface Claim {
@@ -236,10 +241,11 @@ export class Lineage {
   }
 
   /** Notes a change that a listing or a watch has brought. */
-  saw({ history }: Asked, { kind, key, modRevision }: Landmark): void {
+  saw({ history }: Asked, { kind, key, modRevision, value }: Landmark): void {
     if (history !== this.#history || modRevision > this.#proven || key.length > MAX_PATH) return;
-    if (modRevision > (this.#landmarks.get(kind)?.modRevision ?? 0n))
-      this.#landmarks.set(kind, { kind, key: new Uint8Array(key), modRevision });
+    if (modRevision <= (this.#landmarks.get(kind)?.modRevision ?? 0n)) return;
+    const kept = kind === 'put' && value && value.length <= LONGEST_VALUE ? new Uint8Array(value) : undefined;
+    this.#landmarks.set(kind, { kind, key: new Uint8Array(key), modRevision, value: kept });
   }
 
   /** The answer with this header shows that the cluster lacks a landmark. */
@@ -258,9 +264,10 @@ export class Lineage {
     this.#judge();
   }
 
-  /** An endpoint is on the side of those that follow the same leader in the same term. */
+  /** An endpoint is on the side of those that follow the same leader in the same term, or else on its own. */
   #takeSide(endpoint: string, { leader, term }: Sight): void {
-    if (leader === 0n) return;
+    if (leader === 0n || this.#sides.size === 0) return;
+    if (!this.#sides.has(endpoint)) this.#sides.set(endpoint, leader);
     for (const [other, side] of this.#sides) {
       const its = this.#sights.get(other);
       if (its?.leader === leader && its.term === term) this.#sides.set(endpoint, side);

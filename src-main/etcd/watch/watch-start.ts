@@ -1,3 +1,4 @@
+import { bytesEqual } from '@shared/bytes';
 import { pause } from '../../base/live';
 import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
@@ -51,13 +52,15 @@ export async function checkLandmarks(
   const asked = lineage.ask();
   const options = { signal, deadlineMs: client.limitMs(LANDMARK_MS) };
   const checks = lineage.landmarks.map(async (landmark) => {
-    const { kind, key, modRevision: revision } = landmark;
-    const request = { key, revision, keysOnly: true, serializable: true };
+    const { kind, key, value, modRevision: revision } = landmark;
+    const request = { key, revision, keysOnly: !value, serializable: true };
     const answer = await link.channel.unary(kvCalls.range, request, options).catch(() => null);
     const found = answer?.kvs[0]?.modRevision ?? 0n;
     // A server that ignores the revision proves nothing either.
     if (!answer?.header || answer.header.revision < revision || found > revision) return;
-    if (found !== (kind === 'put' ? revision : 0n)) lineage.lacks(asked, landmark, answer.header);
+    const isOtherValue = value !== undefined && !answer.kvs.some((kv) => bytesEqual(kv.value, value));
+    if (isOtherValue || found !== (kind === 'put' ? revision : 0n))
+      lineage.lacks(asked, landmark, answer.header);
   });
   await Promise.all(checks);
 }

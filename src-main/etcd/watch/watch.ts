@@ -325,7 +325,7 @@ export class WatchSession implements Disposable {
     const { type, kv } = batch.at(-1) ?? {};
     const kind = type === Event_EventType.PUT ? 'put' : 'delete';
     if (kv && !this.#range.filters?.length)
-      lineage.saw(asked, { kind, key: kv.key, modRevision: kv.modRevision });
+      lineage.saw(asked, { kind, key: kv.key, modRevision: kv.modRevision, value: kv.value });
     give(completed.next);
   }
 }

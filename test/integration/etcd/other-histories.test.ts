@@ -175,12 +175,13 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     const lost = { key: bytes('lost'), value: bytes('') };
     const marker = { kind: 'other-history', last: '4', revision: '5' };
 
-    it.each(['listed', 'put', 'deleted'])('by a key that was %s', async (how) => {
+    it.each(['listed', 'put', 'deleted', 'put with another value'])('by a key that was %s', async (how) => {
       const { restored, proxy, client } = await histories();
       if (how === 'listed') await put(client, lost);
       const keyspace = keysOf(client);
       await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
       if (how === 'put') await put(client, lost);
+      if (how === 'put with another value') await put(client, { key: bytes('new1'), value: bytes('old') });
       if (how === 'deleted') await deleteRange(client, { key: bytes('a') });
       await until('the tree has the change', () => keyspace.status.value.revision === '4');
       const { markers } = await logOf(client, 5n);
