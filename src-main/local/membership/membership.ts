@@ -262,6 +262,7 @@ export class Membership {
         const member = memberOf(node, await memberList(channel));
         if (member) await this.#tellPort(channel, member, url);
       });
+      if (node.record.movedFrom !== undefined) this.#retireCopies();
       if (peerUrl(node.record) === url) node.notePlaced();
     } catch (error) {
       const waitsForUser =
@@ -279,7 +280,6 @@ export class Membership {
   async #tellPort(channel: EtcdChannel, member: NamedMember, url: string): Promise<void> {
     if (member.peerUrls.includes(url)) return;
     await updateMember(channel, member.ID, url);
-    this.#retireCopies();
     this.#cluster.did({
       words: ['member', 'update'],
       flags: [`--peer-urls=${url}`],
@@ -295,9 +295,10 @@ export class Membership {
         const member = memberOf(node, await memberList(channel));
         if (member?.isLearner && node.record.joins === 'voter') {
           await promoteMember(channel, member.ID);
-          this.#retireCopies();
           this.#cluster.did({ words: ['member', 'promote'], args: [hexId(member.ID)] });
         }
+        // An earlier try may have made the change and lost its answer.
+        this.#retireCopies();
         const version = this.#cluster.etcdVersion();
         if (member && compareMinors(version, '3.5') < 0) await saveIndex(channel, this.#cluster.did);
         if (member) node.joinAs(null);
