@@ -30,7 +30,7 @@ export class SplitBrain implements Disposable {
     private readonly clock: Clock,
   ) {}
 
-  /** Starts a check when the rows name different leaders. It costs two connections and a few round trips. */
+  /** Starts a check when the rows name different leaders. It costs two connections, a few round trips, and maybe two sign-ins. */
   look(rows: readonly MemberRow[]): void {
     if (this.clock() < this.#notBefore) return;
     const led = rows.filter(({ status, failure }) => failure === null && status?.leader && !status.isLearner);

@@ -73,7 +73,6 @@ export interface ChannelCallOptions extends CallOptions {
 export type StreamOptions = Pick<CallOptions, 'signal'>;
 
 const DEFAULT_DEADLINE_MS = 5000;
-const SIGN_IN_AGAIN_MS = 10_000;
 
 /** A token goes into a header of each call: it is a text of ASCII, and short. etcd's own have up to a kilobyte. */
 const TOKEN = /^[!-~]{1,16384}$/;
@@ -100,7 +99,6 @@ export class EtcdChannel implements Disposable {
   readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<{ fail(error: unknown): void }>();
-  #signedInHereAt = -Infinity;
   #measuring = false;
   #closed = false;
 
@@ -236,8 +234,6 @@ export class EtcdChannel implements Disposable {
    * most every 10 s. Never fails: without a quorum nobody can sign in, and the old token stays.
    */
   async signInHere(): Promise<void> {
-    if (performance.now() - this.#signedInHereAt < SIGN_IN_AGAIN_MS) return;
-    this.#signedInHereAt = performance.now();
     const options = { needsLeader: true, deadlineMs: this.patience.measuringMs };
     await this.#tokens.separate(this.endpoint, this.#authenticate(options)).catch(() => undefined);
   }

@@ -39,3 +39,12 @@ it('after a failed sign-in only one of the waiting callers tries again', async (
   await Promise.allSettled(Array.from({ length: 30 }, () => tokens.get(signIn, new Patience(2000))));
   expect(signIn).toHaveBeenCalledTimes(2);
 });
+
+it('an endpoint keeps the shared token when its own sign-in fails, and does not try again at once', async () => {
+  const tokens = new UserTokens('ann', 'secret');
+  await tokens.get(answer('shared'), fast);
+  await expect(tokens.separate('a', () => Promise.reject(new Error('late')))).rejects.toThrow('late');
+  for (const endpoint of ['a', 'b']) await tokens.separate(endpoint, answer('own'));
+  expect(await tokens.at('a').get(never, fast)).toBe('shared');
+  expect(await tokens.at('b').get(never, fast)).toBe('own');
+});

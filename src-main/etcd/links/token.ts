@@ -23,7 +23,10 @@ export interface Tokens {
   renew(token: string | null): boolean;
   /** What to use at an endpoint: these tokens, or its own after `separate`. */
   at(endpoint: string): Tokens;
-  /** Signs in at an endpoint, which has its own token from then on. Fails as `get` does, and then changes nothing. */
+  /**
+   * Signs in at an endpoint, which has its own token from then on. Does nothing until 10 s after its last try. Fails as `get` does,
+   * and then keeps the old token.
+   */
   separate(endpoint: string, authenticate: Authenticate): Promise<void>;
 }
 
@@ -43,6 +46,8 @@ export type Password = string | (() => Promise<string>);
  * no longer than this, or a few round trips. Milliseconds.
  */
 const PATIENCE_MS = 500;
+/** Each sign-in costs the cluster a password hash and a Raft entry. Milliseconds. */
+const SEPARATE_AGAIN_MS = 10_000;
 
 /**
  * The token of one user, shared by all channels of a connection, since each member accepts the others' tokens. A
@@ -54,6 +59,8 @@ const PATIENCE_MS = 500;
 export class UserTokens implements Tokens {
   readonly #password: Password;
   readonly #separate = new Map<string, UserTokens>();
+  /** By endpoint: when `separate` may sign in again. */
+  readonly #notBefore = new Map<string, number>();
   #token: { readonly value: string | null } | null = null;
   #asking: Promise<string | null> | null = null;
 
@@ -89,8 +96,12 @@ export class UserTokens implements Tokens {
   }
 
   async separate(endpoint: string, authenticate: Authenticate): Promise<void> {
+    if (performance.now() < (this.#notBefore.get(endpoint) ?? 0)) return;
+    this.#notBefore.set(endpoint, Infinity);
     const own = new UserTokens(this.user, this.#password);
-    await own.#ask(authenticate);
+    await own
+      .#ask(authenticate)
+      .finally(() => this.#notBefore.set(endpoint, performance.now() + SEPARATE_AGAIN_MS));
     this.#separate.set(endpoint, own);
   }
 
