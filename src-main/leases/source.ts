@@ -1,6 +1,5 @@
 import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
-import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
 import { hexId } from '../etcd/ids';
 import { range } from '../etcd/calls/kv';
@@ -22,10 +21,7 @@ export interface LeaseSource {
   /** LEASE_NOT_FOUND; with `keys` also PERMISSION_DENIED; OTHER_CLUSTER as for `revoke`. */
   timeToLive(
     id: bigint,
-    options: { keys: boolean; signal?: AbortSignal | undefined; clusterId?: bigint } & Pick<
-      CallOptions,
-      'heldAs'
-    >,
+    options: { keys: boolean; signal?: AbortSignal | undefined; clusterId?: bigint; heldAs?: string },
   ): Promise<LeaseLife>;
   grant(
     lease: { ttl: number; id: bigint },
