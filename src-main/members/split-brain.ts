@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MemberRow } from '@shared/contract/members';
 import { isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
+import { status as statusOf } from '../etcd/calls/maintenance';
 import { KV } from '../etcd/gen/kv_pb';
-import { Maintenance } from '../etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../etcd/links/channel';
 import type { Credentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
@@ -72,7 +72,7 @@ async function haveOwnQuorums(channels: readonly EtcdChannel[]): Promise<boolean
 }
 
 async function viewOf(channel: EtcdChannel) {
-  const { header, leader, raftTerm } = await channel.unary(Maintenance.method.status, {});
+  const { header, leader, raftTerm } = await statusOf(channel);
   return { member: header?.memberId, leader, raftTerm };
 }
 
