@@ -79,15 +79,15 @@ describe('a member that is behind the others', () => {
   }
 
   it.each([
-    { does: 'does not bring back its old member list', leader: 1n, isAlone: false, voters: 2 },
-    { does: 'does not bring it back when it alone answers', leader: 0n, isAlone: true, voters: 2 },
+    { does: 'does not bring back its old member list', leader: 1n, isAlone: false, lists: ['n1,n2'] },
+    { does: 'does not bring it back when it alone answers', leader: 0n, isAlone: true, lists: ['n1,n2'] },
     {
       does: 'is believed when it alone answers and has a leader, as after a restore',
       leader: 2n,
       isAlone: true,
-      voters: 3,
+      lists: ['n1,n2', 'n1,n2,removed'],
     },
-  ])('$does', async ({ leader, isAlone, voters }) => {
+  ])('$does', async ({ leader, isAlone, lists }) => {
     let skippedMs = 0;
     const clock = () => performance.now() + skippedMs;
     const observer = new MemberObserver({ intervalMs: () => 1000, log: silentLog, clock });
@@ -100,12 +100,12 @@ describe('a member that is behind the others', () => {
       await ahead.server.stop();
       await until('n1 is silent', () => observer.state.value.rows[0]?.failure);
     }
-    let most = 0;
+    const seen = new Set<string | undefined>(['n1,n2']);
     for (let round = 0; round < 20; round++) {
       skippedMs += 2000;
       await observer.refresh('n2');
-      most = Math.max(most, observer.state.value.voters?.length ?? 0);
+      seen.add(observer.state.value.voters?.join());
     }
-    expect(most).toBe(voters);
+    expect([...seen]).toEqual(lists);
   });
 });
