@@ -358,7 +358,7 @@ export class Membership {
     if (node.lives) await this.#cluster.stop(node);
   }
 
-  /** A copy of a node's data lists the members of its time. The node would wait for removed or moved ones, or elect itself without new ones. */
+  /** A copy of a node's data has the old member list. A node started on it could wait for members that are gone, or elect itself alone. */
   #retireCopies(): void {
     for (const node of this.#cluster.nodes) if (node.record.copiedAt) node.noteCopy(undefined);
   }

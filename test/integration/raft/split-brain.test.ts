@@ -38,7 +38,7 @@ async function signedInAhead(endpoint: string) {
 
 describe.each(etcdFolders())('with etcd $version', ({ folder }) => {
   it.each(['off', 'on'])(
-    'a member that was forced into a new cluster is told from the others; authentication %s',
+    'a member that was forced into a new cluster counts as a different cluster; authentication %s',
     async (auth) => {
       const old = await startCluster({ folder, size: 3, flags: ['--bcrypt-cost=4'] });
       onTestFinished(() => old.dispose());
@@ -119,7 +119,7 @@ describe('of members that each say they lead,', () => {
     expect(state.value).toMatchObject({ clusters: null, leader: { memberId: '2' } });
   });
 
-  it('two are found behind one that cannot, even when they are slow, and all are offered', async () => {
+  it('an old leader and a slow read do not hide a split, and every side is offered', async () => {
     const slowly =
       (answer: Lie): Lie =>
       (reply, request) =>
