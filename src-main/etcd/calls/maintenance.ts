@@ -1,6 +1,6 @@
 import type { StatusResponse } from '../gen/maintenance_pb';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../gen/maintenance_pb';
-import type { CallOptions, ChannelCallOptions, EtcdChannel } from '../links/channel';
+import type { ChannelCallOptions, EtcdChannel } from '../links/channel';
 
 /**
  * The status of the asked member, as it reports it. Costs the member almost nothing: no disk, no Raft, and no
@@ -21,7 +21,7 @@ export interface Alarm {
  * The alarms raised in the cluster. Any member can be asked. Each call is a proposal through Raft: it needs a
  * quorum and moves the Raft index. For one member's alarms, the `errors` of its status are enough.
  */
-export async function alarms(channel: EtcdChannel, options?: CallOptions): Promise<readonly Alarm[]> {
+export async function alarms(channel: EtcdChannel, options?: ChannelCallOptions): Promise<readonly Alarm[]> {
   const answer = await channel.unary(
     Maintenance.method.alarm,
     { action: AlarmRequest_AlarmAction.GET, memberID: 0n, alarm: AlarmType.NONE },

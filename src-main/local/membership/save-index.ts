@@ -1,7 +1,7 @@
 import { isFailure } from '../../base/failure';
 import type { EtcdctlCommand } from '../../base/recorder';
+import { alarms } from '../../etcd/calls/maintenance';
 import { Auth } from '../../etcd/gen/auth_pb';
-import { Maintenance } from '../../etcd/gen/maintenance_pb';
 import type { EtcdChannel } from '../../etcd/links/channel';
 
 const ROLE = 'quorate-save-index';
@@ -33,7 +33,7 @@ export async function saveIndex(channel: EtcdChannel, did: (command: EtcdctlComm
  * nothing. A failed call is ignored.
  */
 export async function saveCommit(channel: EtcdChannel): Promise<void> {
-  await channel.unary(Maintenance.method.alarm, {}, { needsLeader: true }).catch((error: unknown) => {
+  await alarms(channel, { needsLeader: true }).catch((error: unknown) => {
     if (!isFailure(error)) throw error;
   });
 }
