@@ -1,6 +1,8 @@
+import { readFileSync } from 'node:fs';
+import type { Cluster } from '@shared/contract/local';
 import type { Fact } from '@shared/contract/stories';
 import { expect, it } from 'vitest';
-import { runDrill, scriptOf, withGround } from '../../support/drills';
+import { electionsIn, runDrill, scriptOf, timeIn, withGround } from '../../support/drills';
 import { type EtcdFolder, etcdFolders } from '../../support/etcd/etcd';
 
 /** What the stories of a drill must tell. */
@@ -21,6 +23,17 @@ const shown: Readonly<Record<string, readonly string[]>> = {
   'failing-disk': ['damaged'],
 };
 
+/**
+ * Whether the logs show a second election before the first leader was told to stop. That happens when the machine stalls for a second.
+ * If a node wins that has had its restart, nobody hands over.
+ */
+function isReplacedBeforeItsStop(cluster: Cluster): boolean {
+  const [first, second] = electionsIn(cluster);
+  const { logFile = '' } = cluster.nodes.find(({ name }) => name === first?.leader) ?? {};
+  const [stop] = /^.*received signal; shutting down.*$/m.exec(readFileSync(logFile, 'utf8')) ?? [];
+  return second !== undefined && stop !== undefined && second.at < timeIn(stop);
+}
+
 /** The versions take turns, so that each of them meets drills of all kinds. */
 export function inTurn(index: number): readonly EtcdFolder[] {
   return etcdFolders().filter((_, place, all) => place === index % all.length);
@@ -36,11 +49,13 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
         etcd,
         async (ground) => {
           const script = await scriptOf(id);
-          const { drill, report, notes, timeline } = await runDrill(ground, script, nodes);
+          const { drill, report, notes, timeline, cluster } = await runDrill(ground, script, nodes);
           expect(report.outcome, drill.report('md') ?? '').toBe('held');
           expect(drill.report('md')).not.toMatch(/undefined|null|[{}]/);
           const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
-          for (const fact of told[id] ?? []) expect(facts).toContainEqual(expect.objectContaining(fact));
+          const isOffScript = id === 'rolling-restart' && isReplacedBeforeItsStop(cluster);
+          for (const fact of isOffScript ? [{ kind: 'notices' }] : (told[id] ?? []))
+            expect(facts, drill.report('md') ?? '').toContainEqual(expect.objectContaining(fact));
           for (const kind of shown[id] ?? [])
             expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
           for (const { database } of script.steps.flatMap((step) => step.do))
