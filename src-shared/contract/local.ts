@@ -314,7 +314,7 @@ export const local = {
   /** Reads a stopped cluster's `dataVersion` again, because the user may have replaced its data with a backup. */
   lookAtData: procedure.input(ofCluster).output(done),
   startNode: procedure.input(ofNode).output(done),
-  /** SIGTERM; SIGKILL after 4 s. */
+  /** SIGTERM; SIGKILL after 4 s. A leader also gets etcd's request timeout, 7 s by default, so that it can hand over. */
   stopNode: procedure.input(ofNode).output(done),
   /** SIGKILL: simulates a crash. */
   killNode: procedure.input(ofNode).output(done),

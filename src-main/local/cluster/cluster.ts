@@ -27,7 +27,7 @@ import { mostLearners } from '../record/tuning';
 import { joinedCluster } from './lost-data';
 import { startNodes } from './start-nodes';
 import { stateOf } from './state';
-import { stopNodes } from './stop-nodes';
+import { drainMs, stopNodes } from './stop-nodes';
 import type { ClusterSurroundings } from './surroundings';
 
 /** How long a stop waits until it is saved. Milliseconds. */
@@ -97,7 +97,7 @@ export class LocalCluster implements Disposable {
       insert: (added) => this.#insert(added),
       drop: (node) => this.#drop(node),
       start: (node) => this.#start([node]),
-      stop: (node) => this.#stop([node]).then(() => this.links.close(node)),
+      stop: (node) => this.#stopOne(node).then(() => this.links.close(node)),
       forgetAnswers: (node) => this.watch.forgetAnswers([node]),
       refuseLastCopy: (node) => joinedCluster(node, this.nodes),
       refuseUnusableEtcd: () => this.#etcd.usable(),
@@ -254,7 +254,7 @@ export class LocalCluster implements Disposable {
   }
 
   async stopNode(name: string): Promise<void> {
-    await this.#onNode(name, 'stopping', (node) => this.#stop([mustLive(node)]));
+    await this.#onNode(name, 'stopping', (node) => this.#stopOne(mustLive(node)));
   }
 
   /** Works while another action is under way, because a kill is how you end a stop that hangs. Never throws BUSY. */
@@ -279,7 +279,7 @@ export class LocalCluster implements Disposable {
       // A node that cannot start again must not end: it may still hold the last copy of its data.
       await joinedCluster(node, this.nodes);
       if (node.lives) await this.#etcd.usable();
-      if (node.lives) await this.#stop([node]);
+      if (node.lives) await this.#stopOne(node);
       await this.#start([node]);
     });
   }
@@ -404,15 +404,21 @@ export class LocalCluster implements Disposable {
     }
   }
 
-  async #stop(nodes = this.nodes): Promise<void> {
+  async #stop(nodes = this.nodes, handOverMs = 0): Promise<void> {
     for (const node of nodes) node.noteStopping(true);
     // The next app must know of it, in case this one is killed meanwhile. A disk that hangs does not hold up the stop.
     await Promise.race([this.#saved(), pause(SAVE_FIRST_MS)]);
     const leader = this.watch.observer.state.value.leader?.name;
     await stopNodes(nodes, leader, async (node) => {
       this.watch.lose(node, 'stopped');
-      await node.stop();
+      await node.stop(node.name === leader ? handOverMs : 0);
     });
+  }
+
+  /** A leader gets the time to hand over to the nodes that go on. Killed earlier, it would leave them waiting for a timeout. */
+  #stopOne(node: LocalNode): Promise<void> {
+    const hasSuccessor = this.nodes.some((other) => other !== node && other.serves);
+    return this.#stop([node], hasSuccessor ? drainMs(this.#record.tuning.electionMs) : 0);
   }
 
   /** Nobody waits for this process: it is shown as living, and the next app finds it. */

@@ -28,3 +28,11 @@ export async function stopNodes(
   const ends = await Promise.all([followers, all(last)]);
   for (const end of ends.flat()) if (end.status === 'rejected') throw end.reason;
 }
+
+/**
+ * How long etcd may wait after SIGTERM for open calls, such as a watch, before it hands over its leadership: its request timeout.
+ * Since etcd 3.5. Milliseconds.
+ */
+export function drainMs(electionMs: number): number {
+  return 5000 + 2 * electionMs;
+}

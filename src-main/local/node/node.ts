@@ -40,8 +40,8 @@ export interface NodeEvents {
   ended(fate: NodeFate): void;
 }
 
-/** SIGKILL follows SIGTERM after this time. etcd hands over its leadership and closes in well under a second. */
-export const STOP_GRACE_MS = 4000;
+/** SIGKILL follows SIGTERM after this time. Without open calls, etcd ends in well under a second. */
+const STOP_GRACE_MS = 4000;
 /** How long the system may take to end a process after SIGKILL. */
 const KILL_LIMIT_MS = 10_000;
 /** A node of a new cluster serves only after an election, which takes up to two timeouts. */
@@ -283,13 +283,13 @@ export class LocalNode {
   }
 
   /**
-   * Sends SIGTERM, and SIGKILL after 4 s; resolves when the process has ended. Does nothing without a process.
+   * Sends SIGTERM, and SIGKILL after 4 s plus `extraMs`; resolves when the process has ended. Does nothing without a process.
    * Throws NODE_NOT_ENDED when the process survives, and then shows it as it is.
    */
-  async stop(): Promise<void> {
+  async stop(extraMs = 0): Promise<void> {
     this.noteStopping(true);
     try {
-      await this.#end({ kind: 'stop' }, STOP_GRACE_MS);
+      await this.#end({ kind: 'stop' }, STOP_GRACE_MS + extraMs);
     } catch (error) {
       this.noteStopping(false);
       throw error;
