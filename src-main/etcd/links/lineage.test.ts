@@ -263,3 +263,23 @@ test('the sides of a split stay apart through an election, until all follow one 
   status(lineage, 'a', { memberId: 1n, leader: 3n, term: 3n });
   expect(groups(lineage)).toBeNull();
 });
+
+test.each([
+  { source: 'read', chosen: 'a', kinds: [] },
+  { source: 'read', chosen: 'b', kinds: ['other-cluster'] },
+  { source: 'watch', chosen: 'a', kinds: [] },
+  { source: 'watch', chosen: 'b', kinds: ['other-cluster'] },
+])('after a $source at side a of a split, choosing $chosen tells $kinds', ({ source, chosen, kinds }) => {
+  const lineage = lineageOf('a', 'b');
+  const told = histories(lineage);
+  status(lineage, 'a', { memberId: 1n, leader: 1n });
+  status(lineage, 'b', { memberId: 2n, leader: 2n });
+  if (source === 'read') read(lineage, 5n);
+  else lineage.accepts('a', { clusterId: 1n, revision: 5n });
+  lineage.split('a', 'b');
+  // The connection and its client both restart it.
+  lineage.restart([chosen]);
+  lineage.restart([chosen]);
+  status(lineage, chosen, { revision: 9n });
+  expect(told.map(({ kind }) => kind)).toEqual(kinds);
+});

@@ -108,8 +108,10 @@ export class Lineage {
   #proven = 0n;
   /** They outlast `restart`, because the same cluster ID at other endpoints may be a restored one. */
   readonly #landmarks = new Map<Landmark['kind'], Landmark>();
-  /** What was known before `restart`, until an answer shows whether it still holds. */
-  #former: { readonly clusterId: bigint; readonly proven: bigint } | null = null;
+  /** The endpoints that have brought keys or events of the present history. */
+  readonly #sources = new Set<string>();
+  /** What was known before `restart`, until an answer shows whether it still holds. `isLeft` when it is known not to. */
+  #former: { readonly clusterId: bigint; readonly proven: bigint; readonly isLeft: boolean } | null = null;
   #claims: ReadonlyMap<string, Claim> = new Map();
   /** What endpoints claimed that was not true. They are believed again when they claim less. */
   readonly #refuted = new Map<string, bigint>();
@@ -172,7 +174,9 @@ export class Lineage {
 
   /** Forgets all, since these endpoints may be those of another cluster. */
   restart(endpoints: readonly string[]): void {
-    if (this.#clusterId !== 0n) this.#former ??= { clusterId: this.#clusterId, proven: this.#proven };
+    const isLeft = this.#leavesSource(endpoints);
+    if (isLeft || (this.#clusterId !== 0n && !this.#former))
+      this.#former = { clusterId: this.#clusterId, proven: this.#proven, ...this.#former, isLeft };
     this.#history++;
     this.#clusterId = 0n;
     this.#proven = 0n;
@@ -180,6 +184,13 @@ export class Lineage {
     this.#refuted.clear();
     this.keep([]);
     this.keep(endpoints);
+  }
+
+  /** Whether these endpoints leave out a cluster that was read from. Neither its ID nor its revision has to differ. */
+  #leavesSource(kept: readonly string[]): boolean {
+    return (this.#clusters.value ?? [])
+      .filter(({ endpoints }) => !endpoints.some((endpoint) => kept.includes(endpoint)))
+      .some(({ endpoints }) => endpoints.some((endpoint) => this.#sources.has(endpoint)));
   }
 
   /** Call this when a call is sent, and `heard` with the result when it is answered. */
@@ -203,6 +214,7 @@ export class Lineage {
     if (this.#clusterId === 0n) this.#clusterId = clusterId;
     if (!isProof) this.#claimed(endpoint, asked, revision);
     else {
+      this.#sources.add(endpoint);
       this.reached(revision);
       this.#refute(asked, revision);
     }
@@ -213,11 +225,13 @@ export class Lineage {
   /** A watch outlives a change of the endpoints, and must not go on in another cluster as if nothing had happened. */
   #compareWithFormer({ clusterId, revision: to }: ResponseHeader, isProof: boolean): void {
     if (!this.#former || to <= 0n || to >= COUNT_LIMIT) return;
-    const [isOther, from] = [this.#former.clusterId !== clusterId, this.#former.proven];
+    const isOther = this.#former.isLeft || this.#former.clusterId !== clusterId;
+    const from = this.#former.proven;
     if (!isOther && !isProof) return;
     this.#former = null;
     if (!isOther && to >= from) return;
     this.#landmarks.clear();
+    this.#sources.clear();
     this.#wentBack.tell({ kind: isOther ? 'other-cluster' : 'earlier', from, to });
   }
 
@@ -227,9 +241,10 @@ export class Lineage {
    */
   accepts(endpoint: string, header: Pick<ResponseHeader, 'clusterId' | 'revision'>): boolean {
     const { clusterId, revision } = header;
-    if (!this.isOther(clusterId)) return true;
-    if (this.#hasMoved(endpoint, clusterId)) this.#goBack(clusterId, revision);
-    return false;
+    const isOwn = !this.isOther(clusterId);
+    if (isOwn) this.#sources.add(endpoint);
+    else if (this.#hasMoved(endpoint, clusterId)) this.#goBack(clusterId, revision);
+    return isOwn;
   }
 
   /** The cluster has reached a revision, which an event or an answer proves. */
@@ -286,6 +301,7 @@ export class Lineage {
     this.#clusterId = clusterId;
     this.#proven = to;
     this.#landmarks.clear();
+    this.#sources.clear();
     this.times.clear();
     this.#refuted.clear();
     this.#claim([]);
