@@ -28,7 +28,7 @@ const test = {
 };
 vi.mock('../../connection/remotes', () => ({ useRemotes: () => remotes }));
 vi.mock('../../connection/current', () => ({ useConnection: () => current }));
-vi.mock('./connection-test', () => ({ useConnectionTest: () => test }));
+vi.mock('./endpoint-test/connection-test', () => ({ useConnectionTest: () => test }));
 vi.mock('../../navigation/shown-area', () => ({ openArea }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 

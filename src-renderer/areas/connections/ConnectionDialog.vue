@@ -14,10 +14,10 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import ConnectionFields from './ConnectionFields.vue';
-import { useConnectionTest } from './connection-test';
+import { useConnectionTest } from './endpoint-test/connection-test';
 import { leastUsedColour } from '../../connection/colour';
 import { useConnection } from '../../connection/current';
-import EndpointReports from './EndpointReports.vue';
+import EndpointReports from './endpoint-test/EndpointReports.vue';
 import { nameOf } from './endpoints';
 import {
   draftOf,

@@ -131,11 +131,14 @@ export default {
     unnamed: 'unnamed member',
     clusters: 'These endpoints belong to different clusters.',
     clustersNext: 'A connection is for one cluster: remove the endpoints of the others.',
+    leaders: 'More than one member says it is the leader.',
+    leadersNext:
+      'That can happen briefly during an election, so test again. If it lasts, these are different clusters: keep the endpoints of one.',
   },
 
   remove: {
     title: 'Delete the connection {name}?',
-    text: 'Quorate forgets it, including its password. The cluster itself keeps running.',
+    text: 'Quorate forgets it, including its password. Its watches end, with their logs and alerts, and stop writing their files. The cluster itself keeps running.',
     keptAlive:
       'Quorate keeps {n} lease alive here. Without the connection it soon ends, and its keys are deleted. | Quorate keeps {n} leases alive here. Without the connection they soon end, and their keys are deleted.',
     submit: 'Delete connection',

@@ -1,6 +1,6 @@
 import type { ConnectionDraft, EndpointReport } from '@shared/contract/connections';
 import { onScopeDispose, readonly, ref, shallowReadonly, shallowRef, type Ref, type ShallowRef } from 'vue';
-import { engine } from '../../rpc/engine';
+import { engine } from '../../../rpc/engine';
 
 export interface RunningTest {
   /** The results so far; null when no test was started. */

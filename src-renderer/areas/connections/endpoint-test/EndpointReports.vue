@@ -2,11 +2,11 @@
 import { CircleCheck, CircleX, Crown, LoaderCircle } from '@lucide/vue';
 import type { EndpointReport } from '@shared/contract/connections';
 import { computed, onMounted, useTemplateRef } from 'vue';
-import { errorText } from '../../i18n/failure-text';
-import { t } from '../../i18n/text';
-import UiBanner from '../../ui/UiBanner.vue';
-import UiButton from '../../ui/buttons/UiButton.vue';
-import { formatMs } from '../../words/format';
+import { errorText } from '../../../i18n/failure-text';
+import { t } from '../../../i18n/text';
+import UiBanner from '../../../ui/UiBanner.vue';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import { formatMs } from '../../../words/format';
 
 /** The test result of each endpoint. */
 const { reports, running } = defineProps<{ reports: readonly EndpointReport[]; running: boolean }>();
@@ -17,6 +17,9 @@ onMounted(() => box.value?.scrollIntoView({ block: 'nearest' }));
 
 const answers = computed(() => reports.flatMap(({ outcome }) => (outcome.kind === 'ok' ? [outcome] : [])));
 const mixed = computed(() => new Set(answers.value.map(({ clusterId }) => clusterId)).size > 1);
+const leaders = computed(
+  () => new Set(answers.value.filter(({ leads }) => leads).map(({ memberId }) => memberId)).size,
+);
 const summary = computed(() => {
   if (running) return t('connections.test.running');
   if (reports.length === 0) return t('connections.test.cancelled');
@@ -98,11 +101,11 @@ const rows = computed(() =>
         </div>
       </li>
     </ul>
-    <div v-if="mixed" class="border-t border-line p-2">
+    <div v-if="mixed || leaders > 1" class="border-t border-line p-2">
       <UiBanner
         tone="warn"
-        :title="t('connections.test.clusters')"
-        :text="t('connections.test.clustersNext')"
+        :title="t(mixed ? 'connections.test.clusters' : 'connections.test.leaders')"
+        :text="t(mixed ? 'connections.test.clustersNext' : 'connections.test.leadersNext')"
       />
     </div>
   </section>
