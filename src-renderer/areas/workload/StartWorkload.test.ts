@@ -82,3 +82,12 @@ it('a wrong number is told beside its field, and nothing starts', async () => {
   expect(wrapper.text()).toContain('Type a whole number from 1 to 2,000.');
   expect(calls.start).not.toHaveBeenCalled();
 });
+
+it('the form cannot be edited while its plan is being sent', async () => {
+  calls.start.mockReturnValue(new Promise(() => undefined));
+  const { wrapper } = await show({ kind: 'local', cluster: 'c1' });
+  const editable = () => wrapper.findAll('input[type=number]:not([readonly]), [role=radio]:not([disabled])');
+  expect(editable()).not.toHaveLength(0);
+  await wrapper.get('form').trigger('submit');
+  expect(editable()).toHaveLength(0);
+});
