@@ -73,6 +73,19 @@ it('of a letter with thousands of accents and joiners only the first are drawn, 
   expect((await etcdctl('get', 'piled', '--print-value-only')) === `x${value}\n`).toBe(true);
 });
 
+it.each([
+  ['flags', '🇩🇪'.repeat(150_000)],
+  ['joined emoji', '👩\u200d'.repeat(100_000)],
+  ['accents', `a${'\u0301'.repeat(300_000)}`],
+])('a double-click and the arrow keys work in a long run of %s', async (name, value) => {
+  await putAll(endpoint, [[`run of ${name}`, value]]);
+  await keys.show(`run of ${name}`);
+  await keys.value.dblclick({ position: { x: 200, y: 10 } });
+  for (const key of ['Control+End', 'ArrowLeft']) await keys.page.keyboard.press(key);
+  await keys.show('small');
+  await expect.poll(() => keys.value.innerText()).toContain('the next value');
+});
+
 it('a change of such values shows what changed', async () => {
   await watch.open();
   await watch.watchEverything();
