@@ -35,3 +35,8 @@ test('long runs of equal lines are folded until they are asked for', async () =>
   await wrapper.get('button').trigger('click');
   expect(wrapper.find('.cm-collapsedLines').exists()).toBe(false);
 });
+
+test('does not compare a million lines, and says so', () => {
+  const diff = mount(UiDiff, { props: { before: 'a', after: '\n'.repeat(1e6) }, shallow: true });
+  expect(diff.text()).toBe('They differ, but have too many lines to compare here.');
+});

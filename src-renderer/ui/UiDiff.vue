@@ -32,14 +32,19 @@ const names = computed(() => ({
 const collapsed = ref(true);
 /** Texts with fewer lines have no run of equal lines worth folding. */
 const WORTH_FOLDING = 10;
-const foldable = computed(
-  () => before !== after && Math.min(linesOf(before), linesOf(after)) > WORTH_FOLDING,
-);
+/** A few kilobytes can inflate to four million lines, which take 5 s to compare. */
+const MOST_LINES = 500_000;
+const lineCounts = computed(() => [before, after].map(linesOf));
+/** What is said in place of a diff. */
+const note = computed(() => {
+  if (before === after) return t('ui.diff.same');
+  return Math.max(...lineCounts.value) > MOST_LINES ? t('ui.diff.tooLong') : null;
+});
+const foldable = computed(() => note.value === null && Math.min(...lineCounts.value) > WORTH_FOLDING);
 
 function linesOf(text: string): number {
   let lines = 1;
-  for (let at = text.indexOf('\n'); at >= 0 && lines <= WORTH_FOLDING; at = text.indexOf('\n', at + 1))
-    lines++;
+  for (let at = text.indexOf('\n'); at >= 0 && lines <= MOST_LINES; at = text.indexOf('\n', at + 1)) lines++;
   return lines;
 }
 </script>
@@ -66,7 +71,7 @@ function linesOf(text: string): number {
         {{ collapsed ? t('ui.diff.showAll') : t('ui.diff.showChanges') }}
       </UiButton>
     </header>
-    <p v-if="before === after" class="p-2.5 text-sm text-ink-muted">{{ t('ui.diff.same') }}</p>
+    <p v-if="note" class="p-2.5 text-sm text-ink-muted">{{ note }}</p>
     <div v-else class="min-h-0 flex-1 overflow-auto select-text">
       <DiffView
         :before="before"

@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { json } from '@codemirror/lang-json';
+import { jsonLanguage } from '@codemirror/lang-json';
 import { getChunks, getOriginalDoc, MergeView, unifiedMergeView } from '@codemirror/merge';
 import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
+import { forAnyDepth } from './any-depth';
 import { withBrokenWords } from './broken-lines';
 import { limitedDiff } from './limited-diff';
 import { useEditorPhrases } from './phrases';
@@ -39,9 +40,10 @@ function removesMuch(state: EditorState): boolean {
   for (const { fromA, toA } of getChunks(state)?.chunks ?? []) {
     lines += lineAt(toA) - lineAt(fromA);
     characters += toA - fromA;
+    if (lines > MOST_REMOVED.lines || characters > MOST_REMOVED.characters) return true;
     for (const line of original.sliceString(fromA, toA).split('\n')) effort += effortOf(line);
   }
-  return lines > MOST_REMOVED.lines || characters > MOST_REMOVED.characters || effort > MOST_REMOVED.effort;
+  return effort > MOST_REMOVED.effort;
 }
 
 /**
@@ -64,7 +66,7 @@ function side(label: string): Extension {
     EditorView.lineWrapping,
     // A dialog's focus only goes to what has a tab index.
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-readonly': 'true', tabindex: '0' }),
-    language === 'json' ? json() : [],
+    language === 'json' ? forAnyDepth(jsonLanguage) : [],
   ];
 }
 
