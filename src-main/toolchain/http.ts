@@ -4,7 +4,7 @@ import { request as requestSecure } from 'node:https';
 import type { Socket } from 'node:net';
 import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
-import { refuseRenegotiationFor } from '../etcd/tls/renegotiation';
+import { refuseBusywork } from '../etcd/tls/renegotiation';
 import type { Environment } from '../base/programs/user-environment';
 import { proxyFor } from './proxy';
 import { isSafeBase } from './release';
@@ -119,7 +119,7 @@ function proxyOptions(proxy: URL, signal: AbortSignal, headers: Record<string, s
 
 function answer(request: ClientRequest): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
-    refuseRenegotiationFor(request);
+    refuseBusywork(request);
     request.once('response', resolve);
     // Without a listener Node drops the connection at status 101, and reports neither an answer nor an error.
     request.once('upgrade', (response, socket) => {

@@ -10,7 +10,14 @@ export function refuseRenegotiation(socket: Socket): void {
   socket.once('secure', () => socket.destroy());
 }
 
-/** `refuseRenegotiation` for the connection of an HTTP request, if it uses TLS. */
-export function refuseRenegotiationFor(request: ClientRequest): void {
+/** Node reads any number of 1xx answers. An honest server sends one or two. */
+const MOST_INTERIM = 16;
+
+/** Ends an HTTP request whose server keeps us busy without answering: with TLS handshakes, or with 1xx answers. */
+export function refuseBusywork(request: ClientRequest): void {
+  let interim = 0;
+  request.on('information', () => {
+    if (++interim > MOST_INTERIM) request.destroy();
+  });
   request.once('socket', (socket) => socket.once('secureConnect', () => refuseRenegotiation(socket)));
 }

@@ -2,7 +2,7 @@ import * as http from 'node:http';
 import * as https from 'node:https';
 import { dialTarget } from '../../etcd/endpoint';
 import type { Access } from '../../etcd/links/credentials';
-import { refuseRenegotiationFor } from '../../etcd/tls/renegotiation';
+import { refuseBusywork } from '../../etcd/tls/renegotiation';
 import { openSecurity } from '../../etcd/tls/security';
 
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
@@ -30,7 +30,7 @@ function startOfRoot(
   const { host, port, tls: isSecure } = dialTarget(endpoint);
   const options = { host, port, path: '/v2/keys', agent: false, signal };
   const request = isSecure ? https.get({ ...options, ...tlsOptions(tls) }) : http.get(options);
-  refuseRenegotiationFor(request);
+  refuseBusywork(request);
   const deadline = setTimeout(() => request.destroy(), limitMs);
   let start = '';
   request.on('response', (answer) =>
