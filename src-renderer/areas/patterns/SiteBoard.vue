@@ -91,7 +91,9 @@ watch(
           {{ state.status === 'live' ? summaryOf(site, state, now) : t('patterns.staleText') }}
         </p>
         <SecretsButton v-if="editor?.hasSecrets" :is-masked="editor.isMasked" @click="editor.toggleSecrets" />
-        <template v-if="editor"><EditSchema :editor="editor" /><CompareConfig :editor="editor" /></template>
+        <template v-if="editor"
+          ><EditSchema :editor="editor" /><CompareConfig :editor="editor" :is-stale="state.status !== 'live'"
+        /></template>
         <UiBadge :tone="state.status === 'live' ? 'ok' : 'warn'">{{
           t(`patterns.status.${state.status}`)
         }}</UiBadge>

@@ -135,6 +135,7 @@ export default {
     connection: 'Cluster',
     submit: 'Compare',
     same: 'Both have the same settings.',
+    stale: 'The settings here may be out of date, because they are not live right now.',
     setting: 'Setting',
     here: 'Here',
     there: 'There',

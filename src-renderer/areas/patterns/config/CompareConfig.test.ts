@@ -1,5 +1,5 @@
 import type { SiteState } from '@shared/contract/patterns';
-import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
+import { DOMWrapper, enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
 import { useConnection } from '../../../connection/current';
@@ -34,10 +34,7 @@ const siteOf = (value: string): SiteState => ({
   })),
 });
 
-it.each([
-  ['shortens many values that are slow to lay out', 'a\u0628', 101],
-  ['shows as many values in ASCII whole', 'ab', 300],
-])('a comparison %s', async (_what, letters, length) => {
+async function compare(letters: string, isStale = false): Promise<void> {
   setActivePinia(createPinia());
   local.value = { clusters: [sampleCluster([up])], unreadable: [] };
   theirs.value = siteOf(letters.repeat(150));
@@ -45,10 +42,29 @@ it.each([
   useConnection();
   await flushPromises();
   const editor = useConfigEditor({ kind: 'local', cluster: 'c1' }, 'config/', () => ours);
-  await mount(CompareConfig, { props: { editor } }).get('button').trigger('click');
+  await mount(CompareConfig, { props: { editor, isStale } }).get('button').trigger('click');
   await flushPromises();
   document.querySelector('form')?.dispatchEvent(new Event('submit'));
   await flushPromises();
+}
+
+it.each([
+  ['shortens many values that are slow to lay out', 'a\u0628', 101],
+  ['shows as many values in ASCII whole', 'ab', 300],
+])('a comparison %s', async (_what, letters, length) => {
+  await compare(letters);
   const cells = [...document.querySelectorAll('tbody td:nth-child(3)')];
   expect(cells.map((cell) => cell.textContent.trim().length)).toEqual(Array(100).fill(length));
+});
+
+it('a result is not shown under another prefix', async () => {
+  await compare('a');
+  expect(document.querySelector('table')).not.toBeNull();
+  await new DOMWrapper(document.body).get('form input').setValue('other/');
+  expect(document.querySelector('table')).toBeNull();
+});
+
+it.each([true, false])('a comparison warns while this side is stale: %s', async (isStale) => {
+  await compare('a', isStale);
+  expect(document.body.textContent.includes('may be out of date')).toBe(isStale);
 });

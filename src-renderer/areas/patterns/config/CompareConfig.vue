@@ -3,7 +3,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { LONGEST_PREFIX, type Site, site } from '@shared/contract/patterns';
 import { isSetting } from '@shared/patterns/config';
 import * as v from 'valibot';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
 import KeyInput from '../../../connection/KeyInput.vue';
@@ -21,7 +21,7 @@ import { type ConfigEditor, LONGEST_VALUE } from './editor';
 import { hasSecret } from './reading';
 
 /** A button that compares the configuration with another prefix, in any cluster. */
-const { editor } = defineProps<{ editor: ConfigEditor }>();
+const { editor, isStale } = defineProps<{ editor: ConfigEditor; isStale?: boolean }>();
 const connection = useConnection();
 
 /** Rows, and characters of a value, that are shown. */
@@ -42,6 +42,8 @@ const mistake = computed(() =>
 );
 
 const other = shallowRef<{ connection: ConnectionRef; site: Site } | null>(null);
+// The form is all that names the other side, so a result must not outlast a change of it.
+watch([cluster, prefix], () => (other.value = null), { flush: 'sync' });
 function compare(): void {
   other.value =
     chosen.value && mistake.value === null ? { connection: chosen.value, site: typed.value } : null;
@@ -79,6 +81,7 @@ const longest = computed(() => {
       /></UiField>
       <UiButton type="submit">{{ t('patterns.compare.submit') }}</UiButton>
     </form>
+    <p v-if="isStale" class="pb-3 text-warn" role="alert">{{ t('patterns.compare.stale') }}</p>
     <UiFailure v-if="error ?? state?.failure" :error="error ?? state?.failure" />
     <p v-else-if="state?.status !== 'live'" class="text-ink-muted" role="status">
       {{ other && t('patterns.status.loading') }}
