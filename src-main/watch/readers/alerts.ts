@@ -1,4 +1,5 @@
 import { toText } from '@shared/bytes';
+import type { WatchMarker } from '@shared/contract/watch';
 import { type AlertInfo, type AlertRule, MAX_ALERTS } from '@shared/contract/watch-rules';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
@@ -11,6 +12,13 @@ import { Backlog, type Followed } from './backlog';
 
 /** Bytes of a key that a notification has room for. */
 const KEY_SHOWN = 200;
+
+const GAPS: ReadonlySet<WatchMarker['kind']> = new Set([
+  'missed',
+  'uncertain',
+  'other-history',
+  'other-cluster',
+]);
 
 interface Alert {
   readonly info: Omit<AlertInfo, 'connection' | 'watch' | 'watchFailure'>;
@@ -45,9 +53,18 @@ export class Alerts implements Disposable {
     const armed = { matches: matcherOf(rule), firedAt: -Infinity };
     if (known) {
       Object.assign(known, armed);
-      Object.assign(known.info, { rule, commandFailure: null });
+      Object.assign(known.info, { rule, hasGap: false, commandFailure: null });
     } else {
-      const info = { id, rule, matched: 0, fired: 0, last: null, commandFailure: null, commandsSkipped: 0 };
+      const info = {
+        id,
+        rule,
+        matched: 0,
+        fired: 0,
+        hasGap: false,
+        last: null,
+        commandFailure: null,
+        commandsSkipped: 0,
+      };
       this.#alerts.set(id, { ...armed, info, removed: new AbortController(), running: null });
     }
     if (!this.#backlog) void this.#check((this.#backlog = new Backlog(this.watch)));
@@ -75,12 +92,18 @@ export class Alerts implements Disposable {
     const breather = new Breather();
     for await (const entries of backlog) {
       for (const entry of entries) {
+        if (entry.marker && GAPS.has(entry.marker.kind)) this.#noteGap();
         for (const alert of this.#alerts.values()) {
           if (!entry.marker && alert.matches?.(entry) !== false) this.#matched(alert, entry);
           if (breather.isDue) await breather.breathe();
         }
       }
     }
+  }
+
+  #noteGap(): void {
+    for (const { info } of this.#alerts.values()) info.hasGap = true;
+    this.changed();
   }
 
   #matched(alert: Alert, entry: Entry): void {

@@ -199,6 +199,7 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
           v-else
           class="flex-1"
           :watch="info.id"
+          :types="info.options.types"
           @show="(seq) => (selected = seq)"
           @close="closeSide"
         />

@@ -175,7 +175,7 @@ export default {
     hint: 'Tells you when a certain change happens',
     none: 'No alerts',
     noneText:
-      'An alert notifies you, plays a sound or runs a command when a change matches its rule. It lasts as long as this watch.',
+      'An alert notifies you, plays a sound or runs a command when a change matches its rule. It lasts as long as this watch, which ends when Quorate closes.',
     new: 'New alert…',
     newTitle: 'New alert',
     editTitle: 'Edit alert',
@@ -203,6 +203,8 @@ export default {
       skipped:
         'command skipped once, as it was still running | command skipped {n} times, as it was still running',
     },
+    gap: 'This alert may have missed changes, because its watch has a gap. The log shows where.',
+    unwatched: 'This watch does not get such changes, so the alert could never fire.',
     failed: 'The command failed: {reason}',
     ended: 'This alert cannot fire, because its watch has ended. {reason}',
   },

@@ -219,3 +219,13 @@ it('a child that a command leaves in the background ends with its watch', async 
   await watches.stop(watch.id);
   await until('it has ended', async () => (await processStart(pid)) === null);
 });
+
+it('an alert notes that its watch has skipped changes', async () => {
+  const watch = await watchOn('gap/');
+  watch.alerts.set('a', rule);
+  await write('gap/1');
+  await expect.poll(() => watch.alerts.infos).toMatchObject([{ fired: 1, hasGap: false }]);
+  watch.log.mark({ kind: 'missed', from: '1', to: '2' }, Date.now());
+  await write('gap/2');
+  await expect.poll(() => watch.alerts.infos).toMatchObject([{ matched: 2, hasGap: true }]);
+});

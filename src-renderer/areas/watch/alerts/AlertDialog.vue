@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { MAX_PATH } from '@shared/contract/keys';
+import type { WatchOptions } from '@shared/contract/watch';
 import { type AlertRule, COMMAND_SECONDS, MAX_QUIET_SECONDS } from '@shared/contract/watch-rules';
 import { computed, reactive, ref, useId } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
@@ -24,7 +25,12 @@ import { changeChoiceNames, changeChoiceOf, changeChoices } from '../filter/filt
 import { mayNotify } from './signals';
 
 /** Edits the rule of an alert, or of a new one (`alert` null). Mounted for each edit. */
-const { watch, alert, rule } = defineProps<{ watch: string; alert: string | null; rule: AlertRule }>();
+const { watch, types, alert, rule } = defineProps<{
+  watch: string;
+  types: WatchOptions['types'];
+  alert: string | null;
+  rule: AlertRule;
+}>();
 const emit = defineEmits<{ done: [] }>();
 const id = useId();
 const { busy, error, attempt } = useAttempt(announceFailure);
@@ -36,7 +42,11 @@ const changes = computed(() =>
 );
 const mistakes = computed(() => {
   const isInRange = quiet.value !== null && quiet.value >= 1 && quiet.value <= MAX_QUIET_SECONDS;
+  const isWatched = changeChoices[form.changes].some(
+    (change) => types !== (change === 'deleted' ? 'put' : 'delete'),
+  );
   return {
+    changes: isWatched ? null : t('watch.alert.unwatched'),
     name: lengthMistake(form.name),
     command: lengthMistake(form.command),
     quiet: isInRange ? null : t('watch.alert.quietRange', { n: formatNumber(MAX_QUIET_SECONDS) }),
@@ -84,7 +94,7 @@ async function save(): Promise<void> {
         <UiTextInput v-bind="field" v-model="form.name" :placeholder="usualName" />
       </UiField>
       <ConditionFields v-model="form.condition">
-        <UiField v-slot="field" :label="t('watch.changes')">
+        <UiField v-slot="field" :label="t('watch.changes')" :error="mistakes.changes">
           <UiSelect v-bind="changes" :id="field.id" :label="t('watch.changes')" />
         </UiField>
       </ConditionFields>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { Bell, Plus } from '@lucide/vue';
+import type { WatchOptions } from '@shared/contract/watch';
 import type { AlertRule } from '@shared/contract/watch-rules';
 import { computed, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
@@ -14,7 +15,7 @@ import AlertItem from './AlertItem.vue';
 import { useAlerts } from './alerts';
 
 /** The alerts of a watch. A new one starts from the filter, so a rule can be tried on the log first. */
-const { watch } = defineProps<{ watch: string }>();
+const { watch, types } = defineProps<{ watch: string; types: WatchOptions['types'] }>();
 const emit = defineEmits<{ show: [seq: number] }>();
 const filter = useWatchFilter();
 const all = useAlerts();
@@ -45,6 +46,6 @@ const remove = (alert: string) => engine.watch.removeAlert({ watch, alert }).cat
       />
     </ul>
     <UiEmpty v-else :icon="Bell" :title="t('watch.alert.none')" :text="t('watch.alert.noneText')" />
-    <AlertDialog v-if="edited" v-bind="edited" @done="edited = null" />
+    <AlertDialog v-if="edited" v-bind="edited" :types="types" @done="edited = null" />
   </SidePane>
 </template>

@@ -1,4 +1,4 @@
-import type { AlertInfo } from '@shared/contract/watch-rules';
+import { type AlertInfo, noCondition } from '@shared/contract/watch-rules';
 import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -6,7 +6,7 @@ import { t } from '../../../i18n/text';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import { showToast } from '../../../ui/overlays/toast';
-import { useWatchFilter } from '../filter/filter';
+import AlertDialog from './AlertDialog.vue';
 import AlertItem from './AlertItem.vue';
 import { useAlerts } from './alerts';
 
@@ -21,28 +21,29 @@ beforeEach(() => {
 });
 afterEach(() => useAlerts().$dispose());
 
+const armed: AlertInfo = {
+  id: 'a',
+  connection: { kind: 'remote', id: 'r' },
+  watch: 'w',
+  watchFailure: null,
+  rule: {
+    name: 'deploys',
+    changes: ['deleted'],
+    condition: noCondition,
+    quietSeconds: 60,
+    notifies: false,
+    sounds: false,
+    command: '',
+  },
+  matched: 0,
+  fired: 0,
+  hasGap: false,
+  last: null,
+  commandFailure: null,
+  commandsSkipped: 0,
+};
+
 it('an alert whose watch ends is announced once, and says why it cannot fire', async () => {
-  const { changes, condition } = useWatchFilter().applied;
-  const armed: AlertInfo = {
-    id: 'a',
-    connection: { kind: 'remote', id: 'r' },
-    watch: 'w',
-    watchFailure: null,
-    rule: {
-      name: 'deploys',
-      changes,
-      condition,
-      quietSeconds: 60,
-      notifies: false,
-      sounds: false,
-      command: '',
-    },
-    matched: 0,
-    fired: 0,
-    last: null,
-    commandFailure: null,
-    commandsSkipped: 0,
-  };
   const ended: AlertInfo = { ...armed, watchFailure: { code: 'PASSWORD_MISSING', data: { user: 'alice' } } };
   useAlerts();
   for (const alert of [armed, ended, { ...ended }]) {
@@ -70,4 +71,32 @@ it('a file of a watch that fails is announced once', async () => {
 
 it('the example of a command does not let a key pass as an option', () => {
   expect(t('watch.alert.commandHint')).toContain(' -- "$QUORATE_KEY"');
+});
+
+it('an alert whose watch has a gap is announced once, and keeps saying so', async () => {
+  useAlerts();
+  for (const hasGap of [false, true, true]) {
+    live.send({ alerts: [{ ...armed, hasGap }], failedFiles: [] });
+    await flushPromises();
+  }
+  expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([t('watch.alert.gap')]);
+  const item = mount(AlertItem, { props: { alert: { ...armed, hasGap: true } }, shallow: true });
+  expect(item.text()).toContain('may have missed changes');
+});
+
+it.each([
+  ['put', false],
+  ['delete', true],
+  ['all', true],
+] as const)('an alert for deletions on a watch of %s events is saved: %s', async (types, isSaved) => {
+  fakeEngine.watch.setAlert.mockResolvedValue();
+  const plain = { template: '<div><slot /></div>' };
+  const dialog = mount(AlertDialog, {
+    props: { watch: 'w', alert: null, rule: armed.rule, types },
+    global: { stubs: { ConditionFields: plain, UiDialog: plain } },
+  });
+  await dialog.get('form').trigger('submit');
+  expect(fakeEngine.watch.setAlert).toHaveBeenCalledTimes(Number(isSaved));
+  expect(dialog.text().includes('could never fire')).toBe(!isSaved);
+  dialog.unmount();
 });

@@ -11,7 +11,7 @@ import { showToast } from '../../../ui/overlays/toast';
 import { chime, notify } from './signals';
 
 /**
- * The alerts of all watches. Announces each one that fires or whose watch ends, and each file that fails, whatever area and
+ * The alerts of all watches. Announces each one that fires or whose watch ends or has a gap, and each file that fails, whatever area and
  * connection the window shows.
  */
 export const useAlerts = defineStore('watch-alerts', () => {
@@ -25,6 +25,7 @@ export const useAlerts = defineStore('watch-alerts', () => {
     for (const alert of now.alerts) {
       if (alert.watchFailure && !known.get(alert.id)?.watchFailure)
         announce(alert, endedBy(alert.watchFailure), 'ended');
+      if (alert.hasGap && !known.get(alert.id)?.hasGap) announce(alert, t('watch.alert.gap'), 'gap');
     }
     if (fresh.some(({ rule }) => rule.sounds)) chime();
     for (const { path, failure } of now.failedFiles) {
@@ -46,7 +47,7 @@ export function endedBy(failure: FailureValue): string {
 }
 
 /** Windows that announce the same `occasion` of an alert show one notification. */
-function announce(alert: AlertInfo, text: string, occasion: number | 'ended'): void {
+function announce(alert: AlertInfo, text: string, occasion: number | 'ended' | 'gap'): void {
   const { id, connection, rule } = alert;
   showToast({ tone: 'warn', title: rule.name, text });
   if (!rule.notifies) return;
