@@ -67,3 +67,11 @@ it('removes what was put before a failure, and after a failed removal what is le
   expect(removedKeys()).toEqual(['/sample/greeting', '/sample/greeting']);
   expect(sample.isThere.value).toBe(false);
 });
+
+it('still offers to remove them after a reload', async () => {
+  const connection = { kind: 'local', cluster: 'reloaded' } as const;
+  await useSampleKeys(connection).put();
+  vi.resetModules();
+  await (await import('./sample-keys')).useSampleKeys(connection).remove();
+  expect(removedKeys()).toEqual(['/sample/greeting', '/sample/settings/limits', '/sample/users/ada']);
+});

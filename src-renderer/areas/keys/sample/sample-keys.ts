@@ -1,7 +1,9 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { KeyAsRead, KeyValue, LeaseChoice } from '@shared/contract/keys';
+import { keyAsRead, type KeyValue, type LeaseChoice } from '@shared/contract/keys';
+import * as v from 'valibot';
 import { computed, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
+import { nameOf } from '../../../connection/choice';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';
@@ -25,10 +27,15 @@ export function keyspacesRefusal({ kind }: ConnectionRef): string | null {
 }
 
 /** A sample key that was put, and by what it is recognised as unchanged. */
-interface PutKey {
-  readonly key: Uint8Array;
-  readonly asPut: KeyAsRead;
-}
+const putKey = v.object({
+  key: v.pipe(
+    v.array(v.number()),
+    v.transform((each): Uint8Array => Uint8Array.from(each)),
+  ),
+  asPut: keyAsRead,
+});
+type PutKey = v.InferOutput<typeof putKey>;
+const storedKeys = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(putKey)), []);
 
 export interface SampleKeys {
   /** Whether some that were put from this window have not been removed from it. */
@@ -48,18 +55,26 @@ const present = new Map<string, ShallowRef<readonly PutKey[]>>();
 
 /** Keys for somebody who wants to see what the area does, gone by one click. */
 export function useSampleKeys(connection: ConnectionRef): SampleKeys {
-  const id = JSON.stringify(connection);
-  const there = present.get(id) ?? shallowRef<readonly PutKey[]>([]);
+  const id = `quorate.keys.sample ${nameOf(connection)}`;
+  const there =
+    present.get(id) ?? shallowRef<readonly PutKey[]>(v.parse(storedKeys, sessionStorage.getItem(id)));
   present.set(id, there);
   const busy = ref(false);
   const bytes = (text: string) => new TextEncoder().encode(text);
 
+  /** The list outlasts a reload. */
+  function remember(now: readonly PutKey[]): void {
+    there.value = now;
+    sessionStorage.setItem(id, JSON.stringify(now.map(({ key, asPut }) => ({ key: [...key], asPut }))));
+  }
   async function attempt(work: () => Promise<void>): Promise<void> {
     if (busy.value) return;
     busy.value = true;
     try {
       await work();
     } catch (error) {
+      // Keys of a cluster that is gone can never be removed.
+      if (failureOf(error)?.code === 'OTHER_CLUSTER') remember([]);
       announceFailure(error);
     } finally {
       busy.value = false;
@@ -73,7 +88,7 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
       if (result.kind === 'conflict') continue;
       const { revision, clusterId } = result;
       const asPut = { createRevision: revision, modRevision: revision, version: '1', clusterId };
-      there.value = [...there.value, { key, asPut }];
+      remember([...there.value, { key, asPut }]);
     }
     if (there.value === before) showToast({ tone: 'info', title: t('contents.samples.allThere') });
   }
@@ -90,7 +105,7 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
     for (const { key, asPut } of there.value) {
       const result = await engine.keys.remove({ connection, key, guard: { kind: 'unchanged', ...asPut } });
       if (result.kind === 'conflict' && result.current) kept++;
-      there.value = there.value.slice(1);
+      remember(there.value.slice(1));
     }
     if (kept > 0) showToast({ tone: 'info', title: t('keys.sample.kept', { n: formatNumber(kept) }, kept) });
     else showToast({ tone: 'ok', title: t('keys.sample.removed') });
