@@ -23,7 +23,7 @@ import type { DataFaults } from './membership/data-faults';
 import { portsOf } from './record/ports-of';
 import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
-import { checkTuning } from './record/tuning';
+import { checkTuning, refuseSharedPort } from './record/tuning';
 import { Supervisor } from './cluster/supervisor';
 import { UnreadableCluster } from './cluster/unreadable-cluster';
 
@@ -197,6 +197,7 @@ export class LocalClusters implements Disposable {
   /** Creates a cluster of the same shape without the data; see `create`. */
   async duplicate(id: string, name: string): Promise<string> {
     const { etcd, tuning, nodes } = this.#cluster(id).record;
+    refuseSharedPort(tuning);
     return this.create({ name, size: nodes.length, etcdPath: etcd.path, tuning, firstPort: null });
   }
 
@@ -243,8 +244,9 @@ export class LocalClusters implements Disposable {
   }
 
   /** Adds a node to a running cluster, and starts it; returns its name. See `Membership`, also for the next five. */
-  addNode(cluster: string, votes: boolean): Promise<string> {
+  async addNode(cluster: string, votes: boolean): Promise<string> {
     this.#refuseWhenClosing();
+    refuseSharedPort(this.#cluster(cluster).record.tuning);
     return this.#oneByOne(() => this.#cluster(cluster).membership.add(votes));
   }
 

@@ -48,9 +48,14 @@ export function checkTuning(tuning: ClusterTuning, size = 1): void {
   for (const flag of tuning.extraFlags) {
     if (/^--?log-level=(warn|error|d?panic|fatal)$/i.test(flag))
       throw new Failure('FLAG_REFUSED', { flag, reason: 'hides-raft' });
-    if (size > 1 && /^--?listen-metrics-urls=.*:[1-9]\d*(,|$)/.test(flag))
-      throw new Failure('FLAG_REFUSED', { flag, reason: 'one-port' });
   }
+  if (size > 1) refuseSharedPort(tuning);
+}
+
+/** Throws FLAG_REFUSED for a flag with a fixed port, which only one node can have. */
+export function refuseSharedPort({ extraFlags }: ClusterTuning): void {
+  const flag = extraFlags.find((each) => /^--?listen-metrics-urls=.*:[1-9]\d*(,|$)/.test(each));
+  if (flag) throw new Failure('FLAG_REFUSED', { flag, reason: 'one-port' });
 }
 
 /** A setting that is refused: where it is in the tuning, and why. */

@@ -39,6 +39,15 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     await clusters.moveNode(id, node, await findPorts(highest + 1, { count: 2, reserved: new Map() }));
   }
 
+  it('for its metrics can be neither joined nor duplicated', async () => {
+    const port = await findPorts(firstPort() + 6, { count: 1, reserved: new Map() });
+    const extraFlags = [`--listen-metrics-urls=http://127.0.0.1:${port}`];
+    id = await clusters.create(plan(1, { tuning: { ...plan(1).tuning, extraFlags } }));
+    await allNodes(clusters, id, 'up');
+    await expect(clusters.addNode(id, true)).rejects.toMatchObject({ code: 'FLAG_REFUSED' });
+    await expect(clusters.duplicate(id, 'copy')).rejects.toMatchObject({ code: 'FLAG_REFUSED' });
+  });
+
   it('from the start keeps new nodes off the default ports', async () => {
     const own = await findPorts(firstPort() + 6, { count: 2, reserved: new Map() });
     id = await clusters.create(plan(1, { firstPort: own }));
