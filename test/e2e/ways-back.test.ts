@@ -93,7 +93,7 @@ describe('a broken cluster is whole again', () => {
     await damage(node, 'Go back');
     await untilDown(node);
     await view.card(node).click();
-    await details(node).getByText('Its data is older than what it had promised to the leader').waitFor();
+    await details(node).getByText('Its data is older than what it had promised to the others').waitFor();
     await details(node).getByText('choose “Replace…” in its menu').waitFor();
     await replace(node);
     expect(await keysOf(node)).toEqual(expect.arrayContaining(['later 1', 'later 2', 'later 3']));

@@ -29,6 +29,10 @@ describe('the reason why a process ended', () => {
     expect(reasonOf([line]).trouble).toBe('other');
   });
 
+  it('is older data when a leader finds a follower ahead of it', () => {
+    expect(reasonOf(['panic: need non-empty snapshot', 'goroutine 1 [running]:']).trouble).toBe('data-older');
+  });
+
   it('is the panic itself when nobody knows it', () => {
     expect(reasonOf(['{"level":"info","msg":"a"}', 'panic: boom', 'goroutine 1 [running]:'])).toEqual({
       trouble: 'other',

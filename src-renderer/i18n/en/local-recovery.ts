@@ -9,7 +9,7 @@ export default {
   /** Below the story, once a majority is lost. */
   lost: {
     label: 'Ways back',
-    text: 'Starting the nodes again loses nothing. If their data is gone:',
+    text: 'If the nodes still have their latest data, start them again. If not:',
   },
 
   inPart: 'The cluster is back, but nodes are missing',

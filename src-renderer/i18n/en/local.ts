@@ -158,7 +158,7 @@ export default {
     keepCopyNow: 'Copy',
     noCopy: 'Start on an older copy, as after a wrong restore. Make a copy first.',
     useCopy:
-      'Kill {node} and start it on the copy of {at}, as after a wrong restore. A follower that lacks entries it had confirmed stops with an error.',
+      'Kill {node} and start it on the copy of {at}, as after a wrong restore. A follower that lacks entries it had confirmed stops with an error. If the nodes that then elect a leader lack the later writes, those are lost. Learners do not count.',
     useCopyLast:
       'Kill {node} and start it on the copy of {at}. No other node has the data, so all later writes are lost.',
     useCopyNow: 'Go back',
@@ -260,7 +260,8 @@ export default {
       up: 'Up since {at}.',
       unhealthy: 'The process is running, but the member is not serving as it should.',
       paused: 'Paused since {at}. It won’t answer or vote until resumed.',
-      stopping: 'It is shutting down. If it still runs after 4 s, it is killed.',
+      stopping:
+        'It is shutting down. If it still runs after 4 s, it is killed. A leader gets more time to hand over.',
       exited: {
         itself: 'It exited on its own at {at} with code {code}.',
         unseen: 'It exited at {at}. Its exit code is not known: an earlier run of Quorate started it.',

@@ -15,7 +15,7 @@ export default {
       'Move the folder away, and put a backup of it in its place. If you have a snapshot, choose “Restore a snapshot…” in the cluster’s menu instead. Without either, create a new cluster.',
   },
   'data-older': {
-    what: 'Its data is older than what it had promised to the leader: an older copy of its folder is in place.',
+    what: 'Its data is older than what it had promised to the others: an older copy of its folder is in place.',
     next: 'Put the newer folder back if you have it. Otherwise choose “Replace…” in its menu: it joins again and copies the data from the others.',
   },
   'data-gone': {

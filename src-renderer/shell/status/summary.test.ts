@@ -93,6 +93,13 @@ test('members that answer are up; one that fails is not, whatever it said before
   expect(summary).toMatchObject({ up: 2, total: 3, leader: 'n1', term: '9' });
 });
 
+test('the revision of a member that is left in another term is not that of the cluster', () => {
+  const rows = [row('n1'), row('n2', { status: status({ raftTerm: '8', revision: '7' }) })];
+  const leader = { memberId: 'n1', name: 'n1', term: '9' };
+  const members = { rows, leader, clusters: null, voters: null, isProxied: false };
+  expect(summarise(expected(['up', 'up']), members).revision).toBe('5');
+});
+
 test('revision and term are the highest, as figures and not as text', () => {
   const rows = [
     row('n1', { status: status({ revision: '9' }) }),
