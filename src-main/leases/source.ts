@@ -1,15 +1,8 @@
 import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
 import type { EtcdClient } from '../etcd/links/client';
-import { hexId } from '../etcd/ids';
 import { range } from '../etcd/calls/kv';
-import {
-  checkedTimeToLive,
-  grantLease,
-  keepAliveOnce,
-  type LeaseLife,
-  revokeLease,
-} from '../etcd/calls/lease';
+import { grantLease, keepAliveOnce, type LeaseLife, leaseTimeToLive, revokeLease } from '../etcd/calls/lease';
 import { type LeaseListing, leaseLister } from './listing';
 
 /** A source of leases: a cluster, or a test's. Failures are `Failure`s. */
@@ -35,9 +28,6 @@ export interface LeaseSource {
   clusterId(): bigint;
 }
 
-/** Far longer than etcd grants. Seconds. */
-const UNCOUNTED_TTL = 9_200_000_000;
-
 /**
  * The leases of a cluster. Calls `client` for each request, since a connection may get another client; fails as
  * `client` does.
@@ -47,16 +37,8 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
   return {
     list: leaseLister(client),
     ofKeys: (prefix, signal) => leasesOfKeys(client(), prefix, signal),
-    async timeToLive(id, { keys, signal, clusterId = 0n, ...held }) {
-      const options = { ...held, clusterId, ...(signal && { signal }) };
-      const answer = await client().call(checkedTimeToLive, { ID: id, keys }, options);
-      const [ttl, grantedTtl] = [Number(answer.TTL), Number(answer.grantedTTL)];
-      // etcd also reports a negative time for an overdue lease, but together with its granted TTL.
-      if (ttl < 0 && grantedTtl === 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
-      // A leader that has not begun to count reports etcd's value for "no end".
-      if (ttl > UNCOUNTED_TTL) throw new Failure('NO_LEADER', { endpoint: '' });
-      return { id, grantedTtl, ttl: Math.max(ttl, 0), keys: answer.keys };
-    },
+    timeToLive: async (id, { signal, ...options }) =>
+      leaseTimeToLive(client(), id, { ...options, ...(signal && { signal }) }),
     grant: (lease, unsent) => grantLease(client(), lease, { unsent }),
     keepAlive: (id, signal, clusterId = 0n) =>
       keepAliveOnce(client(), id, { clusterId, ...(signal && { signal }) }),

@@ -63,8 +63,7 @@ export function patternsArea({ patterns, connections, commands, host }: Needs, o
 async function timeLeft(client: EtcdClient, id: string) {
   try {
     const { ttl, grantedTtl } = await leaseTimeToLive(client, signedLeaseId(id));
-    // A leader that has just stepped down answers with "for ever".
-    return ttl > 2 ** 33 ? 'unknown' : { left: ttl, ttl: grantedTtl };
+    return { left: ttl, ttl: grantedTtl };
   } catch (error) {
     if (!isFailure(error)) throw error;
     return error.code === 'LEASE_NOT_FOUND' ? 'ended' : 'unknown';

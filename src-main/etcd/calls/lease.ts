@@ -45,16 +45,19 @@ export async function revokeLease(client: EtcdClient, id: bigint, options?: Call
 }
 
 /** LeaseTimeToLive, for which a negative granted TTL is a damaged answer. */
-export const checkedTimeToLive = {
+const checkedTimeToLive = {
   ...Lease.method.leaseTimeToLive,
   output: checkedOutput(Lease.method.leaseTimeToLive, ({ grantedTTL }) => {
     if (grantedTTL < 0n) throw new Damaged('ttl');
   }),
 };
 
+/** Far longer than etcd grants. Seconds. */
+const UNCOUNTED_TTL = 9_200_000_000;
+
 /**
  * The remaining time of a lease, and its keys if asked for. Any member forwards the question to the leader, which
- * alone keeps the time. LEASE_NOT_FOUND. To see the keys, a user needs the right to read each of them, else
+ * alone keeps the time. LEASE_NOT_FOUND, NO_LEADER. To see the keys, a user needs the right to read each of them, else
  * PERMISSION_DENIED.
  */
 export async function leaseTimeToLive(
@@ -63,10 +66,12 @@ export async function leaseTimeToLive(
   { keys = false, ...options }: CallOptions & { readonly keys?: boolean } = {},
 ): Promise<LeaseLife> {
   const answer = await client.call(checkedTimeToLive, { ID: id, keys }, options);
-  const ttl = Number(answer.TTL);
-  // etcd's answer for an unknown lease. A TTL of 0 is a lease about to expire.
-  if (ttl < 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
-  return { id, grantedTtl: Number(answer.grantedTTL), ttl, keys: answer.keys.map((key) => key.slice()) };
+  const [ttl, grantedTtl] = [Number(answer.TTL), Number(answer.grantedTTL)];
+  // etcd also reports a negative time for an overdue lease, but together with its granted TTL.
+  if (ttl < 0 && grantedTtl === 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
+  // A leader that has not begun to count reports etcd's value for "no end".
+  if (ttl > UNCOUNTED_TTL) throw new Failure('NO_LEADER', { endpoint: '' });
+  return { id, grantedTtl, ttl: Math.max(ttl, 0), keys: answer.keys };
 }
 
 /** The IDs of all leases, as the asked member knows them; since etcd 3.3. */
