@@ -28,8 +28,13 @@ export interface Sender {
   readonly context: { readonly sender?: string };
 }
 
+/** A name that no other window chooses. `crypto.randomUUID` is missing in an audience's page, which is not a secure context. */
+export function randomName(): string {
+  return crypto.getRandomValues(new Uint32Array(3)).join('-');
+}
+
 /** The sender of a call that names none, and the start of every other sender's name. */
-export const THIS_WINDOW = crypto.getRandomValues(new Uint32Array(2)).join('-');
+export const THIS_WINDOW = randomName();
 let senders = 0;
 
 /** A sender that differs from all others, in any window. */

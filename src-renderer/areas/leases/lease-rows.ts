@@ -1,6 +1,7 @@
 import type { LeaseRow, LeasesQuery } from '@shared/contract/leases';
 import { engine } from '../../rpc/engine';
 import { type ListWindow, useList } from '../../rpc/list';
+import { randomName } from '../../rpc/wire';
 import type { LeaseClock } from './time/clock';
 import { useSight } from './sight';
 
@@ -9,7 +10,7 @@ import { useSight } from './sight';
  * null. `clock` hears of the rows, and counts them down.
  */
 export function useLeaseRows(clock: LeaseClock, query: () => Omit<LeasesQuery, 'list'> | null) {
-  const name = crypto.randomUUID();
+  const name = randomName();
   const sight = useSight((from, to) => engine.leases.look({ list: name, from, to }));
   let view = '';
   const list: ListWindow<LeaseRow> = useList<LeasesQuery, LeaseRow>(

@@ -3,6 +3,7 @@ import { computed, ref, type Ref } from 'vue';
 import { type ListArea, type ListWindow, useList } from '../../../rpc/list';
 import { useLiveOf } from '../../../rpc/live';
 import { engine } from '../../../rpc/engine';
+import { randomName } from '../../../rpc/wire';
 import { useKeys } from '../state/store';
 
 type Query = Omit<TreeQuery, 'tree' | 'expanded' | 'allExpandedBut'>;
@@ -45,7 +46,7 @@ export function useTree(): KeyTreeWindow {
 
   const area: ListArea<Query, TreeRow> = {
     open(asked, options) {
-      const name = newName();
+      const name = randomName();
       tree.value = name;
       const folders = (asked.filter.length === 0 && keys.view?.folders.query) || { expanded: [] };
       return engine.keys.tree.open({ ...asked, ...folders, tree: name }, options);
@@ -88,11 +89,4 @@ export function useTree(): KeyTreeWindow {
     reveal: async (path) =>
       (await ofTree((name) => engine.keys.tree.reveal({ tree: name, path }), null))?.row ?? null,
   };
-}
-
-/** Unique enough to name a tree among those of all windows. */
-function newName(): string {
-  return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) =>
-    part.toString(16).padStart(8, '0'),
-  ).join('');
 }

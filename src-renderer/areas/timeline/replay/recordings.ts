@@ -5,6 +5,7 @@ import { computed, ref, shallowRef } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
+import { randomName } from '../../../rpc/wire';
 import { showToast } from '../../../ui/overlays/toast';
 
 /** Of one call. Bytes. */
@@ -64,7 +65,7 @@ async function send(
   signal: AbortSignal,
   progress: (bytes: number) => void,
 ): Promise<string> {
-  const id = String(Math.random());
+  const id = randomName();
   let offset = 0;
   progress(offset);
   for (const [index, file] of files.entries()) {
