@@ -1,5 +1,7 @@
 /** A word of this many characters or more is none of any language. */
-const LONG_WORD = /\S{500}/gu;
+const LONG_WORD = /(?<!\S)\S{500}\S*/g;
+/** Neither pattern is tried again from each letter, which takes seconds for a megabyte of words with 499 letters. */
+const PART = /\S{500}/guy;
 
 /**
  * The text with line breaks in very long words, except those of ASCII alone: a browser needs minutes to lay out a letter with
@@ -7,5 +9,7 @@ const LONG_WORD = /\S{500}/gu;
  * still be compared.
  */
 export function withBrokenWords(text: string): string {
-  return text.replace(LONG_WORD, (part) => (/[^!-~]/.test(part) ? `${part}\n` : part));
+  return text.replace(LONG_WORD, (word) =>
+    word.replace(PART, (part) => (/[^!-~]/.test(part) ? `${part}\n` : part)),
+  );
 }
