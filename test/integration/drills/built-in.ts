@@ -25,7 +25,7 @@ const shown: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * Whether the logs show a second election before the first leader was told to stop. That happens when the machine stalls for a second.
- * If a node wins that has had its restart, nobody hands over.
+ * If the winner has already restarted, nobody hands over.
  */
 function isReplacedBeforeItsStop(cluster: Cluster): boolean {
   const [first, second] = electionsIn(cluster);
@@ -54,7 +54,8 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
           expect(drill.report('md')).not.toMatch(/undefined|null|[{}]/);
           const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
           const isOffScript = id === 'rolling-restart' && isReplacedBeforeItsStop(cluster);
-          for (const fact of isOffScript ? [{ kind: 'notices' }] : (told[id] ?? []))
+          const wanted = isOffScript ? [{ term: electionsIn(cluster)[1]?.term }] : (told[id] ?? []);
+          for (const fact of wanted)
             expect(facts, drill.report('md') ?? '').toContainEqual(expect.objectContaining(fact));
           for (const kind of shown[id] ?? [])
             expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
