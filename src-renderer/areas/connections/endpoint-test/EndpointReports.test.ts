@@ -5,7 +5,7 @@ import EndpointReports from './EndpointReports.vue';
 it.each([
   { leaders: ['1', '2'], warns: true },
   { leaders: ['1', '1'], warns: false },
-])('endpoints of one cluster ID with the leaders $leaders: a warning is $warns', ({ leaders, warns }) => {
+])('warns when members $leaders say they lead: $warns', ({ leaders, warns }) => {
   const leading = {
     kind: 'ok',
     version: null,
