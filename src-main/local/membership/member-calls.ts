@@ -6,6 +6,7 @@ import { hexId } from '../../etcd/ids';
 import { EtcdChannel } from '../../etcd/links/channel';
 import type { MemberObserver } from '../../members/observer';
 import type { LocalNode } from '../node/node';
+import { runs } from '../node/until-serving';
 import { clientUrl, peerUrl } from '../process/plan';
 
 /** What it needs of its cluster. */
@@ -82,8 +83,11 @@ export class MemberCalls {
     const others = this.#cluster.nodes.filter((each) => each !== node);
     // One that is still to join is no member that has to be connected.
     if (isUnconnected(failure)) return others.every(({ serves, record }) => serves || record.joins);
-    // A follower that passed the change on to a dead leader may give up before we do.
     const { value } = failure;
+    // The nodes that are missing may only be starting, or may not have heard of a new leader yet.
+    if (value.code === 'QUORUM_NEEDS_NODE')
+      return others.filter((each) => runs(each) && !each.record.isLearner).length >= value.data.needed;
+    // A follower that passed the change on to a dead leader may give up before we do.
     const isUnavailable = value.code === 'ETCD_ERROR' && value.data.code === 'UNAVAILABLE';
     return (isUnavailable || ofElections.has(failure.code)) && others.some(({ lives }) => lives);
   }

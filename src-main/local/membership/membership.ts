@@ -22,6 +22,7 @@ import type { MemberObserver } from '../../members/observer';
 import { databaseOf, hasAuthIn } from '../data/data-says';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
+import { runs } from '../node/until-serving';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import type { NodeProcess } from '../process/node-process';
 import { checkPorts, consecutive, findPorts } from '../process/ports';
@@ -182,8 +183,7 @@ export class Membership {
   /** Makes the leader hand over to a node. Throws NODE_NOT_RUNNING for one that is down or paused, and NO_LEADER. */
   async lead(node: LocalNode): Promise<void> {
     const target = this.#members.row(node)?.status?.memberId;
-    if (!node.lives || node.process?.pausedSince !== null)
-      throw new Failure('NODE_NOT_RUNNING', { node: node.name });
+    if (!runs(node)) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
     if (!node.serves || target === undefined)
       throw new Failure('NO_LEADER', { endpoint: clientUrl(node.record) });
     await this.#members.ask(null, (channel) => moveLeader(channel, BigInt(`0x${target}`)));

@@ -5,6 +5,11 @@ import type { LocalNode } from './node';
 const SERVES_WITHIN_MS = 10_000;
 const LOOK_MS = 50;
 
+/** Whether it has a process that is not paused. */
+export function runs({ process }: LocalNode): boolean {
+  return process?.pausedSince === null;
+}
+
 /** Waits until a node that was started serves, has ended, or takes too long. */
 export async function untilServing(node: LocalNode, limitMs = SERVES_WITHIN_MS): Promise<void> {
   for (let waited = 0; waited < limitMs && node.lives && !node.serves; waited += LOOK_MS)
@@ -16,7 +21,6 @@ export async function untilServing(node: LocalNode, limitMs = SERVES_WITHIN_MS):
  * leader for a moment. False at once when one is down or paused.
  */
 export async function allServe(nodes: readonly LocalNode[]): Promise<boolean> {
-  const runs = ({ lives, process }: LocalNode) => lives && process?.pausedSince === null;
   for (let waited = 0; waited < SERVES_WITHIN_MS && nodes.every(runs); waited += LOOK_MS) {
     if (nodes.every(({ serves }) => serves)) return true;
     await pause(LOOK_MS);

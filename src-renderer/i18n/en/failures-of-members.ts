@@ -102,7 +102,7 @@ export default {
     next: 'Press “Start stopped nodes” in the Cluster area. If a node still cannot join, Quorate says why.',
   },
   QUORUM_NEEDS_NODE: {
-    what: 'The cluster needs {node}: without it, {left} voting members would be up, and {needed} are needed.',
+    what: 'The cluster needs {node}: without it, only {left} of the {needed} voting members needed for a quorum would be up.',
     next: 'Start the nodes that are down first, or remove one of those instead.',
   },
   NODE_PORT_TAKEN: {

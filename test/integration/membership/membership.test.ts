@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { LocalNode } from '../../../src-main/local/node/node';
 import { findPorts, firstPort } from '../../../src-main/local/process/ports';
 import { scenarioEtcds, isLast } from '../../support/etcd/etcd';
 import {
@@ -122,6 +123,21 @@ describe.each(scenarioEtcds())('the members of a local cluster with etcd $versio
     await votes('n2');
     const own = { ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n2')] };
     expect(await fixture.etcdctl(own, 'get', 'kept', '--consistency=s', '--print-value-only')).toBe('kept\n');
+  });
+
+  it('replace one that was killed while another is about to serve', async () => {
+    const led = await leader(clusters, id);
+    const [dead = '', late = ''] = ['n1', 'n2', 'n3'].filter((name) => name !== led);
+    await clusters.killNode(id, dead);
+    // After an election, one node is seen to serve a moment before the next.
+    const serves = vi.spyOn(LocalNode.prototype, 'serves', 'get').mockImplementation(function (
+      this: LocalNode,
+    ) {
+      return this.lives && this.name !== late;
+    });
+    setTimeout(() => serves.mockRestore(), 1000);
+    await clusters.replaceNode(id, dead);
+    await votes(dead);
   });
 
   it('cannot change while one that was added elsewhere is away, and the refusal names it', async () => {
