@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { once } from 'node:events';
 import { mkdtemp, realpath, rm } from 'node:fs/promises';
+import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -153,4 +155,15 @@ export async function leader(
 /** The pid in a node's state; 0 when it has no process. */
 export function pidOf({ state }: ClusterNode): number {
   return 'pid' in state ? state.pid : 0;
+}
+
+/**
+ * Holds up the shutdown of a node until the socket is destroyed. A watch does that only now and then. A client that never finishes
+ * its handshake always does.
+ */
+export async function holdUp({ clientPort }: ClusterNode): Promise<Socket> {
+  const client = connect(clientPort, '127.0.0.1').on('error', () => undefined);
+  client.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
+  await once(client, 'data');
+  return client;
 }

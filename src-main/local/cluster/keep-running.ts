@@ -5,6 +5,8 @@ import { restartable } from './lost-data';
 
 /** How long a close waits for actions that are under way. The app has 5 s in all. Milliseconds. */
 const FINISH_MS = 3000;
+/** How long a close lets a node take to stop, so that there is time to start it again. Milliseconds. */
+const STOP_MS = 1000;
 
 /** What it needs of its cluster. */
 interface Kept {
@@ -24,6 +26,7 @@ interface Kept {
 /** What becomes of a cluster's nodes when the app closes: they stop, or keep running with direct links. */
 export class KeepRunning {
   readonly #cluster: Kept;
+  #isClosing = false;
   #isFinishing = false;
 
   constructor(cluster: Kept) {
@@ -44,7 +47,7 @@ export class KeepRunning {
   async relink(): Promise<void> {
     const { nodes, restart } = this.#cluster;
     for (const node of nodes) {
-      if (!(await allServe(nodes))) return;
+      if (!(await allServe(nodes)) || this.#isClosing) return;
       if (isLinked(node) !== this.hasDirectLinks) continue;
       await restart(node);
       await untilServing(node);
@@ -57,17 +60,28 @@ export class KeepRunning {
    */
   async close(): Promise<void> {
     const { busy, isKept, launch, nodes, stop } = this.#cluster;
+    this.#isClosing = true;
     const finished = busy.untilIdle(FINISH_MS);
     if (!isKept()) {
       await stop(nodes);
       return finished;
     }
     this.#isFinishing = true;
-    await finished;
+    await this.#hurry(finished);
     this.#isFinishing = false;
     const toRestart = await this.#toRestart();
-    await stop(toRestart);
+    await this.#hurry(stop(toRestart));
     if (this.hasDirectLinks) await launch(toRestart);
+  }
+
+  /** Waits for `work`, and kills the nodes that are slow to stop. One open watch can hold up etcd for 7 s. */
+  async #hurry(work: Promise<void>): Promise<void> {
+    const timer = setInterval(() => {
+      // The stop that is under way reports a process that survives.
+      for (const node of this.#cluster.nodes)
+        if (node.isStopping) node.process?.signal('SIGKILL').catch(() => undefined);
+    }, STOP_MS);
+    await work.finally(() => clearInterval(timer));
   }
 
   /** The nodes that need direct links, and could start again. */

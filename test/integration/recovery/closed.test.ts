@@ -4,7 +4,15 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  holdUp,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  plan,
+} from '../../support/local-clusters';
 
 describe.each(etcdFolders().filter(isLast))('a close that leaves etcd $version running', (etcd) => {
   let fixture: LocalFixture;
@@ -35,6 +43,16 @@ describe.each(etcdFolders().filter(isLast))('a close that leaves etcd $version r
     const atClose = outcome;
     clusters = await fixture.open();
     expect(atClose).toBe('done');
+    await allNodes(clusters, id, 'up');
+  });
+
+  it('completes a restart that a client holds up', async () => {
+    await holdUp(nodeOf(clusters, id, 'n3'));
+    const restarted = clusters.restartNode(id, 'n3');
+    await nodeState(clusters, id, 'n3', 'stopping');
+    await fixture.close();
+    await restarted;
+    clusters = await fixture.open();
     await allNodes(clusters, id, 'up');
   });
 
