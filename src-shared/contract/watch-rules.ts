@@ -72,8 +72,8 @@ export const alertInfo = v.object({
   /** Events that matched, including those in quiet periods. */
   matched: v.number(),
   fired: v.number(),
-  /** Whether its watch has skipped changes that it could have matched. */
-  hasGap: v.boolean(),
+  /** How often its watch has skipped changes that it could have matched. Gaps within one quiet period count once. */
+  gaps: v.number(),
   /** The event that fired it last. `key` is the start of its key, escaped. */
   last: v.nullable(v.object({ at: v.string(), seq: v.number(), change: keyChange, key: v.string() })),
   /** Why its command failed the last time that it ended; null when it did not. */

@@ -26,6 +26,7 @@ interface Alert {
   matches: Matcher | null;
   /** By a clock that only goes forward; milliseconds. */
   firedAt: number;
+  gapAt: number;
   /** Its command while that runs. */
   running: Promise<void> | null;
 }
@@ -50,17 +51,17 @@ export class Alerts implements Disposable {
     const known = this.#alerts.get(id);
     if (!known && this.#alerts.size >= MAX_ALERTS)
       throw new Failure('TOO_MANY_ALERTS', { limit: MAX_ALERTS });
-    const armed = { matches: matcherOf(rule), firedAt: -Infinity };
+    const armed = { matches: matcherOf(rule), firedAt: -Infinity, gapAt: -Infinity };
     if (known) {
       Object.assign(known, armed);
-      Object.assign(known.info, { rule, hasGap: false, commandFailure: null });
+      Object.assign(known.info, { rule, commandFailure: null });
     } else {
       const info = {
         id,
         rule,
         matched: 0,
         fired: 0,
-        hasGap: false,
+        gaps: 0,
         last: null,
         commandFailure: null,
         commandsSkipped: 0,
@@ -102,13 +103,17 @@ export class Alerts implements Disposable {
   }
 
   #noteGap(): void {
-    for (const { info } of this.#alerts.values()) info.hasGap = true;
+    for (const alert of this.#alerts.values()) {
+      if (isQuiet(alert, alert.gapAt)) continue;
+      alert.gapAt = performance.now();
+      alert.info.gaps++;
+    }
     this.changed();
   }
 
   #matched(alert: Alert, entry: Entry): void {
     alert.info.matched++;
-    if (performance.now() - alert.firedAt >= alert.info.rule.quietSeconds * 1000) this.#fire(alert, entry);
+    if (!isQuiet(alert, alert.firedAt)) this.#fire(alert, entry);
     this.changed();
   }
 
@@ -131,4 +136,8 @@ export class Alerts implements Disposable {
       this.changed();
     });
   }
+}
+
+function isQuiet({ info }: Alert, since: number): boolean {
+  return performance.now() - since < info.rule.quietSeconds * 1000;
 }

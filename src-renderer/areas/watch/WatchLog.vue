@@ -199,7 +199,7 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
           v-else
           class="flex-1"
           :watch="info.id"
-          :types="info.options.types"
+          :options="info.options"
           @show="(seq) => (selected = seq)"
           @close="closeSide"
         />

@@ -220,12 +220,18 @@ it('a child that a command leaves in the background ends with its watch', async 
   await until('it has ended', async () => (await processStart(pid)) === null);
 });
 
-it('an alert notes that its watch has skipped changes', async () => {
+it('an alert counts one gap of its watch for each quiet period', async () => {
   const watch = await watchOn('gap/');
   watch.alerts.set('a', rule);
   await write('gap/1');
-  await expect.poll(() => watch.alerts.infos).toMatchObject([{ fired: 1, hasGap: false }]);
-  watch.log.mark({ kind: 'missed', from: '1', to: '2' }, Date.now());
+  await expect.poll(() => watch.alerts.infos).toMatchObject([{ fired: 1, gaps: 0 }]);
+  const skip = () => watch.log.mark({ kind: 'missed', from: '1', to: '2' }, Date.now());
+  skip();
+  skip();
   await write('gap/2');
-  await expect.poll(() => watch.alerts.infos).toMatchObject([{ matched: 2, hasGap: true }]);
+  await expect.poll(() => watch.alerts.infos).toMatchObject([{ matched: 2, gaps: 1 }]);
+  watch.alerts.set('a', rule);
+  skip();
+  await write('gap/3');
+  await expect.poll(() => watch.alerts.infos).toMatchObject([{ matched: 3, gaps: 2 }]);
 });

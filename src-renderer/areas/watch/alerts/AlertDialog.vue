@@ -1,7 +1,12 @@
 <script setup lang="ts">
 import { MAX_PATH } from '@shared/contract/keys';
 import type { WatchOptions } from '@shared/contract/watch';
-import { type AlertRule, COMMAND_SECONDS, MAX_QUIET_SECONDS } from '@shared/contract/watch-rules';
+import {
+  type AlertRule,
+  COMMAND_SECONDS,
+  MAX_QUIET_SECONDS,
+  noCondition,
+} from '@shared/contract/watch-rules';
 import { computed, reactive, ref, useId } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
@@ -22,12 +27,13 @@ import { formatNumber } from '../../../words/format';
 import { conditionOf, formOf, lengthMistake } from '../filter/condition-form';
 import ConditionFields from '../filter/ConditionFields.vue';
 import { changeChoiceNames, changeChoiceOf, changeChoices } from '../filter/filter';
+import { blindSpot } from './blind-spot';
 import { mayNotify } from './signals';
 
 /** Edits the rule of an alert, or of a new one (`alert` null). Mounted for each edit. */
-const { watch, types, alert, rule } = defineProps<{
+const { watch, options, alert, rule } = defineProps<{
   watch: string;
-  types: WatchOptions['types'];
+  options: WatchOptions;
   alert: string | null;
   rule: AlertRule;
 }>();
@@ -42,11 +48,8 @@ const changes = computed(() =>
 );
 const mistakes = computed(() => {
   const isInRange = quiet.value !== null && quiet.value >= 1 && quiet.value <= MAX_QUIET_SECONDS;
-  const isWatched = changeChoices[form.changes].some(
-    (change) => types !== (change === 'deleted' ? 'put' : 'delete'),
-  );
   return {
-    changes: isWatched ? null : t('watch.alert.unwatched'),
+    changes: blindSpot(changeChoices[form.changes], conditionOf(form.condition) ?? noCondition, options),
     name: lengthMistake(form.name),
     command: lengthMistake(form.command),
     quiet: isInRange ? null : t('watch.alert.quietRange', { n: formatNumber(MAX_QUIET_SECONDS) }),

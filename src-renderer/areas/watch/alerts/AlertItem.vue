@@ -64,7 +64,7 @@ const counts = computed(() => {
       <p>{{ counts }}</p>
     </template>
     <p v-else class="mt-1 text-ink">{{ t('watch.alert.never') }}</p>
-    <p v-if="alert.hasGap" class="text-warn">{{ t('watch.alert.gap') }}</p>
+    <p v-if="alert.gaps > 0" class="text-warn">{{ t('watch.alert.gap') }}</p>
     <p v-if="alert.watchFailure" class="text-danger">{{ endedBy(alert.watchFailure) }}</p>
     <p v-if="alert.commandFailure" class="text-danger">
       {{ t('watch.alert.failed', { reason: binaryText(alert.commandFailure) }) }}

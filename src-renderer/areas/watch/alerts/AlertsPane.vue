@@ -15,7 +15,7 @@ import AlertItem from './AlertItem.vue';
 import { useAlerts } from './alerts';
 
 /** The alerts of a watch. A new one starts from the filter, so a rule can be tried on the log first. */
-const { watch, types } = defineProps<{ watch: string; types: WatchOptions['types'] }>();
+const { watch, options } = defineProps<{ watch: string; options: WatchOptions }>();
 const emit = defineEmits<{ show: [seq: number] }>();
 const filter = useWatchFilter();
 const all = useAlerts();
@@ -46,6 +46,6 @@ const remove = (alert: string) => engine.watch.removeAlert({ watch, alert }).cat
       />
     </ul>
     <UiEmpty v-else :icon="Bell" :title="t('watch.alert.none')" :text="t('watch.alert.noneText')" />
-    <AlertDialog v-if="edited" v-bind="edited" :types="types" @done="edited = null" />
+    <AlertDialog v-if="edited" v-bind="edited" :options="options" @done="edited = null" />
   </SidePane>
 </template>

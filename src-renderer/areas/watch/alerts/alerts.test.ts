@@ -1,3 +1,4 @@
+import { defaultOptions } from '@shared/contract/watch';
 import { type AlertInfo, noCondition } from '@shared/contract/watch-rules';
 import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
@@ -9,6 +10,7 @@ import { showToast } from '../../../ui/overlays/toast';
 import AlertDialog from './AlertDialog.vue';
 import AlertItem from './AlertItem.vue';
 import { useAlerts } from './alerts';
+import { blindSpot } from './blind-spot';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
@@ -37,7 +39,7 @@ const armed: AlertInfo = {
   },
   matched: 0,
   fired: 0,
-  hasGap: false,
+  gaps: 0,
   last: null,
   commandFailure: null,
   commandsSkipped: 0,
@@ -73,14 +75,17 @@ it('the example of a command does not let a key pass as an option', () => {
   expect(t('watch.alert.commandHint')).toContain(' -- "$QUORATE_KEY"');
 });
 
-it('an alert whose watch has a gap is announced once, and keeps saying so', async () => {
+it('each gap in the watch of an alert is announced once, and the alert keeps saying so', async () => {
   useAlerts();
-  for (const hasGap of [false, true, true]) {
-    live.send({ alerts: [{ ...armed, hasGap }], failedFiles: [] });
+  for (const gaps of [0, 1, 1, 2]) {
+    live.send({ alerts: [{ ...armed, gaps }], failedFiles: [] });
     await flushPromises();
   }
-  expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([t('watch.alert.gap')]);
-  const item = mount(AlertItem, { props: { alert: { ...armed, hasGap: true } }, shallow: true });
+  expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([
+    t('watch.alert.gap'),
+    t('watch.alert.gap'),
+  ]);
+  const item = mount(AlertItem, { props: { alert: { ...armed, gaps: 1 } }, shallow: true });
   expect(item.text()).toContain('may have missed changes');
 });
 
@@ -92,11 +97,24 @@ it.each([
   fakeEngine.watch.setAlert.mockResolvedValue();
   const plain = { template: '<div><slot /></div>' };
   const dialog = mount(AlertDialog, {
-    props: { watch: 'w', alert: null, rule: armed.rule, types },
+    props: { watch: 'w', alert: null, rule: armed.rule, options: { ...defaultOptions, types } },
     global: { stubs: { ConditionFields: plain, UiDialog: plain } },
   });
   await dialog.get('form').trigger('submit');
   expect(fakeEngine.watch.setAlert).toHaveBeenCalledTimes(Number(isSaved));
   expect(dialog.text().includes('could never fire')).toBe(!isSaved);
   dialog.unmount();
+});
+
+it.each([
+  ['deleted', { lease: 'any' }, true],
+  ['deleted', { field: 'a' }, true],
+  ['deleted', { key: '/a*' }, false],
+  ['modified', { test: 'changed' }, true],
+  ['modified', { test: 'is' }, false],
+  ['created', { test: 'changed' }, false],
+] as const)('a rule for %s keys with %j needs previous values: %s', (change, part, needs) => {
+  const isRefused = (withPrevious: boolean) =>
+    blindSpot([change], { ...noCondition, ...part }, { ...defaultOptions, withPrevious }) !== null;
+  expect([isRefused(false), isRefused(true)]).toEqual([needs, false]);
 });

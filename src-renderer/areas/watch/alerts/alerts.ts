@@ -25,7 +25,8 @@ export const useAlerts = defineStore('watch-alerts', () => {
     for (const alert of now.alerts) {
       if (alert.watchFailure && !known.get(alert.id)?.watchFailure)
         announce(alert, endedBy(alert.watchFailure), 'ended');
-      if (alert.hasGap && !known.get(alert.id)?.hasGap) announce(alert, t('watch.alert.gap'), 'gap');
+      if (alert.gaps > (known.get(alert.id)?.gaps ?? 0))
+        announce(alert, t('watch.alert.gap'), `gap ${alert.gaps}`);
     }
     if (fresh.some(({ rule }) => rule.sounds)) chime();
     for (const { path, failure } of now.failedFiles) {
@@ -47,7 +48,7 @@ export function endedBy(failure: FailureValue): string {
 }
 
 /** Windows that announce the same `occasion` of an alert show one notification. */
-function announce(alert: AlertInfo, text: string, occasion: number | 'ended' | 'gap'): void {
+function announce(alert: AlertInfo, text: string, occasion: number | string): void {
   const { id, connection, rule } = alert;
   showToast({ tone: 'warn', title: rule.name, text });
   if (!rule.notifies) return;
