@@ -165,8 +165,7 @@ const asRead = {
   clusterId,
 };
 const unchanged = v.object({ kind: v.literal('unchanged'), ...asRead, value: v.optional(bytes) });
-export const keyAsRead = v.object(asRead);
-export type KeyAsRead = v.InferOutput<typeof keyAsRead>;
+export type KeyAsRead = Omit<v.InferOutput<typeof unchanged>, 'kind' | 'value'>;
 
 /** The condition of a write; etcd checks it in the same transaction. */
 export const guard = v.variant('kind', [

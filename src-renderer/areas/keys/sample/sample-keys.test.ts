@@ -26,14 +26,15 @@ beforeEach(() => {
   remove.mockResolvedValue(removed);
 });
 
-it('removes each key only as it was put', async () => {
+it('removes each key only as it was put, whatever ID the cluster has by then', async () => {
   const sample = sampleKeys();
   await sample.put();
   expect(sample.isThere.value).toBe(true);
   await sample.remove();
   expect(removedKeys()).toEqual(['/sample/greeting', '/sample/settings/limits', '/sample/users/ada']);
-  const asPut = { createRevision: '4', modRevision: '4', version: '1', clusterId: 'ab' };
-  for (const [{ guard }] of remove.mock.calls) expect(guard).toEqual({ kind: 'unchanged', ...asPut });
+  expect(remove.mock.calls.map(([{ guard }]) => guard)).toEqual(
+    put.mock.calls.map(([{ value }]) => ({ kind: 'unchanged', modRevision: '4', value })),
+  );
   expect(sample.isThere.value).toBe(false);
   expect(toasts.value.at(-1)?.title).toBe('Sample keys removed');
 });

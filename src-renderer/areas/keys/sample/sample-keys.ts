@@ -1,6 +1,6 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { keyAsRead, type KeyValue, type LeaseChoice } from '@shared/contract/keys';
+import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
 import * as v from 'valibot';
 import { computed, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
 import { nameOf } from '../../../connection/choice';
@@ -26,14 +26,12 @@ export function keyspacesRefusal({ kind }: ConnectionRef): string | null {
   return kind === 'local' ? null : t('contents.samples.localOnly');
 }
 
-/** A sample key that was put, and by what it is recognised as unchanged. */
-const putKey = v.object({
-  key: v.pipe(
-    v.array(v.number()),
-    v.transform((each): Uint8Array => Uint8Array.from(each)),
-  ),
-  asPut: keyAsRead,
-});
+const storedBytes = v.pipe(
+  v.array(v.number()),
+  v.transform((each): Uint8Array => Uint8Array.from(each)),
+);
+/** A sample key as it was put. Its value and revision still identify it after a restore, when the cluster has another ID. */
+const putKey = v.object({ key: storedBytes, value: storedBytes, revision: v.string() });
 type PutKey = v.InferOutput<typeof putKey>;
 const storedKeys = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(putKey)), []);
 
@@ -65,7 +63,8 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   /** The list outlasts a reload. */
   function remember(now: readonly PutKey[]): void {
     there.value = now;
-    sessionStorage.setItem(id, JSON.stringify(now.map(({ key, asPut }) => ({ key: [...key], asPut }))));
+    const plain = now.map(({ key, value, revision }) => ({ key: [...key], value: [...value], revision }));
+    sessionStorage.setItem(id, JSON.stringify(plain));
   }
   async function attempt(work: () => Promise<void>): Promise<void> {
     if (busy.value) return;
@@ -73,8 +72,6 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
     try {
       await work();
     } catch (error) {
-      // Keys of a cluster that is gone can never be removed.
-      if (failureOf(error)?.code === 'OTHER_CLUSTER') remember([]);
       announceFailure(error);
     } finally {
       busy.value = false;
@@ -86,9 +83,7 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
       const lease: LeaseChoice = id === null ? { kind: 'none' } : { kind: 'lease', id };
       const result = await engine.keys.put({ connection, key, value, lease, guard: { kind: 'absent' } });
       if (result.kind === 'conflict') continue;
-      const { revision, clusterId } = result;
-      const asPut = { createRevision: revision, modRevision: revision, version: '1', clusterId };
-      remember([...there.value, { key, asPut }]);
+      remember([...there.value, { key, value, revision: result.revision }]);
     }
     if (there.value === before) showToast({ tone: 'info', title: t('contents.samples.allThere') });
   }
@@ -102,8 +97,9 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   }
   async function remove(): Promise<void> {
     let kept = 0;
-    for (const { key, asPut } of there.value) {
-      const result = await engine.keys.remove({ connection, key, guard: { kind: 'unchanged', ...asPut } });
+    for (const { key, value, revision } of there.value) {
+      const guard = { kind: 'unchanged', modRevision: revision, value } as const;
+      const result = await engine.keys.remove({ connection, key, guard });
       if (result.kind === 'conflict' && result.current) kept++;
       remember(there.value.slice(1));
     }
