@@ -4,12 +4,15 @@ import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { hasV2Keys } from './v2-store';
 
+const INTERIM = 'HTTP/1.1 102 Processing\r\n\r\n';
+
 it.each([
-  [2, true],
-  [10_000, false],
-])('after %d answers with status 102, the real answer is read: %s', async (interim, isRead) => {
-  const server = createServer((_request, response) => {
-    for (let sent = 0; sent < interim; sent++) response.writeProcessing();
+  [2, INTERIM, true],
+  [10_000, INTERIM, false],
+  [2_000_000, '\r\n', false],
+])('after %d times %j, the real answer is read: %s', async (times, filler, isRead) => {
+  const server = createServer(({ socket }, response) => {
+    socket.write(filler.repeat(times));
     response.end('{"action":"get","node":{"dir":true,"nodes":[]}}');
   }).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());

@@ -7,6 +7,8 @@ import { openSecurity } from '../../etcd/tls/security';
 
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
 const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';
+/** Node skips any number of blank lines before an answer, and of zeros before a chunk. */
+const MOST_RAW_BYTES = 2 ** 20;
 
 /**
  * Whether an endpoint serves the v2 API and has keys in it. Sends no password; an endpoint that fails, or takes longer than
@@ -31,6 +33,11 @@ function startOfRoot(
   const options = { host, port, path: '/v2/keys', agent: false, signal };
   const request = isSecure ? https.get({ ...options, ...tlsOptions(tls) }) : http.get(options);
   refuseBusywork(request);
+  request.once('socket', (socket) =>
+    socket.on('data', () => {
+      if (socket.bytesRead > MOST_RAW_BYTES) request.destroy();
+    }),
+  );
   const deadline = setTimeout(() => request.destroy(), limitMs);
   let start = '';
   request.on('response', (answer) =>
