@@ -15,7 +15,7 @@ import { isPlainText } from '@shared/values/plain';
 import { asBuffer } from '../base/memory/buffer';
 import { Failure, isFailure } from '../base/failure';
 import { Breather } from '../base/pace/slices';
-import type { Subject, TaskInput } from './decoding/tasks';
+import type { Extent, Subject, TaskInput } from './decoding/tasks';
 import type { BoundMessage } from './format/format';
 import { fieldsAt, hexLine, objectInJson, previewOf } from './format/preview';
 import { TaskThread } from './task-thread';
@@ -58,7 +58,7 @@ export class Values {
   }
 
   /** See `values.decode` of the contract, and so for the next three. */
-  decode(asked: Asked & { readonly further: boolean }, signal?: AbortSignal): Promise<DecodedValue> {
+  decode(asked: Asked & Extent, signal?: AbortSignal): Promise<DecodedValue> {
     return this.#editor.run('decode', this.#subject(asked), signal);
   }
 

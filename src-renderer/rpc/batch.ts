@@ -42,6 +42,12 @@ export function useFrameLater<T>(source: () => T): Readonly<ShallowRef<T>> {
   return later;
 }
 
+/** Waits until the last changes are on the screen, and then as long again, so that drawing takes at most half of the time. */
+export function restAfterDrawing(): Promise<void> {
+  const start = performance.now();
+  return new Promise((resolve) => afterFrame(() => afterMs(performance.now() - start, resolve)));
+}
+
 function showAll(): void {
   const all = [...waiting.values()];
   waiting.clear();

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue';
 import { t } from '../i18n/text';
 import UiButton from './buttons/UiButton.vue';
 import { DiffView } from './editor/lazy';
+import { linesOf, MOST_LINES } from './editor/line-count';
 
 /**
  * A read-only diff of two texts: `inline` one above the other (for narrow places), `sides` side by side. Long
@@ -32,8 +33,6 @@ const names = computed(() => ({
 const collapsed = ref(true);
 /** Texts with fewer lines have no run of equal lines worth folding. */
 const WORTH_FOLDING = 10;
-/** A few kilobytes can inflate to four million lines, which take 5 s to compare. */
-const MOST_LINES = 500_000;
 const lineCounts = computed(() => [before, after].map(linesOf));
 /** What is said in place of a diff. */
 const note = computed(() => {
@@ -41,12 +40,6 @@ const note = computed(() => {
   return Math.max(...lineCounts.value) > MOST_LINES ? t('ui.diff.tooLong') : null;
 });
 const foldable = computed(() => note.value === null && Math.min(...lineCounts.value) > WORTH_FOLDING);
-
-function linesOf(text: string): number {
-  let lines = 1;
-  for (let at = text.indexOf('\n'); at >= 0 && lines <= MOST_LINES; at = text.indexOf('\n', at + 1)) lines++;
-  return lines;
-}
 </script>
 
 <template>

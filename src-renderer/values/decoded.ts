@@ -1,6 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { DecodedValue, FormatName } from '@shared/contract/values';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
+import { restAfterDrawing } from '../rpc/batch';
 import { engine, link } from '../rpc/engine';
 import { onBindingsChange } from './bindings';
 import { isPlain } from './value-mode';
@@ -14,6 +15,8 @@ interface Pair {
 export interface Route {
   readonly steps: FormatName[];
   readonly further: boolean;
+  /** Whether the user has asked to see it, however large it is. */
+  readonly anySize?: boolean;
 }
 export const AUTOMATIC: Route = { steps: [], further: true };
 
@@ -81,6 +84,7 @@ export function useDecoded<P extends Pair>(
       isDue = false;
       const of = abort.signal.aborted ? null : source();
       answer.value = of && (await decode(of, route()));
+      if (answer.value && answer.value.content.length > SMALL) await restAfterDrawing();
     });
   }
   onBindingsChange(() => connection, again);

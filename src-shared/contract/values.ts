@@ -94,7 +94,7 @@ export const decodedValue = v.object({
   choices: v.array(v.array(formatName)),
   /** What a content of 8 or 16 bytes could be. */
   readings: v.array(v.object({ format: formatName, text: v.string() })),
-  /** The step that should have come next, and why it did not. `unasked`: it works when it is asked for, see `MAX_UNASKED`. */
+  /** The step that should have come next, and why it did not. `unasked`: it works with `anySize`. */
   stopped: v.nullable(
     v.object({ format: formatName, why: v.picklist(['malformed', 'too-large', 'unasked']) }),
   ),
@@ -123,8 +123,10 @@ const ofValue = { connection: connectionRef, key: bytes, value: bytes };
 /** What values are. No procedure asks the cluster. Each can fail with VALUE_TOO_COMPLEX. */
 export const values = {
   schemas,
-  /** Decodes a value by `steps`. With `further`, it goes on for as long as the format of the result is certain. */
-  decode: procedure.input(v.object({ ...ofValue, steps, further: v.boolean() })).output(decodedValue),
+  /** Decodes a value by `steps`. With `further`, it goes on for as long as the format of the result is certain. `anySize` lifts `MAX_UNASKED`. */
+  decode: procedure
+    .input(v.object({ ...ofValue, steps, further: v.boolean(), anySize: v.optional(v.boolean()) }))
+    .output(decodedValue),
   /** The rule for saving: null when encoding the untouched content gives exactly the value. Can take seconds. */
   obstacle: procedure.input(v.object({ ...ofValue, steps })).output(v.nullable(obstacle)),
   /** The bytes to store for an edit of what `steps` made of `value`. VALUE_READ_ONLY when the rule forbids it. */

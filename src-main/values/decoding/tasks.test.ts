@@ -60,7 +60,10 @@ describe('a value', () => {
       content: null,
       stopped: { format: 'gzip', why: 'unasked' },
     });
-    expect(tasks.decode({ ...of(value, ['gzip']), further: true }).content?.length).toBe(MAX_UNASKED + 1);
+    expect(decode(value, ['gzip', 'gzip']).stopped?.why).toBe('unasked');
+    expect(tasks.decode({ ...of(value), further: true, anySize: true }).content?.length).toBe(
+      MAX_UNASKED + 1,
+    );
   });
 
   it.each([

@@ -23,6 +23,11 @@ export interface Subject extends Context {
 interface Stepped extends Subject {
   readonly steps: readonly FormatName[];
 }
+/** How far to decode; see `values.decode` of the contract. */
+export interface Extent {
+  readonly further: boolean;
+  readonly anySize?: boolean | undefined;
+}
 
 /** Up to this size a format is tried before it is offered. Bytes. */
 const TRIED = 64 * 1024;
@@ -39,10 +44,10 @@ function heldBack(unwrapped: Unwrapped): Unwrapped {
   return { steps: [], content: first.from, stopped: { format: first.name, why: 'unasked' } };
 }
 
-function decode(subject: Stepped & { readonly further: boolean }): DecodedValue {
+function decode(subject: Stepped & Extent): DecodedValue {
   const isAsFound = subject.further && subject.steps.length === 0;
   const unwrapped = asked(subject, subject.further);
-  const { steps, content, stopped } = isAsFound ? heldBack(unwrapped) : unwrapped;
+  const { steps, content, stopped } = subject.anySize ? unwrapped : heldBack(unwrapped);
   const language = steps.at(-1)?.format.language ?? null;
   const choicesFor = (layer: Buffer) =>
     formatName.options.filter((name) =>

@@ -41,9 +41,8 @@ function decoded(bytes: () => Uint8Array | null | undefined) {
   // The value before may be that of another key.
   const side = computed(() => (now.value?.of === pair.value ? now.value : null));
   const ask = () => {
-    const stopped = side.value?.stopped;
-    if (stopped?.why === 'unasked')
-      asked.value = { of: pair.value, route: { steps: [stopped.format], further: true } };
+    if (side.value?.stopped?.why === 'unasked')
+      asked.value = { of: pair.value, route: { ...AUTOMATIC, anySize: true } };
   };
   return [side, ask] as const;
 }

@@ -3,9 +3,11 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
 import type { Sender } from '../../../rpc/wire';
+import { linesOf, MOST_LINES } from '../../../ui/editor/line-count';
 import { useDecoded } from '../../../values/decoded';
+import { stoppedText } from '../../../values/stopped-text';
 import { isText } from '../../../values/value-mode';
-import { decodedOf, type Draft, originOf, textLike, typed } from '../state/drafts';
+import { decodedOf, type Draft, originOf, routeOf, textLike, typed } from '../state/drafts';
 import ConflictDialog from './ConflictDialog.vue';
 
 /** A conflict from the comparison to the merge. Their value is decoded by the steps of the edit. */
@@ -25,7 +27,7 @@ const emit = defineEmits<{
 }>();
 const MergeDialog = defineAsyncComponent(() => import('../value/MergeDialog.vue'));
 
-const route = { steps: draft.decoded?.steps ?? [], further: false };
+const route = routeOf(draft);
 const { now } = useDecoded(
   connection,
   () => theirs,
@@ -39,7 +41,7 @@ const mergeable = computed(() => {
     return null;
   if (![base, draft.bytes, other.content].every(isText)) return null;
   const texts = { base: textLike(draft, base), mine: draft.text, theirs: textLike(draft, other.content) };
-  return { texts, other };
+  return Object.values(texts).some((text) => linesOf(text) > MOST_LINES) ? null : { texts, other };
 });
 /** Stays as it was when the merge began. A later change is a new conflict. */
 const merging = shallowRef<typeof mergeable.value>(null);
@@ -62,6 +64,7 @@ function merged(text: string): void {
     :sender="sender"
     :busy="busy"
     :error="error"
+    :note="now?.stopped ? stoppedText(now.stopped) : undefined"
     :can-merge="mergeable !== null"
     @update:open="emit('close')"
     @keep-mine="emit('keepMine', now?.of ?? null)"

@@ -1,7 +1,7 @@
 import { bytesEqual } from '@shared/bytes';
 import type { Guard, KeyAsRead, KeyValue } from '@shared/contract/keys';
-import type { FormatName } from '@shared/contract/values';
-import type { Decoding } from '../../../values/decoded';
+import { type FormatName, MAX_UNASKED } from '@shared/contract/values';
+import type { Decoding, Route } from '../../../values/decoded';
 import { isText, readTyped, showValue, type ValueMode, type ValueText } from '../../../values/value-mode';
 
 /** A user's unsaved edit of a key. */
@@ -34,6 +34,15 @@ export function decodedOf(from: Decoding<KeyValue> | null): Decoded | undefined 
 /** The bytes that were in the editor before the edit; none for a new key. */
 export function originOf({ base, decoded }: Pick<Draft, 'base' | 'decoded'>): Uint8Array | undefined {
   return decoded?.content ?? base?.value;
+}
+
+/** How to decode another value in the way of a draft's own. */
+export function routeOf({ decoded }: Draft): Route {
+  return {
+    steps: decoded?.steps ?? [],
+    further: false,
+    anySize: (decoded?.content.length ?? 0) > MAX_UNASKED,
+  };
 }
 
 /** Other bytes in the form of a draft's text, to be compared with it. */

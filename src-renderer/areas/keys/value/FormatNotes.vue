@@ -40,10 +40,7 @@ const offers = computed(() => {
   const choices = isEdited || view.mode.value !== 'hex' ? [] : (now.value?.choices.at(-1) ?? []);
   return choices.filter((name) => name === 'protobuf' || name === 'msgpack');
 });
-/** The first format of a value that is decoded only on request. */
-const unasked = computed(() =>
-  !isEdited && now.value?.stopped?.why === 'unasked' ? now.value.stopped.format : null,
-);
+const isHeldBack = computed(() => !isEdited && now.value?.stopped?.why === 'unasked');
 const dnsName = computed(() => now.value && dnsNameOf(now.value.of.key));
 const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
 </script>
@@ -56,7 +53,7 @@ const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
   >
     <p v-if="notes" class="min-w-0 wrap-anywhere" role="status">{{ notes }}</p>
     <SecretsButton v-if="hasSecrets" :is-masked="isMasked" @click="view.toggleSecrets" />
-    <UiButton v-if="unasked" size="sm" @click="view.showBy({ steps: [unasked], further: true })">
+    <UiButton v-if="isHeldBack" size="sm" @click="view.showAnyway">
       {{ t('values.showAnyway') }}
     </UiButton>
     <UiButton

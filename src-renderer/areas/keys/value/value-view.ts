@@ -7,7 +7,7 @@ import { engine } from '../../../rpc/engine';
 import { AUTOMATIC, type Route, useDecoded } from '../../../values/decoded';
 import { maskedText } from '../../../values/masked';
 import { autoMode, showValue, type ValueMode, type ValueText } from '../../../values/value-mode';
-import { type Draft, shownOf } from '../state/drafts';
+import { type Draft, routeOf, shownOf } from '../state/drafts';
 
 const NOTHING = new Uint8Array(0);
 
@@ -19,8 +19,8 @@ export function useValueView(
   stored: () => KeyValue | null,
   draft: () => Draft | null = () => null,
 ) {
-  const started = draft()?.decoded;
-  const route = shallowRef<Route>(started ? { steps: started.steps, further: false } : AUTOMATIC);
+  const started = draft();
+  const route = shallowRef<Route>(started?.decoded ? routeOf(started) : AUTOMATIC);
   const decoded = useDecoded(connection, stored, () => route.value);
   const { now } = decoded;
   const content = computed(() => now.value?.content ?? NOTHING);
@@ -90,8 +90,12 @@ export function useValueView(
     hasSecrets: computed(() => masked.value !== null),
     isAutomatic: computed(() => route.value === AUTOMATIC),
     toggleSecrets: () => (isRevealed.value = !isRevealed.value),
+    showAnyway: (): void => {
+      route.value = { ...route.value, anySize: true };
+      chosenMode.value = null;
+    },
     showBy: (next: Route, inMode: ValueMode | null = null): void => {
-      route.value = next;
+      route.value = next === AUTOMATIC ? next : { ...route.value, ...next };
       chosenMode.value = inMode;
     },
   };

@@ -1,0 +1,33 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { effectScope, shallowRef, watch } from 'vue';
+import { fakeEngine } from '../rpc/fake-engine.fixture';
+import { useDecoded } from './decoded';
+import { undecoded, withoutFormats } from './decoded.fixture';
+
+vi.mock('../rpc/engine', async () => (await import('../rpc/fake-engine.fixture')).engineModule);
+withoutFormats();
+
+it('a large value that keeps changing leaves the window as much time as it takes to draw', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const scope = effectScope();
+  onTestFinished(() => {
+    scope.stop();
+    clock.mockRestore();
+    vi.useRealTimers();
+  });
+  const { decode } = fakeEngine.values;
+  decode.mockResolvedValue({ ...undecoded, steps: ['gzip'], content: new Uint8Array(1_000_000) });
+  const version = (byte: number) => ({ key: Uint8Array.of(1), value: Uint8Array.of(0xff, byte) });
+  const source = shallowRef(version(1));
+  scope.run(() => {
+    const { now } = useDecoded({ kind: 'local', cluster: 'c' }, () => source.value);
+    watch(now, () => clock.mockReturnValue(2000));
+  });
+  for (const byte of [2, 3, 4]) {
+    await vi.advanceTimersByTimeAsync(500);
+    source.value = version(byte);
+  }
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(decode.mock.calls.map(([{ value }]) => value[1])).toEqual([1, 4]);
+});
