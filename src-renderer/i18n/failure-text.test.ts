@@ -137,7 +137,7 @@ test('of several endpoints each is said to be what it is', () => {
       'http://e1 cannot be reached: connection refused. http://e2 speaks TLS.',
   );
   const empty: FailureValue = { code: 'NO_ENDPOINT', data: { endpoints: [], because: [] } };
-  expect(failureText(empty).what).toBe('There is no endpoint to ask.');
+  expect(failureText(empty).what).toBe('No node of this cluster is running.');
 });
 
 test('why something failed is said as exactly as it is known', () => {
