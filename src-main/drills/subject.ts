@@ -15,6 +15,8 @@ const EXPECTED_WITHIN_MS = 60_000;
 const LOOK_EVERY_MS = 100;
 /** A member with a quorum answers within this time. Milliseconds. */
 const ANSWER_MS = 2000;
+/** Together they outlast an election, and the 7 s for which etcd may wait for a lost read index. */
+const READ_TRIES = 5;
 /** What a drill writes and reads itself, beside its workload. */
 export const PROBE_KEY = Buffer.from('quorate-drill/probe');
 
@@ -71,8 +73,16 @@ export class Subject {
     return what === 'no-writes' ? this.#is(what) : this.#until(() => this.#is(what));
   }
 
-  /** Whether that node itself answers a read. */
-  reads({ clientUrl }: ClusterNode, serializable: boolean): Promise<boolean> {
+  /** Whether that node itself serves a read. With a quorum and no link faults it gets several tries, so that a stall is not shown as a refusal. */
+  async reads(node: ClusterNode, serializable: boolean): Promise<boolean> {
+    const { cluster, running } = this;
+    const hasQuorum = running.length >= quorumOf(cluster.nodes.length) && cluster.faults.length === 0;
+    const tries = hasQuorum && running.some(({ name }) => name === node.name) ? READ_TRIES : 1;
+    for (let tried = 0; tried < tries; tried++) if (await this.#answers(node, serializable)) return true;
+    return false;
+  }
+
+  #answers({ clientUrl }: ClusterNode, serializable: boolean): Promise<boolean> {
     return succeeds(
       this.client.callAt(clientUrl, kvCalls.range, { key: PROBE_KEY, serializable }, this.#briefly),
     );
@@ -143,7 +153,7 @@ export class Subject {
   async #isHealthy(): Promise<boolean> {
     const { nodes } = this.cluster;
     if (nodes.some(({ state, joins, busy }) => state.kind !== 'up' || joins !== null || busy)) return false;
-    return (await Promise.all(nodes.map((node) => this.reads(node, false)))).every(Boolean);
+    return (await Promise.all(nodes.map((node) => this.#answers(node, false)))).every(Boolean);
   }
 
   async #anyWrites(nodes: readonly ClusterNode[]): Promise<boolean> {

@@ -63,7 +63,10 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
             if (database) expect(notes).toContainEqual({ kind: 'done', task: database });
           for (const note of notes)
             if (note.kind === 'read')
-              expect(note).toMatchObject({ serializable: true, linearizable: note.running > nodes / 2 });
+              expect(note, drill.report('md') ?? '').toMatchObject({
+                serializable: true,
+                linearizable: note.running > nodes / 2,
+              });
           await drill.close();
           expect(ground.clusters.state.value.clusters).toEqual([]);
         },

@@ -1,5 +1,6 @@
 import type { DrillAction } from '@shared/contract/drill-script';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { Failure } from '../../../src-main/base/failure';
 import type { EtcdClient } from '../../../src-main/etcd/links/client';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { Timeline } from '../../../src-main/timeline/timeline';
@@ -14,14 +15,14 @@ async function healthy() {
   const nodes = ['n1', 'n2', 'n3'].map((name) => ({ name, state: { kind: 'up', pid: 1 }, joins: null }));
   const members = { leader: { name: 'n1', term: '2' } };
   const clusters = {
-    state: { value: { clusters: [{ id: 'c', nodes }] } },
+    state: { value: { clusters: [{ id: 'c', nodes, faults: [] }] } },
     observer: () => ({ state: { value: members } }),
     killNode: () => Promise.resolve(),
   } as unknown as LocalClusters;
   const client = { callAt: () => Promise.resolve() } as unknown as EtcdClient;
   const subject = new Subject('c', clusters, client, new Timeline(), new AbortController().signal);
   await subject.expect('healthy');
-  return { subject, members, act: (action: DrillAction) => perform(action, subject).next() };
+  return { subject, nodes, members, act: (action: DrillAction) => perform(action, subject).next() };
 }
 
 it('the first leader is no new leader', async () => {
@@ -47,4 +48,14 @@ it('a snapshot meets one expectation, not those of all later rounds', async () =
   await act({ start: 'n3' });
   subject.timeline.add({ at: 1, node: 'n3', what: { kind: 'restores-snapshot' }, line: null });
   expect([await subject.expect('snapshot'), await subject.expect('snapshot')]).toEqual([true, false]);
+});
+
+it.each([
+  [1, true],
+  [2, false],
+])('with %d of 3 nodes paused, a read that fails once is tried again: %s', async (paused, linearizable) => {
+  const { subject, nodes, act } = await healthy();
+  for (const { state } of nodes.slice(-paused)) state.kind = 'paused';
+  vi.spyOn(subject.client, 'callAt').mockRejectedValueOnce(new Failure('NO_LEADER', { endpoint: '' }));
+  expect((await act({ read: 'n1' })).value).toMatchObject({ linearizable, serializable: true });
 });
