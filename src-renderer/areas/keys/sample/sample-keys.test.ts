@@ -24,6 +24,7 @@ const removedKeys = () => remove.mock.calls.map(([{ key }]) => toText(key));
 beforeEach(() => {
   put.mockResolvedValue({ kind: 'saved', revision: '4', clusterId: 'ab' });
   remove.mockResolvedValue(removed);
+  fakeEngine.keys.contents.samples.mockResolvedValue([{ ...current, value: new Uint8Array(400_000) }]);
 });
 
 it('removes each key only as it was put, whatever ID the cluster has by then', async () => {
@@ -75,4 +76,14 @@ it('still offers to remove them after a reload', async () => {
   vi.resetModules();
   await (await import('./sample-keys')).useSampleKeys(connection).remove();
   expect(removedKeys()).toEqual(['/sample/greeting', '/sample/settings/limits', '/sample/users/ada']);
+});
+
+it('remembers a key that is put again once, and without its value', async () => {
+  sessionStorage.clear();
+  const sample = sampleKeys();
+  await sample.putKeyspaces();
+  await sample.putKeyspaces();
+  expect(sessionStorage.getItem(sessionStorage.key(0) ?? '')?.length).toBeLessThan(100);
+  await sample.remove();
+  expect(removedKeys()).toEqual(['k']);
 });

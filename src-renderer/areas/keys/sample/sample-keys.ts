@@ -12,11 +12,12 @@ import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
 
 const SAMPLE_PREFIX = '/sample/';
-const keys = [
-  ['greeting', 'Hello from etcd'],
-  ['settings/limits', '{ "requests": 100, "burst": 5 }'],
-  ['users/ada', '{ "name": "Ada", "admin": true }'],
-] as const;
+const bytes = (text: string) => new TextEncoder().encode(text);
+const three = Object.entries({
+  greeting: 'Hello from etcd',
+  'settings/limits': '{ "requests": 100, "burst": 5 }',
+  'users/ada': '{ "name": "Ada", "admin": true }',
+}).map(([name, text]) => ({ key: bytes(SAMPLE_PREFIX + name), value: bytes(text), lease: null }));
 
 /** The leases of the sample keyspaces last so long. Seconds. */
 const TTL = 3600;
@@ -26,12 +27,8 @@ export function keyspacesRefusal({ kind }: ConnectionRef): string | null {
   return kind === 'local' ? null : t('contents.samples.localOnly');
 }
 
-const storedBytes = v.pipe(
-  v.array(v.number()),
-  v.transform((each): Uint8Array => Uint8Array.from(each)),
-);
-/** A sample key as it was put. Its value and revision still identify it after a restore, when the cluster has another ID. */
-const putKey = v.object({ key: storedBytes, value: storedBytes, revision: v.string() });
+/** A sample key that was put, as escaped text. */
+const putKey = v.object({ name: v.string(), revision: v.string() });
 type PutKey = v.InferOutput<typeof putKey>;
 const storedKeys = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(putKey)), []);
 
@@ -58,13 +55,13 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
     present.get(id) ?? shallowRef<readonly PutKey[]>(v.parse(storedKeys, sessionStorage.getItem(id)));
   present.set(id, there);
   const busy = ref(false);
-  const bytes = (text: string) => new TextEncoder().encode(text);
 
+  const revisionOf = (key: Uint8Array) => there.value.find(({ name }) => name === toText(key))?.revision;
+  const without = (key: Uint8Array) => there.value.filter(({ name }) => name !== toText(key));
   /** The list outlasts a reload. */
   function remember(now: readonly PutKey[]): void {
     there.value = now;
-    const plain = now.map(({ key, value, revision }) => ({ key: [...key], value: [...value], revision }));
-    sessionStorage.setItem(id, JSON.stringify(plain));
+    sessionStorage.setItem(id, JSON.stringify(now));
   }
   async function attempt(work: () => Promise<void>): Promise<void> {
     if (busy.value) return;
@@ -83,7 +80,7 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
       const lease: LeaseChoice = id === null ? { kind: 'none' } : { kind: 'lease', id };
       const result = await engine.keys.put({ connection, key, value, lease, guard: { kind: 'absent' } });
       if (result.kind === 'conflict') continue;
-      remember([...there.value, { key, value, revision: result.revision }]);
+      remember([...without(key), { name: toText(key), revision: result.revision }]);
     }
     if (there.value === before) showToast({ tone: 'info', title: t('contents.samples.allThere') });
   }
@@ -97,11 +94,14 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   }
   async function remove(): Promise<void> {
     let kept = 0;
-    for (const { key, value, revision } of there.value) {
+    for (const { key, value } of [...three, ...(await engine.keys.contents.samples())]) {
+      const revision = revisionOf(key);
+      if (revision === undefined) continue;
+      // The value and the revision still identify it after a restore, when the cluster has another ID.
       const guard = { kind: 'unchanged', modRevision: revision, value } as const;
       const result = await engine.keys.remove({ connection, key, guard });
       if (result.kind === 'conflict' && result.current) kept++;
-      remember(there.value.slice(1));
+      remember(without(key));
     }
     if (kept > 0) showToast({ tone: 'info', title: t('keys.sample.kept', { n: formatNumber(kept) }, kept) });
     else showToast({ tone: 'ok', title: t('keys.sample.removed') });
@@ -110,19 +110,14 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
     isThere: computed(() => there.value.length > 0),
     text: computed(() => {
       const { length } = there.value;
-      return there.value.every(({ key }) => toText(key).startsWith(SAMPLE_PREFIX))
+      return there.value.every(({ name }) => name.startsWith(SAMPLE_PREFIX))
         ? t('keys.sample.text', { prefix: SAMPLE_PREFIX })
         : t('contents.samples.there', { n: formatNumber(length) }, length);
     }),
     busy,
     async put() {
-      const three = keys.map(([name, text]) => ({
-        key: bytes(SAMPLE_PREFIX + name),
-        value: bytes(text),
-        lease: null,
-      }));
       await attempt(() => put(three));
-      return there.value[0]?.key ?? null;
+      return three.find(({ key }) => revisionOf(key) !== undefined)?.key ?? null;
     },
     putKeyspaces: () => attempt(putKeyspaces),
     remove: () => attempt(remove),

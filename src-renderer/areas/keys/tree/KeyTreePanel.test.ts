@@ -102,6 +102,7 @@ describe('a cluster without keys', () => {
   afterEach(() => (tree.version.value = 0));
 
   it('offers sample keys, shows one once they are put, and closes it once they are removed', async () => {
+    fakeEngine.keys.contents.samples.mockResolvedValue([]);
     const wrapper = show([up]);
     status.value = empty;
     await flushPromises();
