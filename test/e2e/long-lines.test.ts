@@ -8,6 +8,7 @@ import { etcdctlAt } from '../support/etcd/etcdctl';
 import { putAll } from '../support/etcd/put-all';
 import { ClusterView } from '../support/views/cluster-view';
 import { KeysView } from '../support/views/keys-view';
+import { ValueView } from '../support/views/value-view';
 import { WatchView } from '../support/views/watch-view';
 
 /** Each is one line that a browser needs minutes to lay out as a whole. */
@@ -142,6 +143,19 @@ it('a small value that inflates to many megabytes waits for a click, in the log 
   await page.getByText('these bytes need more than 4').waitFor();
   await show();
   await keys.value.getByText('second').waitFor();
+});
+
+it('a conflict with such a value waits for a click, too, and can then be merged', async () => {
+  const { page } = keys;
+  await putAll(endpoint, [['grown', gzipSync('small')]]);
+  await keys.show('grown');
+  await new ValueView(page).replace('small', 'mine');
+  await putAll(endpoint, [['grown', gzipSync(`${'x'.repeat(99)}\n`.repeat(41_000))]]);
+  await page.keyboard.press('Control+s');
+  const button = (name: string) => page.getByRole('dialog').getByRole('button', { name });
+  await button('Show anyway').click();
+  await button('Merge').waitFor();
+  await button('Take theirs').click();
 });
 
 it('a toast that names a long key stays in the window', async () => {

@@ -13,15 +13,13 @@ import { type Draft, isOfOtherHistory } from '../state/drafts';
 import { isText, showValue } from '../../../values/value-mode';
 
 /** Both versions of a key that two people edited, and the choice between them. Writes nothing before that. */
-const { draft, theirs, sender, busy, error, note, canMerge } = defineProps<{
+const { draft, theirs, sender, busy, error, canMerge } = defineProps<{
   draft: Draft;
   /** The key as the cluster has it; null when it was deleted. */
   theirs: KeyValue | null;
   sender: Sender;
   busy: boolean;
   error: unknown;
-  /** Why their value is not decoded. */
-  note?: string | undefined;
   canMerge?: boolean | undefined;
 }>();
 const emit = defineEmits<{ keepMine: []; takeTheirs: []; merge: [] }>();
@@ -71,7 +69,7 @@ watch([open, () => theirs?.modRevision], ([now], [before]) => {
   >
     <div class="flex flex-col gap-2">
       <p v-if="again" class="text-sm text-warn" role="status">{{ t('keys.conflict.again') }}</p>
-      <p v-if="note" class="text-sm text-ink-muted">{{ note }}</p>
+      <slot />
       <p v-if="sides.asHex" class="text-sm text-ink-muted">{{ t('keys.conflict.hex') }}</p>
       <!-- As high as the diff, up to what the window leaves. -->
       <div class="flex max-h-[calc(var(--window-height)-270px)] min-h-16 flex-col">

@@ -2,7 +2,9 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
+import { t } from '../../../i18n/text';
 import type { Sender } from '../../../rpc/wire';
+import UiButton from '../../../ui/buttons/UiButton.vue';
 import { linesOf, MOST_LINES } from '../../../ui/editor/line-count';
 import { useDecoded } from '../../../values/decoded';
 import { stoppedText } from '../../../values/stopped-text';
@@ -27,17 +29,17 @@ const emit = defineEmits<{
 }>();
 const MergeDialog = defineAsyncComponent(() => import('../value/MergeDialog.vue'));
 
-const route = routeOf(draft);
+const route = shallowRef(routeOf(draft));
 const { now } = useDecoded(
   connection,
   () => theirs,
-  () => route,
+  () => route.value,
 );
 
 /** The three texts of a merge, and the key that it would be an edit of; null when they cannot be merged. */
 const mergeable = computed(() => {
   const [base, other] = [originOf(draft), now.value];
-  if (!base || !draft.bytes || draft.mode === 'hex' || other?.steps.length !== route.steps.length)
+  if (!base || !draft.bytes || draft.mode === 'hex' || other?.steps.length !== route.value.steps.length)
     return null;
   if (![base, draft.bytes, other.content].every(isText)) return null;
   const texts = { base: textLike(draft, base), mine: draft.text, theirs: textLike(draft, other.content) };
@@ -64,11 +66,17 @@ function merged(text: string): void {
     :sender="sender"
     :busy="busy"
     :error="error"
-    :note="now?.stopped ? stoppedText(now.stopped) : undefined"
     :can-merge="mergeable !== null"
     @update:open="emit('close')"
     @keep-mine="emit('keepMine', now?.of ?? null)"
     @take-theirs="emit('takeTheirs')"
     @merge="merging = mergeable"
-  />
+  >
+    <p v-if="now?.stopped" class="flex items-center gap-2 text-sm text-ink-muted">
+      {{ stoppedText(now.stopped) }}
+      <UiButton v-if="now.stopped.why === 'unasked'" size="sm" @click="route = { ...route, anySize: true }">
+        {{ t('values.showAnyway') }}
+      </UiButton>
+    </p>
+  </ConflictDialog>
 </template>
