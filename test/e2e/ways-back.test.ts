@@ -7,6 +7,7 @@ import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { openArea } from '../support/views/area';
 import { ClusterView } from '../support/views/cluster-view';
+import { WatchView } from '../support/views/watch-view';
 
 /** The others join one after the other, and each takes at least the 5 s that etcd wants. */
 const RECOVERS_WITHIN_MS = 60_000;
@@ -146,6 +147,20 @@ describe('a broken cluster is whole again', () => {
     await dialog().waitFor({ state: 'detached', timeout: RECOVERS_WITHIN_MS });
     await view.untilLed(3);
     for (const node of ['n1', 'n2', 'n3']) expect(await keysOf(node)).toEqual(before);
+  });
+
+  it('and the watch log shows the last digits of its raised revisions', async () => {
+    const watch = new WatchView(app.page);
+    await watch.open();
+    await watch.watchEverything();
+    await put('raised');
+    const revision = watch.event('PUT', 'raised').getByText(/^\d,000,000,/);
+    const cutOff = await revision.evaluate((cell) => {
+      const digits = new Range();
+      digits.selectNodeContents(cell);
+      return digits.getBoundingClientRect().right - cell.getBoundingClientRect().right;
+    });
+    expect(cutOff).toBeLessThan(1);
   });
 });
 

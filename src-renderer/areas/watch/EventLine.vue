@@ -66,9 +66,13 @@ function replaces(index: number): boolean {
         <span v-if="column === 'time'" class="cell font-mono text-xs text-ink-faint">{{
           formatClockMs(event.at)
         }}</span>
-        <span v-else-if="column === 'revision'" class="cell text-right font-mono text-xs text-ink-muted">{{
-          formatNumber(event.revision)
-        }}</span>
+        <!-- Cut at its start, because large revisions differ in their last digits. -->
+        <span
+          v-else-if="column === 'revision'"
+          dir="rtl"
+          class="cell text-right font-mono text-xs text-ink-muted"
+          >{{ formatNumber(event.revision) }}</span
+        >
         <span
           v-else-if="column === 'change'"
           class="cell flex items-center gap-1 text-xs"

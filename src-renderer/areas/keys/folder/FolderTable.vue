@@ -101,6 +101,7 @@ function open(index: number): void {
             v-for="column in shown"
             :key="column"
             class="cell"
+            :dir="column === 'revision' ? 'rtl' : undefined"
             :class="{
               'font-mono text-xs': column !== 'size' && column !== 'revision',
               'text-right': column === 'size' || column === 'revision',

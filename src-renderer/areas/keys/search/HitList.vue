@@ -55,13 +55,13 @@ defineExpose({
   >
     <template #row="{ row: hit, columns: shown }">
       <div v-if="hit" class="list-row h-full text-sm" v-on="{ click: () => emit('open', hit.key) }">
-        <!-- Keys differ at their ends, so a long one is cut at its start. -->
+        <!-- Keys and revisions differ at their ends, so a long one is cut at its start. -->
         <span
           v-for="{ id, before, match, after } in cellsOf(hit, shown)"
           :key="id"
           class="cell"
           :class="looks[id]"
-          :dir="id === 'key' ? 'rtl' : undefined"
+          :dir="id === 'key' || id === 'revision' ? 'rtl' : undefined"
           ><bdi dir="ltr" class="whitespace-pre"
             >{{ before }}<mark v-if="match" class="rounded-sm bg-accent/25 text-ink">{{ match }}</mark
             >{{ after }}</bdi

@@ -90,6 +90,7 @@ const actions = useActions<SiteEntry>('patterns', [
           v-for="id in wanted"
           :key="id"
           class="cell"
+          :dir="id === 'token' ? 'rtl' : undefined"
           :class="{
             'font-mono text-xs': id === 'address' || id === 'who' || id === 'key',
             'text-ink-muted': id === 'metadata' || id === 'since',
