@@ -94,6 +94,7 @@ export class LocalCluster implements Disposable {
     this.membership = new Membership({
       nodes: this.nodes,
       observer: () => this.watch.observer,
+      links: this.links,
       insert: (added) => this.#insert(added),
       drop: (node) => this.#drop(node),
       start: (node) => this.#start([node]),

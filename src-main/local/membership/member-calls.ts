@@ -5,6 +5,7 @@ import { memberList, type NamedMember } from '../../etcd/calls/cluster';
 import { hexId } from '../../etcd/ids';
 import { EtcdChannel } from '../../etcd/links/channel';
 import type { MemberObserver } from '../../members/observer';
+import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { clientUrl, peerUrl } from '../process/plan';
@@ -13,6 +14,7 @@ import { clientUrl, peerUrl } from '../process/plan';
 interface Called {
   readonly nodes: readonly LocalNode[];
   readonly observer: () => MemberObserver;
+  readonly links: Pick<ClusterLinks, 'faults'>;
 }
 
 /**
@@ -85,7 +87,7 @@ export class MemberCalls {
     if (isUnconnected(failure)) return others.every(({ serves, record }) => serves || record.joins);
     const { value } = failure;
     // The nodes that are missing may only be starting, or may not have heard of a new leader yet.
-    if (value.code === 'QUORUM_NEEDS_NODE')
+    if (value.code === 'QUORUM_NEEDS_NODE' && this.#cluster.links.faults.length === 0)
       return others.filter((each) => runs(each) && !each.record.isLearner).length >= value.data.needed;
     // A follower that passed the change on to a dead leader may give up before we do.
     const isUnavailable = value.code === 'ETCD_ERROR' && value.data.code === 'UNAVAILABLE';

@@ -21,6 +21,7 @@ import { hexId } from '../../etcd/ids';
 import type { MemberObserver } from '../../members/observer';
 import { databaseOf, hasAuthIn } from '../data/data-says';
 import { erase } from '../data/folders';
+import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
@@ -36,6 +37,7 @@ export interface MembersOf {
   /** Changes with `insert` and `drop`. */
   readonly nodes: readonly LocalNode[];
   readonly observer: () => MemberObserver;
+  readonly links: Pick<ClusterLinks, 'faults'>;
   /** Adds a node to the cluster's record, unless that cannot be saved. */
   readonly insert: (record: NodeRecord) => Promise<LocalNode>;
   /** Takes a node that does not run out of the cluster's record. */

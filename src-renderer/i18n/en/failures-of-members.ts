@@ -103,7 +103,7 @@ export default {
   },
   QUORUM_NEEDS_NODE: {
     what: 'The cluster needs {node}: without it, only {left} of the {needed} voting members needed for a quorum would be up.',
-    next: 'Start the nodes that are down first, or remove one of those instead.',
+    next: 'First start or resume the nodes that are down, and heal the links. Or remove one of those nodes instead.',
   },
   NODE_PORT_TAKEN: {
     what: 'Port {port} of node {node} is in use by another program.',
