@@ -58,3 +58,8 @@ it('sees a change between two lines that share a letter', () => {
   const of = (first: string, last: string) => [first, ...lines.slice(1, -1), last].join('\n');
   expect(merged(of('0', 'end'), of('mine', 'end'), of('0', 'theirs'))).toBe(of('mine', 'theirs'));
 });
+
+it('makes one part of a run of unchanged lines', () => {
+  const base = 'line\n'.repeat(1000);
+  expect(merge(base, `mine\n${base}`, `${base}theirs`)).toHaveLength(5);
+});

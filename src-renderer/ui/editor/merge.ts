@@ -17,14 +17,18 @@ export function merge(baseText: string, myText: string, theirText: string): read
   const [inMine, inTheirs] = [keptLines(base, mine), keptLines(base, theirs)];
   const parts: MergePart[] = [];
   let [from, myFrom, theirFrom] = [0, 0, 0];
-  for (const [to, myTo] of inMine) {
-    const theirTo = inTheirs.get(to);
-    if (theirTo === undefined) continue;
-    parts.push(settle(base.slice(from, to), mine.slice(myFrom, myTo), theirs.slice(theirFrom, theirTo)));
-    parts.push({ lines: base.slice(to, to + 1) });
+  let unchanged = 0;
+  for (const [to, myTo] of inMine.entries()) {
+    const theirTo = inTheirs[to] ?? -1;
+    if (myTo < 0 || theirTo < 0) continue;
+    if (to > from || myTo > myFrom || theirTo > theirFrom) {
+      parts.push({ lines: base.slice(unchanged, from) });
+      parts.push(settle(base.slice(from, to), mine.slice(myFrom, myTo), theirs.slice(theirFrom, theirTo)));
+      unchanged = to;
+    }
     [from, myFrom, theirFrom] = [to + 1, myTo + 1, theirTo + 1];
   }
-  return parts;
+  return [...parts, { lines: base.slice(unchanged) }];
 }
 
 function settle(base: readonly string[], mine: readonly string[], theirs: readonly string[]): MergePart {
@@ -35,20 +39,21 @@ function settle(base: readonly string[], mine: readonly string[], theirs: readon
 const isSame = (some: readonly string[], other: readonly string[]) =>
   some.length === other.length && some.every((line, at) => line === other[at]);
 
-/** Where each unchanged line of `base` is in `side`, in order. The end of the text counts as such a line. */
-function keptLines(base: readonly string[], side: readonly string[]): ReadonlyMap<number, number> {
+/** Where each line of `base` is in `side`; -1 for a changed one. The end of the text counts as a line. */
+function keptLines(base: readonly string[], side: readonly string[]): Int32Array {
   const letters = new Map<string, string>();
   const letterOf = (line: string) => {
     if (!letters.has(line)) letters.set(line, String.fromCharCode(letters.size % LETTERS));
     return letters.get(line);
   };
   const changes = limitedDiff(base.map(letterOf).join(''), side.map(letterOf).join(''));
-  const kept = new Map<number, number>();
+  const kept = new Int32Array(base.length + 1).fill(-1);
   let [at, sideAt] = [0, 0];
   for (const { fromA, toA, toB } of [...changes, { fromA: base.length, toA: 0, toB: 0 }]) {
     // In a long text, two lines may share a letter.
-    for (; at < fromA; at++, sideAt++) if (base[at] === side[sideAt]) kept.set(at, sideAt);
+    for (; at < fromA; at++, sideAt++) if (base[at] === side[sideAt]) kept[at] = sideAt;
     [at, sideAt] = [toA, toB];
   }
-  return kept.set(base.length, side.length);
+  kept[base.length] = side.length;
+  return kept;
 }

@@ -32,9 +32,12 @@ function linesOf(part: MergePart): readonly string[] {
 }
 const result = computed(() => parts.flatMap(linesOf).join('\n'));
 
+/** Text that is not ASCII can take a time that grows with the square of its length; see `shortened`. */
+const shownOfSlow = Math.floor(SHOWN / Math.sqrt(Math.min(conflicts.length, AHEAD)));
+
 function excerpt(lines: readonly string[]): string {
   const text = lines.length > 0 ? lines.join('\n') : t('values.merge.deleted');
-  return withBrokenWords(shortened(text, SHOWN));
+  return withBrokenWords(shortened(text, /\P{ASCII}/u.test(text) ? shownOfSlow : SHOWN));
 }
 </script>
 
