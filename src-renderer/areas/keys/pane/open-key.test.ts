@@ -1,12 +1,13 @@
 import type { KeyChange } from '@shared/contract/keys';
+import { MAX_UNASKED } from '@shared/contract/values';
 import { flushPromises } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type EffectScope, effectScope } from 'vue';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
-import { withoutFormats } from '../../../values/decoded.fixture';
+import { undecoded, withoutFormats } from '../../../values/decoded.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import { typed } from '../state/drafts';
 import { useKeys } from '../state/store';
@@ -196,4 +197,29 @@ it('the old value stays as an edit until the key can be read', async () => {
   calls.get.mockResolvedValue({ current: now, revision: '2' });
   await open.reload();
   expect(open.draft.value).toBeNull();
+});
+
+it('a large value that keeps changing is not read again before it is drawn', async () => {
+  await opened();
+  vi.useFakeTimers({
+    toFake: ['setTimeout', 'clearTimeout', 'requestAnimationFrame', 'cancelAnimationFrame'],
+  });
+  onTestFinished(() => void vi.useRealTimers());
+  calls.get
+    .mockClear()
+    .mockResolvedValue({ current: { ...now, value: bytes('a'.repeat(9000)) }, revision: '2' });
+  for (const revision of ['7', '8', '9']) await hears({ kind: 'put', revision });
+  expect(calls.get).toHaveBeenCalledTimes(1);
+  await vi.runAllTimersAsync();
+  expect(calls.get).toHaveBeenCalledTimes(2);
+});
+
+it('an edit that grows past the limit for decoded values stays decoded after its save', async () => {
+  const { decode, encode, obstacle } = fakeEngine.values;
+  calls.get.mockResolvedValue({ current: { ...now, value: Uint8Array.of(0xff) }, revision: '2' });
+  decode.mockResolvedValue({ ...undecoded, steps: ['gzip'], content: bytes('old') });
+  encode.mockResolvedValue({ value: Uint8Array.of(0xfe) });
+  obstacle.mockResolvedValue(null);
+  await saves(await opened(), 'a'.repeat(MAX_UNASKED + 1), () => Promise.resolve());
+  expect(decode.mock.lastCall?.[0]).toMatchObject({ value: Uint8Array.of(0xfe), anySize: true });
 });

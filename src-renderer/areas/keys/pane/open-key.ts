@@ -2,6 +2,7 @@ import { bytesEqual } from '@shared/bytes';
 import type { KeyChange, KeyValue, PutResult } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, type Ref, ref, shallowRef, type ShallowRef, watch } from 'vue';
+import { restAfterDrawing } from '../../../rpc/batch';
 import { useLiveOf } from '../../../rpc/live';
 import {
   asReadOf,
@@ -86,6 +87,8 @@ type Why = (typeof WHYS)[number];
 type Saved = Extract<PutResult, { kind: 'saved' }>;
 
 const NOTHING = new Uint8Array(0);
+/** A larger value that keeps changing could keep the window busy all the time. Bytes. */
+const QUICK_TO_DRAW = 2000;
 
 const encodings = new WeakMap<Draft, Uint8Array>();
 /** The bytes to store for an edit, as far as they are known. */
@@ -146,17 +149,21 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   async function read(): Promise<void> {
     for (let why = takeNext(); why; why = takeNext()) {
       try {
-        if (why !== 'unsure' || !(await isSame())) {
-          const wanted = { connection, key, revision: null, unasked: why !== 'asked', decode: true };
-          const answer = await engine.keys.get(wanted, { signal: abort.signal });
-          if (answer.current && answer.decoded) decodedAhead.set(answer.current.value, answer.decoded);
-          take(answer.current, answer.revision);
-        }
+        const size = why === 'unsure' && (await isSame()) ? 0 : await get(why);
         readError.value = null;
+        if (why === 'changed' && size > QUICK_TO_DRAW) await restAfterDrawing();
       } catch (error) {
         if (!abort.signal.aborted) readError.value = error;
       }
     }
+  }
+  /** Returns how many bytes there are to show. */
+  async function get(why: Why): Promise<number> {
+    const wanted = { connection, key, revision: null, unasked: why !== 'asked', decode: true };
+    const answer = await engine.keys.get(wanted, { signal: abort.signal });
+    if (answer.current && answer.decoded) decodedAhead.set(answer.current.value, answer.decoded);
+    take(answer.current, answer.revision);
+    return (answer.decoded?.content ?? answer.current?.value ?? NOTHING).length;
   }
   function takeNext(): Why | null {
     const why = abort.signal.aborted ? null : next;

@@ -1,6 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
-import type { Obstacle } from '@shared/contract/values';
+import { MAX_UNASKED, type Obstacle } from '@shared/contract/values';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useFrameLater } from '../../../rpc/batch';
 import { engine } from '../../../rpc/engine';
@@ -41,6 +41,11 @@ export function useValueView(
   /** Whoever edits a value has seen it. */
   const isRevealed = ref(draft() !== null);
   watch(draft, () => (isRevealed.value = true), { flush: 'sync' });
+  // An edit that grows past the limit stays on the screen after its save.
+  watch(draft, (edit) => {
+    const isLarge = edit?.decoded !== undefined && (edit.bytes?.length ?? 0) > MAX_UNASKED;
+    if (isLarge && !route.value.anySize) route.value = { ...route.value, anySize: true };
+  });
   const masked = computed(() => (now.value && !draft() ? maskedText(now.value, mode.value) : null));
   const isMasked = computed(() => masked.value !== null && !isRevealed.value);
   const shown = computed<ValueText>(() => {
