@@ -1,20 +1,26 @@
+import type { LastingFault } from '@shared/contract/links';
 import { expect, it } from 'vitest';
 import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 import { MemberCalls } from './member-calls';
 import type { MembersOf } from './membership';
 
-const running = { process: { pausedSince: null }, record: {} };
+const running = { name: 'n3', process: { pausedSince: null }, record: {} };
+const cutOff = (node: string): Pick<LastingFault, 'fault'> => ({ fault: { kind: 'cut-off', node } });
 
 it.each([
   ['runs', true, running, []],
   ['is down', false, { ...running, process: null }, []],
   ['is paused', false, { ...running, process: { pausedSince: 'now' } }, []],
   ['is a learner', false, { ...running, record: { isLearner: true } }, []],
-  ['is cut off', false, running, [{ kind: 'cut-off', node: 'n3' }]],
+  ['is cut off', false, running, [cutOff('n3')]],
+  ['runs while the leaving one is cut off', true, running, [cutOff('n1')]],
 ])('a removal waits for a needed node that %s: %s', (_, waits, needed, faults) => {
-  const leaving = { ...running } as unknown as LocalNode;
-  const cluster = { nodes: [leaving, running, needed], links: { faults } } as unknown as MembersOf;
+  const leaving = { ...running, name: 'n1' } as unknown as LocalNode;
+  const cluster = {
+    nodes: [leaving, { ...running, name: 'n2' }, needed],
+    links: { faults },
+  } as unknown as MembersOf;
   const failure = new Failure('QUORUM_NEEDS_NODE', { node: 'n1', left: 1, needed: 2 });
   expect(new MemberCalls(cluster).mayPass(failure, leaving)).toBe(waits);
 });

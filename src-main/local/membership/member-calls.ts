@@ -1,3 +1,4 @@
+import { reachOf } from '@shared/contract/links';
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import { Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
@@ -87,11 +88,17 @@ export class MemberCalls {
     if (isUnconnected(failure)) return others.every(({ serves, record }) => serves || record.joins);
     const { value } = failure;
     // The nodes that are missing may only be starting, or may not have heard of a new leader yet.
-    if (value.code === 'QUORUM_NEEDS_NODE' && this.#cluster.links.faults.length === 0)
-      return others.filter((each) => runs(each) && !each.record.isLearner).length >= value.data.needed;
+    if (value.code === 'QUORUM_NEEDS_NODE') return this.#votesAmong(others) >= value.data.needed;
     // A follower that passed the change on to a dead leader may give up before we do.
     const isUnavailable = value.code === 'ETCD_ERROR' && value.data.code === 'UNAVAILABLE';
     return (isUnavailable || ofElections.has(failure.code)) && others.some(({ lives }) => lives);
+  }
+
+  /** How many of these nodes are running voters that can follow one leader. */
+  #votesAmong(nodes: readonly LocalNode[]): number {
+    const voters = nodes.filter((node) => runs(node) && !node.record.isLearner).map(({ name }) => name);
+    const faults = this.#cluster.links.faults.map(({ fault }) => fault);
+    return reachOf(faults, voters).following;
   }
 
   /**
