@@ -1,5 +1,6 @@
 import { describe, it, type TestContext } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
+import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { put, range } from '../../../src-main/etcd/calls/kv';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
@@ -20,14 +21,14 @@ function storeOf({ onTestFinished }: TestContext): DisposableStore {
   return store;
 }
 
-/** A client whose member has a large value, behind a link of 10 kB a second. */
-async function narrowClient(test: TestContext): Promise<EtcdClient> {
+/** A client whose member has a large value, behind a narrow link. */
+async function narrowClient(test: TestContext, bytesPerSecond = 10_000): Promise<EtcdClient> {
   const store = storeOf(test);
   const cluster = store.add(await startCluster({ size: 1 }));
   const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
   const client = store.add(new EtcdClient({ endpoints: [proxy.url], log: silentLog }));
   await put(client, { key, value: new Uint8Array(BYTES) });
-  proxy.slow({ delayMs: 0, bytesPerSecond: 10_000 });
+  proxy.slow({ delayMs: 0, bytesPerSecond });
   return client;
 }
 
@@ -45,6 +46,16 @@ describe.concurrent('past its deadline', () => {
   it('a write goes on while the old value arrives', async (test) => {
     const { prevKv } = await put(await narrowClient(test), { key, prevKv: true });
     test.expect(prevKv?.value).toHaveLength(BYTES);
+  });
+
+  it('a read waits behind a long write although the link loses a part of its 10 kB a second', async (test) => {
+    const client = await narrowClient(test, 8700);
+    const states: string[] = [];
+    client.health.onChange(() => states.push(...client.health.value.map(({ state }) => state)));
+    const write = put(client, { key, value: new Uint8Array(60_000) });
+    await pause(4000);
+    await Promise.all([write, range(client, { key, countOnly: true })]);
+    test.expect(states).not.toContain('fails');
   });
 
   it('a call ends when its caller has named the deadline', async (test) => {

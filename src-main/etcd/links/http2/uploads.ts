@@ -1,7 +1,7 @@
 import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
 
-/** The narrowest link that must work. Bytes a second. */
-const NARROW = 10_000;
+/** The narrowest link that must work, 10 kB a second, less a fifth for packet headers and jitter. Bytes a second. */
+const NARROW = 8000;
 /** A shorter request crosses that link within every limit. Bytes. */
 const SHORT = 4096;
 /** Sending this much counts as progress of a request. Probes and pings are smaller. Bytes. */
