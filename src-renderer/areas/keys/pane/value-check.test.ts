@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, test, vi } from 'vitest';
 import { effectScope, nextTick, shallowRef } from 'vue';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { checkValue, useValueCheck } from './value-check';
 import type { ValueText } from '../../../values/value-mode';
 
@@ -48,5 +49,22 @@ it('a long text is checked when the typing pauses, a short one at once', async (
   expect(check?.value.problem).toBeNull();
   vi.advanceTimersByTime(300);
   expect(check?.value.problem).not.toBeNull();
+  scope.stop();
+});
+
+it('on a slow link, the engine gets one text at a time, and then the newest', async () => {
+  const { check } = fakeEngine.values;
+  check.mockImplementation(
+    () => new Promise((resolve) => setTimeout(() => resolve({ mistake: null, formatted: null }), 3000)),
+  );
+  const shown = shallowRef(exact('a'));
+  const scope = effectScope();
+  scope.run(() => useValueCheck(() => [shown.value, 'yaml'] as const));
+  for (const text of ['ab', 'abc', 'abcd']) {
+    await vi.advanceTimersByTimeAsync(450);
+    shown.value = exact(text);
+  }
+  await vi.runAllTimersAsync();
+  expect(check.mock.calls.map(([{ text }]) => text)).toEqual(['a', 'abcd']);
   scope.stop();
 });

@@ -1,6 +1,6 @@
 import { checkedLanguage, type Mistake } from '@shared/contract/values';
 import * as v from 'valibot';
-import { type Ref, shallowRef, watch } from 'vue';
+import { onScopeDispose, type Ref, shallowRef, watch } from 'vue';
 import { inTurn } from '../../../i18n/list';
 import { t, type TextKey } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -99,6 +99,10 @@ const PAUSE_MS = 300;
 /** Checks the text at once when it is short; when it is long, after it is shown and when the user pauses typing. */
 export function useValueCheck(of: () => readonly [ValueText, ValueMode]): Readonly<Ref<ValueCheck>> {
   const check = shallowRef<ValueCheck>(FINE);
+  const abort = new AbortController();
+  onScopeDispose(() => abort.abort());
+  /** One check at a time: each carries the whole text, and on a slow link a save would wait behind all of them. */
+  let last = Promise.resolve();
   watch(
     of,
     ([shown, mode], before, onCleanup) => {
@@ -109,18 +113,18 @@ export function useValueCheck(of: () => readonly [ValueText, ValueMode]): Readon
       }
       // What was said of the text in another mode does not hold in this one.
       if (before === undefined || before[1] !== mode) check.value = FINE;
-      const abort = new AbortController();
+      let isCurrent = true;
       const remotely = async () => {
-        const found = await checkInEngine(shown.text, mode, abort.signal);
-        if (!abort.signal.aborted) check.value = found;
+        const found = isCurrent ? await checkInEngine(shown.text, mode, abort.signal) : FINE;
+        if (isCurrent) check.value = found;
       };
       const timer = setTimeout(
-        () => (isRemote ? void remotely() : (check.value = checkValue(shown, mode))),
+        () => (isRemote ? void (last = last.then(remotely)) : (check.value = checkValue(shown, mode))),
         PAUSE_MS,
       );
       onCleanup(() => {
         clearTimeout(timer);
-        abort.abort();
+        isCurrent = false;
       });
     },
     { immediate: true },
