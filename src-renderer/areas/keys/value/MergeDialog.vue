@@ -15,6 +15,8 @@ const emit = defineEmits<{ merged: [text: string]; close: [] }>();
 
 /** Conflicts that are shown beyond those that are decided, and the characters shown of each side. */
 const [AHEAD, SHOWN] = [20, 4000];
+/** Characters that are shown before a first difference. */
+const CONTEXT = 100;
 const SIDES = ['theirs', 'mine'] as const;
 const options = [...SIDES, 'both' as const].map((value) => ({
   value,
@@ -35,9 +37,15 @@ const result = computed(() => parts.flatMap(linesOf).join('\n'));
 /** Text that is not ASCII can take a time that grows with the square of its length; see `shortened`. */
 const shownOfSlow = Math.floor(SHOWN / Math.sqrt(Math.min(conflicts.length, AHEAD)));
 
-function excerpt(lines: readonly string[]): string {
-  const text = lines.length > 0 ? lines.join('\n') : t('values.merge.deleted');
-  return withBrokenWords(shortened(text, /\P{ASCII}/u.test(text) ? shownOfSlow : SHOWN));
+/** After a long common start, it begins shortly before the first difference. */
+function excerpt(part: (typeof conflicts)[number], side: (typeof SIDES)[number]): string {
+  if (part[side].length === 0) return t('values.merge.deleted');
+  const texts = { theirs: part.theirs.join('\n'), mine: part.mine.join('\n') };
+  const shown = /\P{ASCII}/u.test(texts.theirs + texts.mine) ? shownOfSlow : SHOWN;
+  let same = 0;
+  while (same < texts.mine.length && texts.mine[same] === texts.theirs[same]) same++;
+  const text = same > shown / 2 ? `…${texts[side].slice(same - CONTEXT)}` : texts[side];
+  return withBrokenWords(shortened(text, shown));
 }
 </script>
 
@@ -64,7 +72,7 @@ function excerpt(lines: readonly string[]): string {
         <div v-for="side in SIDES" :key="side" class="rounded-md border border-line bg-sunken p-2">
           <p class="text-xs text-ink-muted">{{ t(`values.merge.sides.${side}`) }}</p>
           <pre class="font-mono text-xs break-all whitespace-pre-wrap select-text">{{
-            excerpt(part[side])
+            excerpt(part, side)
           }}</pre>
         </div>
         <UiSegmented
