@@ -42,10 +42,15 @@ export function useFrameLater<T>(source: () => T): Readonly<ShallowRef<T>> {
   return later;
 }
 
-/** Waits until the last changes are on the screen, and then as long again, so that drawing takes at most half of the time. */
+/** A question of the browser or a sleeping machine holds up a frame, too, for any length of time. Milliseconds. */
+const LONGEST_REST_MS = 2000;
+
+/** Waits until the last changes are on the screen, and then as long again, up to 2 s, to leave time for input. */
 export function restAfterDrawing(): Promise<void> {
   const start = performance.now();
-  return new Promise((resolve) => afterFrame(() => afterMs(performance.now() - start, resolve)));
+  return new Promise((resolve) =>
+    afterFrame(() => afterMs(Math.min(performance.now() - start, LONGEST_REST_MS), resolve)),
+  );
 }
 
 function showAll(): void {

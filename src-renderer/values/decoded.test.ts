@@ -7,27 +7,30 @@ import { undecoded, withoutFormats } from './decoded.fixture';
 vi.mock('../rpc/engine', async () => (await import('../rpc/fake-engine.fixture')).engineModule);
 withoutFormats();
 
-it('a large value that keeps changing leaves the window as much time as it takes to draw', async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
-  const scope = effectScope();
-  onTestFinished(() => {
-    scope.stop();
-    clock.mockRestore();
-    vi.useRealTimers();
-  });
-  const { decode } = fakeEngine.values;
-  decode.mockResolvedValue({ ...undecoded, steps: ['gzip'], content: new Uint8Array(1_000_000) });
-  const version = (byte: number) => ({ key: Uint8Array.of(1), value: Uint8Array.of(0xff, byte) });
-  const source = shallowRef(version(1));
-  scope.run(() => {
-    const { now } = useDecoded({ kind: 'local', cluster: 'c' }, () => source.value);
-    watch(now, () => clock.mockReturnValue(2000));
-  });
-  for (const byte of [2, 3, 4]) {
-    await vi.advanceTimersByTimeAsync(500);
-    source.value = version(byte);
-  }
-  await vi.advanceTimersByTimeAsync(2000);
-  expect(decode.mock.calls.map(([{ value }]) => value[1])).toEqual([1, 4]);
-});
+it.each([2000, 60_000])(
+  'a large value that keeps changing rests for 2 s after a frame of %d ms',
+  async (frameMs) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+    const scope = effectScope();
+    onTestFinished(() => {
+      scope.stop();
+      clock.mockRestore();
+      vi.useRealTimers();
+    });
+    const { decode } = fakeEngine.values;
+    decode.mockResolvedValue({ ...undecoded, steps: ['gzip'], content: new Uint8Array(1_000_000) });
+    const version = (byte: number) => ({ key: Uint8Array.of(1), value: Uint8Array.of(0xff, byte) });
+    const source = shallowRef(version(1));
+    scope.run(() => {
+      const { now } = useDecoded({ kind: 'local', cluster: 'c' }, () => source.value);
+      watch(now, () => clock.mockReturnValue(frameMs));
+    });
+    for (const byte of [2, 3, 4]) {
+      await vi.advanceTimersByTimeAsync(500);
+      source.value = version(byte);
+    }
+    await vi.advanceTimersByTimeAsync(2000);
+    expect(decode.mock.calls.map(([{ value }]) => value[1])).toEqual([1, 4]);
+  },
+);
