@@ -1,11 +1,14 @@
-import { type BrowserWindow, dialog } from 'electron';
+import { type BrowserWindow, dialog, type WebContents } from 'electron';
 import { errorText } from '../base/failure';
+import { pause } from '../base/live';
 import type { Log } from '../base/log';
 import { texts } from '../base/texts';
 import { FAILED_URL } from './page-protocol';
 
 /** Chromium's code for a load that was replaced by another: not a failure. */
 const ABORTED = -3;
+/** A page that does not hang answers within this time. Milliseconds. */
+const ANSWER_MS = 2000;
 
 /**
  * Makes sure that a window is never blank or stuck. After a crash or a hang of its page it offers a reload; when a
@@ -21,10 +24,11 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
     message: string,
     detail: string,
     buttons: [reload: string, other: string],
+    defaultId = 0,
   ): Promise<'reload' | 'other' | 'moot'> => {
     asking?.abort();
     const { signal } = (asking = new AbortController());
-    const options = { type: 'warning', message, detail, buttons, defaultId: 0, cancelId: 1, signal } as const;
+    const options = { type: 'warning', message, detail, buttons, defaultId, cancelId: 1, signal } as const;
     const { response } = await dialog.showMessageBox(window, options);
     if (signal.aborted || window.isDestroyed()) return 'moot';
     return response === 0 ? 'reload' : 'other';
@@ -45,15 +49,16 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
     });
   });
 
-  window.on('unresponsive', () => {
+  const askAboutHang = async () => {
+    // Electron also reports a healthy window, 5 s after a close that the user has cancelled.
+    if ((await answers(webContents)) || window.isDestroyed()) return;
     log.warn('a window is not responding');
     const { message, detail, reload, wait } = texts.hangs;
-    void ask(message, detail, [reload, wait]).then((answer) => {
-      if (answer !== 'reload') return;
-      reloading = true;
-      webContents.forcefullyCrashRenderer();
-    });
-  });
+    if ((await ask(message, detail, [reload, wait], 1)) !== 'reload') return;
+    reloading = true;
+    webContents.forcefullyCrashRenderer();
+  };
+  window.on('unresponsive', () => void askAboutHang());
   window.on('responsive', () => asking?.abort());
 
   webContents.on('did-fail-load', (_event, code, text, url, isMainFrame) => {
@@ -67,4 +72,9 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
   webContents.on('preload-error', (_event, path, error) => {
     log.error('the preload failed', { path, reason: error.message });
   });
+}
+
+function answers(page: WebContents): Promise<boolean> {
+  const answered = page.executeJavaScript('true').then(Boolean, () => false);
+  return Promise.race([answered, pause(ANSWER_MS).then(() => false)]);
 }

@@ -153,8 +153,9 @@ function endBeforeQuit(store: DisposableStore): Ending {
   app.on('window-all-closed', () => {
     if (process.platform !== 'darwin' || quitting) app.quit();
   });
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, insist);
   void app.whenReady().then(() => {
+    // Electron installs its own handlers while it gets ready, which would replace these.
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, insist);
     powerMonitor.on('shutdown', insist);
   });
   return { insisted: () => insisted };

@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { electronSwitches, installedElectron } from '../../scripts/steps/electron.mjs';
+import { pause } from '../../src-main/base/live';
 import { DesktopApp } from '../support/app/desktop-app';
 import { TestHome } from '../support/app/home';
 import { until } from '../support/until';
@@ -35,6 +36,48 @@ describe('the desktop window', () => {
     await app.page.getByRole('button', { name: 'Create a 3-node cluster' }).waitFor();
     return app;
   }
+
+  /** Its page refuses to go, as with an unsaved edit, and each question gets its default answer. */
+  async function openUnsaved() {
+    const app = await open();
+    app.page.on('dialog', () => undefined);
+    await app.page.keyboard.press('a');
+    await app.page.evaluate(() => addEventListener('beforeunload', (event) => event.preventDefault()));
+    const answers = await app.electron.evaluateHandle(({ dialog }) => {
+      const given: unknown[] = [];
+      dialog.showMessageBox = (...args: unknown[]) => {
+        const { buttons, defaultId } = args.at(-1) as { buttons: string[]; defaultId: number };
+        given.push(buttons[defaultId]);
+        return Promise.resolve({ response: defaultId, checkboxChecked: false });
+      };
+      return given;
+    });
+    return { app, answers: () => answers.jsonValue() };
+  }
+
+  it('asks about a hang only when its page hangs, and then waits by default', async () => {
+    const { app, answers } = await openUnsaved();
+    await app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+    // Electron reports a hang 5 s after a cancelled close.
+    await pause(8000);
+    expect(await answers()).toEqual(['Stay']);
+    await app.electron.evaluate(async ({ BrowserWindow }) => {
+      const [window] = BrowserWindow.getAllWindows();
+      const hang = window?.webContents.executeJavaScript(
+        'for (const end = Date.now() + 5000; Date.now() < end; );',
+      );
+      window?.emit('unresponsive');
+      await hang;
+    });
+    expect(await answers()).toEqual(['Stay', 'Wait']);
+  });
+
+  it('ends on a signal without a question', async () => {
+    const { app } = await openUnsaved();
+    const child = app.electron.process();
+    process.kill(app.pid, 'SIGTERM');
+    await expect.poll(() => child.exitCode).toBe(0);
+  });
 
   it('offers a reload when its page has crashed, and is as before after it', async () => {
     const { electron } = await open();

@@ -54,7 +54,7 @@ export const en = {
   },
   hangs: {
     message: 'This window is not responding.',
-    detail: 'Your clusters keep running.',
+    detail: 'Your clusters keep running. A reload loses unsaved edits.',
     reload: 'Reload',
     wait: 'Wait',
   },
