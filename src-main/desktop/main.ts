@@ -154,7 +154,7 @@ function endBeforeQuit(store: DisposableStore): Ending {
     if (process.platform !== 'darwin' || quitting) app.quit();
   });
   void app.whenReady().then(() => {
-    // Electron installs its own handlers while it gets ready, which would replace these.
+    // Handlers that are added before Electron is ready never run.
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, insist);
     powerMonitor.on('shutdown', insist);
   });

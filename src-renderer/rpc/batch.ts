@@ -42,7 +42,7 @@ export function useFrameLater<T>(source: () => T): Readonly<ShallowRef<T>> {
   return later;
 }
 
-/** A question of the browser or a sleeping machine holds up a frame, too, for any length of time. Milliseconds. */
+/** A browser dialog or a sleeping machine can also delay a frame, for any length of time. Milliseconds. */
 const LONGEST_REST_MS = 2000;
 
 /** Waits until the last changes are on the screen, and then as long again, up to 2 s, to leave time for input. */

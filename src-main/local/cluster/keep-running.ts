@@ -5,7 +5,7 @@ import { restartable } from './lost-data';
 
 /** How long a close waits for actions that are under way. The app has 5 s in all. Milliseconds. */
 const FINISH_MS = 3000;
-/** The most time that a close gives a node to stop, so that there is time to start it again. Milliseconds. */
+/** During a close, a node gets at most this long to stop, which leaves time to start it again. Milliseconds. */
 const STOP_MS = 1000;
 
 /** What it needs of its cluster. */

@@ -78,7 +78,7 @@ it('still offers to remove them after a reload', async () => {
   expect(removedKeys()).toEqual(['/sample/greeting', '/sample/settings/limits', '/sample/users/ada']);
 });
 
-it('remembers a key that is put again once, and without its value', async () => {
+it('keeps one entry for a key that is put twice, and does not store its value', async () => {
   sessionStorage.clear();
   const sample = sampleKeys();
   await sample.putKeyspaces();

@@ -36,7 +36,7 @@ export function originOf({ base, decoded }: Pick<Draft, 'base' | 'decoded'>): Ui
   return decoded?.content ?? base?.value;
 }
 
-/** How to decode another value in the way of a draft's own. */
+/** The route that decodes another value the same way as the draft's. */
 export function routeOf({ decoded }: Draft): Route {
   return {
     steps: decoded?.steps ?? [],

@@ -23,7 +23,7 @@ it.each([
 });
 
 it.each(['same ', 'одно '])(
-  'a conflict that starts with many times %j shows where its sides differ',
+  'a conflict that starts with a long run of %j shows where its sides differ',
   (word) => {
     const start = word.repeat(770);
     expect(excerpt(1, `${start}mine`, `${start}theirs`)).toMatch(/^….* theirs$/);

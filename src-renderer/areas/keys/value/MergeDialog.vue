@@ -34,7 +34,7 @@ function linesOf(part: MergePart): readonly string[] {
 }
 const result = computed(() => parts.flatMap(linesOf).join('\n'));
 
-/** Text that is not ASCII can take a time that grows with the square of its length; see `shortened`. */
+/** Non-ASCII text can take quadratic time to lay out; see `shortened`. */
 const shownOfSlow = Math.floor(SHOWN / Math.sqrt(Math.min(conflicts.length, AHEAD)));
 
 /** After a long common start, it begins shortly before the first difference. */
