@@ -7,6 +7,7 @@ import { ANSWER_MIB } from './limits';
 import { NO_WAY } from './route';
 import { isTokenRefused, serverFailure } from './server-failures';
 import type { Subject } from './subject';
+import { WASTEFUL } from './waste';
 
 /** The facts about a failed call that its failure needs. */
 export interface FailedCall {
@@ -124,6 +125,7 @@ const problems: ReadonlyMap<string, ConnectionReason> = new Map([
   ['ENETUNREACH', { kind: 'no-route-to-network' }],
   ['ENOTFOUND', { kind: 'host-not-found' }],
   ['EAI_AGAIN', { kind: 'host-not-found-now' }],
+  [WASTEFUL, { kind: 'wasteful' }],
 ]);
 
 /** Why there is no connection; where that is unknown, the shortest part of gRPC's text that says it. */

@@ -35,6 +35,7 @@ import { grpcOptions } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
+import { ENDPOINT, meterConnections } from './http2/metering';
 import { ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
 import type { Patience } from './patience';
 
@@ -43,6 +44,7 @@ joinSmallFrames();
 boundAnswers();
 prepareSessions();
 limitDials();
+meterConnections();
 closeRefusedTunnels();
 
 /** How long a stretched call may take in all. etcd's largest value by default, 1.5 MiB, takes 157 s at 10 kB a second. Milliseconds. */
@@ -77,6 +79,7 @@ export const REFUSED_REST_MS = 200;
  * writes fails with READ_ONLY.
  */
 export class Wire implements Disposable {
+  readonly #endpoint: string;
   readonly #dial: DialTarget;
   readonly #options: WireOptions;
   readonly #lost = new Listeners();
@@ -93,6 +96,7 @@ export class Wire implements Disposable {
   #closed = false;
 
   constructor(endpoint: string, options: WireOptions) {
+    this.#endpoint = endpoint;
     this.#dial = dialTarget(endpoint);
     this.#options = options;
     this.#client = this.#open();
@@ -216,6 +220,7 @@ export class Wire implements Disposable {
     const tls = tlsTo(this.#dial, security);
     const options = {
       ...grpcOptions,
+      [ENDPOINT]: this.#endpoint,
       [DIAL_MS]: dialMs,
       [ON_DATA]: (bytes: number) => {
         this.#receivedAt = performance.now();

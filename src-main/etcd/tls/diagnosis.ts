@@ -4,9 +4,10 @@ import * as tls from 'node:tls';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { OtherServer } from '@shared/contract/base/reasons';
 import { errorText } from '../../base/failure';
-import { type DialTarget, dialTarget } from '../endpoint';
+import { dialTarget } from '../endpoint';
 import { shown } from '../../base/large-parts';
 import { type Place, placeFor, type Route } from '../route';
+import { isAvoided, WasteMeter } from '../waste';
 import { refuseRenegotiation } from './renegotiation';
 
 /** The TLS settings to try a connection with. */
@@ -56,9 +57,9 @@ export async function diagnose(
 ): Promise<FailureValue | null> {
   const target = dialTarget(endpoint);
   const place = await placeFor(route, target);
-  if (!place) return null;
+  if (!place || isAvoided(endpoint)) return null;
   const plain = () => tryPlain(place, tryMs);
-  const secure = () => trySecure(place, target, attempt, tryMs);
+  const secure = () => trySecure(place, endpoint, attempt, tryMs);
   return target.tls
     ? ofSecure(endpoint, await secure(), attempt, plain)
     : ofPlain(endpoint, await plain(), secure);
@@ -151,12 +152,13 @@ function tryPlain({ host, port }: Place, tryMs: number): Promise<Outcome> {
   return outcomeOf(socket, tryMs);
 }
 
-function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt, tryMs: number): Promise<Outcome> {
+function trySecure(place: Place, endpoint: string, attempt: TlsAttempt, tryMs: number): Promise<Outcome> {
   const { context, serverName, skipVerify } = attempt;
-  const name = serverName ?? target.host;
+  const name = serverName ?? dialTarget(endpoint).host;
+  const tcp = net.connect(place);
+  const meter = new WasteMeter(endpoint, tcp);
   const socket = tls.connect({
-    host: place.host,
-    port: place.port,
+    socket: tcp,
     servername: serverName === null && isIP(name) ? '' : name,
     secureContext: context,
     ALPNProtocols: ['h2'],
@@ -165,6 +167,7 @@ function trySecure(place: Place, target: DialTarget, attempt: TlsAttempt, tryMs:
     checkServerIdentity: (_, certificate) => tls.checkServerIdentity(name, certificate),
   });
   socket.once('secureConnect', () => {
+    meter.endHandshake();
     refuseRenegotiation(socket);
     socket.write(PREFACE);
   });

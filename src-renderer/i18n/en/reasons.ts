@@ -17,6 +17,7 @@ export default {
     'no-route-to-network': 'no route to the network',
     'host-not-found': 'host name not found',
     'host-not-found-now': 'host name not found right now',
+    wasteful: 'the server kept Quorate busy with useless data, so Quorate avoids it for a minute',
     ended: 'the server ended the call',
     'not-within': 'no connection within {ms} ms',
     'not-running': 'not running',

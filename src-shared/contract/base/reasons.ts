@@ -33,6 +33,8 @@ export const connectionReason = v.variant('kind', [
   v.object({ kind: v.literal('host-not-found') }),
   /** A name server did not answer. */
   v.object({ kind: v.literal('host-not-found-now') }),
+  /** The server kept the engine busy without answering, so it is not dialled for a minute. */
+  v.object({ kind: v.literal('wasteful') }),
   /** The server ended the call. */
   v.object({ kind: v.literal('ended') }),
   /** Milliseconds. */

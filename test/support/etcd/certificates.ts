@@ -62,21 +62,8 @@ export class TestCa {
     };
   }
 
-  #sign({ name, from, until }: CertificatePlan, key: KeyObject, extensions: readonly Buffer[]): Buffer {
-    const body = sequence(
-      tagged(0, integer(Buffer.from([2]))),
-      integer(randomBytes(16)),
-      ECDSA_SHA256,
-      named(this.#name),
-      sequence(
-        time(from ?? new Date(Date.now() - DAY_MS)),
-        time(until ?? new Date(Date.now() + 30 * DAY_MS)),
-      ),
-      named(name),
-      key.export({ type: 'spki', format: 'der' }),
-      tagged(3, sequence(extension('2.5.29.14', octets(idOf(key))), ...extensions)),
-    );
-    return sequence(body, ECDSA_SHA256, bits(sign('sha256', body, this.#keys.privateKey)));
+  #sign(plan: CertificatePlan, key: KeyObject, extensions: readonly Buffer[]): Buffer {
+    return signed({ name: this.#name, key: this.#keys.privateKey }, plan, key, extensions);
   }
 
   #write(name: string, content: string): string {
@@ -84,6 +71,47 @@ export class TestCa {
     writeFileSync(path, content, { mode: 0o600 });
     return path;
   }
+}
+
+/**
+ * A key and a chain of about 90 kB, as PEM, that takes OpenSSL seconds to check: each of its CAs has name constraints, which are
+ * compared with each of the thousands of names of its first certificate.
+ */
+export function costlyChain(): { readonly key: string; readonly cert: string } {
+  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const repeated = (count: number, name: string) => Array.from({ length: count }, () => alternative(name));
+  const excluded = repeated(100, 'b').map((name) => sequence(name));
+  const ofCa = [
+    extension('2.5.29.19', sequence(yes), true),
+    extension('2.5.29.30', sequence(tagged(1, ...excluded))),
+  ];
+  const ofServer = [extension('2.5.29.17', sequence(...repeated(10_000, 'a')))];
+  const chain = Array.from({ length: 70 }, (_, at) =>
+    signed({ name: `${at + 1}`, key: privateKey }, { name: `${at}` }, publicKey, at === 0 ? ofServer : ofCa),
+  );
+  return {
+    key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    cert: chain.map((certificate) => pem('CERTIFICATE', certificate)).join(''),
+  };
+}
+
+function signed(
+  issuer: { readonly name: string; readonly key: KeyObject },
+  { name, from, until }: CertificatePlan,
+  key: KeyObject,
+  extensions: readonly Buffer[],
+): Buffer {
+  const body = sequence(
+    tagged(0, integer(Buffer.from([2]))),
+    integer(randomBytes(16)),
+    ECDSA_SHA256,
+    named(issuer.name),
+    sequence(time(from ?? new Date(Date.now() - DAY_MS)), time(until ?? new Date(Date.now() + 30 * DAY_MS))),
+    named(name),
+    key.export({ type: 'spki', format: 'der' }),
+    tagged(3, sequence(extension('2.5.29.14', octets(idOf(key))), ...extensions)),
+  );
+  return sequence(body, ECDSA_SHA256, bits(sign('sha256', body, issuer.key)));
 }
 
 /** A name that is just a common name. */

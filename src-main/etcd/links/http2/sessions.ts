@@ -132,7 +132,7 @@ function pingAnswerer(session: ClientHttp2Session): () => void {
 }
 
 /** Calls `prepare` with the stream of each call, before gRPC gets it. */
-function onStream(session: ClientHttp2Session, prepare: (stream: ClientHttp2Stream) => unknown): void {
+export function onStream(session: ClientHttp2Session, prepare: (stream: ClientHttp2Stream) => unknown): void {
   const request = session.request.bind(session);
   session.request = (...asked) => {
     const stream = request(...asked);

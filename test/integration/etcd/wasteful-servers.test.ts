@@ -1,0 +1,93 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { createServer as createTlsServer } from 'node:tls';
+import { expect, it, onTestFinished } from 'vitest';
+import { pause } from '../../../src-main/base/live';
+import { status } from '../../../src-main/etcd/calls/maintenance';
+import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
+import { EtcdChannel } from '../../../src-main/etcd/links/channel';
+import { direct } from '../../../src-main/etcd/route';
+import { diagnose } from '../../../src-main/etcd/tls/diagnosis';
+import { openSecurity, systemTls } from '../../../src-main/etcd/tls/security';
+import { isAvoided } from '../../../src-main/etcd/waste';
+import { costlyChain } from '../../support/etcd/certificates';
+import { LyingServer } from '../../support/etcd/lying-server';
+import { until } from '../../support/until';
+
+const SETTINGS = Buffer.of(0, 0, 0, 4, 0, 0, 0, 0, 0);
+/** An empty frame of a type that HTTP/2 does not know, which a client must ignore (RFC 9113, 4.1). */
+const UNKNOWN_FRAME = Buffer.of(0, 0, 0, 0xf0, 0, 0, 0, 0, 0);
+/** A TLS record with 4,096 HelloRequests, which a client ignores during a handshake (RFC 5246, 7.4.1.1). */
+const HELLO_REQUESTS = Buffer.concat([Buffer.of(22, 3, 3, 0x40, 0), Buffer.alloc(0x4000)]);
+const WASTEFUL = { value: { code: 'ENDPOINT_UNREACHABLE', data: { reason: { kind: 'wasteful' } } } };
+
+async function listen(server: Server, scheme: string) {
+  const sockets: Socket[] = [];
+  server.on('connection', (socket) => sockets.push(socket.on('error', () => undefined)));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => {
+    for (const socket of sockets) socket.destroy();
+    server.close();
+  });
+  return { endpoint: `${scheme}://127.0.0.1:${(server.address() as AddressInfo).port}`, sockets };
+}
+
+/** A server that waits for the client's first bytes, greets it, and then repeats `junk`. */
+function flooding(greeting: Buffer, junk: Buffer): Server {
+  const piece = Buffer.alloc(junk.length * Math.ceil(2 ** 16 / junk.length), junk);
+  return createServer((socket) => {
+    const more = (error?: Error | null) => {
+      if (!error) socket.write(piece, (error) => setImmediate(more, error));
+    };
+    socket.once('data', () => socket.write(greeting, more)).resume();
+  });
+}
+
+function channelTo(endpoint: string): EtcdChannel {
+  const channel = new EtcdChannel(endpoint, { security: openSecurity(systemTls) });
+  onTestFinished(() => channel.dispose());
+  return channel;
+}
+
+it.each([
+  ['HTTP/2 frames that mean nothing', 'http', () => flooding(SETTINGS, UNKNOWN_FRAME)],
+  ['TLS records that mean nothing', 'https', () => flooding(Buffer.alloc(0), HELLO_REQUESTS)],
+  ['a certificate chain that takes seconds to check', 'https', () => createTlsServer(costlyChain())],
+])('a server that sends %s is not dialled again, by any channel', async (_what, scheme, server) => {
+  const { endpoint, sockets } = await listen(server(), scheme);
+  const channel = channelTo(endpoint);
+  await expect(status(channel)).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
+  await expect(status(channel)).rejects.toMatchObject(WASTEFUL);
+  await expect(status(channelTo(endpoint))).rejects.toMatchObject(WASTEFUL);
+  expect(sockets).toHaveLength(1);
+  await until('the connection is closed', () => sockets.every(({ destroyed }) => destroyed));
+});
+
+it('a diagnosis checks a costly chain only once', async () => {
+  const { endpoint, sockets } = await listen(createTlsServer(costlyChain()), 'https');
+  const attempt = openSecurity(systemTls).attempt();
+  for (let count = 0; count < 3; count++) await diagnose(endpoint, attempt, direct, 60_000);
+  expect(sockets).toHaveLength(1);
+});
+
+it('a server whose long answers are cancelled one after the other is not avoided', async () => {
+  let cancel = new AbortController();
+  const server = await LyingServer.start([
+    [
+      Maintenance.method.status,
+      (reply) => {
+        cancel.abort();
+        reply.send(new Uint8Array(2 ** 16));
+      },
+    ],
+  ]);
+  onTestFinished(() => server.stop());
+  const channel = channelTo(server.endpoint);
+  for (let count = 0; count < 100; count++) {
+    cancel = new AbortController();
+    await expect(status(channel, { signal: cancel.signal })).rejects.toMatchObject({ code: 'CANCELLED' });
+  }
+  // The meter looks once a second.
+  await pause(1100);
+  expect(isAvoided(server.endpoint)).toBe(false);
+});
