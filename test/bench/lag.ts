@@ -1,17 +1,11 @@
-import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { appendFileSync } from 'node:fs';
 import { e2eHost, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
 import { createByOneClick } from './cluster';
-import { print, until } from './measure';
+import { delayProbe, readDelay } from './delay';
+import { print } from './measure';
 import { statusBarSays } from './window';
-
-interface Delay {
-  readonly p50: number;
-  readonly p99: number;
-  readonly max: number;
-}
 
 const IDLE_MS = 5_000;
 const STORM_ROUNDS = 50;
@@ -26,18 +20,8 @@ const ROUND_MS = 100;
  */
 export async function lag(): Promise<void> {
   const home = await TestHome.make();
-  const file = join(home.folder, 'delay.json');
-  const preload = resolve('test/bench/event-loop-delay.cjs');
-  const app = await launch(home, {
-    NODE_OPTIONS: `--require ${preload}`,
-    QUORATE_BENCH_DELAY: file,
-  });
-  const delaySince = async (): Promise<Delay> => {
-    rmSync(file, { force: true });
-    process.kill(app.pid, 'SIGUSR2');
-    await until(() => existsSync(file) || null, 5_000);
-    return JSON.parse(readFileSync(file, 'utf8')) as Delay;
-  };
+  const app = await launch(home, delayProbe(home));
+  const delaySince = () => readDelay(app, home);
   try {
     await createByOneClick(app.page);
     await statusBarSays(app.page, ['3/3 up', 'leader n']);

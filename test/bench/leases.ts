@@ -1,16 +1,14 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
-import * as v from 'valibot';
 import { rawLeases } from '../../src-main/etcd/calls/raw-leases';
 import { type App, launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
 import { grantMany } from '../support/etcd/many-leases';
 import { ConnectionView } from '../support/views/connection-view';
 import { LeasesView } from '../support/views/leases-view';
+import { delayProbe, readDelay } from './delay';
 import { framesWhile, framesWhileScrolling } from './frames';
 import { fastCluster } from './keys';
-import { print, until } from './measure';
+import { print } from './measure';
 
 const COUNT = 50_000;
 const REST_S = 8;
@@ -28,14 +26,12 @@ export async function leases(): Promise<void> {
   try {
     await grantMany(client, COUNT, (n) => (n === SHORTEST.n ? 900 : 1800 + ((n * 7919) % 1700)));
     print({ name: 'leases.bareListing', value: await timed(() => client.call(rawLeases, {})), unit: 'ms' });
-    const file = join(home.folder, 'delay.json');
-    const preload = resolve('test/bench/event-loop-delay.cjs');
-    const app = await launch(home, { NODE_OPTIONS: `--require ${preload}`, QUORATE_BENCH_DELAY: file });
+    const app = await launch(home, delayProbe(home));
     const connection = new ConnectionView(app.page);
     await connection.openNew();
     await connection.type({ Name: 'leases', Endpoints: cluster.endpoints.join() });
     await connection.saveAndConnect();
-    await walk(app.page, phases(app, file, cluster.endpoints.join()));
+    await walk(app.page, phases(app, home, cluster.endpoints.join()));
   } finally {
     client.dispose();
     await Promise.all([home.dispose(), cluster.dispose()]);
@@ -83,22 +79,16 @@ async function walk(page: Page, phase: Phase): Promise<void> {
 }
 
 /** Prints for each phase its time, the calls of LeaseTimeToLive, and the delay of the engine's event loop. */
-function phases(app: App, file: string, endpoint: string): Phase {
-  const delaySince = async () => {
-    rmSync(file, { force: true });
-    process.kill(app.pid, 'SIGUSR2');
-    await until(() => existsSync(file) || null, 5000);
-    return v.parse(v.object({ p99: v.number(), max: v.number() }), JSON.parse(readFileSync(file, 'utf8')));
-  };
+function phases(app: App, home: TestHome, endpoint: string): Phase {
   const asks = async () => {
     const metrics = await (await fetch(`${endpoint}/metrics`)).text();
     return Number(/^grpc_server_started_total.*"LeaseTimeToLive".* (\S+)$/m.exec(metrics)?.[1]);
   };
   return async (name, run) => {
     const before = await asks();
-    await delaySince();
+    await readDelay(app, home);
     print({ name: `leases.${name}`, value: await timed(run), unit: 'ms' });
-    const { p99, max } = await delaySince();
+    const { p99, max } = await readDelay(app, home);
     print({ name: `leases.${name}.asks`, value: (await asks()) - before, unit: 'calls' });
     print({ name: `leases.${name}.lag.p99`, value: p99, unit: 'ms' });
     print({ name: `leases.${name}.lag.max`, value: max, unit: 'ms' });

@@ -1,5 +1,3 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { silentLog } from '../../../src-main/base/log';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -10,6 +8,7 @@ import { ClusterView } from '../../support/views/cluster-view';
 import { KeysView } from '../../support/views/keys-view';
 import { WatchView } from '../../support/views/watch-view';
 import { createByOneClick } from '../cluster';
+import { delayProbe, readDelay } from '../delay';
 import { framesWhile, framesWhileScrolling } from '../frames';
 import { DEFAULT_MAX_TXN_OPS, fill } from '../keys';
 import {
@@ -44,24 +43,15 @@ async function switchLinks(page: Page, home: TestHome, { isLinked }: { isLinked:
  * Writes events to 100,000 keys in a cluster of three, at a steady rate, in transactions. Measures how many events
  * a second arrive with none lost: in the window, whose log shows its count, and in a bare grpc-js watcher before
  * it (the floor). Meanwhile measures CPU time of the engine, with everything else it does, against the watcher's;
- * frame times of the window, against those of the same window at rest; and delay of the engine's event loop,
- * against idle. Then repeats the load while dragging through the open tree, and compares what engine and page hold
- * after it with after the first.
+ * and frame times of the window, against those of the same window at rest. A second load measures the delay of the engine's
+ * event loop, against idle. A third runs while dragging through the open tree, and compares what engine and page hold
+ * after it with before.
  */
 export async function watchLocal(): Promise<void> {
   const home = await TestHome.make();
-  const file = join(home.folder, 'delay.json');
-  const app = await launch(home, {
-    NODE_OPTIONS: `--require ${resolve('test/bench/event-loop-delay.cjs')}`,
-    QUORATE_BENCH_DELAY: file,
-  });
+  const app = await launch(home, delayProbe(home));
   const { page, pid } = app;
-  const delaySince = async (): Promise<{ p99: number; max: number }> => {
-    rmSync(file, { force: true });
-    process.kill(pid, 'SIGUSR2');
-    await until(() => existsSync(file) || null, 5_000);
-    return JSON.parse(readFileSync(file, 'utf8')) as { p99: number; max: number };
-  };
+  const delaySince = () => readDelay(app, home);
   try {
     await createByOneClick(page);
     await statusBarSays(page, ['3/3 up', 'leader n']);
@@ -74,9 +64,6 @@ export async function watchLocal(): Promise<void> {
       const bare = await bareWatcher(writer, endpoints[0] ?? '');
       await watchEverything(page);
       const still = await framesWhile(page, () => pause(3000));
-      await delaySince();
-      await pause(3000);
-      const idle = await delaySince();
       const [cpuBefore, mainBefore] = [cpuMs(pid), mainThreadCpuMs(pid)];
       const pageBusyBefore = await pageCpuMs(page);
       let taken = 0;
@@ -85,8 +72,14 @@ export async function watchLocal(): Promise<void> {
       });
       const [cpu, main] = [cpuMs(pid) - cpuBefore, mainThreadCpuMs(pid) - mainBefore];
       const pageCpu = (await pageCpuMs(page)) - pageBusyBefore;
-      const busy = await delaySince();
       await new WatchView(page).expectFollowing();
+
+      // The probe takes as much CPU time as the bare watcher, so it gets a load of its own.
+      await delaySince();
+      await pause(3000);
+      const idle = await delaySince();
+      await rateOf(writer, () => Promise.resolve());
+      const busy = await delaySince();
 
       const keys = new KeysView(page);
       await keys.open();
