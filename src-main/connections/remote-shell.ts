@@ -4,6 +4,7 @@ import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
 import { Failure } from '../base/failure';
 import type { Live } from '../base/live';
+import type { ClusterGroup } from '../etcd/links/lineage';
 import { compareVersions, type Etcdctl, isSameMinor } from './etcdctl-choice';
 import type { ConnectionRecord } from './records';
 
@@ -13,8 +14,8 @@ export interface ConnectionShell {
   readonly env: Readonly<Record<string, string>>;
   /** What etcdctl asks instead of the endpoints in `env`, as it changes; absent where those stay. */
   readonly endpoints?: Live<string>;
-  /** One more note, while `env` does not match the connection any more; absent where that cannot happen. */
-  readonly outdated?: Live<EtcdctlNote | null>;
+  /** More notes, which come and go while the shell runs. */
+  readonly liveNotes?: Live<readonly EtcdctlNote[]>;
   /** Path of the etcdctl to use; null when there is none. */
   readonly etcdctl: string | null;
   /** What the user should know about it. */
@@ -66,11 +67,63 @@ export function remoteShell(
   return { env, etcdctl: etcdctl?.path ?? null, notes, prompt };
 }
 
+/** A socket that does not exist, which etcdctl names in its error. */
+const NOBODY = 'unix:///different-clusters';
+
+/** What is known of a connection now. */
+export interface ConnectionNow {
+  readonly record: ConnectionRecord;
+  /** The different clusters behind its endpoints; empty when there is no sign of several. */
+  readonly clusters: readonly ClusterGroup[];
+  /** The same for the endpoints that it had before a change. */
+  readonly formerClusters: readonly ClusterGroup[];
+}
+
+/**
+ * Lets a shell that began with the record `before` follow its connection. Its etcdctl asks nobody while its endpoints lead to
+ * different clusters. The choice of one does not end that, because the shell keeps its endpoints.
+ */
+export function following(
+  shell: ConnectionShell,
+  before: ConnectionRecord,
+  connection: Live<ConnectionNow>,
+): ConnectionShell {
+  const own = shell.env['ETCDCTL_ENDPOINTS'] ?? '';
+  const notes = (): EtcdctlNote[] => {
+    const { record, clusters, formerClusters } = connection.value;
+    const outdated = outdatedNote(shell, before, record);
+    const isSplit = spans(own, clusters) || (outdated !== null && spans(own, formerClusters));
+    return [...(isSplit ? [{ kind: 'differentClusters' } as const] : []), ...(outdated ? [outdated] : [])];
+  };
+  const onChange = (listener: () => void) => connection.onChange(listener);
+  return {
+    ...shell,
+    liveNotes: {
+      get value() {
+        return notes();
+      },
+      onChange,
+    },
+    endpoints: {
+      get value() {
+        return notes().some(({ kind }) => kind === 'differentClusters') ? NOBODY : own;
+      },
+      onChange,
+    },
+  };
+}
+
+/** Whether endpoints, as in ETCDCTL_ENDPOINTS, lead to more than one of the clusters. */
+function spans(asked: string, clusters: readonly ClusterGroup[]): boolean {
+  const all = asked.split(',');
+  return clusters.filter(({ endpoints }) => endpoints.some((each) => all.includes(each))).length > 1;
+}
+
 /**
  * The note for a shell that began with the record `before`; null while it reaches what the connection reaches `now`. A
  * running shell cannot get other variables, and its password must not go to other endpoints.
  */
-export function outdatedNote(
+function outdatedNote(
   { env }: ConnectionShell,
   before: ConnectionRecord,
   now: ConnectionRecord,

@@ -1,12 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MembersState } from '@shared/contract/members';
 import type { Disposable } from '../base/lifecycle';
+import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import { EtcdClient } from '../etcd/links/client';
 import { type Credentials, openCredentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
 import { ObservedMembers } from './observed-members';
 import type { ConnectionRecord } from './records';
+import type { ConnectionNow } from './remote-shell';
 
 export interface RemoteOptions {
   /** Gets the password of the record's user when it is needed. */
@@ -20,23 +22,29 @@ export class Remote implements Disposable {
   readonly #options: RemoteOptions;
   /** Shared by client and members: what one of them sees, the other knows. */
   readonly #lineage = new Lineage();
-  #record: ConnectionRecord;
+  readonly #now: LiveValue<ConnectionNow>;
   #client: EtcdClient | null = null;
   #members: ObservedMembers | null = null;
 
   constructor(record: ConnectionRecord, options: RemoteOptions) {
-    this.#record = record;
+    this.#now = new LiveValue<ConnectionNow>({ record, clusters: [], formerClusters: [] });
     this.#options = options;
     this.#lineage.keep(record.endpoints);
+    const { clusters } = this.#lineage;
+    clusters.onChange(() => (this.#now.value = { ...this.#now.value, clusters: clusters.value ?? [] }));
+  }
+
+  get now(): Live<ConnectionNow> {
+    return this.#now;
   }
 
   get record(): ConnectionRecord {
-    return this.#record;
+    return this.#now.value.record;
   }
 
   /** CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH. */
   get client(): EtcdClient {
-    const { endpoints } = this.#record;
+    const { endpoints } = this.record;
     this.#client ??= new EtcdClient({
       endpoints,
       credentials: this.#credentials(),
@@ -49,7 +57,7 @@ export class Remote implements Disposable {
   /** CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH. */
   get members(): ObservedMembers {
     const { intervalMs, log } = this.#options;
-    const { endpoints } = this.#record;
+    const { endpoints } = this.record;
     this.#members ??= new ObservedMembers({ endpoints, credentials: this.#credentials(), intervalMs, log });
     return this.#members;
   }
@@ -64,8 +72,8 @@ export class Remote implements Disposable {
    * reconnect.
    */
   change(record: ConnectionRecord, passwordChanged: boolean): void {
-    const before = this.#record;
-    this.#record = record;
+    const { record: before, clusters, formerClusters } = this.#now.value;
+    this.#now.value = { record, clusters, formerClusters: clusters.length > 0 ? clusters : formerClusters };
     if (!passwordChanged && isDeepStrictEqual(whatConnects(before), whatConnects(record))) return;
     const { endpoints } = record;
     this.#lineage.restart(endpoints);
@@ -79,7 +87,7 @@ export class Remote implements Disposable {
   }
 
   #credentials(): Credentials {
-    const record = this.#record;
+    const { record } = this;
     const { user, tls, roundTripMs } = record;
     const password = () => this.#options.password(record);
     const identity = user === null ? null : { name: user, password };

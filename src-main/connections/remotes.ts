@@ -16,7 +16,7 @@ import { withFullPaths } from './paths';
 import { type ConnectionRecord, connectionsFormat, type KeptConnections } from './records';
 import { Remote, type RemoteOptions } from './remote';
 import type { Etcdctl } from './etcdctl-choice';
-import { clusterVersion, type ConnectionShell, outdatedNote, remoteShell } from './remote-shell';
+import { clusterVersion, type ConnectionShell, following, remoteShell } from './remote-shell';
 
 export interface RemoteConnectionsOptions {
   readonly dataFolder: string;
@@ -99,13 +99,7 @@ export class RemoteConnections implements Disposable {
     const version = clusterVersion(rows);
     const etcdctl = await this.#etcdctl(version);
     const shell = remoteShell(record, { member, password, etcdctl, version, rows });
-    const outdated = {
-      get value() {
-        return outdatedNote(shell, record, remote.record);
-      },
-      onChange: (listener: () => void) => this.#state.onChange(listener),
-    };
-    return { ...shell, outdated };
+    return following(shell, record, remote.now);
   }
 
   /** Creates a connection (`id` null) or changes one; returns its ID. For errors see the contract. */

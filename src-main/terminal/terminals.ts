@@ -46,7 +46,7 @@ const ENGINE_GRACE_MS = 1000;
 interface Opened {
   readonly info: Omit<TerminalInfo, 'exit'>;
   readonly terminal: Terminal;
-  readonly outdated: ConnectionShell['outdated'];
+  readonly liveNotes: ConnectionShell['liveNotes'];
   /** Its folder, and what is kept up to date in it. */
   readonly parts: DisposableStore;
 }
@@ -96,9 +96,9 @@ export class Terminals implements Disposable {
       if (this.#ended) throw new Failure('TERMINAL_UNAVAILABLE', { reason: { kind: 'closing' } });
       const terminal = new Terminal({ spawn, start, size });
       const info = { connection, member, shell: shell.name, etcdctl: given.etcdctl, notes: [...given.notes] };
-      const { outdated } = given;
-      this.#opened.set(id, { info: { id, number: this.#next++, ...info }, terminal, outdated, parts });
-      if (outdated) parts.add(outdated.onChange(() => this.#publish()));
+      const { liveNotes } = given;
+      this.#opened.set(id, { info: { id, number: this.#next++, ...info }, terminal, liveNotes, parts });
+      if (liveNotes) parts.add(liveNotes.onChange(() => this.#publish()));
       terminal.exit.onChange(() => this.#publish());
       this.#publish();
       this.#options.log.info('a terminal was opened', { terminal: id, shell: shell.path, pid: terminal.pid });
@@ -193,9 +193,9 @@ export class Terminals implements Disposable {
   }
 
   #publish(): void {
-    const terminals = [...this.#opened.values()].map(({ info, terminal, outdated }) => ({
+    const terminals = [...this.#opened.values()].map(({ info, terminal, liveNotes }) => ({
       ...info,
-      notes: outdated?.value ? [outdated.value, ...info.notes] : info.notes,
+      notes: [...(liveNotes?.value ?? []), ...info.notes],
       exit: terminal.exit.value,
     }));
     this.#state.value = { terminals };

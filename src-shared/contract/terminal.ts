@@ -32,6 +32,8 @@ export const etcdctlNote = v.variant('kind', [
   v.object({ kind: v.literal('serverName'), name: v.string() }),
   /** Nodes whose port another program has; etcdctl does not ask there. */
   v.object({ kind: v.literal('portTaken'), nodes: v.array(v.string()) }),
+  /** Its endpoints lead to different clusters; etcdctl asks none of them, except on Windows. */
+  v.object({ kind: v.literal('differentClusters') }),
   /** The connection has other endpoints, certificates or another user by now; etcdctl goes on as it began. */
   v.object({ kind: v.literal('outdated'), name: v.string(), endpoints: v.array(v.string()) }),
 ]);

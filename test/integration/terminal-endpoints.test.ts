@@ -2,8 +2,10 @@ import { existsSync, statSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
+import { RemoteConnections } from '../../src-main/connections/remotes';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { localShells } from '../../src-main/local/shell';
 import { loadNodePty } from '../../src-main/terminal/node-pty';
@@ -13,16 +15,24 @@ import { scenarioEtcds, startCluster } from '../support/etcd/etcd';
 import { allNodes, LocalFixture, nodeOf, nodeState, plan } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
+import { until } from '../support/until';
 
 /** Prints OK, or where etcdctl found nobody. */
 const PUT = 'etcdctl put foo ours --command-timeout=1s 2>&1 | grep -o "^OK\\|no-node-runs"';
+
+let times = 0;
+/** What the shell prints for a command, in one line. */
+async function says(screen: TerminalScreen, command: string): Promise<string> {
+  const mark = `said${++times}`;
+  screen.type(`echo "${mark}""<$(${command} | tr '\\n' ' ')>"\r`);
+  return (await screen.shows(new RegExp(`${mark}<([^>]*) ?>`)))[1]?.trim() ?? '';
+}
 
 describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $version', (etcd) => {
   let home: string;
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let terminals: Terminals;
-  let times = 0;
 
   beforeEach(async () => {
     home = await mkdtemp(join(tmpdir(), 'quorate-test-terminal-'));
@@ -48,13 +58,6 @@ describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $ver
     const connection = { kind: 'local', cluster } as const;
     const id = await terminals.create(connection, null, { columns: 300, rows: 30 });
     return new TerminalScreen(terminals, id);
-  }
-
-  /** What the shell prints for a command, in one line. */
-  async function says(screen: TerminalScreen, command: string): Promise<string> {
-    const mark = `said${++times}`;
-    screen.type(`echo "${mark}""<$(${command} | tr '\\n' ' ')>"\r`);
-    return (await screen.shows(new RegExp(`${mark}<([^>]*) ?>`)))[1]?.trim() ?? '';
   }
 
   /** The ports that etcdctl asks. */
@@ -142,4 +145,59 @@ describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $ver
     await clusters.remove(id, 'local');
     expect(existsSync(file)).toBe(false);
   });
+});
+
+it('a terminal whose endpoints lead to different clusters writes to none, also after one is chosen', async () => {
+  const store = new DisposableStore();
+  onTestFinished(() => store.dispose());
+  const home = await mkdtemp(join(tmpdir(), 'quorate-test-terminal-'));
+  store.defer(() => rm(home, { recursive: true, force: true }));
+  const some = store.add(await startCluster({ size: 1 }));
+  const other = store.add(await startCluster({ size: 1 }));
+  const remotes = store.add(
+    new RemoteConnections({
+      dataFolder: home,
+      secrets: Promise.resolve(null),
+      intervalMs: () => 250,
+      etcdctl: () => Promise.resolve({ path: join(some.folder, 'etcdctl'), version: '3.5.0' }),
+      log: silentLog,
+    }),
+  );
+  const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
+  const draft = { name: 'both', colour: 'teal', user: null, password: null, tls, roundTripMs: 2000 } as const;
+  const id = await remotes.save(null, { ...draft, endpoints: [...some.endpoints, ...other.endpoints] });
+  const terminals = store.add(
+    await Terminals.open({
+      folder: join(home, 'terminal'),
+      allowed: true,
+      shellFor: (_, member) => remotes.shell(id, member),
+      load: loadNodePty,
+      log: silentLog,
+      env: { ...cleanEnv(), SHELL: '/bin/bash', HOME: home },
+    }),
+  );
+  const open = async (member: string | null) =>
+    new TerminalScreen(
+      terminals,
+      await terminals.create({ kind: 'remote', id }, member, { columns: 300, rows: 30 }),
+    );
+  const noted = () =>
+    terminals.state.value.terminals.map(({ notes }) =>
+      notes.some(({ kind }) => kind === 'differentClusters'),
+    );
+  const put = 'etcdctl put foo bar --command-timeout=1s 2>&1 | grep -o "^OK\\|different-clusters" | sort -u';
+  const [ofBoth, ofOne] = [await open(null), await open(some.endpoints[0] ?? '')];
+
+  const { state } = remotes.members(id);
+  store.add(state.onChange(() => undefined));
+  await until('they are told apart', () => state.value.clusters);
+  expect(await says(ofBoth, put)).toBe('different-clusters');
+  expect(noted()).toEqual([true, false]);
+
+  await remotes.save(id, { ...draft, endpoints: [...some.endpoints] });
+  expect(await says(ofBoth, put)).toBe('different-clusters');
+  for (const cluster of [some, other]) expect(await cluster.etcdctl(['get', 'foo'])).toBe('');
+  for (const screen of [ofOne, await open(null)])
+    expect(await says(screen, 'etcdctl put foo bar | grep OK')).toBe('OK');
+  expect(noted()).toEqual([true, false, false]);
 });

@@ -1,11 +1,18 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import type { EtcdctlNote } from '@shared/contract/terminal';
+import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 
 /** Warnings about a terminal's etcdctl, so that no command comes as a surprise. */
 const { notes } = defineProps<{ notes: readonly EtcdctlNote[] }>();
+/** An etcdctl that is kept from different clusters does not ask its old endpoints, as the other note would say. */
+const shown = computed(() =>
+  notes.some(({ kind }) => kind === 'differentClusters')
+    ? notes.filter(({ kind }) => kind !== 'outdated')
+    : notes,
+);
 
 function textOf(note: EtcdctlNote): string {
   if (note.kind === 'missing' && note.cluster === null) return t('terminal.note.missingUnknown');
@@ -20,7 +27,7 @@ function textOf(note: EtcdctlNote): string {
     class="shrink-0 border-b border-line bg-surface px-3 py-1 text-sm"
     :aria-label="t('terminal.note.label')"
   >
-    <li v-for="note in notes" :key="note.kind" class="flex items-start gap-1.5">
+    <li v-for="note in shown" :key="note.kind" class="flex items-start gap-1.5">
       <TriangleAlert class="mt-0.5 size-3.5 shrink-0 text-warn" aria-hidden="true" />
       <span class="min-w-0 break-words select-text">{{ textOf(note) }}</span>
     </li>

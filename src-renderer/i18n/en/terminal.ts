@@ -28,6 +28,8 @@ export default {
       'etcdctl has no option for this connection’s server name, “{name}”, so it may reject the certificate.',
     portTaken:
       'Another program has a port of {nodes}, so etcdctl does not ask there. Open a new terminal once it runs.',
+    differentClusters:
+      'This terminal’s endpoints lead to different clusters. Open a new terminal after you have chosen one in “Cluster”.',
     outdated:
       'The connection was changed after this terminal was opened. etcdctl keeps the old settings and asks {endpoints}. Open a new terminal for the new settings.',
   },
