@@ -14,6 +14,7 @@ const AGAIN_MS = 2000;
 export class KnownMembers {
   readonly #names = new Map<string, string>();
   #voters: string[] | null = null;
+  #unlisted: ReadonlySet<string> = new Set();
   #isProxied = false;
   #notBefore = -Infinity;
   #failing = false;
@@ -34,19 +35,29 @@ export class KnownMembers {
     return this.#voters;
   }
 
+  /** The IDs of the learners that the latest list lacks. */
+  get unlisted(): ReadonlySet<string> {
+    return this.#unlisted;
+  }
+
   /** Whether a proxy gave the latest list. */
   get isProxied(): boolean {
     return this.#isProxied;
   }
 
-  /** Asks the member behind `channel` for the list, unless it was asked for just now. Never fails. */
-  async learn(channel: EtcdChannel): Promise<void> {
+  /**
+   * Asks the member behind `channel` for the list, unless it was asked for just now. Never fails. `learners` are the IDs of
+   * those that have answered before: a list says nothing about one that joins later.
+   */
+  async learn(channel: EtcdChannel, learners: readonly string[] = []): Promise<void> {
     if (this.clock() < this.#notBefore) return;
     this.#notBefore = this.clock() + AGAIN_MS;
     try {
       const listed = await memberList(channel);
       const members = listed.filter(({ ID }) => !isProxy(ID));
       this.#isProxied = members.length < listed.length;
+      const ids = new Set(members.map(({ ID }) => hexId(ID)));
+      this.#unlisted = new Set(this.#isProxied ? [] : learners.filter((id) => !ids.has(id)));
       if (this.#names.size > MOST_MEMBERS) this.#names.clear();
       // A member that never started has no name.
       for (const { ID, name } of members) if (name !== '') this.#names.set(hexId(ID), name);

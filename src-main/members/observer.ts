@@ -161,14 +161,20 @@ export class MemberObserver implements Disposable {
         row.status?.isLearner === false &&
         applied(row.status) > applied(status),
     );
-    if (!isBehind) void this.#list.learn(channel);
+    if (isBehind) return;
+    const learners = [...this.#probes.values()].flatMap(({ row }) =>
+      row.status?.isLearner ? row.status.memberId : [],
+    );
+    void this.#list.learn(channel, learners);
   }
 
-  #nameRows(): void {
+  /** Adds to the rows what the member list tells. */
+  #completeRows(): void {
     for (const { url, name } of this.#endpoints) {
       const probe = this.#probes.get(url);
       const memberId = probe?.row.status?.memberId ?? '';
       probe?.rename(this.#list.names.get(memberId) ?? name);
+      probe?.markUnlisted(this.#list.unlisted.has(memberId));
     }
   }
 
@@ -184,7 +190,7 @@ export class MemberObserver implements Disposable {
 
   #publish(): void {
     if (this.#holding) return;
-    this.#hold(() => this.#nameRows());
+    this.#hold(() => this.#completeRows());
     const rows = [...this.#probes.values()].map((probe) => probe.row);
     const { value } = this.#state;
     const clusters = this.#clusters;

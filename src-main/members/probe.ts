@@ -7,7 +7,7 @@ import { status } from '../etcd/calls/maintenance';
 import type { Clock, LatestCall } from './pace';
 import { delayMs, FAST_MS, Trouble } from './pace';
 import type { ObservedEndpoint, Outcome } from './row';
-import { emptyRow, isSettled, named, nextRow } from './row';
+import { emptyRow, isSettled, marked, named, nextRow } from './row';
 import { memberStatus } from './status';
 
 /** On a link without delay, a member that does not answer within this time counts as not answering. Milliseconds. */
@@ -60,6 +60,10 @@ export class MemberProbe implements Disposable {
 
   rename(name: string): void {
     this.#set(named(this.#row, name));
+  }
+
+  markUnlisted(isUnlisted: boolean): void {
+    this.#set(marked(this.#row, isUnlisted));
   }
 
   /** Asks once, now or right after the call under way; concurrent callers share that call. */

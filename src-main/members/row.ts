@@ -41,6 +41,13 @@ export function named(row: MemberRow, name: string): MemberRow {
   return row.name === name ? row : { ...row, name };
 }
 
+/** The row with `isUnlisted` set or removed; the same object when that changes nothing. Only a row that answers has it. */
+export function marked(row: MemberRow, isMissing: boolean): MemberRow {
+  const { isUnlisted = false, ...rest } = row;
+  if (isUnlisted === (isMissing && row.failure === null)) return row;
+  return isUnlisted ? rest : { ...rest, isUnlisted: true };
+}
+
 /**
  * Whether its latest call was answered by a member that knows a leader or hides its status. Asking again would not
  * tell more.

@@ -50,6 +50,7 @@ const looks: Readonly<Record<NodeRole, RoleLook>> = {
     border: 'border-learner',
     disc: 'bg-learner/14 text-learner',
   },
+  unlisted: { icon: Unplug, text: 'text-warn', border: 'border-warn', disc: 'bg-warn/14 text-warn' },
   paused: { icon: Pause, text: 'text-paused', border: 'border-paused', disc: 'bg-paused/18 text-paused' },
   cutoff: { icon: Unplug, text: 'text-cutoff', border: 'border-cutoff', disc: 'bg-cutoff/16 text-cutoff' },
   starting: {

@@ -34,6 +34,13 @@ describe('the role of a node', () => {
     ['that knows no leader', up, row({ leader: null }), leader, 'candidate'],
     ['that learns', up, row({ isLearner: true }), leader, 'learner'],
     [
+      'that the cluster does not list',
+      up,
+      { ...row({ isLearner: true }), isUnlisted: true },
+      leader,
+      'unlisted',
+    ],
+    [
       'that is not healthy and answers',
       { kind: 'unhealthy', pid: 1, since: at, reason: { trouble: 'no-leader', detail: '' }, failure: null },
       row({ leader: null }),

@@ -6,13 +6,14 @@ import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract
  * member answers. `untold`: it answers but hides its status from this user. `starting`: the process is alive
  * and has not answered yet. `silent`: it should answer and does not. `cutoff`: it still thinks it leads, in a
  * term that has ended. `candidate`: it knows no leader, so it is campaigning. `proxy`: etcd's gRPC proxy, which passes each
- * call to any member.
+ * call to any member. `unlisted`: a learner that the cluster does not list.
  */
 export type NodeRole =
   | 'leader'
   | 'follower'
   | 'candidate'
   | 'learner'
+  | 'unlisted'
   | 'paused'
   | 'cutoff'
   | 'starting'
@@ -44,14 +45,14 @@ export function roleOf(node: ClusterNode, row: MemberRow | null, leader: Leader)
     case 'paused':
       return 'paused';
     case 'starting':
-      return row?.status && !row.failure ? memberRole(row.status, leader) : 'starting';
+      return row?.status && !row.failure ? memberRole(row, row.status, leader) : 'starting';
     case 'up':
     case 'unhealthy':
     case 'stopping':
       if (!row) return 'asking';
       if (keepsStatus(row)) return roleByLog(node, leader);
       if (!row.status) return node.state.kind === 'unhealthy' ? 'silent' : 'starting';
-      return row.failure ? 'silent' : memberRole(row.status, leader);
+      return row.failure ? 'silent' : memberRole(row, row.status, leader);
   }
 }
 
@@ -68,11 +69,11 @@ export function remoteRoleOf(row: MemberRow, leader: Leader, isProxied: boolean)
   if (keepsStatus(row)) return 'untold';
   if (failure) return 'silent';
   if (!status) return 'asking';
-  return isProxied ? 'proxy' : memberRole(status, leader);
+  return isProxied ? 'proxy' : memberRole(row, status, leader);
 }
 
-function memberRole(status: NonNullable<MemberRow['status']>, leader: Leader): NodeRole {
-  if (status.isLearner) return 'learner';
+function memberRole(row: MemberRow, status: NonNullable<MemberRow['status']>, leader: Leader): NodeRole {
+  if (status.isLearner) return row.isUnlisted ? 'unlisted' : 'learner';
   if (status.memberId === leader?.memberId) return 'leader';
   if (status.leader === null) return 'candidate';
   if (status.leader !== status.memberId) return 'follower';

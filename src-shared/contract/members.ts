@@ -68,6 +68,8 @@ export const memberRow = v.object({
   at: v.nullable(v.string()),
   /** Set once the member hides its status, until it tells it again. It may be far ahead of `status`, also after it has stopped. */
   hidStatus: v.optional(v.literal(true)),
+  /** Set for a learner that answers, and that the cluster's member list lacks. It gets no entries, but goes on naming its last leader. */
+  isUnlisted: v.optional(v.literal(true)),
 });
 export type MemberRow = v.InferOutput<typeof memberRow>;
 

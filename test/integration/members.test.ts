@@ -1,3 +1,4 @@
+import { rm } from 'node:fs/promises';
 import { type sendUnaryData, Server, ServerCredentials, status } from '@grpc/grpc-js';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { MemberRow, MembersState } from '../../src-shared/contract/members';
@@ -167,6 +168,40 @@ describe.each(etcdFolders())('the members of a cluster with a learner, of etcd $
       await until('the learner has its name', () => names() === 'late,n1');
       expect(observer.state.value.rows.map(({ status }) => status?.isLearner)).toEqual([true, false]);
       expect(observer.state.value.leader?.name).toBe('n1');
+    } finally {
+      observer.dispose();
+      await learner.kill();
+      await cluster.dispose();
+    }
+  });
+
+  it('do not include a learner that runs on after the cluster began anew with the same IDs', async () => {
+    const cluster = await startCluster({ folder, size: 1 });
+    const { node: learner, join } = await planLearner(cluster, 'left');
+    const observer = new MemberObserver({ intervalMs: () => INTERVAL_MS, log: silentLog });
+    const row = () => observer.state.value.rows[0];
+    let wasUnlisted = false;
+    observer.state.onChange(() => (wasUnlisted ||= row()?.isUnlisted === true));
+    try {
+      const urls = [learner.clientUrl, ...cluster.endpoints];
+      observer.setEndpoints(urls.map((url) => ({ url, name: '', running: true })));
+      await join();
+      await until('the learner has its name', () => row()?.name === 'left');
+      expect(wasUnlisted).toBe(false);
+
+      const voter = cluster.node('n1');
+      await voter.kill();
+      await rm(voter.dataFolder, { recursive: true });
+      voter.start();
+      await until(
+        () => `it is no member: ${JSON.stringify(observer.state.value)}`,
+        () => row()?.isUnlisted,
+      );
+      // Its own answer does not show it.
+      expect(row()).toMatchObject({
+        failure: null,
+        status: { leader: observer.state.value.leader?.memberId },
+      });
     } finally {
       observer.dispose();
       await learner.kill();

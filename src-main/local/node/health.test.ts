@@ -51,6 +51,14 @@ describe('a node', () => {
     });
   });
 
+  it('that the cluster does not list is unhealthy, although it names a leader', () => {
+    const seen = { lacksLeader: false, now, mayStart: false, dataGone: false, shutOut: null };
+    expect(nextHealth(up, { ...seen, row: { ...row, isUnlisted: true } })).toMatchObject({
+      kind: 'unhealthy',
+      reason: { trouble: 'removed-from-cluster' },
+    });
+  });
+
   it('that has had its time to start is unhealthy', () => {
     const health = nextHealth(starting, {
       row: silent,

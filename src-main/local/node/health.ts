@@ -40,7 +40,7 @@ export function nextHealth(health: Health, seen: Seen): Health {
   return { kind, since: same ? health.since : seen.now.toISOString(), reason, failure };
 }
 
-/** Null when the member serves: it has its data, answers, knows a leader, and shows no alarm. */
+/** Null when the member serves: it has its data, answers, is a member, knows a leader, and shows no alarm. */
 function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | null {
   if (dataGone) return { trouble: 'data-gone', detail: '' };
   if (shutOut) return { trouble: 'peer-port-taken', detail: '' };
@@ -50,6 +50,7 @@ function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | 
     const trouble = lacksLeader ? 'no-leader' : 'no-answer';
     return { trouble, detail: '' };
   }
+  if (row.isUnlisted) return { trouble: 'removed-from-cluster', detail: '' };
   const { errors, leader } = row.status;
   if (leader === null) return { trouble: 'no-leader', detail: errors.join('; ') };
   const alarm = (name: string) => errors.find((error) => error.includes(`alarm:${name}`));

@@ -83,6 +83,7 @@ export default {
     follower: 'follower',
     candidate: 'candidate',
     learner: 'learner',
+    unlisted: 'not a member',
     paused: 'paused',
     cutoff: 'cut off',
     starting: 'starting',
@@ -101,6 +102,8 @@ export default {
     follower: 'Follows the leader and votes in elections.',
     candidate: 'Knows of no leader: it is waiting for an election or running in one.',
     learner: 'Receives the log but does not vote yet.',
+    unlisted:
+      'The cluster does not list this learner, so its data gets no updates. It was removed, or is left over from before a restore.',
     paused: 'Its process is paused (SIGSTOP), like a hung machine. To the others it is gone.',
     cutoff: 'Still thinks it leads, in a term that has ended.',
     starting: 'The process is running but has not answered yet.',

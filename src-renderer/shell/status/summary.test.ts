@@ -1,6 +1,7 @@
 import { defaultTuning, type Cluster } from '@shared/contract/local';
 import type { MemberRow, MembersState, MemberStatus } from '@shared/contract/members';
 import { expect, test } from 'vitest';
+import { sampleMembers, sampleRow, sampleStatus } from '../../members/sample';
 import { clusterWord } from './cluster-word';
 import { expectedOf, summarise } from './summary';
 
@@ -190,4 +191,15 @@ test('nodes that serve under an alarm count as up, but their cluster is not well
   const well = cluster(['up', 'up']);
   const nodes = well.nodes.map((node) => ({ ...node, state }));
   expect(clusterWord({ ...well, nodes })).toEqual({ kind: 'partly', up: 2, total: 2 });
+});
+
+test('a learner that the cluster does not list is not up, and its revision does not count', () => {
+  const left = sampleRow(1, {
+    status: sampleStatus(1, { isLearner: true, revision: '9000000' }),
+    isUnlisted: true,
+  });
+  expect(summarise({ total: 2, quota: null }, sampleMembers([sampleRow(0), left]))).toMatchObject({
+    up: 1,
+    revision: sampleRow(0).status?.revision,
+  });
 });

@@ -39,10 +39,10 @@ export function expectedOf({ nodes, tuning }: Cluster): Expected {
   return { total: nodes.length, quota: tuning.quotaBytes || DEFAULT_QUOTA };
 }
 
-/** Sums up the latest answers of the members that respond. A member counts as up when it answered the latest call. */
+/** Sums up the latest answers of the members that respond. A member counts as up when it answered the latest call, unless the cluster does not list it. */
 export function summarise({ total, quota }: Expected, members: MembersState | null): Summary {
   const answering = (members?.rows ?? []).flatMap((row) =>
-    row.failure === null && row.status ? [{ row, status: row.status }] : [],
+    row.failure === null && row.status && !row.isUnlisted ? [{ row, status: row.status }] : [],
   );
   // They do not say which member they are, so each endpoint counts.
   const untold = (members?.rows ?? []).filter(keepsStatus).length;
