@@ -118,6 +118,8 @@ export default {
   /** Keys to try things with. */
   sample: {
     text: 'You put sample keys in {prefix}',
+    cutShort: 'Not all sample keys were put',
+    putRest: 'Put the rest',
     remove: 'Remove them',
     removed: 'Sample keys removed',
     kept: 'One sample key was changed since, so it is kept | {n} sample keys were changed since, so they are kept',

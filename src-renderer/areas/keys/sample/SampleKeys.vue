@@ -10,11 +10,17 @@ const { sample } = defineProps<{ sample: SampleKeys }>();
 <template>
   <p
     v-if="sample.isThere.value"
-    class="flex shrink-0 items-center gap-2 border-t border-line px-3 py-1 text-xs text-ink-muted"
+    class="flex shrink-0 items-center gap-x-2 border-t border-line px-3 py-1 text-xs text-ink-muted"
+    :class="{ 'flex-wrap justify-end': sample.isCutShort.value }"
     role="status"
   >
-    <span class="min-w-0 truncate">{{ sample.text.value }}</span>
-    <UiButton class="ml-auto" size="sm" variant="ghost" :busy="sample.busy.value" @click="sample.remove">
+    <span class="mr-auto min-w-0 truncate" :class="{ 'w-full': sample.isCutShort.value }">{{
+      sample.text.value
+    }}</span>
+    <UiButton v-if="sample.isCutShort.value" size="sm" variant="ghost" @click="sample.putRest">
+      {{ t('keys.sample.putRest') }}
+    </UiButton>
+    <UiButton size="sm" variant="ghost" :busy="sample.busy.value" @click="sample.remove">
       {{ t('keys.sample.remove') }}
     </UiButton>
   </p>

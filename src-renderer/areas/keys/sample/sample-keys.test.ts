@@ -7,7 +7,7 @@ import { useSampleKeys } from './sample-keys';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 
-const { put, remove } = fakeEngine.keys;
+const { get, put, remove } = fakeEngine.keys;
 const current = {
   key: Uint8Array.of(0x6b),
   value: Uint8Array.of(0x78),
@@ -24,6 +24,7 @@ const removedKeys = () => remove.mock.calls.map(([{ key }]) => toText(key));
 beforeEach(() => {
   put.mockResolvedValue({ kind: 'saved', revision: '4', clusterId: 'ab' });
   remove.mockResolvedValue(removed);
+  get.mockResolvedValue({ current: null, revision: '9' });
   fakeEngine.keys.contents.samples.mockResolvedValue([{ ...current, value: new Uint8Array(400_000) }]);
 });
 
@@ -76,6 +77,35 @@ it('still offers to remove them after a reload', async () => {
   vi.resetModules();
   await (await import('./sample-keys')).useSampleKeys(connection).remove();
   expect(removedKeys()).toEqual(['/sample/greeting', '/sample/settings/limits', '/sample/users/ada']);
+});
+
+/** The sample keys after a reload while the first key was sent. etcd has taken that key. */
+async function reloadedWhileSent() {
+  const connection = { kind: 'local', cluster: `c${++clusters}` } as const;
+  const samples = [current, { ...current, key: Uint8Array.of(0x6c) }];
+  fakeEngine.keys.contents.samples.mockResolvedValue(samples);
+  put.mockReturnValueOnce(new Promise(() => undefined));
+  void useSampleKeys(connection).putKeyspaces();
+  await vi.waitFor(() => expect(put).toHaveBeenCalled());
+  expect(useSampleKeys(connection).isCutShort.value).toBe(false);
+  get.mockResolvedValue({ current, revision: '9' });
+  vi.resetModules();
+  return (await import('./sample-keys')).useSampleKeys(connection);
+}
+
+it('says that a reload cut them short, and puts the rest', async () => {
+  const sample = await reloadedWhileSent();
+  expect(sample.text.value).toBe('Not all sample keys were put');
+  put.mockResolvedValueOnce({ kind: 'conflict', current });
+  await sample.putRest();
+  expect(sample.text.value).toBe('You put 2 sample keys');
+});
+
+it('removes the key that was being sent at a reload', async () => {
+  const sample = await reloadedWhileSent();
+  await sample.remove();
+  expect(removedKeys()).toEqual(['k']);
+  expect(sample.isThere.value).toBe(false);
 });
 
 it('keeps one entry for a key that is put twice, and does not store its value', async () => {

@@ -1,8 +1,8 @@
-import { toText } from '@shared/bytes';
+import { bytesEqual, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
 import * as v from 'valibot';
-import { computed, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
+import { computed, type Ref, shallowReactive, toRef } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -33,8 +33,10 @@ type PutKey = v.InferOutput<typeof putKey>;
 const storedKeys = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(putKey)), []);
 
 export interface SampleKeys {
-  /** Whether some that were put from this window have not been removed from it. */
+  /** Whether some that were put from this window, or may have been, have not been removed from it. */
   readonly isThere: Readonly<Ref<boolean>>;
+  /** Whether a reload or a failure kept some from being put. */
+  readonly isCutShort: Readonly<Ref<boolean>>;
   /** Says what was put. */
   readonly text: Readonly<Ref<string>>;
   readonly busy: Readonly<Ref<boolean>>;
@@ -42,19 +44,36 @@ export interface SampleKeys {
   readonly put: () => Promise<Uint8Array | null>;
   /** Puts keys as well-known programs write them, and grants their leases. A key that exists stays as it is. */
   readonly putKeyspaces: () => Promise<void>;
+  /** Goes on with those that were cut short. */
+  readonly putRest: () => Promise<void>;
   /** Removes those that were put, and nothing else: a key that was changed since is kept. */
   readonly remove: () => Promise<void>;
 }
 
-const present = new Map<string, ShallowRef<readonly PutKey[]>>();
+type Sample = Pick<KeyValue, 'key' | 'value' | 'lease'>;
+
+interface Present {
+  there: readonly PutKey[];
+  /** The key that was sent last, until etcd's answer is known. */
+  unanswered: string | null;
+  busy: boolean;
+}
+const present = new Map<string, Present>();
 
 /** Keys for somebody who wants to see what the area does, gone by one click. */
 export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   const id = `quorate.keys.sample ${nameOf(connection)}`;
-  const there =
-    present.get(id) ?? shallowRef<readonly PutKey[]>(v.parse(storedKeys, sessionStorage.getItem(id)));
-  present.set(id, there);
-  const busy = ref(false);
+  const unansweredId = `${id} unanswered`;
+  const state =
+    present.get(id) ??
+    shallowReactive<Present>({
+      there: v.parse(storedKeys, sessionStorage.getItem(id)),
+      unanswered: sessionStorage.getItem(unansweredId),
+      busy: false,
+    });
+  present.set(id, state);
+  const [there, busy] = [toRef(state, 'there'), toRef(state, 'busy')];
+  const isCutShort = computed(() => state.unanswered !== null && !busy.value);
 
   const revisionOf = (key: Uint8Array) => there.value.find(({ name }) => name === toText(key))?.revision;
   const without = (key: Uint8Array) => there.value.filter(({ name }) => name !== toText(key));
@@ -62,6 +81,19 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   function remember(now: readonly PutKey[]): void {
     there.value = now;
     sessionStorage.setItem(id, JSON.stringify(now));
+  }
+  function noteUnanswered(name: string | null): void {
+    state.unanswered = name;
+    if (name === null) sessionStorage.removeItem(unansweredId);
+    else sessionStorage.setItem(unansweredId, name);
+  }
+  /** A key without an answer counts as put when it has the sample's value. */
+  async function settle(samples: readonly Sample[]): Promise<void> {
+    const sent = samples.find(({ key }) => toText(key) === state.unanswered);
+    if (!sent) return;
+    const { current } = await engine.keys.get({ connection, key: sent.key, revision: null, unasked: true });
+    if (current && bytesEqual(current.value, sent.value))
+      remember([...without(sent.key), { name: toText(sent.key), revision: current.modRevision }]);
   }
   async function attempt(work: () => Promise<void>): Promise<void> {
     if (busy.value) return;
@@ -74,14 +106,17 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
       busy.value = false;
     }
   }
-  async function put(samples: readonly Pick<KeyValue, 'key' | 'value' | 'lease'>[]): Promise<void> {
+  async function put(samples: readonly Sample[]): Promise<void> {
     const before = there.value;
+    await settle(samples);
     for (const { key, value, lease: id } of samples) {
       const lease: LeaseChoice = id === null ? { kind: 'none' } : { kind: 'lease', id };
+      noteUnanswered(toText(key));
       const result = await engine.keys.put({ connection, key, value, lease, guard: { kind: 'absent' } });
       if (result.kind === 'conflict') continue;
       remember([...without(key), { name: toText(key), revision: result.revision }]);
     }
+    noteUnanswered(null);
     if (there.value === before) showToast({ tone: 'info', title: t('contents.samples.allThere') });
   }
   async function putKeyspaces(): Promise<void> {
@@ -94,7 +129,10 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   }
   async function remove(): Promise<void> {
     let kept = 0;
-    for (const { key, value } of [...three, ...(await engine.keys.contents.samples())]) {
+    const samples = [...three, ...(await engine.keys.contents.samples())];
+    await settle(samples);
+    noteUnanswered(null);
+    for (const { key, value } of samples) {
       const revision = revisionOf(key);
       if (revision === undefined) continue;
       // The value and the revision still identify it after a restore, when the cluster has another ID.
@@ -107,8 +145,10 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
     else showToast({ tone: 'ok', title: t('keys.sample.removed') });
   }
   return {
-    isThere: computed(() => there.value.length > 0),
+    isThere: computed(() => there.value.length > 0 || isCutShort.value),
+    isCutShort,
     text: computed(() => {
+      if (isCutShort.value) return t('keys.sample.cutShort');
       const { length } = there.value;
       return there.value.every(({ name }) => name.startsWith(SAMPLE_PREFIX))
         ? t('keys.sample.text', { prefix: SAMPLE_PREFIX })
@@ -120,6 +160,7 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
       return three.find(({ key }) => revisionOf(key) !== undefined)?.key ?? null;
     },
     putKeyspaces: () => attempt(putKeyspaces),
+    putRest: () => attempt(state.unanswered?.startsWith(SAMPLE_PREFIX) ? () => put(three) : putKeyspaces),
     remove: () => attempt(remove),
   };
 }
