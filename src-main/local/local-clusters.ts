@@ -377,7 +377,7 @@ export class LocalClusters implements Disposable {
       write: (changed) => this.#store.write(changed),
       resolve: (path) => this.#resolve(path),
       reserved: () => this.#reserved(({ id }) => id !== record.id),
-      inUse: () => this.#reserved(({ id, nodes }) => id !== record.id && nodes.some(({ lives }) => lives)),
+      inUse: () => this.#portsOf(({ id, nodes }) => id !== record.id && nodes.some(({ lives }) => lives)),
       closing: () => this.#close !== null,
       did: (command) => {
         const connection = { kind: 'local', cluster: record.id } as const;
@@ -431,8 +431,13 @@ export class LocalClusters implements Disposable {
     return found;
   }
 
-  /** The names of our clusters by the ports they reserve; only of those that `counts` accepts. */
+  /** The ports that no new node may get: `#portsOf`, and those of unreadable clusters. */
   #reserved(counts: (cluster: LocalCluster) => boolean = () => true): ReadonlyMap<number, string> {
+    return new Map([...this.#unreadable.flatMap(({ ports }) => ports), ...this.#portsOf(counts)]);
+  }
+
+  /** The names of our clusters by the ports they reserve; only of those that `counts` accepts. */
+  #portsOf(counts: (cluster: LocalCluster) => boolean): ReadonlyMap<number, string> {
     return new Map([...this.#clusters.values()].filter(counts).flatMap(({ record }) => [...portsOf(record)]));
   }
 

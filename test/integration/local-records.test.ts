@@ -134,6 +134,21 @@ describe('the record of a cluster', () => {
     await expect(clusters.rename('b32aa0a8', 'demo-1')).rejects.toMatchObject(taken);
   });
 
+  it('that is damaged keeps its ports from other clusters', async () => {
+    const before = await fixture.open();
+    const id = await before.create(plan(1));
+    const { clientPort, peerPort } = nodeOf(before, id, 'n1');
+    await fixture.close();
+    const file = join(fixture.folder, id, 'cluster.json');
+    await writeFile(file, (await readFile(file, 'utf8')).replace('"id"', 'id'));
+    const clusters = await fixture.open();
+    for (const port of [clientPort, peerPort])
+      await expect(clusters.create(plan(1, { name: 'other', firstPort: port }))).rejects.toMatchObject({
+        code: 'PORT_TAKEN',
+        data: { port, by: 'local' },
+      });
+  });
+
   /** A stopped cluster whose record is put back after `other`, which runs, got its ports. */
   async function withSamePorts() {
     const before = await fixture.open();

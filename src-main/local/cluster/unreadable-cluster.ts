@@ -39,6 +39,11 @@ export class UnreadableCluster {
     });
   }
 
+  /** The ports that it needs once it is repaired, each with its name. */
+  get ports(): readonly (readonly [number, string])[] {
+    return (this.#record.ports ?? []).map((port) => [port, this.name ?? basename(this.folder)]);
+  }
+
   get state(): UnreadableState {
     const { folder, problem } = this.#record;
     const nodes = this.nodes.flatMap(({ name, process }) => (process ? { name, pid: process.pid } : []));

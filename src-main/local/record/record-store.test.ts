@@ -168,6 +168,7 @@ describe('the records', () => {
         problem: { kind: 'other-cluster', cluster: 'ab' },
         keepRunning: false,
         name: 'ab',
+        ports: [2379, 2380],
       },
       { folder: store.folderOf('gh'), problem: { kind: 'missing' }, keepRunning: false },
       { folder: store.folderOf('ij'), problem: { kind: 'unread', detail }, keepRunning: false },

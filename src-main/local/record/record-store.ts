@@ -17,6 +17,7 @@ const UNFINISHED = `${FILE}.new`;
  * is finished later.
  */
 const DELETED = '.deleted-';
+const MOST_PORTS = 100;
 
 /** A record that cannot be used; everything in its folder stays as it is. */
 export interface UnreadableRecord {
@@ -26,6 +27,8 @@ export interface UnreadableRecord {
   readonly keepRunning: boolean;
   /** The name of its cluster, if its text still has one. */
   readonly name?: string;
+  /** The ports of its nodes that its text still has. */
+  readonly ports?: readonly number[];
 }
 
 export interface ReadRecords {
@@ -167,6 +170,7 @@ async function readRecord(folder: string): Promise<ReadRecord> {
     problem: read.kind === 'read' ? { kind: 'other-cluster', cluster: read.content.id } : read,
     keepRunning,
     ...nameIn(text),
+    ports: portsIn(text),
   };
 }
 
@@ -178,6 +182,12 @@ function nameIn(text: string): Pick<UnreadableRecord, 'name'> {
   } catch {
     return {};
   }
+}
+
+/** Those of `portsOf`. Only a crafted text has more than `MOST_PORTS`, and it must not reserve them all. */
+function portsIn(text: string): number[] {
+  const found = text.match(/"(?:clientPort|peerPort|movedFrom)":\s*\d{1,5}\b/g) ?? [];
+  return found.slice(0, MOST_PORTS).map((field) => Number(field.replace(/\D/g, '')));
 }
 
 /** If it cannot be erased now, the next start tries again; the cluster is gone either way. */
