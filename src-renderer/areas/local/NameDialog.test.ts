@@ -21,3 +21,13 @@ it.each([
   await wrapper.setProps({ suggestion: 'theirs' });
   expect(field()?.value).toBe(left);
 });
+
+it('takes no typing while the name is sent', async () => {
+  const send = () => new Promise<never>(() => undefined);
+  const texts = { title: 'Duplicate', description: undefined, label: 'Name', submit: 'Duplicate' };
+  mount(NameDialog, { props: { ...texts, suggestion: 'demo', send, open: true } });
+  const field = () => document.querySelector('input');
+  await vi.waitFor(() => expect(field()?.readOnly).toBe(false));
+  field()?.form?.dispatchEvent(new Event('submit'));
+  await vi.waitFor(() => expect(field()?.readOnly).toBe(true));
+});

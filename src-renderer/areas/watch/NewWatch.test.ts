@@ -118,3 +118,13 @@ it('refuses an impossible revision beside its field', async () => {
   expect(calls.start).not.toHaveBeenCalled();
   expect(wrapper.get('form [role="alert"]').text()).toBe('Revisions end at 9,223,372,036,854,775,807.');
 });
+
+it('takes no typing while the watch is started', async () => {
+  calls.start.mockReturnValue(new Promise(() => undefined));
+  const { wrapper, field, radio } = dialog();
+  await radio('Prefix')?.trigger('click');
+  await field('Prefix to watch').setValue('/a');
+  await wrapper.get('form').trigger('submit');
+  await flushPromises();
+  expect(field('Prefix to watch').element.readOnly).toBe(true);
+});

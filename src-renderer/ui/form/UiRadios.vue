@@ -3,23 +3,24 @@ import { RadioGroupIndicator, RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import { useId } from 'vue';
 
 /** A choice whose options each need a sentence: a vertical radio group. */
-const { options, label } = defineProps<{
+const { options, label, disabled } = defineProps<{
   options: readonly { value: string; label: string; hint: string }[];
   label: string;
+  disabled?: boolean | undefined;
 }>();
 const model = defineModel<string>({ required: true });
 const id = useId();
 </script>
 
 <template>
-  <RadioGroupRoot v-model="model" :aria-label="label" class="flex flex-col gap-2">
+  <RadioGroupRoot v-model="model" :disabled="disabled" :aria-label="label" class="flex flex-col gap-2">
     <p class="font-medium" aria-hidden="true">{{ label }}</p>
     <div v-for="option in options" :key="option.value" class="flex items-start gap-2">
       <RadioGroupItem
         :id="`${id}-${option.value}`"
         :value="option.value"
         :aria-describedby="`${id}-${option.value}-hint`"
-        class="mt-0.5 flex size-4 shrink-0 items-center justify-center rounded-full border border-stroke bg-canvas data-[state=checked]:border-accent"
+        class="mt-0.5 flex size-4 shrink-0 items-center justify-center rounded-full border border-stroke bg-canvas disabled:opacity-50 data-[state=checked]:border-accent"
       >
         <RadioGroupIndicator class="size-2 rounded-full bg-accent" />
       </RadioGroupItem>
