@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { WatchRow } from '@shared/contract/watch';
+import { blindSpot, type WatchRow } from '@shared/contract/watch';
 import { Failure } from '../base/failure';
 import type { HostCapabilities } from '../base/host';
 import type { Log } from '../base/log';
@@ -50,7 +50,10 @@ export function watchRouter(os: Implementer['watch'], watches: Watches, host: Ne
     setAlert: os.setAlert.handler(({ input: { watch, alert, rule } }) => {
       // Whoever may set a command has a shell.
       if (rule.command !== '' && !host.terminal) throw new Failure('TERMINAL_OFF', {});
-      watches.get(watch).alerts.set(alert ?? randomUUID(), rule);
+      const { info, alerts } = watches.get(watch);
+      const spot = blindSpot(rule, info.options);
+      if (spot) throw new Failure('ALERT_BLIND', { spot });
+      alerts.set(alert ?? randomUUID(), rule);
     }),
     removeAlert: os.removeAlert.handler(({ input }) => watches.get(input.watch).alerts.remove(input.alert)),
   };

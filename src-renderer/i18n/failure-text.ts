@@ -59,6 +59,7 @@ function bytesAsText(_name: string, value: unknown): unknown {
 /** What happened: the sentence of its code, or one of several where its data changes the wording. */
 function whatKey(failure: FailureValue): TextKey {
   if (failure.code === 'NOT_FOUND') return `failures.NOT_FOUND.${failure.data.what}`;
+  if (failure.code === 'ALERT_BLIND') return `failures.ALERT_BLIND.${failure.data.spot}`;
   if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.${failure.data.why}`;
   if (failure.code === 'SCHEMA_REFUSED') return `failures.SCHEMA_REFUSED.${failure.data.why}`;
   if (failure.code === 'NOT_PERMITTED') return `failures.NOT_PERMITTED.${failure.data.action}`;

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
-import { failureValue } from './base/failures';
+import { type FailureData, failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
 import { keyRange } from './base/key-range';
-import { alertInfo, alertRule, condition, keyChange } from './watch-rules';
+import { alertInfo, type AlertRule, alertRule, condition, isNarrowing, keyChange } from './watch-rules';
 
 /** A 64-bit revision, version or count, decimal. */
 const decimal = v.pipe(v.string(), v.digits());
@@ -44,6 +44,19 @@ export const watchOptions = v.object({
 });
 export type WatchOptions = v.InferOutput<typeof watchOptions>;
 export const defaultOptions: WatchOptions = { withPrevious: true, types: 'all', budget: 'medium' };
+
+/** Why an alert would miss changes on a watch with these options; null when it would not. */
+export function blindSpot(
+  rule: Pick<AlertRule, 'changes' | 'condition'>,
+  { types, withPrevious }: WatchOptions,
+): FailureData<'ALERT_BLIND'>['spot'] | null {
+  const watched = rule.changes.filter((change) => types !== (change === 'deleted' ? 'put' : 'delete'));
+  if (watched.length === 0) return 'unwatched';
+  if (withPrevious) return null;
+  if (watched.includes('modified') && rule.condition.test === 'changed') return 'cannotCompare';
+  const needsValue = isNarrowing({ ...rule.condition, key: '' });
+  return watched.includes('deleted') && needsValue ? 'deletedUnknown' : null;
+}
 
 /**
  * `export`: what the filter shows now. `tee`: what passes the filter from now on. `keep`: the whole log and all that
@@ -286,7 +299,7 @@ export const watch = {
   dismissFile: procedure.input(v.object({ ...ofWatch, purpose })).output(v.void()),
   /** The alerts of all watches of all connections, and their files that failed. The engine runs commands; windows notify and sound. */
   alerts: live(v.object({}), v.object({ alerts: v.array(alertInfo), failedFiles: v.array(failedFile) })),
-  /** Adds an alert (`alert` null) or changes one. TOO_MANY_ALERTS; TERMINAL_OFF for a command where the host offers no shell. */
+  /** Adds an alert (`alert` null) or changes one. TOO_MANY_ALERTS, ALERT_BLIND; TERMINAL_OFF for a command where the host offers no shell. */
   setAlert: procedure
     .input(v.object({ ...ofWatch, alert: v.nullable(v.string()), rule: alertRule }))
     .output(v.void()),

@@ -1,6 +1,6 @@
 import type { ListSignal } from '@shared/contract/base/procedures';
-import type { WatchesState, WatchRow } from '@shared/contract/watch';
-import { keyChanges, MAX_ALERTS, noCondition } from '@shared/contract/watch-rules';
+import { defaultOptions, type WatchesState, type WatchRow } from '@shared/contract/watch';
+import { type AlertRule, keyChanges, MAX_ALERTS, noCondition } from '@shared/contract/watch-rules';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
@@ -142,12 +142,28 @@ describe.each(transports)('watches over %s', (_name, serve) => {
     expect(commands.entries.at(-1)?.line).toBe("etcdctl watch --prev-kv --prefix --rev=1 ''");
   });
 
+  it.each<[string, Partial<AlertRule>]>([
+    ['unwatched', { changes: ['deleted'] }],
+    ['unwatched', { changes: [] }],
+    ['cannotCompare', { condition: { ...noCondition, test: 'changed' } }],
+  ])('an alert that would miss its changes is refused: %s, %j', async (spot, part) => {
+    const { client } = await served.connect();
+    const options = { ...defaultOptions, types: 'put', withPrevious: false } as const;
+    const { watch } = await client.watch.start({ connection, range: { kind: 'all' }, from: null, options });
+    const usual = { name: 'a', quietSeconds: 1, notifies: false, sounds: false, command: '' };
+    const rule = { ...usual, changes: [...keyChanges], condition: noCondition, ...part };
+    await expect(client.watch.setAlert({ watch, alert: null, rule })).rejects.toMatchObject({
+      code: 'ALERT_BLIND',
+      data: { spot },
+    });
+  });
+
   it('alerts are limited, and have no command where the host offers no terminal', async () => {
     const { client } = await served.connect();
     const { watch } = await client.watch.start({ connection, range: { kind: 'all' }, from: null });
     const rule = {
       name: 'a',
-      changes: [],
+      changes: [...keyChanges],
       condition: noCondition,
       quietSeconds: 1,
       notifies: true,

@@ -324,6 +324,13 @@ export default {
     what: 'This watch already has {limit} alerts, the most it can have.',
     next: 'Remove one, or add this one to another watch.',
   },
+  ALERT_BLIND: {
+    cannotCompare: 'This watch cannot tell whether a value changed. Start one with “Previous values” on.',
+    deletedUnknown:
+      'This watch does not know the value or lease of a deleted key. Leave out deletions, or start a watch with “Previous values” on.',
+    unwatched: 'This watch does not get such changes, so the alert could never fire.',
+    next: 'The alert was not saved.',
+  },
   TOO_MANY_WATCHES: {
     what: 'There are already {limit} watches, the most that a connection can have.',
     next: 'Close one that you no longer need: each keeps up to 64 MiB of changes.',

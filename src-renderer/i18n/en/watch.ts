@@ -204,10 +204,6 @@ export default {
         'command skipped once, as it was still running | command skipped {n} times, as it was still running',
     },
     gap: 'This alert may have missed changes, because its watch has a gap. The log shows where.',
-    cannotCompare: 'This watch cannot tell whether a value changed. Start one with “Previous values” on.',
-    deletedUnknown:
-      'This watch does not know the value or lease of a deleted key. Leave out deletions, or start a watch with “Previous values” on.',
-    unwatched: 'This watch does not get such changes, so the alert could never fire.',
     failed: 'The command failed: {reason}',
     ended: 'This alert cannot fire, because its watch has ended. {reason}',
   },

@@ -355,6 +355,8 @@ const single = {
   TOO_MANY_WATCHES: v.object({ limit: v.number() }),
   /** The watch has the maximum number of alerts. */
   TOO_MANY_ALERTS: v.object({ limit: v.number() }),
+  /** The watch does not bring what an alert's rule asks about: see `blindSpot`. */
+  ALERT_BLIND: v.object({ spot: v.picklist(['unwatched', 'cannotCompare', 'deletedUnknown']) }),
   /**
    * The user has more roles, or their roles more permissions or separate ranges of keys, than are looked into; or the keys
    * in these take up more (`size`, in KiB).

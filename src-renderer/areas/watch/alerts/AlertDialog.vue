@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { MAX_PATH } from '@shared/contract/keys';
-import type { WatchOptions } from '@shared/contract/watch';
+import { blindSpot, type WatchOptions } from '@shared/contract/watch';
 import {
   type AlertRule,
   COMMAND_SECONDS,
@@ -27,7 +27,6 @@ import { formatNumber } from '../../../words/format';
 import { conditionOf, formOf, lengthMistake } from '../filter/condition-form';
 import ConditionFields from '../filter/ConditionFields.vue';
 import { changeChoiceNames, changeChoiceOf, changeChoices } from '../filter/filter';
-import { blindSpot } from './blind-spot';
 import { mayNotify } from './signals';
 
 /** Edits the rule of an alert, or of a new one (`alert` null). Mounted for each edit. */
@@ -48,8 +47,10 @@ const changes = computed(() =>
 );
 const mistakes = computed(() => {
   const isInRange = quiet.value !== null && quiet.value >= 1 && quiet.value <= MAX_QUIET_SECONDS;
+  const condition = conditionOf(form.condition) ?? noCondition;
+  const spot = blindSpot({ changes: [...changeChoices[form.changes]], condition }, options);
   return {
-    changes: blindSpot(changeChoices[form.changes], conditionOf(form.condition) ?? noCondition, options),
+    changes: spot && t(`failures.ALERT_BLIND.${spot}`),
     name: lengthMistake(form.name),
     command: lengthMistake(form.command),
     quiet: isInRange ? null : t('watch.alert.quietRange', { n: formatNumber(MAX_QUIET_SECONDS) }),

@@ -1,4 +1,4 @@
-import { defaultOptions } from '@shared/contract/watch';
+import { blindSpot, defaultOptions } from '@shared/contract/watch';
 import { type AlertInfo, noCondition } from '@shared/contract/watch-rules';
 import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
@@ -10,7 +10,6 @@ import { showToast } from '../../../ui/overlays/toast';
 import AlertDialog from './AlertDialog.vue';
 import AlertItem from './AlertItem.vue';
 import { useAlerts } from './alerts';
-import { blindSpot } from './blind-spot';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
@@ -115,6 +114,9 @@ it.each([
   ['created', { test: 'changed' }, false],
 ] as const)('a rule for %s keys with %j needs previous values: %s', (change, part, needs) => {
   const isRefused = (withPrevious: boolean) =>
-    blindSpot([change], { ...noCondition, ...part }, { ...defaultOptions, withPrevious }) !== null;
+    blindSpot(
+      { changes: [change], condition: { ...noCondition, ...part } },
+      { ...defaultOptions, withPrevious },
+    ) !== null;
   expect([isRefused(false), isRefused(true)]).toEqual([needs, false]);
 });
