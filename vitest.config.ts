@@ -35,7 +35,7 @@ const HOST_MATTERS = [
   // TLS, stored passwords, and downloads.
   ...['connections', 'toolchain'],
   // Threads, child processes and native modules.
-  ...['faults', 'keys/values', 'patterns/restore', 'dock/terminal'],
+  ...['faults', 'keys/values', 'keys/find', 'patterns/restore', 'dock/terminal'],
 ].map((name) => `test/e2e/${name}.test.ts`);
 
 /** These only end a test that hangs, so they leave room for a busy machine. The benches hold speed. Milliseconds. */

@@ -2,21 +2,7 @@ import { t, type TextKey } from '../../i18n/text';
 
 /** CodeMirror's own words, by its names for them, and ours. */
 const names: Readonly<Record<string, TextKey>> = {
-  Find: 'ui.editor.find',
-  Replace: 'ui.editor.replaceWith',
-  next: 'ui.editor.next',
-  previous: 'ui.editor.previous',
-  all: 'ui.editor.all',
-  'match case': 'ui.editor.matchCase',
-  regexp: 'ui.editor.regexp',
-  'by word': 'ui.editor.byWord',
-  replace: 'ui.editor.replace',
-  'replace all': 'ui.editor.replaceAll',
   close: 'ui.editor.close',
-  'current match': 'ui.editor.currentMatch',
-  'on line': 'ui.editor.onLine',
-  'replaced match on line $': 'ui.editor.replacedOnLine',
-  'replaced $ matches': 'ui.editor.replaced',
   'Go to line': 'ui.editor.goToLine',
   go: 'ui.editor.go',
   'Control character': 'ui.editor.controlCharacter',

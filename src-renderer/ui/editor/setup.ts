@@ -5,7 +5,7 @@ import { yamlLanguage } from '@codemirror/lang-yaml';
 import { bracketMatching, foldGutter, foldKeymap, StreamLanguage } from '@codemirror/language';
 import { properties } from '@codemirror/legacy-modes/mode/properties';
 import { toml } from '@codemirror/legacy-modes/mode/toml';
-import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
+import { gotoLine, highlightSelectionMatches } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
 import {
   drawSelection,
@@ -18,6 +18,7 @@ import {
 import type { Language } from '@shared/contract/values';
 import { t } from '../../i18n/text';
 import { forAnyDepth } from './any-depth';
+import { find } from './find/find';
 import { hexFrame } from './hex';
 import { insertCrlf } from './line-ends';
 import { editorTheme } from './theme';
@@ -55,7 +56,8 @@ export function basics(phrases: Readonly<Record<string, string>>): Extension {
     highlightSpecialChars({ render: signOf, addSpecialChars: PILED_ACCENTS }),
     drawSelection(),
     highlightSelectionMatches(),
-    search({ top: true }),
+    find,
+    keymap.of([{ key: 'Mod-Alt-g', run: gotoLine }]),
     editorTheme,
   ];
 }
@@ -67,14 +69,13 @@ export const editing: Extension = [
   keymap.of([
     { key: 'Enter', run: insertCrlf, shift: insertCrlf },
     ...defaultKeymap,
-    ...searchKeymap,
     ...historyKeymap,
     ...foldKeymap,
   ]),
 ];
 
-/** For read-only text: searchable, and navigable by keyboard. */
-export const reading: Extension = keymap.of([...defaultKeymap, ...searchKeymap, ...foldKeymap]);
+/** For read-only text: navigable by keyboard. */
+export const reading: Extension = keymap.of([...defaultKeymap, ...foldKeymap]);
 
 const grammars: Record<Language, () => Extension> = {
   text: () => [],

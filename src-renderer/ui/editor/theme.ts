@@ -38,7 +38,7 @@ const look = EditorView.theme({
   '&.cm-focused .cm-matchingBracket': { backgroundColor: tint('accent', 20), color: 'inherit' },
   '&.cm-focused .cm-nonmatchingBracket': { backgroundColor: tint('danger', 25), color: 'inherit' },
   '.cm-selectionMatch': { backgroundColor: tint('accent', 14) },
-  '.cm-searchMatch': { backgroundColor: tint('warn', 25), outline: 'none' },
+  '.cm-searchMatch': { backgroundColor: tint('warn', 25) },
   '.cm-searchMatch-selected': { backgroundColor: tint('warn', 55) },
   '.cm-hexText': { color: 'var(--ink-faint)', whiteSpace: 'pre', userSelect: 'none' },
 });
@@ -47,10 +47,6 @@ const panels = EditorView.theme({
   '.cm-panels': { backgroundColor: 'var(--surface)', color: 'var(--ink)', fontFamily: 'var(--font-sans)' },
   '.cm-panels.cm-panels-top': { borderBottom: '1px solid var(--line)' },
   '.cm-panels.cm-panels-bottom': { borderTop: '1px solid var(--line)' },
-  '.cm-panel.cm-search': { padding: '6px 28px 6px 8px', fontSize: '12px' },
-  '.cm-panel.cm-search label': { fontSize: '12px', color: 'var(--ink-muted)' },
-  '.cm-panel.cm-search input[type=checkbox]': { accentColor: 'var(--accent)', verticalAlign: '-2px' },
-  '.cm-panel.cm-search [name=close]': { color: 'var(--ink-muted)', fontSize: '16px', padding: '2px 6px' },
   '.cm-textfield': {
     height: '24px',
     padding: '0 6px',
