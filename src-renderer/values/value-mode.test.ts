@@ -1,8 +1,9 @@
 import { language } from '@shared/contract/values';
+import { CONTROLS, isPlainText } from '@shared/values/plain';
 import fc from 'fast-check';
-import { describe, expect, it, test } from 'vitest';
+import { describe, expect, it, onTestFinished, test, vi } from 'vitest';
 import { fromHex, toHex } from './hex-text';
-import { autoMode, isText, readTyped, showValue } from './value-mode';
+import { autoMode, isPlain, isText, readTyped, showValue } from './value-mode';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const anyValue = fc.oneof(fc.uint8Array({ maxLength: 100 }), fc.string({ unit: 'binary' }).map(utf8));
@@ -83,4 +84,19 @@ describe('a value that is shown', () => {
     const value = utf8('\ufeffa\r\nb\r');
     expect(readTyped(showValue(value, 'text').text, 'text')).toEqual({ ok: true, bytes: value });
   });
+});
+
+it('a text without signs is not searched for controls again', () => {
+  const search = vi.spyOn(CONTROLS, 'test');
+  onTestFinished(() => search.mockRestore());
+  const value = utf8('{"a": 1}');
+  expect([isPlain(value), autoMode(value)]).toEqual([true, 'json']);
+  expect(search).not.toHaveBeenCalled();
+});
+
+it('the window and the engine agree on which characters a plain text has', () => {
+  for (let code = 0; code < 0x100; code++) {
+    const text = `a ${String.fromCharCode(code)}`;
+    expect(isPlain(utf8(text))).toBe(isPlainText(text));
+  }
 });

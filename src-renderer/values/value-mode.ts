@@ -1,6 +1,7 @@
 import { toText } from '@shared/bytes';
 import type { Language } from '@shared/contract/values';
-import { CONTROLS, isPlainText } from '@shared/values/plain';
+import { once } from '@shared/values/once';
+import { CONTROLS, mayBeEncoded } from '@shared/values/plain';
 import { fromHex, toHex } from './hex-text';
 import { type FormattedJson, formatJson } from './json-text';
 
@@ -27,16 +28,6 @@ export type TypedValue =
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const encoder = new TextEncoder();
 
-/** `find`, once for each value: a large one is looked at in several places, and its bytes never change. */
-function once<T>(find: (value: Uint8Array) => T): (value: Uint8Array) => T {
-  const found = new WeakMap<Uint8Array, { readonly result: T }>();
-  return (value) => {
-    const known = found.get(value) ?? { result: find(value) };
-    found.set(value, known);
-    return known.result;
-  };
-}
-
 /** What an editor draws as a sign each, since nobody would see it otherwise (CodeMirror's `highlightSpecialChars`). */
 const signs =
   /[\u0000-\u0008\u000b-\u000c\u000e-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u2029\u202d-\u202e\u2066-\u2069\ufeff\ufff9-\ufffc]|\r(?!\n)/g;
@@ -45,14 +36,28 @@ const MOST_SIGNS = 2000;
 /** What is drawn at once, about, and what a new line takes of it at least. Characters. */
 const [DRAWN, LINE] = [16_384, 100];
 
-/** The text that a value is; null when it is none (see `isText`). */
-export const textIn = once((value): string | null => {
+/** A value as UTF-8, and where its first sign is; null when it is not UTF-8. Most texts have no sign, and need no further look. */
+const read = once((value) => {
   try {
     const text = strict.decode(value);
-    return hasManySigns(text) ? null : text;
+    return { text, firstSign: text.search(signs) };
   } catch {
     return null;
   }
+});
+
+/** The text that a value is; null when it is none (see `isText`). */
+export const textIn = once((value): string | null => {
+  const found = read(value);
+  return !found || (found.firstSign >= 0 && hasManySigns(found.text.slice(found.firstSign)))
+    ? null
+    : found.text;
+});
+
+/** Each of these controls is a sign, too. */
+const hasControls = once((value) => {
+  const found = read(value);
+  return found !== null && found.firstSign >= 0 && CONTROLS.test(found.text);
 });
 
 /** Whether there are too many signs in any part that is drawn at once. */
@@ -79,7 +84,7 @@ export function isText(value: Uint8Array): boolean {
 /** Whether a value can be shown without waiting for what the engine says about it. */
 export const isPlain = once((value) => {
   const text = textIn(value);
-  return text !== null && isPlainText(text);
+  return text !== null && !hasControls(value) && !mayBeEncoded(text);
 });
 
 const extensions = new Map<string | undefined, Language>([
@@ -97,7 +102,7 @@ const extensions = new Map<string | undefined, Language>([
  */
 export function autoMode(value: Uint8Array, key?: Uint8Array): ValueMode {
   const text = textIn(value);
-  if (text === null || (!isPlain(value) && CONTROLS.test(text))) return 'hex';
+  if (text === null || hasControls(value)) return 'hex';
   const named = key && extensions.get(/\.(\w+)(\.gz|\.zst)?$/.exec(toText(key).toLowerCase())?.[1]);
   if (named) return named;
   if (text.startsWith('<?xml ')) return 'xml';

@@ -6,6 +6,10 @@ export const SHORTEST_ENCODED = 16;
 
 /** Whether a text is surely just that, so that nobody needs to wait for the table of formats. */
 export function isPlainText(text: string): boolean {
-  if (CONTROLS.test(text) || text.startsWith('k8s:enc:')) return false;
-  return text.length < SHORTEST_ENCODED || /[^\w+/=.\r\n-]/.test(text);
+  return !CONTROLS.test(text) && !mayBeEncoded(text);
+}
+
+/** Whether a text without controls could be base64, a token, or what Kubernetes has encrypted. */
+export function mayBeEncoded(text: string): boolean {
+  return text.startsWith('k8s:enc:') || (text.length >= SHORTEST_ENCODED && !/[^\w+/=.\r\n-]/.test(text));
 }

@@ -1,9 +1,10 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { encode as toMsgpack } from '@msgpack/msgpack';
 import { type FormatName, MAX_DECODED, MAX_UNASKED } from '@shared/contract/values';
+import { CONTROLS } from '@shared/values/plain';
 import { encode as toCbor } from 'cbor2';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { hex, samples } from './samples.fixture';
 import { tasks } from './tasks';
 
@@ -160,4 +161,12 @@ it.each([
   expect(encode(text, hex('80'), [format])).toEqual({ value });
   expect(textOf(value, [format])).toBe(text);
   expect(tasks.obstacle(of(value, [format]))).toBeNull();
+});
+
+it('a large content is searched for controls only once', () => {
+  const search = vi.spyOn(CONTROLS, 'test');
+  onTestFinished(() => search.mockRestore());
+  const content = 'some words '.repeat(10_000);
+  expect(decode(gzipSync(content)).steps).toEqual(['gzip']);
+  expect(search.mock.calls.filter(([text]) => text === content)).toHaveLength(1);
 });

@@ -1,4 +1,5 @@
 import { encode, ExtData } from '@msgpack/msgpack';
+import { once } from '@shared/values/once';
 import { asBuffer } from '../../base/memory/buffer';
 import type { Format } from '../format/format';
 import { Float, fromJson } from './data-json';
@@ -14,10 +15,10 @@ const [FLOAT64, FLOAT_EXTENSION] = [Buffer.of(0xcb), Buffer.of(0xd7, FLOAT_TYPE)
 /** MessagePack. It cannot keep float32, integers that are longer than they need be, other keys than strings, or extensions. */
 export const msgpack: Format = {
   language: 'json',
-  detect(value) {
+  detect: once((value: Buffer) => {
     if ((value[0] ?? 0) < 0x80 || !isOneItem(value)) return null;
     return NAMED_FIELDS.test(value.toString('latin1', 0, 16)) ? 'likely' : 'possible';
-  },
+  }),
   decode: msgpackToJson,
   encode(content) {
     const encoded = encode(fromJson(content, writable), { useBigInt64: true });

@@ -1,3 +1,4 @@
+import { once } from '@shared/values/once';
 import { type Format, Misfit } from '../format/format';
 import { textOf } from '../format/preview';
 
@@ -73,7 +74,7 @@ export const uuid: Format = {
 /** The readable parts of a binary value, a line each, as `strings` prints them. */
 export const strings: Format = {
   language: 'text',
-  detect: (value) => (textOf(value) === null ? 'possible' : null),
+  detect: once((value: Buffer) => (textOf(value) === null ? 'possible' : null)),
   decode(value) {
     const parts = value.toString('latin1').match(/[ -~]{4}[ -~]*/g);
     if (!parts) throw new Misfit();
