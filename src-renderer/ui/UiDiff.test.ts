@@ -40,3 +40,21 @@ test('does not compare a million lines, and says so', () => {
   const diff = mount(UiDiff, { props: { before: 'a', after: '\n'.repeat(1e6) }, shallow: true });
   expect(diff.text()).toBe('They differ, but have too many lines to compare here.');
 });
+
+test('many short lines of both directions that were removed lie beside the others', async () => {
+  const wrapper = show({ before: `${'a \u0628 '.repeat(60)}\n`.repeat(300), after: 'new' });
+  await vi.waitUntil(() => wrapper.find('.cm-content').exists(), 5000);
+  expect(wrapper.findAll('.cm-content')).toHaveLength(2);
+});
+
+test('says when it shows only the beginning', async () => {
+  const wrapper = show({ before: 'a\n'.repeat(30_000), after: 'b' });
+  await vi.waitUntil(() => wrapper.find('.cm-content').exists(), 5000);
+  expect(wrapper.text()).toContain('only the beginning is shown');
+});
+
+test('a line that ends with CRLF on both sides is not shown as changed', async () => {
+  const wrapper = show({ before: 'kept\r\nsize: 1', after: 'kept\r\nsize: 2' });
+  await vi.waitUntil(() => wrapper.find('.cm-deletedChunk').exists(), 5000);
+  expect(wrapper.findAll('.cm-deletedChunk').map((chunk) => chunk.text())).toEqual(['size: 1']);
+});

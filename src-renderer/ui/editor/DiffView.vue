@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { jsonLanguage } from '@codemirror/lang-json';
-import { getChunks, getOriginalDoc, MergeView, unifiedMergeView } from '@codemirror/merge';
-import { EditorState, type Extension } from '@codemirror/state';
+import { Chunk, MergeView, unifiedMergeView } from '@codemirror/merge';
+import { EditorState, type Extension, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
+import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
+import { t } from '../../i18n/text';
 import { forAnyDepth } from './any-depth';
-import { withBrokenWords } from './broken-lines';
-import { limitedDiff } from './limited-diff';
 import { useEditorPhrases } from './phrases';
+import { removesMuch } from './removed-lines';
 import { basics, reading } from './setup';
+import { shownDiff } from './shown-diff';
 import { diffTheme } from './theme';
 
 /** The view behind `UiDiff`. */
@@ -23,28 +24,6 @@ const { before, after, beforeLabel, afterLabel, layout, language, collapsed } = 
 }>();
 const host = useTemplateRef<HTMLElement>('host');
 const phrases = useEditorPhrases();
-
-/**
- * What was removed is drawn at once where it stands between the other lines: 30,000 lines take 4 s. Where the texts lie side by
- * side, only what is on the screen is drawn.
- */
-const MOST_REMOVED = { lines: 3000, characters: 100_000, effort: 5000 ** 2 };
-
-/** A line with more than plain ASCII can take a time that grows with the square of its length: 90,000 tabs take 11 s. */
-const effortOf = (line: string) => (/[^ -~]/.test(line) ? line.length ** 2 : 0);
-
-function removesMuch(state: EditorState): boolean {
-  const original = getOriginalDoc(state);
-  const lineAt = (at: number) => original.lineAt(Math.min(at, original.length)).number;
-  let [lines, characters, effort] = [0, 0, 0];
-  for (const { fromA, toA } of getChunks(state)?.chunks ?? []) {
-    lines += lineAt(toA) - lineAt(fromA);
-    characters += toA - fromA;
-    if (lines > MOST_REMOVED.lines || characters > MOST_REMOVED.characters) return true;
-    for (const line of original.sliceString(fromA, toA).split('\n')) effort += effortOf(line);
-  }
-  return effort > MOST_REMOVED.effort;
-}
 
 /**
  * Makes new views draw their gaps again. CodeMirror draws a part of a long line, and a gap for the rest. But a new view gives the
@@ -70,34 +49,31 @@ function side(label: string): Extension {
   ];
 }
 
+const compared = computed(() => shownDiff(before, after));
+const documentOf = (text: string) => Text.of(text.split('\n'));
+
 let shown: { destroy(): void } | null = null;
 
 function show(): void {
   shown?.destroy();
   shown = null;
   if (!host.value) return;
-  const [original, doc] = [withBrokenWords(before), withBrokenWords(after)];
+  const [original, doc] = [documentOf(compared.value.before), documentOf(compared.value.after)];
   const folding = collapsed ? { collapseUnchanged: { margin: 3, minSize: 6 } } : {};
-  if (layout === 'inline') {
-    const diff = unifiedMergeView({
-      original,
-      mergeControls: false,
-      diffConfig: { override: limitedDiff },
-      ...folding,
-    });
-    const state = EditorState.create({ doc, extensions: [side(afterLabel), diff] });
-    if (!removesMuch(state)) {
-      const view = new EditorView({ parent: host.value, state });
-      shown = view;
-      redrawGaps(view);
-      return;
-    }
+  // Each caller gets a copy, because the library changes the list.
+  const diffConfig = { override: () => [...compared.value.changes] };
+  if (layout === 'inline' && !removesMuch(original, Chunk.build(original, doc, diffConfig))) {
+    const diff = unifiedMergeView({ original, mergeControls: false, diffConfig, ...folding });
+    const view = new EditorView({ parent: host.value, doc, extensions: [side(afterLabel), diff] });
+    shown = view;
+    redrawGaps(view);
+    return;
   }
   const sides = new MergeView({
     parent: host.value,
     a: { doc: original, extensions: side(beforeLabel) },
     b: { doc, extensions: side(afterLabel) },
-    diffConfig: { override: limitedDiff },
+    diffConfig,
     ...folding,
   });
   shown = sides;
@@ -110,5 +86,8 @@ onBeforeUnmount(() => shown?.destroy());
 </script>
 
 <template>
+  <p v-if="compared.isCut" class="border-b border-line px-2.5 py-1 text-xs text-warn">
+    {{ t('ui.diff.cut') }}
+  </p>
   <div ref="host"></div>
 </template>

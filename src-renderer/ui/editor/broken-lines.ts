@@ -9,6 +9,8 @@ const PART = /\S{500}/guy;
  * still be compared.
  */
 export function withBrokenWords(text: string): string {
+  // This look is several times faster than the search for words.
+  if (!/[^\n -~]/.test(text)) return text;
   return text.replace(LONG_WORD, (word) =>
     word.replace(PART, (part) => (/[^!-~]/.test(part) ? `${part}\n` : part)),
   );

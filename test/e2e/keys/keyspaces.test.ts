@@ -236,7 +236,7 @@ it('whole files: a language by extension, validated, compared, saved to a file a
   await view.click('Changes');
   await page
     .getByRole('dialog')
-    .filter({ hasText: /8080.*a: 2/ })
+    .filter({ hasText: /8080\r.*a: 2/s })
     .press('Escape');
   await view.click('Discard');
   await downloadTo(app, file);

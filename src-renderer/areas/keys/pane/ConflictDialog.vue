@@ -10,7 +10,7 @@ import UiDiff from '../../../ui/UiDiff.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
 import { type Draft, isOfOtherHistory } from '../state/drafts';
-import { isText, showValue } from '../../../values/value-mode';
+import { isText, showValue, type ValueMode } from '../../../values/value-mode';
 
 /** Both versions of a key that two people edited, and the choice between them. Writes nothing before that. */
 const { draft, theirs, sender, busy, error, canMerge } = defineProps<{
@@ -29,12 +29,12 @@ const NOTHING = new Uint8Array(0);
 const sides = computed(() => {
   const [mine, other] = [draft.bytes ?? NOTHING, theirs?.value ?? NOTHING];
   const asHex = ![mine, other].every(isText);
+  const textsIn = (mode: ValueMode) => [other, mine].map((value) => showValue(value, mode).text);
   // In formatted JSON, a change in one field is one line. But if both format to the same text, the diff would
   // be empty.
-  const laidOut = [other, mine].map((value) => showValue(value, 'json').text);
-  const exact = [other, mine].map((value) => showValue(value, asHex ? 'hex' : 'text').text);
-  const json = !asHex && draft.mode === 'json' && laidOut[0] !== laidOut[1];
-  const [before = '', after = ''] = json ? laidOut : exact;
+  const laidOut = !asHex && draft.mode === 'json' ? textsIn('json') : [];
+  const json = laidOut[0] !== laidOut[1];
+  const [before = '', after = ''] = json ? laidOut : textsIn(asHex ? 'hex' : 'text');
   return { before, after, asHex, language: json ? ('json' as const) : ('text' as const) };
 });
 /** Whether a side has more than a small window shows at once: lines that it would wrap, or many of them. */
