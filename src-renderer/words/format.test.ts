@@ -9,6 +9,8 @@ import {
   formatQuota,
   formatShort,
   shareNotInUse,
+  shortened,
+  shortenedToEnd,
 } from './format';
 
 describe('figures', () => {
@@ -79,4 +81,8 @@ it('long texts are sorted by the language only at their start, and by their code
   const start = 'x'.repeat(300);
   expect(['a10', 'B', 'a9'].sort(compareTexts)).toEqual(['a9', 'a10', 'B']);
   expect([`${start}9`, `${start}10`].sort(compareTexts)).toEqual([`${start}10`, `${start}9`]);
+});
+
+it('a shortened text has no half of a character', () => {
+  expect([shortened('😀😀😀', 3), shortenedToEnd('😀😀😀', 3)]).toEqual(['😀…', '…😀']);
 });

@@ -117,10 +117,10 @@ export function compareTexts(one: string, other: string): number {
  * 4,000 letters of both directions take 0.1 s, and 20,000 more than a second.
  */
 export function shortened(text: string, longest = 200): string {
-  return text.length > longest ? `${text.slice(0, longest)}…` : text;
+  return text.length > longest ? `${text.slice(0, longest).replace(/\p{Surrogate}$/u, '')}…` : text;
 }
 
 /** As `shortened`, but keeps the end: for lists of keys, which differ there. */
 export function shortenedToEnd(text: string, longest = 200): string {
-  return text.length > longest ? `…${text.slice(-longest)}` : text;
+  return text.length > longest ? `…${text.slice(-longest).replace(/^\p{Surrogate}/u, '')}` : text;
 }

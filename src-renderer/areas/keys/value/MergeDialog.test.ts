@@ -29,3 +29,8 @@ it.each(['same ', 'одно '])(
     expect(excerpt(1, `${start}mine`, `${start}theirs`)).toMatch(/^….* theirs$/);
   },
 );
+
+it.each(['😀', '👩‍👩‍👧'])('an excerpt does not start inside %s', (emoji) => {
+  const start = `${emoji.repeat(2000)}.`;
+  expect(excerpt(1, `${start}mine`, `${start}theirs`).replaceAll(emoji, '')).toBe('….theirs');
+});

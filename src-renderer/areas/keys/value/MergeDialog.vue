@@ -3,6 +3,7 @@ import { computed, reactive } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { withBrokenWords } from '../../../ui/editor/broken-lines';
+import { findClusterBreak } from '../../../ui/editor/cluster-break';
 import { merge, type MergePart } from '../../../ui/editor/merge';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -44,7 +45,10 @@ function excerpt(part: (typeof conflicts)[number], side: (typeof SIDES)[number])
   const shown = /\P{ASCII}/u.test(texts.theirs + texts.mine) ? shownOfSlow : SHOWN;
   let same = 0;
   while (same < texts.mine.length && texts.mine[same] === texts.theirs[same]) same++;
-  const text = same > shown / 2 ? `…${texts[side].slice(same - CONTEXT)}` : texts[side];
+  const text =
+    same > shown / 2
+      ? `…${texts[side].slice(findClusterBreak(texts.mine, same - CONTEXT, false))}`
+      : texts[side];
   return withBrokenWords(shortened(text, shown));
 }
 </script>
