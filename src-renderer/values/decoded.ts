@@ -102,6 +102,8 @@ export function useDecoded<P extends Pair>(
   return {
     now,
     error,
+    /** Whether a content that was held back is on its way. */
+    isFetching: computed(() => now.value?.stopped?.why === 'unasked' && route().anySize === true),
     /** Shows what was just saved, without waiting for the engine to decode it. */
     assume(of: P, steps: FormatName[], content: Uint8Array): void {
       const like = answer.value?.steps.join() === steps.join() ? answer.value : asStored(of);

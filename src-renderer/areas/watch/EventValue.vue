@@ -37,17 +37,17 @@ function decoded(bytes: () => Uint8Array | null | undefined) {
   /** "Show anyway" applies only to the value that it was clicked for. */
   const asked = shallowRef<{ readonly of: unknown; readonly route: Route } | null>(null);
   const route = () => (asked.value?.of === pair.value ? asked.value.route : AUTOMATIC);
-  const { now } = useDecoded(connection, () => pair.value, route);
+  const { now, isFetching } = useDecoded(connection, () => pair.value, route);
   // The value before may be that of another key.
   const side = computed(() => (now.value?.of === pair.value ? now.value : null));
   const ask = () => {
     if (side.value?.stopped?.why === 'unasked')
       asked.value = { of: pair.value, route: { ...AUTOMATIC, anySize: true } };
   };
-  return [side, ask] as const;
+  return [side, ask, isFetching] as const;
 }
-const [latest, askLatest] = decoded(() => value.value);
-const [previous, askPrevious] = decoded(() => event.previous?.value);
+const [latest, askLatest, isFetchingLatest] = decoded(() => value.value);
+const [previous, askPrevious, isFetchingPrevious] = decoded(() => event.previous?.value);
 /** Waits until both sides are known, so that one click decodes both. */
 const unasked = computed(() =>
   latest.value && (previous.value || !event.previous)
@@ -144,7 +144,9 @@ async function copyAs(copied: string, title: string): Promise<void> {
     </p>
     <div v-if="unasked" class="flex shrink-0 items-center gap-2 px-3 pb-1">
       <p class="min-w-0 text-xs text-ink-muted">{{ stoppedText(unasked) }}</p>
-      <UiButton size="sm" @click="showAnyway">{{ t('values.showAnyway') }}</UiButton>
+      <UiButton size="sm" :busy="isFetchingLatest || isFetchingPrevious" @click="showAnyway">{{
+        t('values.showAnyway')
+      }}</UiButton>
     </div>
     <div v-if="value && latest && (previous || !event.previous)" class="min-h-0 flex-1 px-1.5 pb-1.5">
       <UiDiff

@@ -1,7 +1,8 @@
 import { flushPromises, mount } from '@vue/test-utils';
 import { expect, it, vi } from 'vitest';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import type { Sender } from '../../../rpc/wire';
-import { withoutFormats } from '../../../values/decoded.fixture';
+import { undecoded, withoutFormats } from '../../../values/decoded.fixture';
 import { asTyped } from '../state/drafts';
 import KeyConflict from './KeyConflict.vue';
 
@@ -31,5 +32,28 @@ it.each([
   });
   await flushPromises();
   expect(conflict.getComponent({ name: 'ConflictDialog' }).props('canMerge')).toBe(canMerge);
+  conflict.unmount();
+});
+
+it('"Show anyway" is busy until the content arrives', async () => {
+  const { decode } = fakeEngine.values;
+  decode.mockResolvedValueOnce({ ...undecoded, stopped: { format: 'gzip', why: 'unasked' } });
+  decode.mockReturnValueOnce(new Promise(() => undefined));
+  const conflict = mount(KeyConflict, {
+    props: {
+      connection: { kind: 'local', cluster: 'c' },
+      draft: asTyped(key, stored('base'), 'text', 'mine'),
+      theirs: stored('\u001f'),
+      sender: {} as Sender,
+      busy: false,
+      error: null,
+    },
+    global: { stubs: { ConflictDialog: { template: '<div><slot /></div>' } } },
+  });
+  await flushPromises();
+  const button = conflict.get('button');
+  expect(button.attributes('aria-busy')).toBeUndefined();
+  await button.trigger('click');
+  expect(button.attributes('aria-busy')).toBe('true');
   conflict.unmount();
 });

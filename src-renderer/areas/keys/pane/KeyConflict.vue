@@ -30,7 +30,7 @@ const emit = defineEmits<{
 const MergeDialog = defineAsyncComponent(() => import('../value/MergeDialog.vue'));
 
 const route = shallowRef(routeOf(draft));
-const { now } = useDecoded(
+const { now, isFetching } = useDecoded(
   connection,
   () => theirs,
   () => route.value,
@@ -74,7 +74,12 @@ function merged(text: string): void {
   >
     <p v-if="now?.stopped" class="flex items-center gap-2 text-sm text-ink-muted">
       {{ stoppedText(now.stopped) }}
-      <UiButton v-if="now.stopped.why === 'unasked'" size="sm" @click="route = { ...route, anySize: true }">
+      <UiButton
+        v-if="now.stopped.why === 'unasked'"
+        size="sm"
+        :busy="isFetching"
+        @click="route = { ...route, anySize: true }"
+      >
         {{ t('values.showAnyway') }}
       </UiButton>
     </p>

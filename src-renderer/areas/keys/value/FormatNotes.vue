@@ -13,7 +13,7 @@ import type { ValueView } from './value-view';
 
 /** What there is to know about a value beside its text: what it is or could be, what is hidden, and why it is read-only. */
 const { view, isEdited } = defineProps<{ view: ValueView; isEdited: boolean }>();
-const { now, steps, obstacle, error, isMasked, hasSecrets } = view;
+const { now, steps, obstacle, error, isMasked, hasSecrets, isFetching } = view;
 
 function factText(fact: ValueFact): string {
   if (fact.is === 'object') return t(fact.namespace ? 'values.fact.namespaced' : 'values.fact.object', fact);
@@ -53,7 +53,7 @@ const readings = computed(() => (isEdited ? [] : (now.value?.readings ?? [])));
   >
     <p v-if="notes" class="min-w-0 wrap-anywhere" role="status">{{ notes }}</p>
     <SecretsButton v-if="hasSecrets" :is-masked="isMasked" @click="view.toggleSecrets" />
-    <UiButton v-if="isHeldBack" size="sm" @click="view.showAnyway">
+    <UiButton v-if="isHeldBack" size="sm" :busy="isFetching" @click="view.showAnyway">
       {{ t('values.showAnyway') }}
     </UiButton>
     <UiButton
