@@ -57,8 +57,8 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
       const read = await (unasked
         ? keys.refresh(connection, wanted, signal)
         : keys.get(connection, wanted, signal));
-      const decoded = decode && read.current && (await needs.values.ahead(connection, read.current, signal));
-      return decoded ? { ...read, decoded } : read;
+      if (!decode || !read.current) return read;
+      return { ...read, ...(await needs.values.ahead(connection, read.current, signal)) };
     }),
     getAtMember: os.getAtMember.handler(({ input: { connection, key }, signal }) =>
       keys.getAtMember(connection, key, signal),

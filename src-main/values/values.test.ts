@@ -31,3 +31,14 @@ it('the fields of a large value are read in the thread', async () => {
   const pairs = [0, 20_000].map((length) => pairOf(Buffer.from('{"a":1}'.padEnd(length))));
   expect(await values.fields(connection, pairs, ['.a'])).toEqual([['1'], 'fields']);
 });
+
+it('the tickets of the latest texts work once', async () => {
+  const values = new Values({ threads: null, messageOf: () => null });
+  onTestFinished(() => values.dispose());
+  const text = pairOf(Buffer.from(Buffer.from('{"a": "some JSON"}').toString('base64')));
+  const sent = await Promise.all(Array.from({ length: 17 }, () => values.ahead(connection, text)));
+  const [oldest = '', kept = ''] = sent.map(({ ticket }) => ticket);
+  expect(await values.decodeSent(oldest)).toBeNull();
+  expect(await values.decodeSent(kept)).toMatchObject({ steps: ['base64'] });
+  expect(await values.decodeSent(kept)).toBeNull();
+});

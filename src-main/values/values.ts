@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { CompiledSchema, SchemaFile } from '@shared/contract/schemas';
@@ -9,6 +10,7 @@ import {
   type FormatName,
   MAX_DECODED,
   type Obstacle,
+  SMALL_TEXT,
   type ValuePreview,
 } from '@shared/contract/values';
 import { isPlainText } from '@shared/values/plain';
@@ -39,6 +41,8 @@ export interface ValuesOptions {
 const SMALL = 16 * 1024;
 /** The values of one task: each may decode to `MAX_DECODED`. */
 const BATCH = 16;
+/** The texts that are kept for their tickets. */
+const MOST_SENT = 16;
 
 /**
  * Says what values are. No decoder runs in the main thread, because a few hundred bytes can inflate to megabytes. Lists
@@ -49,6 +53,7 @@ export class Values {
   readonly #editor: TaskThread;
   readonly #lists: TaskThread;
   readonly #messageOf: ValuesOptions['messageOf'];
+  readonly #sent = new Map<string, Asked & Extent>();
 
   constructor({ threads, messageOf }: ValuesOptions) {
     const file = threads === null ? null : join(threads, 'values.js');
@@ -83,14 +88,33 @@ export class Values {
     return result;
   }
 
-  /** Decodes a binary value on its way to a window. Nothing for a text, or when it fails: the window then asks itself. */
+  /**
+   * Saves a window from sending a value back. A binary value is decoded on its way there; when that fails, the window asks
+   * itself. A text must not wait for the thread, so a small one gets a ticket for `decodeSent`.
+   */
   async ahead(
     connection: ConnectionRef,
     { key, value }: Pair,
     signal?: AbortSignal,
-  ): Promise<DecodedValue | undefined> {
-    if (isUtf8(value)) return undefined;
-    return this.decode({ connection, key, value, steps: [], further: true }, signal).catch(() => undefined);
+  ): Promise<{ readonly decoded?: DecodedValue; readonly ticket?: string }> {
+    const asked = { connection, key, value, steps: [], further: true };
+    if (!isUtf8(value))
+      return this.decode(asked, signal).then(
+        (decoded) => ({ decoded }),
+        () => ({}),
+      );
+    if (value.length > SMALL_TEXT) return {};
+    const ticket = randomUUID();
+    this.#sent.set(ticket, asked);
+    for (const old of [...this.#sent.keys()].slice(0, -MOST_SENT)) this.#sent.delete(old);
+    return { ticket };
+  }
+
+  /** See `values.decodeSent` of the contract. */
+  async decodeSent(ticket: string, signal?: AbortSignal): Promise<DecodedValue | null> {
+    const asked = this.#sent.get(ticket);
+    this.#sent.delete(ticket);
+    return asked ? this.decode(asked, signal) : null;
   }
 
   /**

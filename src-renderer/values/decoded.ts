@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { DecodedValue, FormatName } from '@shared/contract/values';
+import { type DecodedValue, type FormatName, SMALL_TEXT } from '@shared/contract/values';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { restAfterDrawing } from '../rpc/batch';
 import { engine, link } from '../rpc/engine';
@@ -26,11 +26,14 @@ export interface Decoding<P extends Pair> extends DecodedValue {
   readonly content: Uint8Array;
 }
 
-/** Plain text up to this size goes to the engine all the same, for the formats that it may offer. Bytes. */
-const SMALL = 64 * 1024;
+/** After a larger content, the window gets time for input. Bytes. */
+const QUICK_TO_DRAW = 64 * 1024;
 
 /** What the engine has sent along with a value. It is used once, and saves sending the value back. */
-export const decodedAhead = new WeakMap<Uint8Array, DecodedValue>();
+export const decodedAhead = new WeakMap<
+  Uint8Array,
+  { readonly decoded?: DecodedValue | undefined; readonly ticket?: string | undefined }
+>();
 
 function asStored<P extends Pair>(of: P): Decoding<P> {
   return {
@@ -62,12 +65,15 @@ export function useDecoded<P extends Pair>(
   async function decode(of: P, by: Route): Promise<Decoding<P>> {
     const { key, value } = of;
     error.value = null;
-    if (value.length > SMALL && by.steps.length === 0 && isPlain(value)) return asStored(of);
+    if (value.length > SMALL_TEXT && by.steps.length === 0 && isPlain(value)) return asStored(of);
     try {
-      const ahead = by === AUTOMATIC ? decodedAhead.get(value) : undefined;
+      const { decoded, ticket } = (by === AUTOMATIC ? decodedAhead.get(value) : undefined) ?? {};
       decodedAhead.delete(value);
+      const options = { signal: abort.signal };
       const found =
-        ahead ?? (await engine.values.decode({ connection, key, value, ...by }, { signal: abort.signal }));
+        decoded ??
+        (ticket === undefined ? null : await engine.values.decodeSent({ ticket }, options)) ??
+        (await engine.values.decode({ connection, key, value, ...by }, options));
       return { ...found, of, content: found.content ?? value };
     } catch (failure) {
       if (!isPlain(value)) error.value = failure;
@@ -84,7 +90,7 @@ export function useDecoded<P extends Pair>(
       isDue = false;
       const of = abort.signal.aborted ? null : source();
       answer.value = of && (await decode(of, route()));
-      if (answer.value && answer.value.content.length > SMALL) await restAfterDrawing();
+      if (answer.value && answer.value.content.length > QUICK_TO_DRAW) await restAfterDrawing();
     });
   }
   onBindingsChange(() => connection, again);

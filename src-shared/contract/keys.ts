@@ -329,7 +329,7 @@ export const keys = {
   /**
    * One key as it is now, or as it was at `revision` (REVISION_COMPACTED, REVISION_FUTURE). VALUE_TOO_LARGE. `unasked`: the window
    * refreshes the key by itself, so it is not recorded in the etcdctl log. With `decode`, a binary value may come with what
-   * `values.decode` finds.
+   * `values.decode` finds, and a text with a ticket for `values.decodeSent`.
    */
   get: procedure
     .input(
@@ -341,7 +341,12 @@ export const keys = {
       }),
     )
     .output(
-      v.object({ current: v.nullable(keyValue), revision: decimal, decoded: v.optional(decodedValue) }),
+      v.object({
+        current: v.nullable(keyValue),
+        revision: decimal,
+        decoded: v.optional(decodedValue),
+        ticket: v.optional(v.string()),
+      }),
     ),
   /**
    * One key as a single member has it, which needs no quorum (a serializable read). Asks every member that answers, and takes

@@ -47,6 +47,9 @@ export const MAX_DECODED = 16 * 2 ** 20;
 /** A larger content is shown only on request: 16 MiB of JSON block a window for 3 to 6 s. Bytes. */
 export const MAX_UNASKED = 4_000_000;
 
+/** A window asks which formats a plain text offers only up to this size. Bytes. */
+export const SMALL_TEXT = 64 * 1024;
+
 /** What a value says about itself. A part that it lacks is empty, and each has 253 characters at most. */
 export const valueFact = v.variant('is', [
   v.object({
@@ -127,6 +130,8 @@ export const values = {
   decode: procedure
     .input(v.object({ ...ofValue, steps, further: v.boolean(), anySize: v.optional(v.boolean()) }))
     .output(decodedValue),
+  /** What `decode` finds by itself in a text that `keys.get` has sent. A ticket works once; null when the engine no longer has the text. */
+  decodeSent: procedure.input(v.object({ ticket: v.string() })).output(v.nullable(decodedValue)),
   /** The rule for saving: null when encoding the untouched content gives exactly the value. Can take seconds. */
   obstacle: procedure.input(v.object({ ...ofValue, steps })).output(v.nullable(obstacle)),
   /** The bytes to store for an edit of what `steps` made of `value`. VALUE_READ_ONLY when the rule forbids it. */

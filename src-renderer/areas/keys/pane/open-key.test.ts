@@ -223,3 +223,15 @@ it('an edit that grows past the limit for decoded values stays decoded after its
   await saves(await opened(), 'a'.repeat(MAX_UNASKED + 1), () => Promise.resolve());
   expect(decode.mock.lastCall?.[0]).toMatchObject({ value: Uint8Array.of(0xfe), anySize: true });
 });
+
+it.each([
+  [undecoded, 0],
+  [null, 1],
+])('a text is sent back only when its ticket is no longer known', async (answer, sent) => {
+  const { decode, decodeSent } = fakeEngine.values;
+  calls.get.mockResolvedValue({ current: now, revision: '2', ticket: 't' });
+  decodeSent.mockResolvedValue(answer);
+  const open = await opened();
+  expect(open.view.now.value?.choices).toEqual(undecoded.choices);
+  expect(decode).toHaveBeenCalledTimes(sent);
+});

@@ -161,7 +161,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   async function get(why: Why): Promise<number> {
     const wanted = { connection, key, revision: null, unasked: why !== 'asked', decode: true };
     const answer = await engine.keys.get(wanted, { signal: abort.signal });
-    if (answer.current && answer.decoded) decodedAhead.set(answer.current.value, answer.decoded);
+    if (answer.current) decodedAhead.set(answer.current.value, answer);
     take(answer.current, answer.revision);
     return (answer.decoded?.content ?? answer.current?.value ?? NOTHING).length;
   }
