@@ -2,6 +2,7 @@ import { toText } from '@shared/bytes';
 import type { Language } from '@shared/contract/values';
 import { once } from '@shared/values/once';
 import { CONTROLS, mayBeEncoded } from '@shared/values/plain';
+import { hasManySigns, SIGNS } from '@shared/values/signs';
 import { fromHex, toHex } from './hex-text';
 import { type FormattedJson, formatJson } from './json-text';
 
@@ -28,19 +29,11 @@ export type TypedValue =
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const encoder = new TextEncoder();
 
-/** What an editor draws as a sign each, since nobody would see it otherwise (CodeMirror's `highlightSpecialChars`). */
-const signs =
-  /[\u0000-\u0008\u000b-\u000c\u000e-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u2029\u202d-\u202e\u2066-\u2069\ufeff\ufff9-\ufffc]|\r(?!\n)/g;
-/** In what the editor draws at once: 2,000 take a browser 0.3 s to lay out, 20,000 take 7 s, and 50,000 more than a minute. */
-const MOST_SIGNS = 2000;
-/** What is drawn at once, about, and what a new line takes of it at least. Characters. */
-const [DRAWN, LINE] = [16_384, 100];
-
 /** A value as UTF-8, and where its first sign is; null when it is not UTF-8. Most texts have no sign, and need no further look. */
 const read = once((value) => {
   try {
     const text = strict.decode(value);
-    return { text, firstSign: text.search(signs) };
+    return { text, firstSign: text.search(SIGNS) };
   } catch {
     return null;
   }
@@ -59,20 +52,6 @@ const hasControls = once((value) => {
   const found = read(value);
   return found !== null && found.firstSign >= 0 && CONTROLS.test(found.text);
 });
-
-/** Whether there are too many signs in any part that is drawn at once. */
-function hasManySigns(text: string): boolean {
-  const places: number[] = [];
-  let lines = 0;
-  let end = text.indexOf('\n');
-  for (const { index } of text.matchAll(signs)) {
-    for (; end >= 0 && end < index; end = text.indexOf('\n', end + 1)) lines++;
-    const place = index + lines * LINE;
-    if (place - (places[places.length - MOST_SIGNS] ?? -Infinity) < DRAWN) return true;
-    places.push(place);
-  }
-  return false;
-}
 
 const laidOut = once((value): FormattedJson => (isText(value) ? formatJson(value) : { ok: false, at: 0 }));
 

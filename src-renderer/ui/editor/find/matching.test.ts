@@ -78,6 +78,11 @@ it.each([
   expect(replaced('a'.repeat(100_000), regexp(pattern), by)).toBe('tooLarge');
 });
 
+it('refuses to fill a line with control characters, but changes the ends of many lines', () => {
+  expect(replaced('a'.repeat(5000), queryOf('a'), '\\r')).toBe('tooManySigns');
+  expect(replaced('a\n'.repeat(5000), queryOf('\\n'), '\\r\\n')).toBe('a\r\n'.repeat(5000));
+});
+
 it('goes round from the last match to the first, and past an empty one', () => {
   const [words, starts] = [matches('ab ab', queryOf('ab')), matches('a\nb', regexp('^'))];
   expect(nextMatch(words, { from: 0, to: 0 })).toEqual({ from: 0, to: 2 });

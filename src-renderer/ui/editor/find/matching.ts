@@ -1,4 +1,5 @@
 import { TextBuilder } from '@shared/text-builder';
+import { hasManySigns } from '@shared/values/signs';
 
 /** What the user looks for. Outside a regular expression, `\n`, `\r`, `\t` and `\\` are escapes. */
 export interface Query {
@@ -29,7 +30,7 @@ export interface Matches {
   readonly isCut: boolean;
 }
 
-export type Refusal = 'invalid' | 'tooSlow' | 'tooLarge' | 'failed';
+export type Refusal = 'invalid' | 'tooSlow' | 'tooLarge' | 'tooManySigns' | 'failed';
 
 export type Answer =
   | Matches
@@ -108,6 +109,8 @@ function changesOf(text: string, found: Iterable<RegExpExecArray>, parts: readon
     if (++count <= MOST_CHANGES) changes.push({ from: match.index, to: end, insert });
   }
   const whole = { from: changes[0]?.from ?? 0, to: end, insert: joined.end() };
+  const result = text.slice(0, whole.from) + whole.insert + text.slice(end);
+  if (hasManySigns(result) && !hasManySigns(text)) return { kind: 'refused', why: 'tooManySigns' };
   return { kind: 'changes', changes: count > MOST_CHANGES ? [whole] : changes, count };
 }
 
