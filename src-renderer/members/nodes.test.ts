@@ -49,6 +49,17 @@ describe('the nodes of a cluster', () => {
     expect(quorumOfNodes(nodes, null)).toMatchObject({ voters: 2, up: 2, spare: 0 });
   });
 
+  it('keep their learner when authentication has hidden every status, and only assume their voters', () => {
+    const members = {
+      ...sampleMembers([0, 1, 2].map((index) => sampleRow(index, asksForUser))),
+      voters: null,
+    };
+    const nodes = [sampleNode(0), sampleNode(1), { ...sampleNode(2), isLearner: true }];
+    const views = viewNodes(sampleCluster([], { nodes }), members);
+    expect(views[2]?.role).toBe('learner');
+    expect(quorumOfNodes(views, members)).toMatchObject({ voters: 2, up: 2, spare: 0, isAssumed: true });
+  });
+
   it('have a quorum alone while the others are still to join, although nobody lists the members', () => {
     const members = { ...sampleMembers(), voters: null };
     const { nodes, ...cluster } = sampleCluster([up, killed, killed]);

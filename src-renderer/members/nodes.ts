@@ -6,7 +6,7 @@ import type { Named, TextsIn, Words } from '../i18n/text';
 import { lag, leadingRow, type LeaderTrail } from './leader-trail';
 import { quorumOf } from '@shared/etcd/quorum';
 import { quorumState, type Quorum } from './quorum';
-import { roleOf, rowOf, serves, type Leader, type NodeRole } from './role';
+import { isLearner, roleOf, rowOf, serves, type Leader, type NodeRole } from './role';
 
 /** A member as the ring shows it, whether its process is ours or runs elsewhere. */
 export interface MemberView {
@@ -60,7 +60,7 @@ export function viewNodes(
 function isCutOff({ faults, nodes }: Cluster, name: string, voters: readonly string[] | null): boolean {
   const all = faults.map(({ fault }) => fault);
   const isCut = (from: string, to: string) => worstTrouble(all, from, to)?.kind === 'cut';
-  const names = voters ?? nodes.map((node) => node.name);
+  const names = voters ?? nodes.filter((node) => !node.isLearner).map((node) => node.name);
   const reached = names.filter((other) => other === name || (!isCut(name, other) && !isCut(other, name)));
   return reached.length < quorumOf(names.length);
 }
@@ -105,7 +105,7 @@ export function quorumOfNodes(
   members: MembersState | null,
   faults: Cluster['faults'] = [],
 ): Quorum {
-  const voting = nodes.filter(({ row }) => row?.status?.isLearner !== true);
+  const voting = nodes.filter((view) => !isLearner(view));
   const could = voting.filter(
     ({ role, node }) => serves(role) || role === 'untold' || (role === 'candidate' && !isShutOut(node.state)),
   );
@@ -119,10 +119,11 @@ export function quorumOfNodes(
   const voters = Math.max(names.length, up);
   const others = names.filter((name) => nodes.every((node) => node.name !== name)).length;
   const leader = leaderNamed(nodes, members);
-  if (!leader) return quorumState(voters, up, others, all);
+  const assumed = members?.rows.some(keepsStatus) && ({ isAssumed: true } as const);
+  if (!leader) return { ...quorumState(voters, up, others, all), ...assumed };
   const leading = ownNode(nodes, leader) ? 0 : 1;
   const helping = Math.min(others, Math.max(leading, quorumOf(voters) - up));
-  return quorumState(voters, up + helping, others - helping, all + helping);
+  return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
 }
 
 /** Whether the others cannot reach a node, so that it elects no leader with them. */

@@ -13,6 +13,8 @@ export type Quorum = {
   readonly voters: number;
   readonly needed: number;
   readonly untold: number;
+  /** Set while authentication hides the member list, so that there may be more voters than these. */
+  readonly isAssumed?: true;
 } & (
   | { readonly kind: 'none-up' }
   | { readonly kind: 'lost'; readonly up: number; readonly missing: number }

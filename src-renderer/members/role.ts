@@ -50,16 +50,28 @@ export function roleOf(node: ClusterNode, row: MemberRow | null, leader: Leader)
     case 'unhealthy':
     case 'stopping':
       if (!row) return 'asking';
-      if (keepsStatus(row)) return roleByLog(node, leader);
+      if (keepsStatus(row)) return roleByLog(node, row, leader);
       if (!row.status) return node.state.kind === 'unhealthy' ? 'silent' : 'starting';
       return row.failure ? 'silent' : memberRole(row, row.status, leader);
   }
 }
 
+/** Whether a node last answered as a learner. Its record knows that when authentication has hidden its status since the app started. */
+export function isLearner({
+  node,
+  row,
+}: {
+  readonly node: ClusterNode;
+  readonly row: MemberRow | null;
+}): boolean {
+  return row?.status?.isLearner ?? node.isLearner;
+}
+
 /** The role of a node that serves and keeps its status to itself: its log tells whether it knows the leader. */
-function roleByLog({ name, state }: ClusterNode, leader: Leader): NodeRole {
-  if (name === leader?.name) return 'leader';
-  if (state.kind === 'unhealthy') return 'candidate';
+function roleByLog(node: ClusterNode, row: MemberRow, leader: Leader): NodeRole {
+  if (node.name === leader?.name) return 'leader';
+  if (isLearner({ node, row })) return 'learner';
+  if (node.state.kind === 'unhealthy') return 'candidate';
   return leader ? 'follower' : 'untold';
 }
 

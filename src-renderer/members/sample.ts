@@ -27,6 +27,7 @@ export function sampleNode(index: number, state: NodeState = up): ClusterNode {
     state,
     openToPages: false,
     joins: null,
+    isLearner: false,
     copiedAt: null,
     busy: false,
   };

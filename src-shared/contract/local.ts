@@ -142,6 +142,8 @@ export const clusterNode = v.object({
   openToPages: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */
   joins: v.nullable(v.picklist(['voter', 'learner'])),
+  /** Whether it last answered as a learner, also in an earlier run of the app. */
+  isLearner: v.boolean(),
   /** When the copy of its data was made that it can be started with; null without one. */
   copiedAt: v.nullable(at),
   /** Whether an action on it is under way. */

@@ -106,6 +106,8 @@ describe.each(etcdFolders().filter(isLast))(
       const main = page.getByRole('main');
       const bar = page.getByRole('contentinfo');
       if (asksForUser(etcd.version)) await main.getByText('requires a user and a password').waitFor();
+      if (asksForUser(etcd.version))
+        await view.story.getByText('only Quorate’s own nodes are counted').waitFor();
       const leaderOf = (ring: readonly RingNode[]) => ring.find(({ role }) => role === 'leader')?.name;
       await view.untilRing('the same one leads', (ring) => leaderOf(ring) === reign.leader);
       await bar.getByText('3/3 up').waitFor();

@@ -1,5 +1,6 @@
 import type { FailureData } from '@shared/contract/base/failures';
 import { MOST_NODES } from '@shared/contract/local';
+import { keepsStatus } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { compareMinors } from '@shared/etcd/versions';
 import { errorText, Failure, isFailure } from '../../base/failure';
@@ -182,12 +183,13 @@ export class Membership {
     this.look();
   }
 
-  /** Makes the leader hand over to a node. Throws NODE_NOT_RUNNING for one that is down or paused, and NO_LEADER. */
+  /** Makes the leader hand over to a node. Throws NODE_NOT_RUNNING for one that is down or paused, MEMBERS_NEED_USER and NO_LEADER. */
   async lead(node: LocalNode): Promise<void> {
-    const target = this.#members.row(node)?.status?.memberId;
+    const [row, endpoint] = [this.#members.row(node), clientUrl(node.record)];
+    const target = row?.status?.memberId;
     if (!runs(node)) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
-    if (!node.serves || target === undefined)
-      throw new Failure('NO_LEADER', { endpoint: clientUrl(node.record) });
+    if (row && keepsStatus(row)) throw new Failure('MEMBERS_NEED_USER', { endpoint });
+    if (!node.serves || target === undefined) throw new Failure('NO_LEADER', { endpoint });
     await this.#members.ask(null, (channel) => moveLeader(channel, BigInt(`0x${target}`)));
     this.#cluster.did({ words: ['move-leader'], args: [target] });
   }

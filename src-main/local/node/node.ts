@@ -116,6 +116,7 @@ export class LocalNode {
       state: isDataGone ? { ...state, isDataGone } : state,
       openToPages: this.#process?.openToPages ?? false,
       joins: this.#record.joins ?? null,
+      isLearner: this.#record.isLearner ?? false,
       copiedAt: this.#record.copiedAt ?? null,
       busy,
     };
@@ -200,6 +201,7 @@ export class LocalNode {
     if (isLearner === (this.#record.isLearner ?? false)) return;
     this.#record = { ...this.#record, isLearner: isLearner || undefined };
     this.#events.recordChanged();
+    this.#events.changed();
   }
 
   /** Its data is gone, so it joins the others as a new node. */

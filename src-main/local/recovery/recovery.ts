@@ -197,6 +197,8 @@ export class Recovery {
       await served(first);
       // All of it is saved at once: a node that is not to join could begin a cluster of its own.
       first.joinAs(null);
+      // With authentication on, it never says so itself.
+      first.noteLearner(false);
       for (const [index, node] of others.entries()) node.joinAnew(roles[index]);
       await noteAside(undefined);
     } catch (error) {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
+import { isLearner } from '../../members/role';
 import { registerLocalCommands } from './commands';
 import ChangeEtcd from './create/ChangeEtcd.vue';
 import { useClusters, type Question } from './state/clusters';
@@ -30,9 +31,11 @@ const ofNode = computed(() => {
   const { asking } = clusters;
   return asking && 'node' in asking ? asked.value?.nodes.find(({ name }) => name === asking.node) : null;
 });
-const isLearner = computed(
-  () => nodes.value.find(({ name }) => name === ofNode.value?.name)?.row?.status?.isLearner === true,
+const votes = computed(
+  () => !nodes.value.some((view) => view.name === ofNode.value?.name && isLearner(view)),
 );
+/** Whether a voter is not known to be up. */
+const isShort = computed(() => quorum.value.kind === 'none-up' || quorum.value.up < quorum.value.voters);
 /** The last one that a member is known to have had; null for none. */
 const revision = computed(() => {
   const known = nodes.value.flatMap(({ row }) => row?.status?.revision ?? []);
@@ -71,7 +74,7 @@ const isOpen = (about: Question['about']) => ({
       :send="(name) => clusters.duplicate(asked?.id ?? '', name)"
     />
     <ChangeEtcd v-bind="isOpen('etcd')" :cluster="asked" />
-    <AddNode v-bind="isOpen('addNode')" :cluster="asked" :voters="voters" />
+    <AddNode v-bind="isOpen('addNode')" :cluster="asked" :voters="voters" :is-short="isShort" />
     <RecoverCluster
       v-bind="isOpen('recover')"
       :cluster="asked"
@@ -88,7 +91,8 @@ const isOpen = (about: Question['about']) => ({
         :about="about"
         :cluster="asked"
         :node="ofNode"
-        :voters="isLearner ? null : voters"
+        :voters="votes ? voters : null"
+        :is-short="isShort"
       />
     </template>
     <SplitCluster v-bind="isOpen('split')" :cluster="asked" :voters="voters" />

@@ -4,11 +4,12 @@ import { createPinia, setActivePinia } from 'pinia';
 import { describe, expect, it, vi } from 'vitest';
 import { effectScope } from 'vue';
 import { viewNodes } from '../../members/nodes';
-import { killed, sampleCluster, up } from '../../members/sample';
+import { asksForUser, killed, sampleCluster, sampleMembers, sampleRow, up } from '../../members/sample';
 import { readAgainWhenServed } from '../../members/stopped';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { useClusterActions } from './cluster-actions';
+import { quorumWords } from './membership/quorum-words';
 import { useNodeActions } from './node/use-node-actions';
 import { useClusters } from './state/clusters';
 
@@ -17,7 +18,7 @@ vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture
 
 const clusters = fakeLive(fakeEngine.local.watch);
 const connections = fakeLive(fakeEngine.connections.watch);
-fakeLive(fakeEngine.members.watch);
+const members = fakeLive(fakeEngine.members.watch);
 
 const unhealthy = (trouble: Trouble): NodeState => ({
   ...up,
@@ -79,4 +80,22 @@ it('a node that is no member any more does not keep another from being added', a
   const removed: NodeState = { kind: 'exited', how: 'itself', code: 0, at: up.since, reason, tail: [] };
   const cluster = await shown([up, removed, up]);
   expect(useClusterActions().hindrance('addNode', cluster)).toBeNull();
+});
+
+it('a cluster with hidden members and no leader can be recovered, although most of its nodes run', async () => {
+  const cluster = await shown([unhealthy('no-leader'), unhealthy('no-leader'), killed]);
+  const { hindrance } = useClusterActions();
+  await flushPromises();
+  const hidden = { ...sampleMembers([0, 1].map((index) => sampleRow(index, asksForUser))), voters: null };
+  members.send({ ...hidden, leader: null });
+  await flushPromises();
+  expect(hindrance('recover', cluster)).toBeNull();
+  members.send(hidden);
+  await flushPromises();
+  expect(hindrance('recover', cluster)).toMatch(/^Not needed/);
+});
+
+it('the failures that a new size survives are not promised while a member may be down', () => {
+  expect(quorumWords(3, true).quorum).toMatch(/Survives 1 failure\. That assumes that all members are up/);
+  expect(quorumWords(2, true).quorum).toBe('Quorum 2 of 2. Survives no failure.');
 });

@@ -103,8 +103,10 @@ export function useStoryLines(): (
     }
   }
 
-  function untold({ untold: n }: Quorum): readonly StoryLine[] {
-    return n === 0 ? [] : [{ icon: null, tone: 'text-ink-muted', text: t('local.quorum.untold', {}, n) }];
+  function untold({ untold: n, isAssumed }: Quorum): readonly StoryLine[] {
+    if (n === 0 && !isAssumed) return [];
+    const text = isAssumed ? t('local.quorum.assumed') : t('local.quorum.untold', {}, n);
+    return [{ icon: null, tone: 'text-ink-muted', text }];
   }
 
   /** How the members stand to whom nobody leads although there are enough of them. */

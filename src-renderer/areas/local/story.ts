@@ -2,7 +2,7 @@ import type { Cluster, LeaderChange, NodeState } from '@shared/contract/local';
 import { isDataGone, isRunning } from '../../connection/running';
 import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';
-import { type Leader, serves } from '../../members/role';
+import { isLearner, type Leader, serves } from '../../members/role';
 import { lossOfQuorum, type Lost } from './loss';
 
 /**
@@ -46,7 +46,7 @@ export function tellStory(
   }
   if (nodes.some(({ role }) => role === 'asking')) return { kind: 'asking' };
   if (nodes.some(({ node }) => node.state.kind === 'starting')) return { kind: 'waiting' };
-  const voters = nodes.filter(({ row }) => row?.status?.isLearner !== true);
+  const voters = nodes.filter((view) => !isLearner(view));
   const causeFor = (leaders: readonly NodeView[]) => lossOfQuorum(cluster, voters, quorum.needed, leaders);
   if (quorum.kind !== 'held') return { kind: 'no-leader', cause: causeFor(voters) };
   const lost = causeFor(voters.filter(({ name }) => name === change?.leader));

@@ -27,7 +27,9 @@ export default {
     oldIndex: 'had entries up to {index} at {at}',
     lastIndex: 'not running; had entries up to {index} at {at}',
     unknown: 'last entry unknown',
-    choose: 'Quorate does not know which node has the most entries. Choose the one that ran last.',
+    cutOff: 'cut off; {hint}',
+    choose:
+      'Quorate does not know which node has the most entries. Choose the one that ran last and was not cut off.',
     hasAuth:
       'Authentication is on. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
     submitNone: 'Recover',
@@ -49,7 +51,7 @@ export default {
     begins: 'One node starts a new cluster with the snapshot’s data, as the only member.',
     lost: 'Writes after revision {revision} are no longer in the cluster, even if they were acknowledged.',
     lostUpTo:
-      'Writes after revision {revision} are no longer in the cluster, even if they were acknowledged. It was at revision {last}.',
+      'Writes after revision {revision} are no longer in the cluster, even if they were acknowledged. It reached at least revision {last}.',
     isDowngrading:
       'This file was saved during a downgrade. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
     goesBack:

@@ -116,6 +116,7 @@ export default {
     tooFew: '{up} of {voters} up, {needed} needed: the nodes in Quorate are too few for a quorum',
     none: 'No voting member is up',
     leaderless: '{up} of {voters} up, enough to elect a leader once they reach each other in time',
+    assumed: 'Authentication hides alarms and the member list, so only Quorate’s own nodes are counted',
     untold:
       '{n} more member runs outside Quorate, or not at all | {n} more members run outside Quorate, or not at all',
   },
@@ -185,6 +186,7 @@ export default {
     needsOthers: 'Start another node first: only a running member can change the membership',
     most: 'A cluster has at most {n} nodes',
     down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
+    whenAllUp: 'That assumes that all members are up, and one may be down now.',
     unwell:
       '{nodes} is not up: etcd takes in a new member only while all others are | {nodes} are not up: etcd takes in a new member only while all others are',
     move: {

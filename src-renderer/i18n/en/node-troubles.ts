@@ -74,7 +74,7 @@ export default {
   },
   'alarm-corrupt': {
     what: 'The members disagree about the data (alarm CORRUPT): the cluster refuses requests.',
-    next: 'Find the member that differs in the logs, and choose “Replace…” in its menu.',
+    next: 'Follow the steps in the alarm’s banner. The member that differs may be another one, or already gone.',
   },
   other: { what: 'etcd exited with an error.', next: 'The last lines of its log say why.' },
 };

@@ -35,6 +35,7 @@ function cluster(
       logFile: '/data/c1/n.log',
       openToPages: false,
       joins: null,
+      isLearner: false,
       copiedAt: null,
       busy: false,
       state:

@@ -55,6 +55,8 @@ describe.each(scenarioEtcds())('a snapshot of a cluster in an odd state, with et
       const [first, ...others] = statuses();
       expect(first).not.toEqual(before);
       expect(others).toEqual([null, null]);
+      if (!etcd.version.startsWith('3.4.'))
+        await expect(clusters.moveLeader(id, 'n1')).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
       await fixture.etcdctl(one(), '--user=root:secret', 'auth', 'disable');
       await clusters.stop(id);
       await clusters.start(id);

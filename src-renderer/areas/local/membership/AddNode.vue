@@ -12,10 +12,12 @@ import { useClusters } from '../state/clusters';
 import { quorumWords } from './quorum-words';
 
 /** Adds a node to a running cluster, and tells beforehand what that does to its quorum. */
-const { cluster, voters } = defineProps<{
+const { cluster, voters, isShort } = defineProps<{
   cluster: Cluster;
   /** How many members vote now, those that run elsewhere included. */
   voters: number;
+  /** Whether one of them is not known to be up. */
+  isShort: boolean;
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
@@ -32,7 +34,7 @@ watch(
   { immediate: true },
 );
 const options = computed(() => {
-  const { quorum, even } = quorumWords(voters + 1);
+  const { quorum, even } = quorumWords(voters + 1, isShort);
   return [
     { value: 'voter', label: t('local.members.add.voter'), hint: inTurn(even ? [quorum, even] : [quorum]) },
     { value: 'learner', label: t('local.members.add.learner'), hint: t('local.members.add.learnerHint') },

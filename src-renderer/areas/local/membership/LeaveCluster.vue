@@ -10,12 +10,14 @@ import { useClusters } from '../state/clusters';
 import { quorumWords } from './quorum-words';
 
 /** Asks before a node is removed from its cluster, for good or to join it again; either deletes its data. */
-const { cluster, node, about, voters } = defineProps<{
+const { cluster, node, about, voters, isShort } = defineProps<{
   cluster: Cluster;
   node: ClusterNode;
   about: 'replaceNode' | 'removeNode';
   /** How many members vote now, those that run elsewhere included; null where this one does not. */
   voters: number | null;
+  /** Whether one of them is not known to be up. */
+  isShort: boolean;
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
@@ -28,7 +30,7 @@ const said = computed(() =>
         title: t('local.members.remove.title', { node: node.name, name: cluster.name }),
         text: t('local.members.remove.text'),
         submit: t('local.members.remove.submit'),
-        after: voters === null || voters < 2 ? null : quorumWords(voters - 1).quorum,
+        after: voters === null || voters < 2 ? null : quorumWords(voters - 1, isShort).quorum,
       }
     : {
         title: t('local.members.replace.title', { node: node.name }),

@@ -1,12 +1,20 @@
 import { quorumOf } from '@shared/etcd/quorum';
+import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { survives } from '../../../members/quorum';
 
-/** What so many voting nodes need and survive; `even`: why one fewer would do as well, null for an odd number. */
-export function quorumWords(size: number): { readonly quorum: string; readonly even: string | null } {
+/**
+ * What so many voting nodes need and survive; `even`: why one fewer would do as well, null for an odd number.
+ * `isShort`: a member is not known to be up now.
+ */
+export function quorumWords(
+  size: number,
+  isShort = false,
+): { readonly quorum: string; readonly even: string | null } {
   const n = survives(size);
+  const quorum = t('local.create.quorum', { quorum: quorumOf(size), size, n }, n);
   return {
-    quorum: t('local.create.quorum', { quorum: quorumOf(size), size, n }, n),
+    quorum: isShort && n > 0 ? inTurn([quorum, t('local.members.whenAllUp')]) : quorum,
     even: size % 2 === 0 ? t('local.create.even', { size, less: size - 1 }) : null,
   };
 }

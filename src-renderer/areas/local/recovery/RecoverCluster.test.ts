@@ -1,6 +1,7 @@
+import type { Cluster } from '@shared/contract/local';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { viewNodes } from '../../../members/nodes';
 import {
   asksForUser,
@@ -119,4 +120,24 @@ it('does not suggest a node whose data turned out to be an older copy', () => {
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
   expect(text).toContain('Recover from n2');
   expect(text.match(/had entries/g)).toHaveLength(2);
+});
+
+describe('when two running nodes hide how far they have come', () => {
+  function textOf(faults: Cluster['faults']): string {
+    setActivePinia(createPinia());
+    const cluster = sampleCluster([up, killed, up], { faults });
+    const rows = [0, 1, 2].map((index) => sampleRow(index, { ...asksForUser, hidStatus: true }));
+    const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(rows), sampleTrail) };
+    return mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  }
+
+  it('neither is suggested', () => {
+    expect(textOf([])).toContain('Choose the one that ran last');
+  });
+
+  it('the one that is not cut off is suggested', () => {
+    const text = textOf([{ id: 'f', at: up.since, fault: { kind: 'cut-off', node: 'n1' } }]);
+    expect(text).toContain('Recover from n3');
+    expect(text.match(/cut off; /g)).toHaveLength(1);
+  });
 });

@@ -37,26 +37,29 @@ const hadAuth = computed(() => nodes.some(({ row }) => row?.hidStatus));
 const hasAuth = computed(
   () => hadAuth.value && !nodes.some(({ node, row }) => isAlive(node) && row?.status && !row.failure),
 );
+const only = (views: readonly NodeView[]) => (views.length === 1 ? views[0] : undefined);
+/** The node with the highest count, of those that have one. */
+function furthest(views: readonly NodeView[]): NodeView | undefined {
+  const counted = views.filter((view) => indexOf(view) !== null);
+  return counted.toSorted((a, b) => Number(BigInt(indexOf(b) ?? 0) - BigInt(indexOf(a) ?? 0)))[0];
+}
 /**
- * A running node that hides its status comes first, since it may be far ahead. Otherwise the node with the highest count.
- * Empty when any choice would be a guess.
+ * A running node that hides its status comes first, since it may be far ahead, unless it is cut off. Otherwise the node with the
+ * highest count. Undefined when any choice would be a guess.
  */
-const best = computed(
-  () =>
-    candidates.value.find(({ node, row }) => isAlive(node) && row && keepsStatus(row))?.name ??
-    (hadAuth.value ? [] : candidates.value).reduce<NodeView | null>((most, node) => {
-      const [has, other] = [indexOf(node), most && indexOf(most)];
-      return has !== null && (other === null || BigInt(has) > BigInt(other)) ? node : most;
-    }, null)?.name ??
-    candidates.value.find(({ node }, _, all) => isAlive(node) || all.length === 1)?.name ??
-    '',
-);
+const best = computed(() => {
+  const running = candidates.value.filter(({ node }) => isAlive(node));
+  const hiding = running.filter(({ row }) => row && keepsStatus(row));
+  if (hiding.length > 0) return only(hiding.filter(({ isCutOff }) => !isCutOff));
+  const current = hadAuth.value ? running.filter(({ row }) => row?.failure === null) : candidates.value;
+  return furthest(current) ?? only(running) ?? only(candidates.value);
+});
 const survivor = ref('');
 const failed = shallowRef<unknown>(null);
 watch(
   open,
   () => {
-    survivor.value = best.value;
+    survivor.value = best.value?.name ?? '';
     failed.value = null;
   },
   { immediate: true },
@@ -70,7 +73,14 @@ function hintOf(view: NodeView): string {
   return t(view.row.failure === null ? 'local.recovery.node.index' : 'local.recovery.node.oldIndex', named);
 }
 const options = computed(() =>
-  nodes.map((view) => ({ value: view.name, label: view.name, hint: hintOf(view) })),
+  nodes.map((view) => {
+    const hint = hintOf(view);
+    return {
+      value: view.name,
+      label: view.name,
+      hint: view.isCutOff ? t('local.recovery.node.cutOff', { hint }) : hint,
+    };
+  }),
 );
 const isDone = computed(() => isRecovered(failed.value));
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
