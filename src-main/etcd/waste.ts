@@ -1,4 +1,6 @@
-import type { Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
+import * as tls from 'node:tls';
+import type { Place } from './route';
 
 /** The error of a dial whose endpoint is avoided. */
 export const WASTEFUL = 'EWASTEFUL';
@@ -7,6 +9,8 @@ export const WASTEFUL = 'EWASTEFUL';
 const AVOIDED_MS = 60_000;
 /** By `performance.now()`, for all connections of this thread: each of them would pay the same price again. */
 const avoidedUntil = new Map<string, number>();
+/** When the event loop was last blocked during a large handshake with an endpoint. */
+const blockedAt = new Map<string, number>();
 
 /** Whether an endpoint has wasted the engine's time in the last minute, and must not be dialled. */
 export function isAvoided(endpoint: string): boolean {
@@ -23,13 +27,14 @@ const [BEAT_MS, BLOCK_MS] = [50, 150];
 /**
  * Notices a server that keeps the engine busy below gRPC, where no limit on answers applies, and has its endpoint avoided.
  * TLS and HTTP/2 are read in native code, so only their cost shows: bytes that bring no answer, which also end the
- * connection, and a large handshake that blocks the event loop, as a chain with thousands of name constraints does.
+ * connection, and large handshakes that block the event loop twice, as a chain with thousands of name constraints does.
  */
 export class WasteMeter {
   readonly #endpoint: string;
   readonly #socket: Socket;
   readonly #beat = setInterval(() => this.#checkBlock(), BEAT_MS).unref();
-  #beatAt = performance.now();
+  readonly #dialledAt = performance.now();
+  #beatAt = this.#dialledAt;
   #isShakingHands = true;
   #credit = FIRST_CREDIT;
   #read = 0;
@@ -52,6 +57,12 @@ export class WasteMeter {
     this.#credit += bytes;
   }
 
+  /** Counts work that the server has caused as so many bytes. */
+  charge(bytes: number): void {
+    this.#credit -= bytes;
+    if (this.#credit < 0) this.#end();
+  }
+
   /** Call this when the handshake has ended, well or not. */
   endHandshake(): void {
     if (this.#isShakingHands) this.#checkBlock();
@@ -61,9 +72,13 @@ export class WasteMeter {
 
   #checkBlock(): void {
     const now = performance.now();
-    // An honest handshake can be large, too, so its connection stays.
-    if (now - this.#beatAt > BEAT_MS + BLOCK_MS && this.#socket.bytesRead > SMALL_HANDSHAKE) this.#avoid();
+    const isBlocked = now - this.#beatAt > BEAT_MS + BLOCK_MS && this.#socket.bytesRead > SMALL_HANDSHAKE;
     this.#beatAt = now;
+    if (!isBlocked) return;
+    // An honest handshake can be large, too, and one block may have another cause, which all dials under way see.
+    const before = blockedAt.get(this.#endpoint) ?? -Infinity;
+    if (before < this.#dialledAt && now - before < 2 * AVOIDED_MS) this.#avoid();
+    blockedAt.set(this.#endpoint, now);
   }
 
   #checkBytes(): void {
@@ -72,8 +87,12 @@ export class WasteMeter {
     const earned = CREDIT_A_SECOND + (bytesWritten - this.#written) / 16;
     this.#credit = Math.min(MOST_CREDIT, this.#credit + earned - (bytesRead - this.#read));
     [this.#read, this.#written] = [bytesRead, bytesWritten];
-    if (this.#credit >= 0) return;
+    if (this.#credit < 0) this.#end();
+  }
+
+  #end(): void {
     this.#avoid();
+    if (this.#socket.destroyed) return;
     // Without an error, a TLS handshake on this socket would wait for ever.
     this.#socket.on('error', () => undefined).destroy(new Error(WASTEFUL));
   }
@@ -81,4 +100,19 @@ export class WasteMeter {
   #avoid(): void {
     avoidedUntil.set(this.#endpoint, performance.now() + AVOIDED_MS);
   }
+}
+
+/** Opens a TLS connection with a meter, for an exchange of a few kilobytes with an endpoint. */
+export function connectMetered(
+  endpoint: string,
+  place: Place,
+  options: tls.ConnectionOptions,
+): tls.TLSSocket {
+  const socket = connect(place);
+  const meter = new WasteMeter(endpoint, socket);
+  const ended = () => meter.endHandshake();
+  return tls
+    .connect({ ...options, socket })
+    .once('secureConnect', ended)
+    .once('error', ended);
 }

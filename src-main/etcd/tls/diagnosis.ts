@@ -7,7 +7,7 @@ import { errorText } from '../../base/failure';
 import { dialTarget } from '../endpoint';
 import { shown } from '../../base/large-parts';
 import { type Place, placeFor, type Route } from '../route';
-import { isAvoided, WasteMeter } from '../waste';
+import { connectMetered, isAvoided } from '../waste';
 import { refuseRenegotiation } from './renegotiation';
 
 /** The TLS settings to try a connection with. */
@@ -155,10 +155,7 @@ function tryPlain({ host, port }: Place, tryMs: number): Promise<Outcome> {
 function trySecure(place: Place, endpoint: string, attempt: TlsAttempt, tryMs: number): Promise<Outcome> {
   const { context, serverName, skipVerify } = attempt;
   const name = serverName ?? dialTarget(endpoint).host;
-  const tcp = net.connect(place);
-  const meter = new WasteMeter(endpoint, tcp);
-  const socket = tls.connect({
-    socket: tcp,
+  const socket = connectMetered(endpoint, place, {
     servername: serverName === null && isIP(name) ? '' : name,
     secureContext: context,
     ALPNProtocols: ['h2'],
@@ -167,7 +164,6 @@ function trySecure(place: Place, endpoint: string, attempt: TlsAttempt, tryMs: n
     checkServerIdentity: (_, certificate) => tls.checkServerIdentity(name, certificate),
   });
   socket.once('secureConnect', () => {
-    meter.endHandshake();
     refuseRenegotiation(socket);
     socket.write(PREFACE);
   });

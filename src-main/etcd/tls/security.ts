@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import type { SecureContext, SecureContextOptions } from 'node:tls';
-import { createSecureContext } from 'node:tls';
+import { createSecureContext, DEFAULT_CIPHERS } from 'node:tls';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { Failure } from '../../base/failure';
 import type { Route } from '../route';
@@ -42,8 +42,11 @@ export const systemTls: TlsSettings = {
 /** The shortest time between the starts of two diagnoses. They never overlap. Milliseconds. */
 const DIAGNOSIS_STANDS_MS = 3000;
 
-/** etcd accepts P-521 and Ed25519 keys, but Electron's BoringSSL does not offer them by default. The rest of the list is its default. */
-const SIGNATURES: SecureContextOptions =
+/**
+ * etcd accepts P-521 and Ed25519 keys, but Electron's BoringSSL does not offer them by default. The rest of the list is its default.
+ * Node's OpenSSL offers DHE, where the server chooses the modulus: 10,000 bits block the engine for 2 s. Go and BoringSSL have no DHE.
+ */
+const ALGORITHMS: SecureContextOptions =
   'electron' in process.versions
     ? {
         sigalgs: [
@@ -53,7 +56,7 @@ const SIGNATURES: SecureContextOptions =
           ...['ed25519', 'rsa_pkcs1_sha1'],
         ].join(':'),
       }
-    : {};
+    : { ciphers: `${DEFAULT_CIPHERS}:!kDHE` };
 
 /** Reads the certificates. Fails with CERTIFICATE_UNREADABLE or CERTIFICATE_KEY_MISMATCH. */
 export function openSecurity(settings: TlsSettings = systemTls): Security {
@@ -101,7 +104,7 @@ class ContextSecurity implements Security {
   /** Created at first use: reading the system's CAs takes a while, and plain endpoints need none. */
   get #context(): SecureContext {
     this.#made ??= createSecureContext({
-      ...SIGNATURES,
+      ...ALGORITHMS,
       ...this.#certificates,
       ca: this.#certificates.ca ?? systemCas(),
     });

@@ -1,9 +1,10 @@
 import * as http from 'node:http';
-import * as https from 'node:https';
+import { isIP } from 'node:net';
 import { dialTarget } from '../../etcd/endpoint';
 import type { Access } from '../../etcd/links/credentials';
 import { refuseBusywork } from '../../etcd/tls/renegotiation';
 import { openSecurity } from '../../etcd/tls/security';
+import { connectMetered, isAvoided } from '../../etcd/waste';
 
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
 const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';
@@ -19,7 +20,8 @@ export async function hasV2Keys(
   limitMs: number,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const starts = await Promise.all(endpoints.map((endpoint) => startOfRoot(endpoint, tls, limitMs, signal)));
+  const asked = endpoints.filter((endpoint) => !isAvoided(endpoint));
+  const starts = await Promise.all(asked.map((endpoint) => startOfRoot(endpoint, tls, limitMs, signal)));
   return starts.some((start) => start.startsWith(WITH_CHILDREN));
 }
 
@@ -30,8 +32,9 @@ function startOfRoot(
   signal: AbortSignal,
 ): Promise<string> {
   const { host, port, tls: isSecure } = dialTarget(endpoint);
-  const options = { host, port, path: '/v2/keys', agent: false, signal };
-  const request = isSecure ? https.get({ ...options, ...tlsOptions(tls) }) : http.get(options);
+  const options = { host, port, path: '/v2/keys', signal };
+  const createConnection = () => connectMetered(endpoint, { host, port }, tlsOptions(tls, host));
+  const request = http.get(isSecure ? { ...options, createConnection } : { ...options, agent: false });
   refuseBusywork(request);
   request.once('socket', (socket) =>
     socket.on('data', () => {
@@ -51,11 +54,12 @@ function startOfRoot(
   }).finally(() => clearTimeout(deadline));
 }
 
-function tlsOptions(tls: Access['tls']) {
+function tlsOptions(tls: Access['tls'], host: string) {
   const { context, serverName, skipVerify } = openSecurity(tls ?? undefined).attempt();
   return {
     secureContext: context,
     rejectUnauthorized: !skipVerify,
-    ...(serverName && { servername: serverName }),
+    host,
+    servername: serverName ?? (isIP(host) ? '' : host),
   };
 }

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { pause } from '../../../src-main/base/live';
 import { status } from '../../../src-main/etcd/calls/maintenance';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
@@ -10,9 +10,16 @@ import { direct } from '../../../src-main/etcd/route';
 import { diagnose } from '../../../src-main/etcd/tls/diagnosis';
 import { openSecurity, systemTls } from '../../../src-main/etcd/tls/security';
 import { isAvoided } from '../../../src-main/etcd/waste';
+import { hasV2Keys } from '../../../src-main/keys/contents/v2-store';
 import { costlyChain } from '../../support/etcd/certificates';
 import { LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
+
+// Some builds of Node leave DHE out themselves.
+vi.mock(import('node:tls'), async (original) => ({
+  ...(await original()),
+  DEFAULT_CIPHERS: 'DHE-RSA-AES128-GCM-SHA256:ECDHE-RSA-AES128-GCM-SHA256:TLS_AES_128_GCM_SHA256',
+}));
 
 const SETTINGS = Buffer.of(0, 0, 0, 4, 0, 0, 0, 0, 0);
 /** An empty frame of a type that HTTP/2 does not know, which a client must ignore (RFC 9113, 4.1). */
@@ -44,7 +51,7 @@ function flooding(greeting: Buffer, junk: Buffer): Server {
 }
 
 function channelTo(endpoint: string): EtcdChannel {
-  const channel = new EtcdChannel(endpoint, { security: openSecurity(systemTls) });
+  const channel = new EtcdChannel(endpoint, { security: openSecurity(systemTls), deadlineMs: 60_000 });
   onTestFinished(() => channel.dispose());
   return channel;
 }
@@ -52,7 +59,6 @@ function channelTo(endpoint: string): EtcdChannel {
 it.each([
   ['HTTP/2 frames that mean nothing', 'http', () => flooding(SETTINGS, UNKNOWN_FRAME)],
   ['TLS records that mean nothing', 'https', () => flooding(Buffer.alloc(0), HELLO_REQUESTS)],
-  ['a certificate chain that takes seconds to check', 'https', () => createTlsServer(costlyChain())],
 ])('a server that sends %s is not dialled again, by any channel', async (_what, scheme, server) => {
   const { endpoint, sockets } = await listen(server(), scheme);
   const channel = channelTo(endpoint);
@@ -63,11 +69,67 @@ it.each([
   await until('the connection is closed', () => sockets.every(({ destroyed }) => destroyed));
 });
 
-it('a diagnosis checks a costly chain only once', async () => {
-  const { endpoint, sockets } = await listen(createTlsServer(costlyChain()), 'https');
-  const attempt = openSecurity(systemTls).attempt();
-  for (let count = 0; count < 3; count++) await diagnose(endpoint, attempt, direct, 60_000);
-  expect(sockets).toHaveLength(1);
+it('a server that answers in frames of two bytes is avoided', async () => {
+  const frame = (type: number, flags: number, ...payload: number[]) =>
+    Buffer.of(0, 0, payload.length, type, flags, 0, 0, 0, 1, ...payload);
+  // Status 200, the start of a message of 1 MiB, and as much of it as the first window takes.
+  const frames = [
+    frame(1, 4, 0x88),
+    frame(0, 0, 0, 0, 16, 0, 0),
+    Buffer.alloc(11 * 30_000, frame(0, 0, 0, 0)),
+  ];
+  const server = createServer((socket) => {
+    socket.write(SETTINGS);
+    const answer = (bytes: Buffer) => {
+      // Only a request has a frame on stream 1.
+      if (bytes.includes(Buffer.of(1, 4, 0, 0, 0, 1)))
+        socket.off('data', answer).write(Buffer.concat(frames));
+    };
+    socket.on('data', answer);
+  });
+  const { endpoint } = await listen(server, 'http');
+  await expect(status(channelTo(endpoint))).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
+  expect(isAvoided(endpoint)).toBe(true);
+});
+
+describe('a certificate chain that takes seconds to check', () => {
+  const probe = (endpoint: string) =>
+    hasV2Keys({ endpoints: [endpoint], user: null, tls: systemTls }, 60_000, new AbortController().signal);
+
+  it.each<[string, (endpoint: string) => Promise<unknown>]>([
+    ['calls', (endpoint) => status(channelTo(endpoint)).catch(() => undefined)],
+    ['a diagnosis', (endpoint) => diagnose(endpoint, openSecurity(systemTls).attempt(), direct, 60_000)],
+    ['the check for v2 keys', probe],
+  ])('is checked only twice by %s', async (_who, ask) => {
+    const { endpoint, sockets } = await listen(createTlsServer(costlyChain()), 'https');
+    for (let count = 0; count < 4; count++) await ask(endpoint);
+    await expect(status(channelTo(endpoint))).rejects.toMatchObject(WASTEFUL);
+    expect(sockets).toHaveLength(2);
+  });
+});
+
+it('no cipher is offered whose cost the server chooses', async () => {
+  let hello: Buffer = Buffer.alloc(0);
+  const server = createServer((socket) =>
+    socket.once('data', (bytes) => {
+      hello = bytes;
+      socket.destroy();
+    }),
+  );
+  const { endpoint } = await listen(server, 'https');
+  await hasV2Keys(
+    { endpoints: [endpoint], user: null, tls: systemTls },
+    60_000,
+    new AbortController().signal,
+  );
+  // The list follows the random bytes and the session ID (RFC 5246, 7.4.1.2).
+  const list = hello.subarray(44 + hello.readUInt8(43));
+  const offered = list
+    .subarray(2, 2 + list.readUInt16BE(0))
+    .toString('hex')
+    .match(/.{4}/g);
+  expect(offered).toContain('c02f');
+  expect(offered).not.toContain('009e');
 });
 
 it('a server whose long answers are cancelled one after the other is not avoided', async () => {

@@ -9,8 +9,10 @@ export const ENDPOINT = 'quorate.endpoint';
 
 /** Enough for the headers and trailers of one call. Bytes. */
 const CALL_BYTES = 4096;
-/** A small answer arrives in a frame and a TLS record of its own, and Go's gRPC sends a ping beside it. */
-const BYTES_PER_ANSWER_BYTE = 8;
+/** Enough for the frame and the TLS record of one piece of an answer, and for the ping that Go's gRPC sends beside it. Bytes. */
+const PIECE_BYTES = 128;
+/** A header makes each answer of etcd longer than this, so such a piece is rare. Each costs the engine as much as a large one. Bytes. */
+const TINY_PIECE = 24;
 
 /** Gives each connection that gRPC opens a `WasteMeter`, and fails each dial to an endpoint that is avoided. */
 export function meterConnections(): void {
@@ -44,13 +46,17 @@ function allowAnswers(session: ClientHttp2Session, meter: WasteMeter): void {
     // Not the event "data", which waits while the call is paused.
     const push = stream.push.bind(stream);
     stream.push = (piece: Buffer | null) => {
-      meter.allow(BYTES_PER_ANSWER_BYTE * (piece?.length ?? 0));
+      // A large piece may span several TLS records.
+      if (piece && piece.length >= TINY_PIECE) meter.allow(1.125 * piece.length + PIECE_BYTES);
+      else if (piece) meter.charge(PIECE_BYTES / 2);
       return push(piece);
     };
-    // The rest of a cancelled answer is still on its way, and reaches no stream.
-    stream.once('close', () => {
-      if (stream.rstCode === constants.NGHTTP2_CANCEL)
+    const close = stream.close.bind(stream);
+    stream.close = (code, done) => {
+      // The rest of an answer that we cancel is still on its way, and reaches no stream.
+      if (code === constants.NGHTTP2_CANCEL && !stream.closed)
         meter.allow(session.state.effectiveLocalWindowSize ?? 0);
-    });
+      close(code, done);
+    };
   });
 }
