@@ -14,7 +14,7 @@ import {
 } from '@codemirror/view';
 import { h, render } from 'vue';
 import FindBar from './FindBar.vue';
-import type { Matches } from './matching';
+import type { Matches, Query } from './matching';
 import { matchesIn } from './places';
 import { matchesChanged, Search } from './search';
 
@@ -84,13 +84,23 @@ function bar(view: EditorView): Panel {
   };
 }
 
+/** The query that finds a selected text. It is empty for a plain query of several lines, which the field cannot hold. */
+function queryFor(selected: string, { regexp }: Query): string {
+  // A selection to the end of a line includes the CR of a CRLF.
+  const text = selected.replace(/\r(?=\n|$)/g, '');
+  if (!regexp) return /[\n\r]/.test(text) ? '' : text;
+  return text
+    .replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')
+    .replaceAll('\n', '\\n')
+    .replaceAll('\r', '\\r');
+}
+
 const open: Command = (view) => {
   const search = view.plugin(finder)?.search;
   if (!search) return false;
   const { from, to } = view.state.selection.main;
   const selected = view.hasFocus && to - from <= LONGEST_TAKEN ? view.state.sliceDoc(from, to) : '';
-  const special = search.query.value.regexp ? /[$()*+.?[\\\]^{|}]/g : /\\/g;
-  const text = selected.replace(special, '\\$&').replaceAll('\n', '\\n').replaceAll('\r', '\\r');
+  const text = queryFor(selected, search.query.value);
   search.setQuery(text === '' ? {} : { text });
   view.dispatch({ effects: setOpen.of(true) });
   const field = getPanel(view, bar)?.dom.querySelector('input');

@@ -34,7 +34,11 @@ it.each([
   ['a.c abc A.C', regexp('a.c'), [0, 4, 8]],
   ['öl öls köl (öl)', queryOf('öl', { byWord: true }), [0, 12]],
   ['\u00e9 e\u0301', queryOf('\u00e9'), [0, 2]],
-  ['a\nb a\\nb', queryOf('a\\nb'), [0]],
+  ['a\nb a\\nb', regexp('a\\nb'), [0]],
+  ['a\nb a\\nb', queryOf('a\\nb'), [4]],
+  ['\\\\host \\', queryOf('\\\\'), [0]],
+  ['a\r\nb\r\n', regexp('^'), [0, 3, 6]],
+  ['a\r\nb\r\n', regexp('\\n'), [1, 4]],
   ['a\n😀\n', regexp('^'), [0, 2, 5]],
 ])('in %j, %j is found at %j', (text, query, starts) => {
   expect([...matches(text, query).starts]).toEqual(starts);
@@ -54,6 +58,7 @@ it('says when it lists only the first matches, and replaces all the same', () =>
 it.each([
   [regexp('(\\w)=(\\d)(x)?'), '$2$10$3$$$&$9\\t', '1a0$a=1$9\t 2b0$b=2$9\t'],
   [queryOf('='), '$&', 'a$&1 b$&2'],
+  [queryOf('a=1'), 'D:\\new\\temp\\\\', 'D:\\new\\temp\\\\ b=2'],
   [regexp('$'), ';', 'a=1 b=2;'],
 ])('%j is replaced by %j', (query, by, result) => {
   expect(replaced('a=1 b=2', query, by)).toBe(result);
@@ -61,6 +66,42 @@ it.each([
 
 it('replaces one match, and sees the text before it', () => {
   expect(replaced('ab ab ab', regexp('(?<=a)b'), 'x', 4)).toBe('ab ax ab');
+});
+
+it.each([
+  ['^', '#'],
+  ['$', ';'],
+  ['.*', '<$&>'],
+  ['\\s+$', ''],
+  ['\\s', '_'],
+  ['[^=]+$', 'x'],
+  ['[^\\n]*', '<$&>'],
+  ['[^\\r\\n]*\\n', '$&$&'],
+  ['\\n', ','],
+  ['\\n{2}', '\\n'],
+  ['(?<=(\\n))b(.*\\n)', '$2$1'],
+  ['=', '\\n'],
+  ['\\\\r|$', '\\n'],
+])('replacing %j by %j treats CRLF as it treats LF', (pattern, by) => {
+  const text = 'a=1 \n\nb=2\nc=3';
+  const withCrlf = (lines: string) => lines.replaceAll('\n', '\r\n');
+  expect(replaced(withCrlf(text), regexp(pattern), by)).toBe(withCrlf(replaced(text, regexp(pattern), by)));
+});
+
+it.each([
+  ['\\r\\n', '\\n', 'a\nb\nc\n'],
+  ['\\r', '', 'a\nb\nc\n'],
+  ['\\x0D', '', 'a\nb\nc\n'],
+  ['\\n', '\\r\\n', 'a\r\nb\r\nc\r\n'],
+  ['\\r?$', ';', 'a;\r\nb;\nc;\r\n;'],
+  ['\\r|^', '', 'a\nb\nc\n'],
+  ['[^]+', '$&', 'a\r\nb\nc\r\n'],
+])('replacing %j by %j changes mixed line ends only as it says', (pattern, by, result) => {
+  expect(replaced('a\r\nb\nc\r\n', regexp(pattern), by)).toBe(result);
+});
+
+it('replaces one match behind a CRLF', () => {
+  expect(replaced('a\r\na\r\na\r\n', regexp('a\\n'), 'b\\n', 3)).toBe('a\r\nb\r\na\r\n');
 });
 
 it('makes one change of many', () => {
@@ -79,8 +120,8 @@ it.each([
 });
 
 it('refuses to fill a line with control characters, but changes the ends of many lines', () => {
-  expect(replaced('a'.repeat(5000), queryOf('a'), '\\r')).toBe('tooManySigns');
-  expect(replaced('a\n'.repeat(5000), queryOf('\\n'), '\\r\\n')).toBe('a\r\n'.repeat(5000));
+  expect(replaced('a'.repeat(5000), regexp('a'), '\\r')).toBe('tooManySigns');
+  expect(replaced('a\n'.repeat(5000), regexp('\\n'), '\\r\\n')).toBe('a\r\n'.repeat(5000));
 });
 
 it('goes round from the last match to the first, and past an empty one', () => {

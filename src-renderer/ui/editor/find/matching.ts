@@ -1,7 +1,8 @@
 import { TextBuilder } from '@shared/text-builder';
 import { hasManySigns } from '@shared/values/signs';
+import { crlfTeller, matchesAsIs, matchesAsLf, namesCr } from './crlf';
 
-/** What the user looks for. Outside a regular expression, `\n`, `\r`, `\t` and `\\` are escapes. */
+/** What the user looks for. Only a regular expression and its replacement have escapes. */
 export interface Query {
   readonly text: string;
   readonly matchCase: boolean;
@@ -53,13 +54,20 @@ const unescaped = (text: string) => text.replace(/\\[nrt\\]/g, (escape) => ESCAP
 export function answerTo({ text, query, replace }: Task): Answer {
   try {
     const pattern = patternOf(query);
-    if (!replace) return matchesOf(text.matchAll(pattern));
+    const isAsIs = namesCr(pattern);
+    const find = isAsIs ? matchesAsIs : matchesAsLf;
+    if (!replace) return matchesOf(find(text, pattern, 0));
     const { by, at } = replace;
-    const parts = query.regexp ? unescaped(by).split(/(\$(?:[$&]|\d+))/) : [unescaped(by)];
-    if (at === 'all') return changesOf(text, text.matchAll(pattern), parts);
-    pattern.lastIndex = at;
-    const match = pattern.exec(text);
-    return changesOf(text, match ? [match] : [], parts);
+    const parts = query.regexp ? unescaped(by).split(/(\$(?:[$&]|\d+))/) : [by];
+    const crlfParts = isAsIs ? parts : parts.map((part) => part.replace(/\r?\n/g, '\r\n'));
+    const isCrlfAt = crlfTeller(text);
+    const partsAt = (place: number) => (isCrlfAt(place) ? crlfParts : parts);
+    // The places of groups make a search several times slower.
+    const needsPlaces = parts.length > 1 && text.includes('\r\n');
+    const placed = needsPlaces ? new RegExp(pattern, `${pattern.flags}d`) : pattern;
+    if (at === 'all') return changesOf(text, find(text, placed, 0), partsAt);
+    const [match] = find(text, placed, at);
+    return changesOf(text, match ? [match] : [], partsAt);
   } catch (error) {
     // A pattern that is too long or too deep for the browser fails only when it runs.
     return { kind: 'refused', why: error instanceof SyntaxError ? 'invalid' : 'failed' };
@@ -67,7 +75,7 @@ export function answerTo({ text, query, replace }: Task): Answer {
 }
 
 function patternOf({ text, matchCase, regexp, byWord }: Query): RegExp {
-  const pattern = new RegExp(regexp ? text : literal(unescaped(text)), matchCase ? 'gmu' : 'gimu');
+  const pattern = new RegExp(regexp ? text : literal(text), matchCase ? 'gmu' : 'gimu');
   return byWord ? new RegExp(`${EDGE}(?:${pattern.source})${EDGE}`, pattern.flags) : pattern;
 }
 
@@ -89,14 +97,18 @@ function matchesOf(found: Iterable<RegExpExecArray>): Matches {
   return { kind: 'matches', starts: Int32Array.from(starts), ends: Int32Array.from(ends), isCut };
 }
 
-/** Every second of `parts` is a reference such as `$1`. */
-function changesOf(text: string, found: Iterable<RegExpExecArray>, parts: readonly string[]): Answer {
+/** `partsAt` gives the replacement for a place. Every second part is a reference such as `$1`. */
+function changesOf(
+  text: string,
+  found: Iterable<RegExpExecArray>,
+  partsAt: (place: number) => readonly string[],
+): Answer {
   const changes: Change[] = [];
   const joined = new TextBuilder();
   let [count, end, characters, lines] = [0, 0, 0, 0];
   for (const match of found) {
     let insert = '';
-    for (const [at, part] of parts.entries()) {
+    for (const [at, part] of partsAt(match.index).entries()) {
       insert += at % 2 === 0 ? part : referred(part, match);
       if (characters + insert.length - match[0].length > MOST_ADDED.characters) return TOO_LARGE;
     }
