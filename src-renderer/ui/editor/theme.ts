@@ -39,7 +39,10 @@ const look = EditorView.theme({
   '&.cm-focused .cm-nonmatchingBracket': { backgroundColor: tint('danger', 25), color: 'inherit' },
   '.cm-selectionMatch': { backgroundColor: tint('accent', 14) },
   '.cm-searchMatch': { backgroundColor: tint('warn', 25) },
-  '.cm-searchMatch-selected': { backgroundColor: tint('warn', 55) },
+  '.cm-searchMatch-selected': { backgroundColor: 'var(--warn)' },
+  // The colours of the syntax are too weak on these grounds.
+  '.cm-searchMatch, .cm-searchMatch *': { color: 'var(--ink)' },
+  '.cm-searchMatch-selected, .cm-searchMatch-selected *': { color: 'var(--surface)' },
   '.cm-hexText': { color: 'var(--ink-faint)', whiteSpace: 'pre', userSelect: 'none' },
 });
 
