@@ -18,6 +18,9 @@ beforeAll(async () => {
   const [endpoint = ''] = await cluster.endpoints();
   await putAll(endpoint, [
     ['words', 'one=1 two=2 three=3 four=4'],
+    ['paths', 'C:\\new\r\nC:\\new\r\n'],
+    ['counted', 'x x x'],
+    ['colours', '{"a": "word", "b": "word"}'],
     ['backtracks', `${'a'.repeat(60)}!`],
     ['repeats', 'a'.repeat(1_400_000)],
   ]);
@@ -65,6 +68,78 @@ it('marks the matches, goes from one to the next, and replaces them', async () =
   expect(await marked()).toEqual([]);
 });
 
+it('takes a plain query and its replacement as they are, also from the selection', async () => {
+  await keys.show('paths');
+  for (const key of ['Control+Home', 'Shift+End', 'Control+f']) await keys.value.press(key);
+  await expect.poll(marked).toEqual(['C:\\new', 'C:\\new']);
+  expect(await field('Find').inputValue()).toBe('C:\\new');
+  for (const key of ['Control+a', 'Control+f']) await keys.value.press(key);
+  expect(await field('Find').inputValue()).toBe('C:\\new');
+  await field('Replace with').fill('D:\\new\\temp');
+  await click('Replace all');
+  await expect.poll(() => keys.value.innerText()).toMatch(/^D:\\new\\temp/);
+});
+
+it('says how many matches it replaced, and undoes that while a button has the focus', async () => {
+  await findIn('counted', 'x');
+  await field('Replace with').fill('y');
+  await click('Replace all');
+  await expect.poll(note).toBe('Replaced 3 matches.');
+  await keys.page.keyboard.press('Control+z');
+  await expect.poll(marked).toEqual(['x', 'x', 'x']);
+  expect(await note()).toBe('');
+
+  await click('Next');
+  await click('Replace');
+  await expect.poll(() => keys.value.innerText()).toBe('y x x');
+  await keys.page.keyboard.press('Control+z');
+  await expect.poll(() => keys.value.innerText()).toBe('x x x');
+  await keys.page.keyboard.press('Control+Shift+Z');
+  await expect.poll(() => keys.value.innerText()).toBe('y x x');
+  // A field undoes its own typing.
+  await field('Replace with').press('Control+z');
+  expect(await keys.value.innerText()).toBe('y x x');
+});
+
+/** The contrast of each match's text, with the editor's selection behind it. */
+function contrasts(): Promise<number[]> {
+  return keys.value.locator('.cm-searchMatch').evaluateAll((marks) => {
+    const luminance = (layers: string[]) => {
+      const canvas = new OffscreenCanvas(1, 1).getContext('2d');
+      if (!canvas) return NaN;
+      for (const layer of layers) {
+        canvas.fillStyle = layer;
+        canvas.fillRect(0, 0, 1, 1);
+      }
+      const [red = 0, green = 0, blue = 0] = [...canvas.getImageData(0, 0, 1, 1).data].map((byte) =>
+        byte <= 10 ? byte / 3294.6 : ((byte / 255 + 0.055) / 1.055) ** 2.4,
+      );
+      return 0.2126 * red + 0.7152 * green + 0.0722 * blue + 0.05;
+    };
+    const selection = document.querySelector('.cm-selectionBackground');
+    return marks.map((mark) => {
+      const text = [...mark.querySelectorAll('*')].at(-1) ?? mark;
+      const grounds: string[] = [];
+      for (let each: Element | null = text; each; each = each.parentElement) {
+        grounds.unshift(getComputedStyle(each).backgroundColor);
+        if (selection && each.matches('.cm-content'))
+          grounds.unshift(getComputedStyle(selection).backgroundColor);
+      }
+      const ratio = luminance([getComputedStyle(text).color]) / luminance(grounds);
+      return Math.max(ratio, 1 / ratio);
+    });
+  });
+}
+
+it.each(['dark', 'light'] as const)('keeps matches readable in the %s theme', async (colorScheme) => {
+  await keys.page.emulateMedia({ colorScheme });
+  await keys.page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+  await findIn('colours', 'word');
+  await click('Next');
+  await expect.poll(selected).toEqual(['word']);
+  await expect.poll(async () => Math.min(...(await contrasts()))).toBeGreaterThanOrEqual(4.5);
+});
+
 it('stops a regular expression that never ends, and the user goes on editing', async () => {
   await findIn('backtracks', '(a+)+$');
   await click('Regular expression');
@@ -85,6 +160,6 @@ it('answers a long query that repeats itself, and replaces a million matches', a
   await expect.poll(note).toContain('first million');
   await field('Replace with').fill('b');
   await click('Replace all');
-  await expect.poll(note).toBe('No matches.');
+  await expect.poll(note).toBe('Replaced 1400000 matches.');
   expect(await keys.value.innerText()).toMatch(/^bbb/);
 });

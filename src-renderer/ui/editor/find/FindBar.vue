@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { CaseSensitive, ChevronDown, ChevronUp, Regex, WholeWord, X } from '@lucide/vue';
+import { computed } from 'vue';
+import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiButton from '../../buttons/UiButton.vue';
 import UiIconButton from '../../buttons/UiIconButton.vue';
@@ -9,7 +11,15 @@ import type { Search } from './search';
 /** The fields and buttons of an editor's search. */
 const { search, readonly } = defineProps<{ search: Search; readonly: boolean }>();
 const emit = defineEmits<{ close: [] }>();
-const { query, replacement, note } = search;
+const { query, replacement, note, replaced } = search;
+
+const status = computed(() => {
+  const count = replaced.value;
+  const done = count > 0 ? t('ui.find.replaced', {}, count) : '';
+  // After a replacement, "No matches." would read as a failure.
+  if (note.value === null || (done && note.value === 'none')) return done;
+  return inTurn([done, t(`ui.find.notes.${note.value}`)]);
+});
 
 const switches = [
   { name: 'matchCase', icon: CaseSensitive },
@@ -44,7 +54,7 @@ const switches = [
       <UiIconButton :icon="ChevronUp" :label="t('ui.find.previous')" @click="search.previous()" />
       <UiIconButton :icon="ChevronDown" :label="t('ui.find.next')" @click="search.next()" />
       <p class="px-1 text-xs text-ink-muted" role="status">
-        {{ note ? t(`ui.find.notes.${note}`) : '' }}
+        {{ status }}
       </p>
     </div>
     <div v-if="!readonly" class="flex flex-wrap items-center gap-1">

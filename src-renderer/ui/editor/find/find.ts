@@ -1,3 +1,4 @@
+import { historyKeymap } from '@codemirror/commands';
 import { type Extension, StateEffect, StateField } from '@codemirror/state';
 import {
   type Command,
@@ -66,7 +67,9 @@ const finder = ViewPlugin.define(
 function bar(view: EditorView): Panel {
   const dom = document.createElement('div');
   dom.addEventListener('keydown', (event) => {
-    if (runScopeHandlers(view, event, 'find')) event.preventDefault();
+    // A field has its own undo.
+    const scopes = event.target instanceof HTMLInputElement ? ['find'] : ['find', 'findButton'];
+    if (scopes.some((each) => runScopeHandlers(view, event, each))) event.preventDefault();
   });
   const draw = () => {
     const search = view.plugin(finder)?.search;
@@ -139,5 +142,6 @@ export const find: Extension = [
     { key: 'F3', run: go('next'), shift: go('previous'), scope },
     { key: 'Mod-g', run: go('next'), shift: go('previous'), scope },
     { key: 'Escape', run: close, scope },
+    ...historyKeymap.map((binding) => ({ ...binding, scope: 'findButton' })),
   ]),
 ];

@@ -19,6 +19,8 @@ export class Search {
   readonly query = shallowRef<Query>({ text: '', matchCase: false, regexp: false, byWord: false });
   readonly replacement = shallowRef('');
   readonly note = shallowRef<Refusal | 'searching' | 'none' | 'cut' | null>(null);
+  /** How many matches the last command replaced; 0 after any other change of the text or the query. */
+  readonly replaced = shallowRef(0);
   /** Those of the present text and query; null while they are not known. */
   matches: Matches | null = null;
 
@@ -77,6 +79,7 @@ export class Search {
     clearTimeout(this.#timer);
     this.matches = this.#finding = null;
     if (this.#isReplacing) return;
+    this.replaced.value = 0;
     this.#round++;
     this.#commands = Promise.resolve();
   }
@@ -84,7 +87,9 @@ export class Search {
   #withMatches(command: (matches: Matches) => unknown): void {
     const round = this.#round;
     this.#commands = this.#commands.then(async () => {
-      if (round === this.#round) await this.#find();
+      if (round !== this.#round) return;
+      this.replaced.value = 0;
+      await this.#find();
       if (round === this.#round && this.matches) await command(this.matches);
     });
   }
@@ -124,10 +129,10 @@ export class Search {
     this.view.dispatch({
       changes,
       ...(at !== 'all' && { selection: { anchor: at + (changes[0]?.insert.length ?? 0) } }),
-      effects: EditorView.announce.of(t('ui.find.replaced', {}, count)),
       annotations: Transaction.userEvent.of('input.replace'),
     });
     this.#isReplacing = false;
+    this.replaced.value = count;
     return true;
   }
 
