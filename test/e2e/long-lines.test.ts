@@ -75,6 +75,37 @@ it('of a letter with thousands of accents and joiners only the first are drawn, 
 });
 
 it.each([
+  ['spaces without width', '\u200b'.repeat(50_000)],
+  ['a progress log', Array.from({ length: 20_000 }, (_, at) => `\x1b[32m${at}%\x1b[0m\r`).join('')],
+])('a paste of %s is drawn with dots, can be edited, and a save keeps all', async (name, pasted) => {
+  const { page } = keys;
+  await putAll(endpoint, [[name, 'old\u200b']]);
+  await keys.show(name);
+  await keys.value.getByTitle('Control character zero width space').waitFor();
+  await keys.value.press('Control+a');
+  await keys.value.evaluate((editor, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, pasted);
+  await keys.value.getByTitle('drawn as dots').first().waitFor();
+  for (const key of ['Control+Home', 'ArrowRight', 'ArrowRight', 'x', 'y']) await page.keyboard.press(key);
+  await keys.save();
+  await keys.saved();
+  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', [endpoint]);
+  const edited = `${pasted.slice(0, 2)}xy${pasted.slice(2)}\n`;
+  expect((await etcdctl('get', name, '--print-value-only')) === edited).toBe(true);
+});
+
+it('signs that only the formatting of JSON brings together are drawn as dots', async () => {
+  const strings = Array.from({ length: 30 }, () => `"${'\u200b'.repeat(1990)}"`);
+  await putAll(endpoint, [['spread', `[${strings.join(`,${'\n'.repeat(170)}`)}]`]]);
+  await keys.show('spread');
+  await keys.value.getByTitle('drawn as dots').first().waitFor();
+  expect(await keys.value.getByTitle('zero width space').count()).toBe(0);
+});
+
+it.each([
   ['flags', '🇩🇪'.repeat(150_000)],
   ['joined emoji', '👩\u200d'.repeat(100_000)],
   ['accents', `a${'\u0301'.repeat(300_000)}`],

@@ -5,7 +5,6 @@ const names: Readonly<Record<string, TextKey>> = {
   close: 'ui.editor.close',
   'Go to line': 'ui.editor.goToLine',
   go: 'ui.editor.go',
-  'Control character': 'ui.editor.controlCharacter',
   'folded code': 'ui.editor.folded',
   unfold: 'ui.editor.unfold',
   to: 'ui.editor.to',

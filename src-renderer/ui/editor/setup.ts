@@ -7,43 +7,18 @@ import { properties } from '@codemirror/legacy-modes/mode/properties';
 import { toml } from '@codemirror/legacy-modes/mode/toml';
 import { gotoLine, highlightSelectionMatches } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
-import {
-  drawSelection,
-  EditorView,
-  highlightActiveLineGutter,
-  highlightSpecialChars,
-  keymap,
-  lineNumbers,
-} from '@codemirror/view';
+import { drawSelection, EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@codemirror/view';
 import type { Language } from '@shared/contract/values';
-import { t } from '../../i18n/text';
 import { forAnyDepth } from './any-depth';
 import { find } from './find/find';
 import { hexFrame } from './hex';
 import { insertCrlf } from './line-ends';
+import { signs } from './signs';
 import { editorTheme } from './theme';
 import { unixTimes } from './unix-times';
 
 /** The kind of content: text in a language, or lines of hex digits. */
 export type EditorLanguage = Language | 'hex';
-
-/** Accents and other characters without width, such as joiners. */
-const NO_WIDTH = String.raw`[\p{M}\p{Default_Ignorable_Code_Point}]`;
-/**
- * After a letter's first ten accents, one sign replaces the rest. Accents have no width, so all of them would be on the
- * screen at once: 30 letters with 20,000 accents each take 5 s to draw.
- */
-const PILED_ACCENTS = new RegExp(`(?<=${NO_WIDTH}{10})${NO_WIDTH}+`, 'u');
-
-/** The carriage return of a line end gets a quiet sign that every font has. */
-function signOf(code: number, description: string | null, placeholder: string): HTMLElement {
-  const title = /\p{M}/u.test(String.fromCodePoint(code)) ? t('ui.editor.moreAccents') : description;
-  const look =
-    code === 0x0d
-      ? { className: 'cm-return', textContent: 'CR' }
-      : { className: 'cm-specialChar', textContent: placeholder };
-  return Object.assign(document.createElement('span'), { ...look, title: title ?? '' });
-}
 
 /**
  * What every editor and both sides of a diff share. "\n" is the only line end; otherwise a value that
@@ -53,7 +28,7 @@ export function basics(phrases: Readonly<Record<string, string>>): Extension {
   return [
     EditorState.lineSeparator.of('\n'),
     EditorState.phrases.of(phrases),
-    highlightSpecialChars({ render: signOf, addSpecialChars: PILED_ACCENTS }),
+    signs,
     drawSelection(),
     highlightSelectionMatches(),
     find,

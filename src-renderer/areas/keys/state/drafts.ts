@@ -104,7 +104,9 @@ export function inMode(draft: Draft, mode: ValueMode): Draft {
 
 /** How a draft is shown: as typed, never formatted automatically. */
 export function shownOf({ bytes, mode, text, reformats }: Draft): ValueText {
-  const escaped = bytes !== null && mode !== 'hex' && !isText(bytes);
+  // A pasted text stays editable, however many invisible characters it has.
+  const escaped =
+    bytes !== null && mode !== 'hex' && !isText(bytes) && !bytesEqual(new TextEncoder().encode(text), bytes);
   if (escaped) return { text, as: 'escaped' };
   return { text, as: reformats ? 'reformatted' : 'exact' };
 }
