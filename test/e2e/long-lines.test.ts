@@ -80,6 +80,7 @@ it.each([
 ])('a paste of %s is drawn with dots, can be edited, and a save keeps all', async (name, pasted) => {
   const { page } = keys;
   await putAll(endpoint, [[name, 'old\u200b']]);
+  await keys.open();
   await keys.show(name);
   await keys.value.getByTitle('Control character zero width space').waitFor();
   await keys.value.press('Control+a');
@@ -100,6 +101,7 @@ it.each([
 it('signs that only the formatting of JSON brings together are drawn as dots', async () => {
   const strings = Array.from({ length: 30 }, () => `"${'\u200b'.repeat(1990)}"`);
   await putAll(endpoint, [['spread', `[${strings.join(`,${'\n'.repeat(170)}`)}]`]]);
+  await keys.open();
   await keys.show('spread');
   await keys.value.getByTitle('drawn as dots').first().waitFor();
   expect(await keys.value.getByTitle('zero width space').count()).toBe(0);
@@ -149,6 +151,17 @@ it('many shorter lines of tabs that were removed lie beside the others', async (
   await watch.page.getByRole('option').filter({ hasText: 'third' }).click();
   await watch.page.getByRole('textbox', { name: 'After' }).getByText('third').waitFor();
   expect(await watch.page.getByRole('textbox', { name: 'Before' }).count()).toBe(1);
+});
+
+it('both sides of a long line show its end, and say that the line has breaks', async () => {
+  const { page } = watch;
+  const half = Array.from({ length: 7500 }, (_, at) => `item${10_000 + at} `).join('');
+  for (const middle of [1, 2]) await putAll(endpoint, [['one line', `${half}${middle}${half}the end`]]);
+  await page.getByRole('option').filter({ hasText: 'one line' }).nth(1).click();
+  await page.getByText('Very long lines are shown with line breaks').waitFor();
+  await page.getByRole('textbox', { name: 'After' }).press('Control+End');
+  for (const name of ['Before', 'After'])
+    await page.getByRole('textbox', { name }).getByText('the end').waitFor();
 });
 
 it('a value of which all lines have changed shows them at once', async () => {

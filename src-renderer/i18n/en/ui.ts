@@ -43,6 +43,7 @@ export default {
     before: 'Before',
     after: 'After',
     same: 'Both are the same.',
+    breaks: 'Very long lines are shown with line breaks that the value does not have.',
     cut: 'So many lines differ that only the beginning is shown.',
     tooLong: 'They differ, but have too many lines to compare here.',
     showAll: 'Show all lines',

@@ -3,13 +3,15 @@ import { jsonLanguage } from '@codemirror/lang-json';
 import { Chunk, MergeView, unifiedMergeView } from '@codemirror/merge';
 import { EditorState, type Extension, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
+import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
+import { steadyHeights, stopCircles } from './diff/aligning';
 import { forAnyDepth } from './any-depth';
 import { useEditorPhrases } from './phrases';
 import { removesMuch } from './removed-lines';
 import { basics, reading } from './setup';
-import { shownDiff } from './shown-diff';
+import { withShortLines } from './diff/short-lines';
+import { type ShownDiff, shownDiff } from './diff/shown-diff';
 import { diffTheme } from './theme';
 
 /** The view behind `UiDiff`. */
@@ -26,14 +28,12 @@ const host = useTemplateRef<HTMLElement>('host');
 const phrases = useEditorPhrases();
 
 /**
- * Makes new views draw their gaps again. CodeMirror draws a part of a long line, and a gap for the rest. But a new view gives the
+ * Makes a new view draw its gaps again. CodeMirror draws a part of a long line, and a gap for the rest. But a new view gives the
  * gap no height, and so goes on to draw the whole line, for which a browser may need minutes. The gaps are not a public API.
  */
-function redrawGaps(...views: EditorView[]): void {
-  for (const view of views) {
-    Reflect.set(Object(Reflect.get(view, 'viewState')), 'lineGaps', []);
-    view.dispatch({});
-  }
+function redrawGaps(view: EditorView): void {
+  Reflect.set(Object(Reflect.get(view, 'viewState')), 'lineGaps', []);
+  view.dispatch({});
 }
 
 function side(label: string): Extension {
@@ -51,17 +51,20 @@ function side(label: string): Extension {
 
 const compared = computed(() => shownDiff(before, after));
 const documentOf = (text: string) => Text.of(text.split('\n'));
+/** Each caller gets a copy of the changes, because the library changes the list. */
+const configOf = ({ changes }: ShownDiff) => ({ override: () => [...changes] });
+const hasBreaks = ref(false);
 
 let shown: { destroy(): void } | null = null;
 
 function show(): void {
   shown?.destroy();
   shown = null;
+  hasBreaks.value = false;
   if (!host.value) return;
   const [original, doc] = [documentOf(compared.value.before), documentOf(compared.value.after)];
   const folding = collapsed ? { collapseUnchanged: { margin: 3, minSize: 6 } } : {};
-  // Each caller gets a copy, because the library changes the list.
-  const diffConfig = { override: () => [...compared.value.changes] };
+  const diffConfig = configOf(compared.value);
   if (layout === 'inline' && !removesMuch(original, Chunk.build(original, doc, diffConfig))) {
     const diff = unifiedMergeView({ original, mergeControls: false, diffConfig, ...folding });
     const view = new EditorView({ parent: host.value, doc, extensions: [side(afterLabel), diff] });
@@ -69,15 +72,20 @@ function show(): void {
     redrawGaps(view);
     return;
   }
+  const short = withShortLines(compared.value);
+  hasBreaks.value = short.before.length > original.length || short.after.length > doc.length;
+  const [a, b] = [documentOf(short.before), documentOf(short.after)];
+  const chunks = Chunk.build(a, b, configOf(short));
+  const [endsA, endsB] = [chunks.map(({ toA }) => toA), chunks.map(({ toB }) => toB)];
   const sides = new MergeView({
     parent: host.value,
-    a: { doc: original, extensions: side(beforeLabel) },
-    b: { doc, extensions: side(afterLabel) },
-    diffConfig,
+    a: { doc: a, extensions: [side(beforeLabel), steadyHeights(a, endsA)] },
+    b: { doc: b, extensions: [side(afterLabel), steadyHeights(b, endsB)] },
+    diffConfig: configOf(short),
     ...folding,
   });
   shown = sides;
-  redrawGaps(sides.a, sides.b);
+  stopCircles(sides);
 }
 
 onMounted(show);
@@ -88,6 +96,9 @@ onBeforeUnmount(() => shown?.destroy());
 <template>
   <p v-if="compared.isCut" class="border-b border-line px-2.5 py-1 text-xs text-warn">
     {{ t('ui.diff.cut') }}
+  </p>
+  <p v-if="hasBreaks" class="border-b border-line px-2.5 py-1 text-xs text-ink-muted">
+    {{ t('ui.diff.breaks') }}
   </p>
   <div ref="host"></div>
 </template>

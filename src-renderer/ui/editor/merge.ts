@@ -1,4 +1,4 @@
-import { limitedDiff } from './limited-diff';
+import { limitedDiff } from './diff/limited-diff';
 
 /** A part of a merge: lines that are settled, or what both sides made of the same lines. */
 export type MergePart =

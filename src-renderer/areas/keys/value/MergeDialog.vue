@@ -2,7 +2,7 @@
 import { computed, reactive } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import { withBrokenWords } from '../../../ui/editor/broken-lines';
+import { withBrokenWords } from '../../../ui/editor/diff/broken-lines';
 import { findClusterBreak } from '../../../ui/editor/cluster-break';
 import { merge, type MergePart } from '../../../ui/editor/merge';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';

@@ -91,6 +91,6 @@ function onlyIndexOf(text: string, sample: string): number {
 }
 
 /** Whether the position is between the halves of a surrogate pair. */
-function isInsideLetter(text: string, at: number): boolean {
+export function isInsideLetter(text: string, at: number): boolean {
   return (text.codePointAt(at - 1) ?? 0) > 0xffff;
 }
