@@ -63,7 +63,7 @@ const KNOWN = new Set([
   'src-renderer/ui/editor/hex.ts',
   'src-renderer/areas/terminal/screen.ts',
   // The sign for an invisible character, and a date.
-  'src-renderer/ui/editor/setup.ts',
+  'src-renderer/ui/editor/signs.ts',
   'src-renderer/ui/editor/unix-times.ts',
 ]);
 
