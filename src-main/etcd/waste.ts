@@ -19,7 +19,7 @@ export function isAvoided(endpoint: string): boolean {
 
 /** The bytes that a connection may bring besides its answers: at first, for each further second, and saved up. */
 const [FIRST_CREDIT, CREDIT_A_SECOND, MOST_CREDIT] = [2 ** 18, 2 ** 15, 2 ** 22];
-/** A handshake of this size can keep OpenSSL busy for about 75 ms; one of 100 kB for 2 s. Bytes. */
+/** Few honest handshakes are larger. The cost of a crafted one grows with the square of its size, to 2 s at 100 kB. Bytes. */
 const SMALL_HANDSHAKE = 16 * 2 ** 10;
 /** How often the event loop is checked during a handshake, and the delay that counts as a block. Milliseconds. */
 const [BEAT_MS, BLOCK_MS] = [50, 150];
