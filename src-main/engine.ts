@@ -33,9 +33,9 @@ const DISPOSE_LIMIT_MS = 5000;
 
 /** Starts everything that a window talks to. Independent of the host: hosts pass its router to their transports. */
 export async function startEngine(options: EngineOptions): Promise<Engine> {
-  limitHeapGrowth();
   const { log } = options;
   const parts = new DisposableStore();
+  parts.add(limitHeapGrowth());
   try {
     const ground = await openGround(options, parts);
     const areas: Area<unknown>[] = [];

@@ -16,8 +16,8 @@ export const text = (string: string): Uint8Array => new TextEncoder().encode(str
 
 /** Opens a keyspace and its tree as the engine does for a window, and reads the rows in sight after each change. */
 export function openKeys(client: EtcdClient) {
-  limitHeapGrowth();
   const parts = new DisposableStore();
+  parts.add(limitHeapGrowth());
   const keyspace = parts.add(new Keyspace(etcdSource(client, silentLog), silentLog));
   const expanded = ['/', '/registry/', '/registry/services/'].map(text);
   const tree = parts.add(
