@@ -11,6 +11,7 @@ export function startTrouble(error: unknown): string {
   const { code, data } = error.value;
   if (code === 'DATA_FOLDER_LOCKED') return say.locked(data);
   if (code === 'DATA_FOLDER_NEWER') return say.newer(data.path);
+  if (code === 'DATA_FOLDER_NOT_YOURS') return say.notYours(data.path);
   if (code === 'NOT_PERMITTED') return say.notPermitted(data.action, data.path);
   if (code === 'DISK_FULL') return say.diskFull(data.path);
   if (code === 'DISK_READ_ONLY') return say.diskReadOnly(data.path);

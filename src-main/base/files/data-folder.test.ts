@@ -58,6 +58,14 @@ describe('a data folder', () => {
     await folder.dispose();
   });
 
+  it('that belongs to another user is refused, and stays as it is', async () => {
+    const { uid } = await stat(root);
+    const user = vi.spyOn(process, 'getuid').mockReturnValue(uid + 1);
+    const failure = await failureOf(openDataFolder(root, 'serve')).finally(() => user.mockRestore());
+    expect(failure).toEqual({ code: 'DATA_FOLDER_NOT_YOURS', data: { path: root } });
+    expect(await readdir(root)).toEqual([]);
+  });
+
   it('is refused while another has it, saying who, and is free after that', async () => {
     const first = await openDataFolder(root, 'desktop');
     expect(await failureOf(openDataFolder(root, 'serve'))).toEqual({

@@ -36,7 +36,7 @@ export function dataFolderPath(
  * Opens the data folder for one engine, and creates it when it does not exist. Makes it its user's alone. Keeps other
  * copies and hosts of the app out until `dispose` or the end of this process.
  *
- * Errors: DATA_FOLDER_LOCKED, DATA_FOLDER_NEWER, and those of `fileFailure`.
+ * Errors: DATA_FOLDER_LOCKED, DATA_FOLDER_NEWER, DATA_FOLDER_NOT_YOURS, and those of `fileFailure`.
  */
 export async function openDataFolder(path: string, host: 'desktop' | 'serve'): Promise<DataFolder> {
   try {
@@ -92,11 +92,12 @@ function keep(path: string, lock: FolderLock): { dispose(): void } {
   };
 }
 
-/** A folder that was there before may be open to others: whoever made it, it holds all that the user keeps here. */
+/** A folder that was there before may be open to others, or belong to one of them. The app runs programs that it finds there. */
 async function closeToOthers(path: string): Promise<void> {
-  const { mode } = await stat(path);
+  const { mode, uid } = await stat(path);
+  if (process.getuid && uid !== process.getuid()) throw new Failure('DATA_FOLDER_NOT_YOURS', { path });
   if ((mode & OTHERS) === 0) return;
-  // Some file systems have no modes, and some folders belong to someone else, who may use them all the same.
+  // Some file systems have no modes.
   await chmod(path, mode & 0o777 & ~OTHERS).catch(() => undefined);
 }
 

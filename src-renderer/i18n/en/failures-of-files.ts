@@ -101,6 +101,10 @@ export default {
     what: 'Quorate’s data folder was removed, renamed or replaced: {path}. Nothing is saved any more.',
     next: 'Put it back in its place, or close Quorate and start it again with what is there now.',
   },
+  DATA_FOLDER_NOT_YOURS: {
+    what: 'The data folder {path} belongs to another user.',
+    next: 'Start Quorate with a data folder of your own.',
+  },
   DATA_FOLDER_NEWER: {
     what: 'The data folder {path} was written by a newer version of Quorate (format {version}).',
     next: 'Update Quorate, or start it with another data folder.',
