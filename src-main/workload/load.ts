@@ -56,7 +56,7 @@ export function serveLoad(desk: Desk): void {
   let load: Load | null = null;
   desk.on('close', () => load?.end({ kind: 'stopped' }));
   desk.on('message', (request) => {
-    if (request.kind === 'stop') load?.end({ kind: 'stopped' });
+    if (request.kind === 'stop') load?.end(request.why);
     else {
       load = new Load(request.order, desk);
       void load.run();

@@ -20,7 +20,8 @@ export interface Order {
 }
 
 /** Sent once each, in this order. */
-export type WorkloadRequest = { readonly kind: 'start'; readonly order: Order } | { readonly kind: 'stop' };
+export type WorkloadRequest =
+  { readonly kind: 'start'; readonly order: Order } | { readonly kind: 'stop'; readonly why: WorkloadEnd };
 
 export interface Progress {
   readonly figures: WorkloadFigures;

@@ -14,7 +14,7 @@ export interface Ended {
 /** A workload under way. */
 export interface Loading {
   /** Sends nothing more; it ends once the last operations are answered. */
-  stop(): void;
+  stop(why: WorkloadEnd): void;
   /** Ends it now. */
   kill(): void;
   readonly ended: Promise<Ended>;
@@ -49,7 +49,7 @@ export function startLoad(order: Order, { thread, log, tell }: LoadOptions): Loa
   });
   void ended.then(close);
   worker.postMessage({ kind: 'start', order });
-  return { stop: () => worker.postMessage({ kind: 'stop' }), kill: close, ended };
+  return { stop: (why) => worker.postMessage({ kind: 'stop', why }), kill: close, ended };
 }
 
 function deskHere(): MessagePort {

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { CLUSTER, type Happening } from '@shared/contract/moments';
-import type { WorkloadPlan, WorkloadRun } from '@shared/contract/workload';
+import type { WorkloadEnd, WorkloadPlan, WorkloadRun } from '@shared/contract/workload';
 import { Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
@@ -71,7 +72,7 @@ export class Workload implements Disposable {
   }
 
   async stop(): Promise<void> {
-    this.#loading?.stop();
+    this.#loading?.stop({ kind: 'stopped' });
     await this.#ended;
   }
 
@@ -92,7 +93,7 @@ export class Workload implements Disposable {
     const id = randomBytes(4).toString('hex');
     const history = placeForHistory(folder, id);
     const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS }, { unsent });
-    this.#run({ id, plan, isAudited, access, quota: quota(), lease, history }, client().lineage.clusterId);
+    this.#run({ id, plan, isAudited, access, quota: quota(), lease, history }, client());
   }
 
   async #accessOf({ endpoints }: WorkloadPlan): Promise<Access> {
@@ -102,7 +103,7 @@ export class Workload implements Disposable {
     return { ...access, endpoints: endpoints ?? access.endpoints };
   }
 
-  #run(order: Order, clusterId: bigint): void {
+  #run(order: Order, client: EtcdClient): void {
     const { id, plan, history } = order;
     const { thread, log, timeline } = this.#needs;
     const startedAt = new Date().toISOString();
@@ -117,27 +118,39 @@ export class Workload implements Disposable {
     this.#mark({ kind: 'load-starts' });
     const loading = startLoad(order, { thread, log, tell });
     this.#loading = loading;
-    this.#ended = this.#afterwards(order.lease, clusterId, loading);
+    const redirects = client.onRedirect(() => void this.#stopIfRedirected(order.access, loading));
+    void loading.ended.then(() => redirects.dispose());
+    this.#ended = this.#afterwards(order.lease, client.lineage.clusterId, loading);
     if (this.#isDisposed) loading.kill();
+  }
+
+  /** The load has clients of its own, which would go on where the connection no longer leads. It outlasts a change of members. */
+  async #stopIfRedirected(used: Access, loading: Loading): Promise<void> {
+    const now = await this.#needs.access().catch(() => null);
+    const isSame =
+      now?.endpoints.some((endpoint) => used.endpoints.includes(endpoint)) &&
+      isDeepStrictEqual({ ...now, endpoints: used.endpoints }, used);
+    if (!isSame) loading.stop({ kind: 'redirected' });
   }
 
   async #afterwards(lease: bigint, clusterId: bigint, { ended }: Loading): Promise<void> {
     const { why, check } = await ended;
     this.#mark({ kind: 'load-ends', check });
     this.#tell({ phase: { kind: 'ending' } });
-    const removed = await this.#remove(lease, clusterId);
+    const removed = await this.#remove(lease, clusterId, why);
     this.#loading = null;
     this.#tell({ phase: { kind: 'ended', why, check, removed } });
   }
 
   /** Whether the keys are gone. The connection may lead to another cluster by now, which cannot tell. */
-  async #remove(lease: bigint, clusterId: bigint): Promise<boolean> {
+  async #remove(lease: bigint, clusterId: bigint, why: WorkloadEnd): Promise<boolean> {
     const signal = AbortSignal.timeout(this.#isDisposed ? HASTY_REMOVAL_MS : REMOVAL_MS);
     try {
       await revokeLease(this.#needs.client(), lease, { signal, clusterId });
       return true;
     } catch (error) {
-      return isFailure(error) && error.code === 'LEASE_NOT_FOUND';
+      // Two clusters can have the same ID.
+      return isFailure(error) && error.code === 'LEASE_NOT_FOUND' && why.kind !== 'redirected';
     }
   }
 

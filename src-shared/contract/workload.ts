@@ -76,9 +76,10 @@ export type WorkloadFigures = v.InferOutput<typeof workloadFigures>;
 /**
  * Why a workload ended: it was told to, its time is over, it has written as much as it may, or going on makes no sense.
  * `other-history`: the cluster went back to an earlier state, or another cluster answers.
+ * `redirected`: its connection has other credentials now, or none of its endpoints.
  */
 export const workloadEnd = v.variant('kind', [
-  v.object({ kind: v.picklist(['stopped', 'time', 'size', 'crashed', 'other-history']) }),
+  v.object({ kind: v.picklist(['stopped', 'time', 'size', 'crashed', 'other-history', 'redirected']) }),
   v.object({ kind: v.literal('failed'), failure: failureValue }),
 ]);
 export type WorkloadEnd = v.InferOutput<typeof workloadEnd>;
@@ -130,7 +131,7 @@ export const workloadRun = v.object({
       why: workloadEnd,
       /** null when it crashed. */
       check: v.nullable(workloadCheck),
-      /** Whether its keys are gone. Else etcd removes them itself, within a minute once it has a leader. */
+      /** Whether its keys are gone. Else etcd removes them itself, within a minute, as long as it has a leader. */
       removed: v.boolean(),
     }),
   ]),

@@ -35,6 +35,7 @@ export default {
     crashed: 'It ended early because of an error in Quorate.',
     'other-history':
       'It ended early: the cluster went back to an earlier state, or another cluster answers, as after a restore.',
+    redirected: 'It ended early: the connection’s endpoints or credentials changed.',
     notKnown: 'Acknowledged writes may be lost.',
     kept: 'No acknowledged write was lost.',
     keptAndRead: 'No acknowledged write was lost, and every read saw the latest value.',
@@ -45,7 +46,7 @@ export default {
       'Whether acknowledged writes are lost is not known: another client changed or deleted its keys.',
     wrong:
       '1 acknowledged operation contradicts others, such as a read of an older value. | {n} acknowledged operations contradict others, such as reads of older values.',
-    keysLeft: 'Its keys could not be removed. etcd removes them within a minute, once it has a leader.',
+    keysLeft: 'Its keys could not be removed. etcd removes them within a minute, as long as it has a leader.',
   },
   action: {
     open: 'Start workload…',

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { withGround } from '../../support/drills';
+import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { until } from '../../support/until';
+
+const plan = {
+  perSecond: 50,
+  readPercent: 0,
+  keys: 1,
+  valueBytes: 64,
+  clients: 1,
+  minutes: 5,
+  seed: 1,
+  endpoints: null,
+};
+const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
+const draft = {
+  name: 'prod',
+  colour: 'teal',
+  user: null,
+  password: null,
+  tls,
+  roundTripMs: 0,
+} as const;
+
+it.for(etcdFolders().slice(-1))(
+  'a workload outlasts a further endpoint of its connection, and ends when that leads elsewhere',
+  async (etcd, { onTestFinished }) => {
+    const [first, second] = await Promise.all([startCluster({ size: 2 }), startCluster({ size: 1 })]);
+    for (const cluster of [first, second]) onTestFinished(() => cluster.dispose());
+    await withGround(etcd, async ({ remotes, workloads }) => {
+      const id = await remotes.save(null, { ...draft, endpoints: first.endpoints.slice(0, 1) });
+      const workload = workloads.get({ kind: 'remote', id });
+      const run = () => workload.state.value.run;
+      await workload.start(plan);
+
+      await remotes.save(id, { ...draft, endpoints: [...first.endpoints] });
+      await until('it goes on', () => (run()?.figures?.acknowledged ?? 0) > 50);
+
+      await remotes.save(id, { ...draft, endpoints: [...second.endpoints] });
+      await until('it has ended', () => run()?.phase.kind === 'ended');
+      expect(run()?.phase).toMatchObject({
+        why: { kind: 'redirected' },
+        check: { missing: 0 },
+        removed: false,
+      });
+    });
+  },
+);
