@@ -124,8 +124,13 @@ export class Drill implements Disposable {
       { ...this.#order.script.workload, minutes: workloadLimits.minutes.most, endpoints: null },
       { isAudited: true },
     );
-    const isConnecting = () =>
-      workload.state.value.run?.phase.kind === 'running' && !workload.state.value.run.figures?.acknowledged;
+    // The user can stop this workload and start another.
+    const id = workload.state.value.run?.id;
+    const isRunning = () => {
+      const { run } = workload.state.value;
+      return run?.id === id && run?.phase.kind === 'running';
+    };
+    const isConnecting = () => isRunning() && !workload.state.value.run?.figures?.acknowledged;
     try {
       while (isConnecting() && !signal.aborted) await pause(LOOK_EVERY_MS, signal);
       for (const [index, step] of this.#order.script.steps.entries())
@@ -135,12 +140,12 @@ export class Drill implements Disposable {
       const isBack = subject.alarms.length > 0 || (await subject.expect('healthy'));
       if (!isBack) this.#note({ kind: 'expected', what: 'healthy', isMet: false });
     } catch (error) {
-      void workload.stop();
+      if (isRunning()) void workload.stop();
       throw error;
     }
     // A workload that somebody stopped, or whose hour is over, has not seen all of the drill.
-    const isWhole = workload.state.value.run?.phase.kind === 'running';
-    await workload.stop();
+    const isWhole = isRunning();
+    if (isWhole) await workload.stop();
     const { timeline } = subject;
     this.#seen = {
       picture: timelineSvg(timeline),

@@ -66,6 +66,23 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       expect(notes).toEqual([{ kind: 'expected', what: 'no-writes', isMet: false }]);
     }));
 
+  it('a drill neither reports nor stops a workload that the user started in place of its own', () =>
+    withGround(etcd, async (ground) => {
+      const script = await doing({ heal: 'all' });
+      const drill = new Drill({ script, nodes: 3, etcdPath: null, isStepwise: true }, ground);
+      await until('it waits', () => drill.state.value.phase.kind === 'waiting', { deadlineMs: 60_000 });
+      const workload = ground.workloads.get({ kind: 'local', cluster: drill.state.value.cluster?.id ?? '' });
+      await workload.stop();
+      await workload.start({ ...script.workload, minutes: 5, endpoints: null });
+      await until('the drill has ended', () => {
+        drill.next(drill.state.value.step);
+        return drill.state.value.phase.kind === 'ended';
+      });
+      expect(drill.state.value.phase).toMatchObject({ report: { operations: { tried: null, lost: null } } });
+      expect(workload.state.value.run?.phase.kind).toBe('running');
+      await drill.close();
+    }));
+
   it('a drill names the node that it lacks', () =>
     withGround(etcd, async (ground) => {
       await expect(runDrill(ground, await doing({ kill: 'n7' }), 3)).rejects.toThrow(/DRILL_NO_TARGET.*n7/);
