@@ -5,6 +5,7 @@ import { absenceOf, type Evidence } from './roster';
 const MOST_ALIKE: Readonly<Partial<Record<Fact['kind'], number>>> = {
   notices: 1,
   refuses: 3,
+  learner: 3,
   'no-quorum': 1,
 };
 

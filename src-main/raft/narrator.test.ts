@@ -166,6 +166,17 @@ it.each<[what: string, scene: Scene, outlines: readonly string[]]>([
     ['election: a leaves, b notices, b wins, d learner'],
   ],
   [
+    'an election names three learners at most',
+    [
+      ...['d', 'e', 'f', '10'].map(
+        (node) => [5, `${node} switched to configuration voters=(10 11 12) learners=(13 14 15 16)`] as const,
+      ),
+      [10, 'a', killed],
+      ...wins(1200, 'b', 'c', 3),
+    ],
+    ['election: a leaves, b notices, b wins, d learner, e learner, f learner'],
+  ],
+  [
     'an election whose winner has no log has no votes',
     [[10, 'raft.node: b changed leader from a to c at term 3']],
     ['election: c leads'],
