@@ -8,8 +8,8 @@ import { engine } from '../../../rpc/engine';
 import { randomName } from '../../../rpc/wire';
 import { showToast } from '../../../ui/overlays/toast';
 
-/** Of one call. Bytes. */
-const CHUNK = 2 ** 20;
+/** The bytes of one call. They take under 20 s at 10 kB/s; the engine waits a minute for them. */
+const CHUNK = 2 ** 17;
 
 /** What a window does with recordings. */
 export const useRecordings = defineStore('recordings', () => {
