@@ -92,3 +92,14 @@ export function conditionOf(state: MembersState | null): RemoteCondition {
   const up = telling + untold;
   return up === 0 ? { kind: 'asking' } : { kind: 'open', up, total: rows.length, told: telling > 0 };
 }
+
+/** Whether there is no cluster to show: nobody answers, or the endpoints lead to different clusters. */
+export function isOutOfReach({
+  state,
+  error,
+}: {
+  readonly state: MembersState | null;
+  readonly error: unknown;
+}): boolean {
+  return error !== null || (state?.clusters ?? null) !== null || conditionOf(state).kind === 'dead';
+}

@@ -3,9 +3,10 @@ import { type App, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
 import { Keyboard } from '../support/app/keyboard';
-import { etcdFolders } from '../support/etcd/etcd';
+import { etcdFolders, startCluster } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { ClusterView } from '../support/views/cluster-view';
+import { ConnectionView } from '../support/views/connection-view';
 
 let home: TestHome;
 let app: App;
@@ -49,4 +50,25 @@ it('a workload tells the room how long nothing was acknowledged when the leader 
   expect(await keysLeft(leader)).toBe('');
   await workload.getByRole('button', { name: 'Close the workload' }).click();
   await workload.getByRole('button', { name: 'Start workload…' }).waitFor();
+});
+
+it('a workload stays in sight while its remote cluster does not answer', async ({ onTestFinished }) => {
+  const cluster = await startCluster({ size: 1 });
+  onTestFinished(() => cluster.dispose());
+  const connections = new ConnectionView(app.page);
+  await connections.openNew();
+  await connections.type({ Endpoints: cluster.endpoints.join() });
+  await connections.saveAndConnect();
+  const workload = app.page.getByRole('region', { name: 'Workload' });
+  await workload.getByRole('button', { name: 'Start workload…' }).click();
+  await app.page.getByRole('dialog').getByRole('button', { name: 'Start', exact: true }).click();
+  await app.page.getByRole('button', { name: 'Start workload', exact: true }).click();
+  await workload.getByText(/^[1-9]\d* operations?\/s$/).waitFor();
+
+  await cluster.nodes[0]?.kill();
+  await app.page.getByRole('main').getByRole('button', { name: 'Retry now' }).waitFor();
+  await workload.getByText(/^Nothing acknowledged for /).waitFor();
+  await workload.getByRole('button', { name: 'Stop' }).click();
+  await workload.getByRole('button', { name: 'Close the workload' }).click();
+  await expect.poll(() => workload.count()).toBe(0);
 });

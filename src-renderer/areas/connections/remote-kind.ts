@@ -6,7 +6,7 @@ import { t } from '../../i18n/text';
 import type { ClusterKind, HeaderBadge } from '../../members/cluster-kind';
 import { useMembers } from '../../members/members';
 import { leaderOf } from '../../members/nodes';
-import { conditionOf, viewRemoteMembers } from '../../members/remote-members';
+import { isOutOfReach, viewRemoteMembers } from '../../members/remote-members';
 import { vacancyOf } from '../../members/vacancy';
 import { useMemberFacts } from './facts';
 import RemoteAccount from './RemoteAccount.vue';
@@ -66,10 +66,6 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
     const remote = connection.remote;
     if (!remote) return null;
     const { name } = remote;
-    const isOut =
-      members.error !== null ||
-      (members.state?.clusters ?? null) !== null ||
-      conditionOf(members.state).kind === 'dead';
     return {
       name,
       menuLabel: t('connections.remote.menu', { name }),
@@ -85,7 +81,7 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
       detailLabel: t('connections.remote.detail', { name: chosen.value?.name ?? '' }),
       facts: chosen.value ? factsOf(chosen.value) : [],
       error: null,
-      instead: isOut ? RemoteTrouble : null,
+      instead: isOutOfReach(members) ? RemoteTrouble : null,
     };
   });
   const choose = (member: string) => {

@@ -117,14 +117,14 @@ const header = computed(() => {
             <component :is="kind.account" :view="later.chosen" />
           </MemberDetail>
         </div>
-        <component :is="belowRing" v-for="({ belowRing }, index) in added" :key="index" />
-        <MemberTable
-          v-if="later"
-          class="max-h-[36%] shrink-0 border-t border-line"
-          :state="later.state"
-          :views="later.members"
-        />
       </template>
+      <component :is="belowRing" v-for="({ belowRing }, index) in added" :key="index" />
+      <MemberTable
+        v-if="later && !parts.instead"
+        class="max-h-[36%] shrink-0 border-t border-line"
+        :state="later.state"
+        :views="later.members"
+      />
     </template>
   </template>
 </template>

@@ -1,7 +1,10 @@
 <script setup lang="ts">
 import { Activity, Copy, Square, TriangleAlert, X } from '@lucide/vue';
 import { computed } from 'vue';
+import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
+import { useMembers } from '../../members/members';
+import { isOutOfReach } from '../../members/remote-members';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import { formatMs, formatNumber } from '../../words/format';
@@ -13,6 +16,8 @@ import WorkloadTrace from './WorkloadTrace.vue';
 /** What clients notice of what happens to the cluster. */
 const workload = useWorkload();
 const { run: act, hindrance } = useWorkloadActions();
+const [connection, members] = [useConnection(), useMembers()];
+const isOffered = computed(() => workload.isPossible && !(connection.remote && isOutOfReach(members)));
 
 const run = computed(() => workload.run);
 const figures = computed(() => run.value?.figures ?? null);
@@ -54,7 +59,7 @@ const shown = computed(() => {
 
 <template>
   <section
-    v-if="run || workload.isPossible"
+    v-if="run || isOffered"
     class="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1 border-t border-line bg-surface px-3"
     :class="run ? 'min-h-16 py-2' : 'min-h-9'"
     :aria-label="t('workload.title')"
