@@ -4,6 +4,7 @@ import { t } from '../i18n/text';
 import type { Assistant } from './editor/assistant';
 import { CodeEditor } from './editor/lazy';
 import type { EditorLanguage } from './editor/setup';
+import { useDialogLock } from './buttons/dialog-lock';
 
 /**
  * An editor for text in several languages, or for hex digits, that fills its container, with search (Ctrl+F inside it), undo and
@@ -34,6 +35,7 @@ const {
   origin?: string | undefined;
 }>();
 const text = defineModel<string>({ required: true });
+const isLocked = useDialogLock();
 
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 /** Whether focus was requested before the code had loaded. */
@@ -63,7 +65,7 @@ defineExpose({ focus });
       ref="editor"
       v-model="text"
       :language="language"
-      :readonly="readonly ?? false"
+      :readonly="readonly || isLocked === true"
       :assistant="assistant"
       :origin="origin"
       :label="label"

@@ -120,7 +120,7 @@ function takeOver(pasted: PastedConnection): void {
 const dropping = ref(false);
 function onDrop({ dataTransfer }: DragEvent): void {
   dropping.value = false;
-  if (dataTransfer) void taken.drop(dataTransfer);
+  if (dataTransfer && !saving.value) void taken.drop(dataTransfer);
 }
 function onDragLeave({ currentTarget, relatedTarget }: DragEvent): void {
   const isInside =
@@ -278,7 +278,7 @@ function askToDelete(): void {
       <UiFailure v-if="failure" :error="failure" />
     </form>
     <template #footer>
-      <UiButton :icon="PlugZap" :busy="test.running.value" @click="startTest">
+      <UiButton :icon="PlugZap" :busy="test.running.value" in-background @click="startTest">
         {{ test.reports.value ? t('connections.test.again') : t('connections.test.start') }}
       </UiButton>
       <UiButton v-if="connection" class="destroys" variant="ghost" :icon="Trash2" @click="askToDelete">

@@ -114,7 +114,6 @@ async function attach(to: LeaseChoice): Promise<boolean> {
           :is="leaseField"
           v-bind="field"
           v-model="text"
-          :readonly="busy"
           mono
           :placeholder="t('keys.create.noLease')"
         />
@@ -125,13 +124,7 @@ async function attach(to: LeaseChoice): Promise<boolean> {
         :hint="t('contents.ttl.hint')"
         :error="ttlError"
       >
-        <UiNumberInput
-          v-bind="field"
-          v-model="ttl"
-          :readonly="busy"
-          :min="1"
-          :suffix="t('contents.ttl.unit')"
-        />
+        <UiNumberInput v-bind="field" v-model="ttl" :min="1" :suffix="t('contents.ttl.unit')" />
       </UiField>
       <UiBanner
         v-if="isChanged"

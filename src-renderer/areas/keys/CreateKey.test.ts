@@ -5,6 +5,7 @@ import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
 import CreateKey from './CreateKey.vue';
 
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
@@ -35,7 +36,7 @@ beforeEach(() => {
   put.mockResolvedValue({ kind: 'saved', revision: '7' });
 });
 
-function show(prefix = '/app/') {
+function show(prefix = '/app/', dialog: object = { UiDialog: plainDialog }) {
   const opened = vi.fn();
   const wrapper = mount(CreateKey, {
     attachTo: document.body,
@@ -46,7 +47,7 @@ function show(prefix = '/app/') {
       onOpen: opened,
       'onUpdate:open': (open: boolean) => void wrapper.setProps({ open }),
     },
-    global: { stubs: { UiDialog: plainDialog, UiCodeEditor: plainEditor } },
+    global: { stubs: { ...dialog, UiCodeEditor: plainEditor } },
   });
   /** The field whose label has this name. */
   const field = (name: string) => {
@@ -95,10 +96,11 @@ describe('the form of a new key', () => {
   });
 
   it('takes no more typing while the key is being sent', async () => {
-    const { field, value, submit } = show();
+    const { field, value, submit } = show('/app/', dialogInPlace);
+    await flushPromises();
     put.mockReturnValue(new Promise(() => undefined));
     await field('Key').setValue('/app/color');
-    const locked = () => [field('Key'), value(), field('Lease')].map(({ element }) => element.readOnly);
+    const locked = () => [field('Key'), value(), field('Lease')].map(isLocked);
     expect(locked()).toEqual([false, false, false]);
     await submit();
     expect(locked()).toEqual([true, true, true]);

@@ -236,7 +236,6 @@ function openExisting(key: Uint8Array): void {
           ref="keyField"
           v-bind="field"
           v-model="input.key"
-          :readonly="busy"
           :connection="connection"
           :select-from="start.nameAt"
         />
@@ -266,20 +265,14 @@ function openExisting(key: Uint8Array): void {
             :shown="shown"
             :mode="value.mode"
             :label="t('keys.create.value')"
-            :readonly="busy"
             editor-key="new"
             :error="errors.value"
             @mode="(mode) => value && (value = inMode(value, mode))"
             @text="(text) => value && (value = valueTyped(value.mode, text))"
           >
-            <UiButton
-              size="sm"
-              variant="ghost"
-              :icon="FileUp"
-              :disabled="busy || shown.text !== ''"
-              @click="load"
-              >{{ t('values.file.load') }}</UiButton
-            >
+            <UiButton size="sm" variant="ghost" :icon="FileUp" :disabled="shown.text !== ''" @click="load">{{
+              t('values.file.load')
+            }}</UiButton>
           </ValueEditor>
         </div>
       </div>
@@ -294,7 +287,6 @@ function openExisting(key: Uint8Array): void {
           :is="leaseField"
           v-bind="field"
           v-model="input.lease"
-          :readonly="busy"
           mono
           :placeholder="t('keys.create.noLease')"
         />

@@ -110,7 +110,6 @@ async function submit(): Promise<void> {
         <UiNumberInput
           v-bind="field"
           v-model="ttl"
-          :readonly="busy"
           class="max-w-40"
           :min="1"
           :max="MAX_TTL"
@@ -119,28 +118,16 @@ async function submit(): Promise<void> {
       </UiField>
       <UiField v-slot="field" :label="t('leases.grant.id')" :hint="idHint" :error="errorOf('id')">
         <div class="flex items-center gap-2">
-          <UiTextInput
-            v-bind="field"
-            v-model="id"
-            :readonly="busy"
-            mono
-            :placeholder="t('leases.grant.idPlaceholder')"
-          />
+          <UiTextInput v-bind="field" v-model="id" mono :placeholder="t('leases.grant.idPlaceholder')" />
           <UiSegmented
             v-model="chosenForm"
-            :disabled="busy"
             :options="idForms"
             :label="t('leases.grant.idForm')"
             class="shrink-0"
           />
         </div>
       </UiField>
-      <UiSwitch
-        v-model="keep"
-        :disabled="busy"
-        :label="t('leases.grant.keep')"
-        :hint="t('leases.grant.keepHint')"
-      />
+      <UiSwitch v-model="keep" :label="t('leases.grant.keep')" :hint="t('leases.grant.keepHint')" />
       <UiFailure v-if="failed !== null && failedField === null" :error="failed" />
     </form>
     <template #footer>

@@ -7,6 +7,7 @@ import type { StorePart } from '../../connection/store-part.fixture';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
 import GrantLease from './GrantLease.vue';
 import LeaseField from './LeaseField.vue';
 
@@ -115,14 +116,14 @@ it('keeps a lease alive where it was granted, even if another connection is show
   calls.grant.mockReturnValue(new Promise((resolve) => (finish = () => resolve({ id: '7b', ttl: 60 }))));
   const view = mount(GrantLease, {
     props: { open: true, connection },
-    global: { stubs: { UiDialog: plainDialog } },
+    global: { stubs: dialogInPlace },
   });
   await view.get('[role=switch]').trigger('click');
   await view.get('form').trigger('submit');
-  const isLocked = view.findAll('input').every(({ element }) => element.readOnly || element.disabled);
+  const wasLocked = view.findAll('input').every(isLocked);
   view.unmount();
   finish();
   await flushPromises();
   expect(calls.keepAlive).toHaveBeenCalledExactlyOnceWith({ connection, id: '7b' });
-  expect(isLocked).toBe(true);
+  expect(wasLocked).toBe(true);
 });

@@ -15,12 +15,11 @@ import { leftText } from './time/lease-time';
 import { useLeases } from './store';
 
 /** Asks for a lease, as `leaseField` of `Area`: an ID can be typed, or chosen from the leases of the connection. */
-const { id, invalid, describedBy, placeholder, readonly } = defineProps<{
+const { id, invalid, describedBy, placeholder } = defineProps<{
   id?: string | undefined;
   invalid?: boolean | undefined;
   describedBy?: string | undefined;
   placeholder?: string | undefined;
-  readonly?: boolean | undefined;
 }>();
 defineOptions({ inheritAttrs: false });
 const text = defineModel<string>({ required: true });
@@ -76,7 +75,6 @@ function choose(value: string): void {
     :list-label="t('leases.list')"
     :note="note"
     :placeholder="placeholder"
-    :readonly="readonly"
     :invalid="invalid"
     :described-by="describedBy"
     @search="(now) => (search = now)"

@@ -27,7 +27,7 @@ it('takes no typing while the name is sent', async () => {
   const texts = { title: 'Duplicate', description: undefined, label: 'Name', submit: 'Duplicate' };
   mount(NameDialog, { props: { ...texts, suggestion: 'demo', send, open: true } });
   const field = () => document.querySelector('input');
-  await vi.waitFor(() => expect(field()?.readOnly).toBe(false));
+  await vi.waitFor(() => expect(field()?.closest('fieldset')?.disabled).toBe(false));
   field()?.form?.dispatchEvent(new Event('submit'));
-  await vi.waitFor(() => expect(field()?.readOnly).toBe(true));
+  await vi.waitFor(() => expect(field()?.closest('fieldset')?.disabled).toBe(true));
 });

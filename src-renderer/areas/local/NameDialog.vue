@@ -71,7 +71,7 @@ async function confirm(): Promise<void> {
   <UiDialog v-model:open="open" :title="title" :description="description" size="sm">
     <form :id="form" @submit.prevent="confirm">
       <UiField v-slot="field" :label="label" :error="error">
-        <UiTextInput ref="first" v-bind="field" v-model="name" :readonly="busy" />
+        <UiTextInput ref="first" v-bind="field" v-model="name" />
       </UiField>
     </form>
     <template #footer>

@@ -6,6 +6,7 @@ import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
 import NewWatch from './NewWatch.vue';
 
 const calls = fakeEngine.watch;
@@ -22,12 +23,13 @@ beforeEach(() => {
   state.value = { watches: [] };
 });
 
+const inPlace = { template: '<div><slot /><slot name="footer" /></div>' };
+
 /** The open dialog, rendered in place. */
-function dialog() {
-  const inPlace = { template: '<div><slot /><slot name="footer" /></div>' };
+function dialog(stubs: object = { UiDialog: inPlace }) {
   const wrapper = mount(NewWatch, {
     props: { open: true },
-    global: { stubs: { UiDialog: inPlace } },
+    global: { stubs: { ...stubs } },
   });
   /** A field, by its label. */
   const field = (label: string) => {
@@ -121,10 +123,10 @@ it('refuses an impossible revision beside its field', async () => {
 
 it('takes no typing while the watch is started', async () => {
   calls.start.mockReturnValue(new Promise(() => undefined));
-  const { wrapper, field, radio } = dialog();
+  const { wrapper, field, radio } = dialog(dialogInPlace);
   await radio('Prefix')?.trigger('click');
   await field('Prefix to watch').setValue('/a');
   await wrapper.get('form').trigger('submit');
   await flushPromises();
-  expect(field('Prefix to watch').element.readOnly).toBe(true);
+  expect(isLocked(field('Prefix to watch'))).toBe(true);
 });

@@ -115,12 +115,11 @@ async function start(ranges: readonly WatchRange[], at: WatchFrom): Promise<void
       novalidate
       @submit.prevent="submit"
     >
-      <UiSegmented v-bind="kinds" :disabled="busy" :label="t('watch.start.what')" />
+      <UiSegmented v-bind="kinds" :label="t('watch.start.what')" />
       <UiField v-if="kind !== 'all'" v-slot="field" :label="t(`watch.start.keys.${kind}`)" :error="keyError">
         <KeyInput
           v-bind="field"
           v-model="key"
-          :readonly="busy"
           :connection="watches.connection"
           :placeholder="t(kind === 'key' ? 'watch.start.keyHint' : 'watch.start.prefixHint')"
         />
@@ -133,14 +132,14 @@ async function start(ranges: readonly WatchRange[], at: WatchFrom): Promise<void
         :hint="t('watch.start.endText')"
         :error="sentence('end')"
       >
-        <KeyInput v-bind="field" v-model="end" :readonly="busy" :connection="watches.connection" />
+        <KeyInput v-bind="field" v-model="end" :connection="watches.connection" />
       </UiField>
       <UiButton v-if="parts.length > 0" class="self-start" :icon="Eye" :busy="busy" @click="startParts">
         {{ t('watch.start.parts', { n: formatNumber(parts.length) }, parts.length) }}
       </UiButton>
       <div class="flex items-center gap-2">
         <span class="text-sm font-medium text-ink-muted">{{ t('watch.start.from') }}</span>
-        <UiSegmented v-bind="starts" :disabled="busy" :label="t('watch.start.from')" />
+        <UiSegmented v-bind="starts" :label="t('watch.start.from')" />
       </div>
       <UiField
         v-if="isRevision"
@@ -149,7 +148,7 @@ async function start(ranges: readonly WatchRange[], at: WatchFrom): Promise<void
         :hint="t('watch.start.revisionText')"
         :error="revisionError"
       >
-        <UiTextInput v-bind="field" v-model="revision" :readonly="busy" mono class="max-w-40" />
+        <UiTextInput v-bind="field" v-model="revision" mono class="max-w-40" />
       </UiField>
       <UiField
         v-if="from === 'minutes'"
@@ -158,7 +157,7 @@ async function start(ranges: readonly WatchRange[], at: WatchFrom): Promise<void
         :hint="t('watch.start.minutesText')"
         :error="sentence('minutes') ?? revisionError"
       >
-        <UiNumberInput v-bind="field" v-model="minutes" :readonly="busy" :min="1" class="max-w-40" />
+        <UiNumberInput v-bind="field" v-model="minutes" :min="1" class="max-w-40" />
       </UiField>
       <StartOptions :model-value="input" />
       <UiFailure v-if="mistake?.field === null" :error="mistake.error" />

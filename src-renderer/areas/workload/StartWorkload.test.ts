@@ -7,6 +7,7 @@ import type { StorePart } from '../../connection/store-part.fixture';
 import type { useMembers } from '../../members/members';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
 import StartWorkload from './StartWorkload.vue';
 import { useWorkload } from './store';
 
@@ -37,12 +38,12 @@ beforeEach(() => {
   calls.start.mockResolvedValue();
 });
 
-async function show(connection: ConnectionRef) {
+async function show(connection: ConnectionRef, dialog: object = { UiDialog: plainDialog }) {
   shown.ref = connection;
   const wrapper = mount(StartWorkload, {
     attachTo: document.body,
     props: { connection },
-    global: { stubs: { UiDialog: plainDialog } },
+    global: { stubs: { ...dialog } },
   });
   useWorkload().asking = true;
   await flushPromises();
@@ -85,8 +86,9 @@ it('a wrong number is told beside its field, and nothing starts', async () => {
 
 it('the form cannot be edited while its plan is being sent', async () => {
   calls.start.mockReturnValue(new Promise(() => undefined));
-  const { wrapper } = await show({ kind: 'local', cluster: 'c1' });
-  const editable = () => wrapper.findAll('input[type=number]:not([readonly]), [role=radio]:not([disabled])');
+  const { wrapper } = await show({ kind: 'local', cluster: 'c1' }, dialogInPlace);
+  const editable = () =>
+    wrapper.findAll('input[type=number], [role=radio]').filter((each) => !isLocked(each));
   expect(editable()).not.toHaveLength(0);
   await wrapper.get('form').trigger('submit');
   expect(editable()).toHaveLength(0);

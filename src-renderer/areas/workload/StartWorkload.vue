@@ -118,7 +118,7 @@ function start(): void {
     :description="t('workload.form.text', { prefix: WORKLOAD_PREFIX })"
   >
     <form :id="id" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
-      <UiSegmented v-model="pace" :options="paces" :disabled="busy" :label="t('workload.form.pace')" />
+      <UiSegmented v-model="pace" :options="paces" :label="t('workload.form.pace')" />
       <div class="grid grid-cols-2 items-start gap-3">
         <UiField
           v-if="form.pace === 'rate'"
@@ -129,7 +129,6 @@ function start(): void {
           <UiNumberInput
             v-bind="field"
             v-model="form.perSecond"
-            :readonly="busy"
             :min="1"
             :max="workloadLimits.perSecond.most"
           />
@@ -138,7 +137,6 @@ function start(): void {
           <UiNumberInput
             v-bind="field"
             v-model="form.readPercent"
-            :readonly="busy"
             :min="0"
             :max="100"
             :step="10"
@@ -160,7 +158,6 @@ function start(): void {
               <UiNumberInput
                 v-bind="control"
                 v-model="form[field]"
-                :readonly="busy"
                 :min="workloadLimits[field].least"
                 :max="workloadLimits[field].most"
                 :suffix="suffix"
@@ -174,7 +171,6 @@ function start(): void {
                 v-for="{ endpoint, name } in rows"
                 :key="endpoint"
                 :label="name || endpoint"
-                :disabled="busy"
                 :model-value="!form.without.includes(endpoint)"
                 @update:model-value="(on) => talkTo(endpoint, on)"
               />

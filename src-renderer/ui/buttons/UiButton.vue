@@ -1,14 +1,16 @@
 <script setup lang="ts">
 import { LoaderCircle } from '@lucide/vue';
 import type { Component } from 'vue';
+import { lockDialogWhile } from './dialog-lock';
 import { buttonClass, type ButtonSize, type ButtonVariant } from './button-style';
 
-/** A button with words. While `busy` it keeps its size, shows a spinner and ignores clicks. */
+/** A button with words. While `busy` it keeps its size, shows a spinner, ignores clicks and locks the fields of its dialog. */
 const {
   variant = 'default',
   size = 'md',
   icon,
   busy,
+  inBackground,
   disabled,
   type = 'button',
 } = defineProps<{
@@ -16,9 +18,12 @@ const {
   size?: ButtonSize | undefined;
   icon?: Component | undefined;
   busy?: boolean | undefined;
+  /** Whether the user may go on editing its dialog while it is busy. */
+  inBackground?: boolean | undefined;
   disabled?: boolean | undefined;
   type?: 'button' | 'submit' | undefined;
 }>();
+lockDialogWhile(() => busy && !inBackground);
 </script>
 
 <template>

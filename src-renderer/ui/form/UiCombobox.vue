@@ -24,7 +24,6 @@ const {
   label,
   selectFrom,
   disabled,
-  readonly,
 } = defineProps<{
   /** Those for the text of the last `search`. */
   options: readonly ComboboxOption[];
@@ -48,8 +47,6 @@ const {
   label?: string | undefined;
   selectFrom?: number | undefined;
   disabled?: boolean | undefined;
-  /** Unlike `disabled`, this keeps the focus. */
-  readonly?: boolean | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
@@ -62,7 +59,7 @@ const field = useTemplateRef<HTMLElement>('field');
 const input = useTemplateRef<{ readonly focus: () => void; readonly select: () => void }>('input');
 
 const isAsked = ref(false);
-const open = computed(() => isAsked.value && !readonly && (!completes || options.length > 0));
+const open = computed(() => isAsked.value && (!completes || options.length > 0));
 const reached = ref<string | null>(null);
 /** The option that the arrows reached, unless it has gone from the list since. */
 const active = computed(() => options.find(({ value }) => value === reached.value)?.value ?? null);
@@ -135,7 +132,6 @@ defineExpose({ focus: () => input.value?.focus(), select: () => input.value?.sel
           :label="label"
           :select-from="selectFrom"
           :disabled="disabled"
-          :readonly="readonly"
           :placeholder="placeholder"
           :invalid="invalid"
           :described-by="describedBy"

@@ -11,7 +11,6 @@ const {
   suffix,
   invalid,
   disabled,
-  readonly,
   describedBy,
   placeholder,
   label,
@@ -24,7 +23,6 @@ const {
   suffix?: string | undefined;
   invalid?: boolean | undefined;
   disabled?: boolean | undefined;
-  readonly?: boolean | undefined;
   describedBy?: string | undefined;
   placeholder?: string | undefined;
   /** Accessible name, when no visible label refers to it. */
@@ -55,7 +53,6 @@ function onInput(event: Event): void {
       :step="step"
       :placeholder="placeholder"
       :disabled="disabled"
-      :readonly="readonly"
       :aria-label="label"
       :aria-invalid="invalid || undefined"
       :aria-describedby="describedBy"

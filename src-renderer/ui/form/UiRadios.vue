@@ -3,17 +3,16 @@ import { RadioGroupIndicator, RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import { useId } from 'vue';
 
 /** A choice whose options each need a sentence: a vertical radio group. */
-const { options, label, disabled } = defineProps<{
+const { options, label } = defineProps<{
   options: readonly { value: string; label: string; hint: string }[];
   label: string;
-  disabled?: boolean | undefined;
 }>();
 const model = defineModel<string>({ required: true });
 const id = useId();
 </script>
 
 <template>
-  <RadioGroupRoot v-model="model" :disabled="disabled" :aria-label="label" class="flex flex-col gap-2">
+  <RadioGroupRoot v-model="model" :aria-label="label" class="flex flex-col gap-2">
     <p class="font-medium" aria-hidden="true">{{ label }}</p>
     <div v-for="option in options" :key="option.value" class="flex items-start gap-2">
       <RadioGroupItem

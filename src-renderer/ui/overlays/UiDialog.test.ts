@@ -1,5 +1,9 @@
-import { enableAutoUnmount, mount } from '@vue/test-utils';
+import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { afterEach, expect, test, vi } from 'vitest';
+import { h, ref } from 'vue';
+import UiButton from '../buttons/UiButton.vue';
+import UiCodeEditor from '../UiCodeEditor.vue';
+import { dialogInPlace, isLocked } from './real-dialog.fixture';
 import UiDialog from './UiDialog.vue';
 
 enableAutoUnmount(afterEach);
@@ -25,4 +29,29 @@ test.each([
   ['its own close button when it has nothing else', '<p>Done.</p>', '', 'Close'],
 ])('a dialog that opens has the focus on %s', async (_name, body, foot, expected) => {
   expect(await focusedIn({ default: body, footer: foot })).toBe(expected);
+});
+
+test.each([
+  ['a busy button locks the fields and editors of its dialog, and leaves the footer alone', false],
+  ['a button that works in the background locks nothing', true],
+])('%s', async (_name, inBackground) => {
+  const busy = ref(true);
+  const dialog = mount(UiDialog, {
+    props: { open: true, title: 'Title' },
+    slots: {
+      default: () => [h('input'), h(UiCodeEditor, { modelValue: '', label: 'Value' })],
+      footer: () => [h('button', { id: 'cancel' }), h(UiButton, { busy: busy.value, inBackground })],
+    },
+    global: { stubs: dialogInPlace },
+  });
+  await vi.waitUntil(() => dialog.find('.cm-content').exists(), 30_000);
+  const locked = () => [
+    isLocked(dialog.get('input')),
+    dialog.get('.cm-content').attributes('aria-readonly') === 'true',
+    isLocked(dialog.get('#cancel')),
+  ];
+  expect(locked()).toEqual([!inBackground, !inBackground, false]);
+  busy.value = false;
+  await flushPromises();
+  expect(locked()).toEqual([false, false, false]);
 });

@@ -9,12 +9,14 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui';
-import { useSlots } from 'vue';
+import { useSlots, useTemplateRef } from 'vue';
 import { t } from '../../i18n/text';
 import { buttonClass } from '../buttons/button-style';
+import { provideDialogLock } from '../buttons/dialog-lock';
 
 /**
  * A modal dialog: moves the focus to its first control, traps it, closes with Escape, and returns the focus.
+ * While one of its buttons is busy, all but its footer is locked, because what is typed then would be lost.
  * Slots: default, `footer`.
  */
 const {
@@ -28,6 +30,8 @@ const {
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const slots = useSlots();
+const fields = useTemplateRef<HTMLElement>('fields');
+const isLocked = provideDialogLock(() => fields.value?.closest<HTMLElement>('[role=dialog]'));
 
 const widths = {
   sm: 'max-w-[400px]',
@@ -56,7 +60,9 @@ const described = () => (description === undefined ? { 'aria-describedby': undef
             description
           }}</DialogDescription>
         </header>
-        <div class="min-h-0 flex-1 overflow-y-auto px-5 pt-1 pb-5"><slot /></div>
+        <div class="min-h-0 flex-1 overflow-y-auto px-5 pt-1 pb-5">
+          <fieldset ref="fields" class="contents" role="none" :disabled="isLocked"><slot /></fieldset>
+        </div>
         <footer
           v-if="slots['footer']"
           class="flex items-center justify-end gap-2 border-t border-line px-5 py-3"

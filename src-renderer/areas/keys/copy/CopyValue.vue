@@ -88,7 +88,6 @@ function writeOver(known: KeyValue | null): Promise<void> {
         :original="of.key"
         :label="t('contents.copyTo.key')"
         :mistake="mistake"
-        :readonly="busy"
       />
       <UiBanner
         v-if="conflict?.current"

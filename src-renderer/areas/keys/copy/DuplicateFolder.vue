@@ -98,7 +98,6 @@ watch(
         :label="t('contents.duplicate.prefix')"
         :hint="hint"
         :mistake="mistake"
-        :readonly="busy"
       />
       <UiFailure v-if="error" :error="error" />
     </form>

@@ -12,12 +12,11 @@ import UiSelect from '../../../ui/form/UiSelect.vue';
 import KeyText from '../../../values/KeyText.vue';
 
 /** Shows the original, and asks for the path and the connection of its copy. See `useTarget`. */
-const { original, label, hint, mistake, readonly } = defineProps<{
+const { original, label, hint, mistake } = defineProps<{
   original: Uint8Array;
   label: string;
   hint?: string | undefined;
   mistake: string | null;
-  readonly: boolean;
 }>();
 const connection = defineModel<ConnectionRef>('connection', { required: true });
 const text = defineModel<string>('text', { required: true });
@@ -39,16 +38,10 @@ const chosen = computed({
     <KeyText :text="toText(original)" />
   </p>
   <UiField v-slot="field" class="wrap-anywhere" :label="label" :hint="hint" :error="mistake">
-    <KeyInput v-bind="field" v-model="text" :readonly="readonly" :connection="connection" />
+    <KeyInput v-bind="field" v-model="text" :connection="connection" />
   </UiField>
   <UiField v-if="options.length > 1" v-slot="{ id }" :label="t('contents.target.connection')">
-    <UiSelect
-      :id="id"
-      v-model="chosen"
-      :disabled="readonly"
-      :options="options"
-      :label="t('contents.target.connection')"
-    />
+    <UiSelect :id="id" v-model="chosen" :options="options" :label="t('contents.target.connection')" />
   </UiField>
   <KubernetesWarning :connection="connection" />
 </template>

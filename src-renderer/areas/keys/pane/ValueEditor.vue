@@ -18,7 +18,7 @@ const { shown, mode, label, readonly, editorKey, revision, id, error, generated 
   /** Accessible name. */
   label: string;
   /** Whether editing is off altogether. */
-  readonly: boolean;
+  readonly?: boolean | undefined;
   /** Identifies the value: another one starts with an empty undo history. */
   editorKey: string;
   /** The mod revision that the text is based on. Undo never takes back the text of another one. */

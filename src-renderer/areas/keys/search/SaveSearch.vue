@@ -40,7 +40,7 @@ async function save(): Promise<void> {
         :hint="t(bookmarks.has(bookmark) ? 'search.save.replaces' : 'search.save.hint')"
         :error="isBad ? t('search.save.badName', { n: MAX_SEARCH_NAME }) : null"
       >
-        <UiTextInput v-bind="field" v-model="name" :readonly="busy" />
+        <UiTextInput v-bind="field" v-model="name" />
       </UiField>
       <UiFailure v-if="error" :error="error" />
     </form>

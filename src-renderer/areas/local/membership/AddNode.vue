@@ -58,7 +58,7 @@ async function confirm(): Promise<void> {
     :description="t('local.members.add.text')"
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
-      <UiRadios v-model="role" :disabled="isBusy" :label="t('local.members.add.role')" :options="options" />
+      <UiRadios v-model="role" :label="t('local.members.add.role')" :options="options" />
       <p v-if="isBusy" class="text-xs text-ink-faint" role="status">{{ t('local.members.waits') }}</p>
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>

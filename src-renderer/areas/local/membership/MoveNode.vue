@@ -53,7 +53,7 @@ async function move(): Promise<void> {
         :hint="isGood && port !== null ? t('local.members.move.next', { port: port + 1 }) : undefined"
         :error="isGood ? null : t('local.members.move.invalid', { min: LOWEST, max: HIGHEST })"
       >
-        <UiNumberInput v-bind="field" v-model="port" :readonly="isBusy" :min="LOWEST" :max="HIGHEST" />
+        <UiNumberInput v-bind="field" v-model="port" :min="LOWEST" :max="HIGHEST" />
       </UiField>
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>

@@ -44,10 +44,10 @@ const submit = () =>
 <template>
   <UiDialog v-model:open="open" :title="t('watch.file.title')">
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="submit">
-      <UiRadios v-model="chosen" :disabled="busy" :options="options" :label="t('watch.file.what')" />
+      <UiRadios v-model="chosen" :options="options" :label="t('watch.file.what')" />
       <p v-if="replaces" class="text-xs text-warn">{{ t('watch.file.replaces') }}</p>
       <UiField v-slot="field" :label="t('watch.file.folder')" :hint="t('watch.file.folderText')">
-        <UiTextInput v-bind="field" v-model="typed" :readonly="busy" mono :placeholder="usual" />
+        <UiTextInput v-bind="field" v-model="typed" mono :placeholder="usual" />
       </UiField>
       <UiFailure v-if="error !== null" :error="error" />
     </form>
