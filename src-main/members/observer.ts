@@ -127,6 +127,7 @@ export class MemberObserver implements Disposable {
     return new MemberProbe(url, {
       clock: this.#clock,
       channelOptions: { ...this.#options.credentials, lineage: this.lineage },
+      isLocal: !this.#options.credentials,
       refreshMs: this.#options.intervalMs,
       hurriedMs: () => this.#hurriedMs(),
       changed: () => this.#publish(),

@@ -1,9 +1,10 @@
-import type { MemberRow } from '@shared/contract/members';
+import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import { Backoff } from '../base/pace/backoff';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { EtcdChannel, type EtcdChannelOptions } from '../etcd/links/channel';
 import { status } from '../etcd/calls/maintenance';
+import { hiddenAlarmAt } from './hidden-alarm';
 import type { Clock, LatestCall } from './pace';
 import { delayMs, FAST_MS, Trouble } from './pace';
 import type { ObservedEndpoint, Outcome } from './row';
@@ -17,6 +18,8 @@ const STATUS_DEADLINE_MS = 1000;
 export interface ProbeOwner {
   readonly clock: Clock;
   readonly channelOptions: EtcdChannelOptions;
+  /** Whether the endpoint is a node of this machine, which plain HTTP reaches directly. */
+  readonly isLocal: boolean;
   refreshMs(): number;
   /** How soon to ask again because of what is known of other members; null when there is no hurry. */
   hurriedMs(): number | null;
@@ -35,6 +38,7 @@ export class MemberProbe implements Disposable {
   #asking: Promise<void> | null = null;
   #askingAgain: Promise<void> | null = null;
   readonly #trouble: Trouble;
+  readonly #hiddenAlarm: ReturnType<typeof hiddenAlarmAt>;
   /** When the answer that the row shows came, on the owner's clock, which nobody sets back. */
   #shownAt = -Infinity;
   /** Polls no earlier than that, on the owner's clock. */
@@ -46,6 +50,7 @@ export class MemberProbe implements Disposable {
   ) {
     this.#row = emptyRow(url);
     this.#trouble = new Trouble(owner.clock, true);
+    this.#hiddenAlarm = hiddenAlarmAt(url, owner.clock);
   }
 
   get row(): MemberRow {
@@ -153,7 +158,9 @@ export class MemberProbe implements Disposable {
       const roundTripMs = clock() - startedAt;
       return { kind: 'answered', status: memberStatus(answer), roundTripMs, at: new Date() };
     } catch (error) {
-      return { kind: 'failed', failure: failureOf(error) };
+      const failure = failureOf(error);
+      const alarm = this.owner.isLocal && keepsStatus({ failure }) ? await this.#hiddenAlarm() : undefined;
+      return { kind: 'failed', failure, alarm };
     } finally {
       if (this.#channel === channel) this.#latest = { startedAt, endedAt: clock() };
     }

@@ -20,7 +20,7 @@ interface Answer {
 /** New information about an endpoint. */
 export type Outcome =
   | Answer
-  | { readonly kind: 'failed'; readonly failure: FailureValue }
+  | { readonly kind: 'failed'; readonly failure: FailureValue; readonly alarm?: MemberRow['hiddenAlarm'] }
   /** Its process does not run, so it was not asked. */
   | { readonly kind: 'not-running' }
   /** Its process runs again and has not answered since. */
@@ -66,7 +66,7 @@ export function nextRow(row: MemberRow, outcome: Outcome, isRecent: boolean): Me
     case 'answered':
       return answeredRow(row, outcome, isRecent);
     case 'failed':
-      return failedRow(row, outcome.failure);
+      return failedRow(row, outcome.failure, outcome.alarm);
     case 'not-running':
       return failedRow(row, unreachable(row, { kind: 'not-running' }));
     case 'started':
@@ -79,9 +79,15 @@ function answeredRow(row: MemberRow, { status, roundTripMs, at }: Answer, isRece
   return { endpoint: row.endpoint, name: row.name, status, failure: null, roundTripMs, at: at.toISOString() };
 }
 
-function failedRow(row: MemberRow, failure: FailureValue | null): MemberRow {
-  if (isDeepStrictEqual(row.failure, failure)) return row;
-  return keepsStatus({ failure }) ? { ...row, failure, hidStatus: true } : { ...row, failure };
+function failedRow(
+  row: MemberRow,
+  failure: FailureValue | null,
+  alarm?: MemberRow['hiddenAlarm'],
+): MemberRow {
+  const { hiddenAlarm, ...rest } = row;
+  if (isDeepStrictEqual(row.failure, failure) && hiddenAlarm === alarm) return row;
+  if (!keepsStatus({ failure })) return { ...rest, failure };
+  return { ...rest, failure, hidStatus: true, ...(alarm && { hiddenAlarm: alarm }) };
 }
 
 function unreachable({ endpoint }: MemberRow, reason: ConnectionReason): FailureValue {

@@ -17,6 +17,11 @@ export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
   return [...once.values()].map((alarm) => ({ alarm, name: nameOf(alarm, rows, state?.voters ?? null) }));
 }
 
+/** The alarms that members tell of while they hide their status, each kind once. */
+export function hiddenAlarmsOf(state: MembersState | null): readonly Alarm['kind'][] {
+  return [...new Set(state?.rows.flatMap(({ hiddenAlarm }) => hiddenAlarm ?? []))];
+}
+
 /** An alarm outlives its member: it stays after a removal, and comes back with a snapshot. Only voters run out of space. */
 function nameOf(
   { memberId, kind }: Alarm,

@@ -54,6 +54,8 @@ export const memberStatus = v.object({
 });
 export type MemberStatus = v.InferOutput<typeof memberStatus>;
 
+const alarmKind = v.picklist(['nospace', 'corrupt']);
+
 export const memberRow = v.object({
   endpoint: v.string(),
   /** The member's name from the member list, or the name of our node if it never answered. */
@@ -68,6 +70,8 @@ export const memberRow = v.object({
   at: v.nullable(v.string()),
   /** Set once the member hides its status, until it tells it again. It may be far ahead of `status`, also after it has stopped. */
   hidStatus: v.optional(v.literal(true)),
+  /** The worst alarm that a local node tells of while it hides its status. Which member raised it is not known. */
+  hiddenAlarm: v.optional(alarmKind),
   /** Set for a learner that answers, and that the cluster's member list lacks. It gets no entries, but goes on naming its last leader. */
   isUnlisted: v.optional(v.literal(true)),
 });
@@ -83,7 +87,7 @@ export function keepsStatus({ failure }: Pick<MemberRow, 'failure'>): boolean {
 }
 
 /** An alarm that is raised: until it is disarmed, etcd refuses writes (`nospace`) or all requests (`corrupt`). */
-export const alarm = v.object({ memberId: hexId, kind: v.picklist(['nospace', 'corrupt']) });
+export const alarm = v.object({ memberId: hexId, kind: alarmKind });
 export type Alarm = v.InferOutput<typeof alarm>;
 
 /** etcd's text for it, such as `memberID:10276657743932975437 alarm:NOSPACE `; from 3.7 on with one space or two. */

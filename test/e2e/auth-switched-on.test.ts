@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../src-main/etcd/gen/maintenance_pb';
+import { EtcdChannel } from '../../src-main/etcd/links/channel';
 import type { App } from '../support/app/app';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
@@ -129,3 +131,33 @@ describe.each(etcdFolders().filter(isLast))(
     });
   },
 );
+
+describe.each(etcdFolders().filter(isLast))('an alarm of a local cluster with authentication', (etcd) => {
+  let home: TestHome;
+  let app: App;
+
+  beforeAll(async () => {
+    home = await TestHome.make([etcd]);
+    app = await launch(home);
+  });
+  afterAll(() => home.dispose());
+
+  it('is shown until it is disarmed', async () => {
+    const view = new ClusterView(app.page);
+    await view.createWithOneClick();
+    await view.untilLed(3);
+    const [endpoint = ''] = await view.endpoints();
+    const etcdctl = etcdctlAt(etcd.folder, [endpoint]);
+    const channel = new EtcdChannel(endpoint);
+    const request = { action: AlarmRequest_AlarmAction.ACTIVATE, memberID: 1n, alarm: AlarmType.NOSPACE };
+    await channel.unary(Maintenance.method.alarm, request).finally(() => channel.dispose());
+    await enableAuth({ etcdctl: (args) => etcdctl(...args) });
+    if (asksForUser(etcd.version)) await view.story.getByText('Authentication hides').waitFor();
+
+    const banner = app.page.getByRole('alert').getByText('(alarm NOSPACE)').first();
+    const inBar = app.page.getByRole('contentinfo').getByText('alarm NOSPACE');
+    for (const each of [banner, inBar]) await each.waitFor();
+    await etcdctl('--user=root:secret', 'alarm', 'disarm');
+    for (const each of [banner, inBar]) await each.waitFor({ state: 'detached' });
+  });
+});

@@ -44,7 +44,10 @@ export function nextHealth(health: Health, seen: Seen): Health {
 function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | null {
   if (dataGone) return { trouble: 'data-gone', detail: '' };
   if (shutOut) return { trouble: 'peer-port-taken', detail: '' };
-  if (row && keepsStatus(row)) return lacksLeader ? { trouble: 'no-leader', detail: '' } : null;
+  if (row && keepsStatus(row)) {
+    if (lacksLeader) return { trouble: 'no-leader', detail: '' };
+    return row.hiddenAlarm ? { trouble: `alarm-${row.hiddenAlarm}`, detail: '' } : null;
+  }
   if (!row?.status || row.failure) {
     // Until there is a leader, a new member accepts connections but answers nothing.
     const trouble = lacksLeader ? 'no-leader' : 'no-answer';

@@ -6,7 +6,7 @@ import { useUnderWay } from '../../actions/under-way';
 import { useConnection } from '../../connection/current';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
-import { alarmsOf } from '../../members/alarms';
+import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
 import { bytesText } from '../../members/figures';
 import { engine } from '../../rpc/engine';
 import UiBanner from '../../ui/UiBanner.vue';
@@ -96,6 +96,14 @@ function disarm(): void {
 </script>
 
 <template>
+  <UiBanner
+    v-for="kind in hiddenAlarmsOf(state)"
+    :key="kind"
+    class="mx-3 mb-2 shrink-0"
+    tone="danger"
+    :title="t(`local.trouble.alarm-${kind}.what`)"
+    :text="t('members.alarm.hiddenText')"
+  />
   <div v-if="alarms.length > 0" class="flex shrink-0 flex-col gap-2 px-3 pb-2">
     <UiBanner v-if="corrupt.length > 0" tone="danger" :title="corruptWords.title" :text="corruptWords.text">
       <template #actions>

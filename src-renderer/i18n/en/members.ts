@@ -41,6 +41,8 @@ export default {
     corruptLeft:
       'That member is no longer among the voting members. The cluster refuses requests until you disarm the alarm.',
     named: '{member}: {alarm}',
+    hiddenText:
+      'Authentication hides which member raised the alarm. Connect to this cluster as root to see that, and the steps that end it.',
   },
 
   ring: {

@@ -3,7 +3,7 @@ import { Crown } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
-import { alarmsOf } from '../../members/alarms';
+import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
 import { formatBytes, formatMs, formatNumber, formatQuota } from '../../words/format';
 import { useMembers } from '../../members/members';
 import { leaderNamed, viewNodes } from '../../members/nodes';
@@ -37,8 +37,8 @@ const unasked = computed(() => {
 });
 /** etcd's names of the alarms that are raised; empty for none. */
 const alarms = computed(() => {
-  const kinds = new Set(alarmsOf(members.state).map(({ alarm }) => alarm.kind.toUpperCase()));
-  return formatList([...kinds]);
+  const kinds = [...alarmsOf(members.state).map(({ alarm }) => alarm.kind), ...hiddenAlarmsOf(members.state)];
+  return formatList([...new Set(kinds)].map((kind) => kind.toUpperCase()));
 });
 /**
  * Green: every member that is asked answers and follows a leader. Red: half of them or fewer answer, or an alarm is raised.
