@@ -55,37 +55,43 @@ const documentOf = (text: string) => Text.of(text.split('\n'));
 const configOf = ({ changes }: ShownDiff) => ({ override: () => [...changes] });
 const hasBreaks = ref(false);
 
-let shown: { destroy(): void } | null = null;
+const folding = () => (collapsed ? { collapseUnchanged: { margin: 3, minSize: 6 } } : {});
 
-function show(): void {
-  shown?.destroy();
-  shown = null;
-  hasBreaks.value = false;
-  if (!host.value) return;
-  const [original, doc] = [documentOf(compared.value.before), documentOf(compared.value.after)];
-  const folding = collapsed ? { collapseUnchanged: { margin: 3, minSize: 6 } } : {};
-  const diffConfig = configOf(compared.value);
-  if (layout === 'inline' && !removesMuch(original, Chunk.build(original, doc, diffConfig))) {
-    const diff = unifiedMergeView({ original, mergeControls: false, diffConfig, ...folding });
-    const view = new EditorView({ parent: host.value, doc, extensions: [side(afterLabel), diff] });
-    shown = view;
-    redrawGaps(view);
-    return;
-  }
-  const short = withShortLines(compared.value);
-  hasBreaks.value = short.before.length > original.length || short.after.length > doc.length;
-  const [a, b] = [documentOf(short.before), documentOf(short.after)];
-  const chunks = Chunk.build(a, b, configOf(short));
+/** null when too much was removed to draw it between the other lines. */
+function inline(parent: HTMLElement, diff: ShownDiff): EditorView | null {
+  const [original, doc, diffConfig] = [documentOf(diff.before), documentOf(diff.after), configOf(diff)];
+  if (removesMuch(original, Chunk.build(original, doc, diffConfig))) return null;
+  const merge = unifiedMergeView({ original, mergeControls: false, diffConfig, ...folding() });
+  const view = new EditorView({ parent, doc, extensions: [side(afterLabel), merge] });
+  redrawGaps(view);
+  return view;
+}
+
+function sideBySide(parent: HTMLElement, diff: ShownDiff): MergeView {
+  const short = withShortLines(diff);
+  hasBreaks.value = short.before.length > diff.before.length || short.after.length > diff.after.length;
+  const [a, b, diffConfig] = [documentOf(short.before), documentOf(short.after), configOf(short)];
+  const chunks = Chunk.build(a, b, diffConfig);
   const [endsA, endsB] = [chunks.map(({ toA }) => toA), chunks.map(({ toB }) => toB)];
   const sides = new MergeView({
-    parent: host.value,
+    parent,
     a: { doc: a, extensions: [side(beforeLabel), steadyHeights(a, endsA)] },
     b: { doc: b, extensions: [side(afterLabel), steadyHeights(b, endsB)] },
-    diffConfig: configOf(short),
-    ...folding,
+    diffConfig,
+    ...folding(),
   });
-  shown = sides;
   stopCircles(sides);
+  return sides;
+}
+
+let shown: EditorView | MergeView | null = null;
+
+function show(): void {
+  if (!host.value) return;
+  shown?.destroy();
+  hasBreaks.value = false;
+  shown = layout === 'inline' ? inline(host.value, compared.value) : null;
+  shown ??= sideBySide(host.value, compared.value);
 }
 
 onMounted(show);
