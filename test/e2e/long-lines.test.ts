@@ -153,7 +153,7 @@ it('many shorter lines of tabs that were removed lie beside the others', async (
   expect(await watch.page.getByRole('textbox', { name: 'Before' }).count()).toBe(1);
 });
 
-it('both sides of a long line show its end, and say that the line has breaks', async () => {
+it('both sides of a long line show its end, say that the line has breaks, and copy it without them', async () => {
   const { page } = watch;
   const half = Array.from({ length: 7500 }, (_, at) => `item${10_000 + at} `).join('');
   for (const middle of [1, 2]) await putAll(endpoint, [['one line', `${half}${middle}${half}the end`]]);
@@ -162,6 +162,14 @@ it('both sides of a long line show its end, and say that the line has breaks', a
   await page.getByRole('textbox', { name: 'After' }).press('Control+End');
   for (const name of ['Before', 'After'])
     await page.getByRole('textbox', { name }).getByText('the end').waitFor();
+  const after = page.getByRole('textbox', { name: 'After' });
+  await after.press('Control+a');
+  const copied = await after.evaluate((side) => {
+    const clipboardData = new DataTransfer();
+    side.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }));
+    return clipboardData.getData('text/plain');
+  });
+  expect(copied === `${half}2${half}the end`).toBe(true);
 });
 
 it('a value of which all lines have changed shows them at once', async () => {

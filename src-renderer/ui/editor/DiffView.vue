@@ -6,6 +6,7 @@ import { EditorView } from '@codemirror/view';
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import { steadyHeights, stopCircles } from './diff/aligning';
+import { copiesFrom } from './diff/copying';
 import { forAnyDepth } from './any-depth';
 import { useEditorPhrases } from './phrases';
 import { removesMuch } from './removed-lines';
@@ -36,11 +37,12 @@ function redrawGaps(view: EditorView): void {
   view.dispatch({});
 }
 
-function side(label: string): Extension {
+function side(label: string, text: string): Extension {
   return [
     basics(phrases),
     diffTheme,
     reading,
+    copiesFrom(text),
     EditorState.readOnly.of(true),
     EditorView.lineWrapping,
     // A dialog's focus only goes to what has a tab index.
@@ -62,7 +64,7 @@ function inline(parent: HTMLElement, diff: ShownDiff): EditorView | null {
   const [original, doc, diffConfig] = [documentOf(diff.before), documentOf(diff.after), configOf(diff)];
   if (removesMuch(original, Chunk.build(original, doc, diffConfig))) return null;
   const merge = unifiedMergeView({ original, mergeControls: false, diffConfig, ...folding() });
-  const view = new EditorView({ parent, doc, extensions: [side(afterLabel), merge] });
+  const view = new EditorView({ parent, doc, extensions: [side(afterLabel, after), merge] });
   redrawGaps(view);
   return view;
 }
@@ -75,8 +77,8 @@ function sideBySide(parent: HTMLElement, diff: ShownDiff): MergeView {
   const [endsA, endsB] = [chunks.map(({ toA }) => toA), chunks.map(({ toB }) => toB)];
   const sides = new MergeView({
     parent,
-    a: { doc: a, extensions: [side(beforeLabel), steadyHeights(a, endsA)] },
-    b: { doc: b, extensions: [side(afterLabel), steadyHeights(b, endsB)] },
+    a: { doc: a, extensions: [side(beforeLabel, before), steadyHeights(a, endsA)] },
+    b: { doc: b, extensions: [side(afterLabel, after), steadyHeights(b, endsB)] },
     diffConfig,
     ...folding(),
   });
