@@ -60,6 +60,15 @@ describe('the nodes of a cluster', () => {
     expect(quorumOfNodes(views, members)).toMatchObject({ voters: 2, up: 2, spare: 0, isAssumed: true });
   });
 
+  it('stay followers under an alarm while authentication hides their status', () => {
+    const reason = { trouble: 'alarm-nospace', detail: '' } as const;
+    const full: NodeState = { kind: 'unhealthy', pid: 1, since: '', reason, failure: null };
+    const members = sampleMembers([0, 1, 2].map((index) => sampleRow(index, asksForUser)));
+    const roles = (state: NodeState) =>
+      viewNodes(sampleCluster([state, state, state]), members).map(({ role }) => role);
+    expect(roles(full)).toEqual(roles(up));
+  });
+
   it('have a quorum alone while the others are still to join, although nobody lists the members', () => {
     const members = { ...sampleMembers(), voters: null };
     const { nodes, ...cluster } = sampleCluster([up, killed, killed]);

@@ -1,4 +1,4 @@
-import type { ClusterNode } from '@shared/contract/local';
+import { type ClusterNode, isServing } from '@shared/contract/local';
 import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
 
 /**
@@ -71,7 +71,7 @@ export function isLearner({
 function roleByLog(node: ClusterNode, row: MemberRow, leader: Leader): NodeRole {
   if (node.name === leader?.name) return 'leader';
   if (isLearner({ node, row })) return 'learner';
-  if (node.state.kind === 'unhealthy') return 'candidate';
+  if (node.state.kind === 'unhealthy' && !isServing(node.state)) return 'candidate';
   return leader ? 'follower' : 'untold';
 }
 

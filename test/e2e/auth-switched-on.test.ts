@@ -157,6 +157,7 @@ describe.each(etcdFolders().filter(isLast))('an alarm of a local cluster with au
     const banner = app.page.getByRole('alert').getByText('(alarm NOSPACE)').first();
     const inBar = app.page.getByRole('contentinfo').getByText('alarm NOSPACE');
     for (const each of [banner, inBar]) await each.waitFor();
+    await view.untilRing('two follow', (ring) => ring.filter(({ role }) => role === 'follower').length === 2);
     await etcdctl('--user=root:secret', 'alarm', 'disarm');
     for (const each of [banner, inBar]) await each.waitFor({ state: 'detached' });
   });
