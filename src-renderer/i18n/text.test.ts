@@ -56,3 +56,7 @@ test('a reason, which stands inside a sentence, has no end of its own', () => {
   const ended = textsOf(en.texts.reasons).filter((text) => /[.?!]$/.test(text));
   expect(ended).toEqual([]);
 });
+
+test('a count has thousands separators', () => {
+  expect(t('ui.find.replaced', {}, 1400)).toBe('Replaced 1,400 matches.');
+});

@@ -22,7 +22,7 @@ export interface Words {
   readonly named: Named;
 }
 
-const { t: translate } = createI18n({
+const { t: translate, n: figure } = createI18n({
   legacy: false,
   locale: language,
   messages: { [language]: texts },
@@ -33,12 +33,14 @@ const { t: translate } = createI18n({
  * template literal is checked for each value that the part in it can have.
  *
  * @param named What stands in its braces.
- * @param count Chooses between plural forms; it is `{n}` in the text unless `named` says otherwise.
+ * @param count Chooses between plural forms; it is `{n}` in the text, with thousands separators, unless `named` says otherwise.
  */
 export function t(key: TextKey, named?: Named, count?: number): string {
   if (named === undefined && count === undefined) return plain(key);
   const visible = shownAll(named ?? {});
-  return count === undefined ? translate(key, visible) : translate(key, visible, count);
+  return count === undefined
+    ? translate(key, visible)
+    : translate(key, { n: figure(count), ...visible }, count);
 }
 
 /** Kept, because drawing a row of a list must cost no lookup of its words: they took a tenth of a busy log's time. */

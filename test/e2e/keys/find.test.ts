@@ -160,6 +160,6 @@ it('answers a long query that repeats itself, and replaces a million matches', a
   await expect.poll(note).toContain('first million');
   await field('Replace with').fill('b');
   await click('Replace all');
-  await expect.poll(note).toBe('Replaced 1400000 matches.');
+  await expect.poll(note).toBe('Replaced 1,400,000 matches.');
   expect(await keys.value.innerText()).toMatch(/^bbb/);
 });
