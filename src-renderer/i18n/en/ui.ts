@@ -71,7 +71,6 @@ export default {
       invalid: 'This is not a valid regular expression, or it is too long.',
       tooSlow: 'The search took too long and was stopped. Try a simpler or shorter one.',
       tooLarge: 'Nothing was replaced, because the text would grow too much.',
-      tooManySigns: 'Nothing was replaced, because the text would get too many control characters.',
       failed: 'The browser could not run this search. Try a simpler or shorter one.',
     },
   },

@@ -22,6 +22,7 @@ beforeAll(async () => {
     ['counted', 'x x x'],
     ['colours', '{"a": "word", "b": "word"}'],
     ['backtracks', `${'a'.repeat(60)}!`],
+    ['letters', 'a'.repeat(100_000)],
     ['repeats', 'a'.repeat(1_400_000)],
   ]);
   await keys.open();
@@ -162,4 +163,12 @@ it('answers a long query that repeats itself, and replaces a million matches', a
   await click('Replace all');
   await expect.poll(note).toBe('Replaced 1,400,000 matches.');
   expect(await keys.value.innerText()).toMatch(/^bbb/);
+});
+
+it('a replacement may fill the text with control characters, which are drawn as dots', async () => {
+  await findIn('letters', 'a');
+  await field('Replace with').fill('\u200b');
+  await click('Replace all');
+  await expect.poll(note).toBe('Replaced 100,000 matches.');
+  await keys.value.getByTitle('drawn as dots').first().waitFor();
 });

@@ -119,8 +119,8 @@ it.each([
   expect(replaced('a'.repeat(100_000), regexp(pattern), by)).toBe('tooLarge');
 });
 
-it('refuses to fill a line with control characters, but changes the ends of many lines', () => {
-  expect(replaced('a'.repeat(5000), regexp('a'), '\\r')).toBe('tooManySigns');
+it('fills a line with control characters, and changes the ends of many lines', () => {
+  expect(replaced('a'.repeat(5000), regexp('a'), '\\r')).toBe('\r'.repeat(5000));
   expect(replaced('a\n'.repeat(5000), regexp('\\n'), '\\r\\n')).toBe('a\r\n'.repeat(5000));
 });
 

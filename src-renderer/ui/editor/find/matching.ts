@@ -1,5 +1,4 @@
 import { TextBuilder } from '@shared/text-builder';
-import { hasManySigns } from '@shared/values/signs';
 import { crlfTeller, matchesAsIs, matchesAsLf, namesCr } from './crlf';
 
 /** What the user looks for. Only a regular expression and its replacement have escapes. */
@@ -31,7 +30,7 @@ export interface Matches {
   readonly isCut: boolean;
 }
 
-export type Refusal = 'invalid' | 'tooSlow' | 'tooLarge' | 'tooManySigns' | 'failed';
+export type Refusal = 'invalid' | 'tooSlow' | 'tooLarge' | 'failed';
 
 export type Answer =
   | Matches
@@ -120,10 +119,12 @@ function changesOf(
     end = match.index + match[0].length;
     if (++count <= MOST_CHANGES) changes.push({ from: match.index, to: end, insert });
   }
-  const whole = { from: changes[0]?.from ?? 0, to: end, insert: joined.end() };
-  const result = text.slice(0, whole.from) + whole.insert + text.slice(end);
-  if (hasManySigns(result) && !hasManySigns(text)) return { kind: 'refused', why: 'tooManySigns' };
-  return { kind: 'changes', changes: count > MOST_CHANGES ? [whole] : changes, count };
+  if (count <= MOST_CHANGES) return { kind: 'changes', changes, count };
+  return {
+    kind: 'changes',
+    changes: [{ from: changes[0]?.from ?? 0, to: end, insert: joined.end() }],
+    count,
+  };
 }
 
 const TOO_LARGE: Answer = { kind: 'refused', why: 'tooLarge' };
