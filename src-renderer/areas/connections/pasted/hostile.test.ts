@@ -6,19 +6,27 @@ const COMMAND = 'etcdctl --endpoints=a:2379 get foo';
 const compose = (ports: string) => `services:\n  etcd:\n    command: ${COMMAND}\n    ports:\n${ports}`;
 const addresses = (count: number) => Array.from({ length: count }, (_, at) => `0.0.0.0:${at}`).join();
 
+// These texts are far longer than a paste may be. One pass takes about a second, and work that grows with the square of their
+// length cannot end within a test's time limit.
 it.each([
-  ['a range of ten million ports', compose('      - 1-10000000:1-10000000\n')],
-  ['ranges of all ports', `${'docker run -p 1-65535:1-65535 x\n'.repeat(500)}${COMMAND}`],
-  ['a long variable in each word', `A=${'a'.repeat(19_000)}\n${'$A '.repeat(50_000)}\n${COMMAND}`],
-  ['a long variable in each item', `A: ${'a:1,'.repeat(4900)}\nendpoints: [${'$A,'.repeat(500)}]`],
-  ['many containers and endpoints', `${'docker\n'.repeat(25_000)}etcdctl --endpoints=${addresses(1500)}`],
-  ['blanks before a carriage return', `endpoints: a:1\nb:${' '.repeat(100_000)}x\ry`],
-  ['comments before a line separator', `endpoints: a:1\nb${' #'.repeat(90_000)}\u2028y`],
-  ['a long name above many items', `endpoints: a:1\n${'b'.repeat(100_000)}: [${'1,'.repeat(40_000)}]`],
+  ['a range of endless ports', compose(`      - 1-${10 ** 15}:1-${10 ** 15}\n`)],
+  ['ranges of all ports', `${'docker run -p 1-65535:1-65535 x\n'.repeat(50_000)}${COMMAND}`],
+  ['a long variable in each word', `A=${'a'.repeat(190_000)}\n${'$A '.repeat(500_000)}\n${COMMAND}`],
+  ['a long variable in each item', `A: ${'a:1,'.repeat(49_000)}\nendpoints: [${'$A,'.repeat(50_000)}]`],
+  ['many containers and endpoints', `${'docker\n'.repeat(250_000)}etcdctl --endpoints=${addresses(50_000)}`],
+  ['blanks before a carriage return', `endpoints: a:1\nb:${' '.repeat(2_000_000)}x\ry`],
+  ['comments before a line separator', `endpoints: a:1\nb${' #'.repeat(1_000_000)}\u2028y`],
+  ['a long name above many items', `endpoints: a:1\n${'b'.repeat(2_000_000)}: [${'1,'.repeat(400_000)}]`],
 ])('a text with %s does not hold up the window', (_, text) => {
-  const begin = performance.now();
-  expect(readPasted(text)).not.toBeNull();
-  expect(performance.now() - begin).toBeLessThan(2000);
+  expect(readPasted(text, Infinity)).not.toBeNull();
+});
+
+it.each([
+  ['a list', `[${'1,'.repeat(500_000)}]`],
+  ['empty lines', `# x${'\n'.repeat(1_000_000)}`],
+  ['variables without an end', '${A:-'.repeat(400_000)],
+])('a text of nothing but %s does not hold up the window', (_, text) => {
+  expect(readPasted(text, Infinity)).toBeNull();
 });
 
 it.each([

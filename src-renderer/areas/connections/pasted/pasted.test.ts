@@ -357,16 +357,6 @@ it('takes no longer for variables of variables than there is text', () => {
 });
 
 it.each([
-  ['a list', `[${'1,'.repeat(90_000)}]`],
-  ['empty lines', `# x${'\n'.repeat(90_000)}`],
-  ['variables without an end', '${A:-'.repeat(39_000)],
-])('goes through %s of almost 200 kB without holding up the window', (_, text) => {
-  const begin = performance.now();
-  expect(readPasted(text)).toBeNull();
-  expect(performance.now() - begin).toBeLessThan(2000);
-});
-
-it.each([
   '',
   '  ',
   'http://a:2379',

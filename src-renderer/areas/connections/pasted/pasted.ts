@@ -52,8 +52,8 @@ const MOST_ENDPOINTS = 4 * MAX_ENDPOINTS;
  * own file, an `etcd://` address. null when the text is none of these. Endpoints without a scheme get the one etcdctl
  * would use: TLS if one of its files is given.
  */
-export function readPasted(text: string): Pasted | null {
-  if (text.length > LONGEST) return null;
+export function readPasted(text: string, longest = LONGEST): Pasted | null {
+  if (text.length > longest) return null;
   for (const each of [text, asCommand(text)]) {
     if (each === null) continue;
     const yaml = new Settings();
