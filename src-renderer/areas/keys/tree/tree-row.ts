@@ -1,3 +1,4 @@
+import { literalSource } from '@shared/literal-source';
 import { toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
 import { endingOf } from '@shared/delimiters';
@@ -11,7 +12,7 @@ export interface LabelPart {
 /** The label split at every match of the search, which ignores case or not, like the engine's. */
 export function labelParts(label: string, search: string, ignoreCase = false): readonly LabelPart[] {
   if (search === '') return [{ text: label, hit: false }];
-  const literal = search.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const literal = literalSource(search);
   return label
     .split(new RegExp(`(${literal})`, ignoreCase ? 'iu' : 'u'))
     .map((text, index) => ({ text, hit: index % 2 === 1 }))

@@ -13,6 +13,7 @@ import {
   ViewPlugin,
   type ViewUpdate,
 } from '@codemirror/view';
+import { literalSource } from '@shared/literal-source';
 import { h, render } from 'vue';
 import FindBar from './FindBar.vue';
 import type { Matches, Query } from './matching';
@@ -92,10 +93,7 @@ function queryFor(selected: string, { regexp }: Query): string {
   // A selection to the end of a line includes the CR of a CRLF.
   const text = selected.replace(/\r(?=\n|$)/g, '');
   if (!regexp) return /[\n\r]/.test(text) ? '' : text;
-  return text
-    .replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')
-    .replaceAll('\n', '\\n')
-    .replaceAll('\r', '\\r');
+  return literalSource(text).replaceAll('\n', '\\n').replaceAll('\r', '\\r');
 }
 
 const open: Command = (view) => {

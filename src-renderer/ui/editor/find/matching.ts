@@ -1,3 +1,4 @@
+import { literalSource } from '@shared/literal-source';
 import { TextBuilder } from '@shared/text-builder';
 import { crlfTeller, matchesAsIs, matchesAsLf, namesCr } from './crlf';
 
@@ -81,7 +82,7 @@ function patternOf({ text, matchCase, regexp, byWord }: Query): RegExp {
 /** A letter with an accent may be stored as one character or as two. */
 function literal(text: string): string {
   const forms = new Set([text, text.normalize('NFC'), text.normalize('NFD')]);
-  return [...forms].map((form) => form.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|');
+  return [...forms].map(literalSource).join('|');
 }
 
 function matchesOf(found: Iterable<RegExpExecArray>): Matches {
