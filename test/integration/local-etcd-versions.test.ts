@@ -207,6 +207,35 @@ describe('a change of etcd', () => {
     },
   );
 
+  it.for(of('stepwise').slice(-1))(
+    'from %s to %s leaves a node as it is when it is to go back to a copy from before',
+    async ([, , from, to]) => {
+      const id = await made(from, 1);
+      await clusters.stop(id);
+      await clusters.onData(id, 'n1', 'keepCopy');
+      await updateInSteps(id, from, to);
+      await fixture.etcdctl(clusterOf(clusters, id), 'put', 'new', 'yes');
+      const { state } = nodeOf(clusters, id, 'n1');
+      const refusal = await clusters.onData(id, 'n1', 'useCopy').catch((error: unknown) => error);
+      expect(nodeOf(clusters, id, 'n1').state).toEqual(state);
+      expect(refusal).toMatchObject({ code: 'COPY_OTHER_VERSION' });
+      expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'new')).toBe('new\nyes\n');
+    },
+  );
+
+  it.for(of('free', 'advised').slice(-1))(
+    'from %s to %s lets a node go back to a copy from before',
+    async ([, , from, to]) => {
+      const id = await made(from, 1);
+      await clusters.stop(id);
+      await clusters.onData(id, 'n1', 'keepCopy');
+      await updateInSteps(id, from, to);
+      await fixture.etcdctl(clusterOf(clusters, id), 'del', 'kept');
+      await clusters.onData(id, 'n1', 'useCopy');
+      await servesAgain(id);
+    },
+  );
+
   it.for(of('stepwise'))(
     'from %s to %s is refused, and undone where an earlier app allowed it',
     async ([, , from, to]) => {

@@ -62,6 +62,17 @@ export class ChosenEtcd {
     return etcd;
   }
 
+  /** Throws COPY_OTHER_VERSION, and as `usable`, when a node could not start with the data in `folder` in place of its own. */
+  async refuseCopy(node: string, folder: string): Promise<void> {
+    const written = minorIn(databaseOf(folder));
+    // The copy of a single node replaces all data, so the present data does not count.
+    const isAllData = written !== null && this.#cluster.nodes.length === 1;
+    const { version } = await (isAllData ? this.find() : this.usable());
+    const { kind } = updateOf(written, version);
+    if (written !== null && (kind === 'older' || kind === 'stepwise'))
+      throw new Failure('COPY_OTHER_VERSION', { node, version, written });
+  }
+
   /** Called before a start. Throws as `usable`. */
   async check(): Promise<void> {
     const { note, record } = this.#cluster;

@@ -56,6 +56,7 @@ export class LocalCluster implements Disposable {
   });
   readonly dataFaults = new DataFaults({
     during: (name, work) => this.#busy.onNode(name, 'copying', work),
+    refuseCopy: (node, folder) => this.#etcd.refuseCopy(node.name, folder),
     kill: (node) => this.#kill(node),
     forgetAnswers: (node) => this.watch.forgetAnswers([node]),
     save: () => this.#saver.save(),

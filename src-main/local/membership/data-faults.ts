@@ -9,6 +9,8 @@ import type { LocalNode } from '../node/node';
 interface DamagedIn {
   /** Keeps other actions off a node. */
   readonly during: (node: string, work: () => Promise<void>) => Promise<void>;
+  /** Throws when the cluster's etcd is gone, or could not start the node with the data in `folder`. */
+  readonly refuseCopy: (node: LocalNode, folder: string) => Promise<void>;
   /** Does nothing for a node that has no process. */
   readonly kill: (node: LocalNode) => Promise<void>;
   readonly forgetAnswers: (node: LocalNode) => void;
@@ -50,11 +52,15 @@ export class DataFaults {
     return this.#cluster.during(node.name, () => node.failDisk());
   }
 
-  /** Kills a node, and starts it with the copy in place of its data. Kills nothing when the copy is gone or retired. */
+  /**
+   * Kills a node, and starts it with the copy in place of its data. Changes nothing when the copy is gone or retired, or when the
+   * cluster's etcd could not start with it.
+   */
   useCopy(node: LocalNode): Promise<void> {
     return this.#cluster.during(node.name, async () => {
       if (!node.record.copiedAt) throw new Failure('NOT_FOUND', { what: 'copy', name: node.name });
       await onDisk(copyOf(node), 'read', () => access(copyOf(node)));
+      await this.#cluster.refuseCopy(node, copyOf(node));
       await this.#cluster.kill(node);
       await copy(copyOf(node), node.dataFolder);
       this.#cluster.forgetAnswers(node);

@@ -141,6 +141,10 @@ export default {
     what: '{node} reaches the other nodes without Quorate, so its links cannot be disturbed.',
     next: 'Switch off “Keep running when Quorate closes” and restart the nodes, one after the other.',
   },
+  COPY_OTHER_VERSION: {
+    what: 'The copy of {node} was written by etcd {written}; etcd {version} cannot start with it.',
+    next: 'Nothing was changed. Make a new copy to go back to later.',
+  },
   ETCD_UPDATE_UNFINISHED: {
     what: 'The update to etcd {written} has not finished: at least one node still has data from etcd {older}.',
     next: 'Run all nodes together with etcd {written} for ten seconds, and replace any node that cannot start. Then change to {version}.',

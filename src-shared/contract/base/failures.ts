@@ -132,9 +132,11 @@ const single = {
   ETCD_STEPWISE: v.object({ version: v.string(), written: v.string(), first: v.array(v.string()) }),
   /** The cluster ran with `written`, but a node's data is still that of `older`, so it would skip a version. */
   ETCD_UPDATE_UNFINISHED: v.object({ version: v.string(), written: v.string(), older: v.string() }),
-  /** A node of the cluster has a process, and the action needs all to be stopped. */
+  /** The copy of a node's data is of the minor version `written`, which the cluster's etcd `version` must not have. */
+  COPY_OTHER_VERSION: v.object({ node: v.string(), version: v.string(), written: v.string() }),
   /** The links of that node do not go through the app, so it cannot disturb them. */
   LINKS_DIRECT: v.object({ node: v.string() }),
+  /** A node of the cluster has a process, and the action needs all to be stopped. */
   CLUSTER_RUNNING: v.object({ name: v.string() }),
   /** The binary exists but cannot be used: it does not run, is for another architecture, or prints no version. */
   ETCD_UNUSABLE: v.object({ path: v.string(), reason: binaryReason }),

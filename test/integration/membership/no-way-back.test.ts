@@ -31,6 +31,7 @@ describe.each(etcdFolders().filter(isLast))(
     const dataOf = (node: string) => join(nodeOf(clusters, id, node).folder, 'data');
 
     it('keeps its process and its data when its etcd is gone', async () => {
+      await clusters.onData(id, 'n1', 'keepCopy');
       await rm(binary);
       const port = await findPorts(nodeOf(clusters, id, 'n3').peerPort + 1, {
         count: 2,
@@ -39,6 +40,7 @@ describe.each(etcdFolders().filter(isLast))(
       const actions = [
         () => clusters.replaceNode(id, 'n1'),
         () => clusters.restartNode(id, 'n1'),
+        () => clusters.onData(id, 'n1', 'useCopy'),
         () => clusters.moveNode(id, 'n1', port),
         () => clusters.addNode(id, true),
         () => clusters.recoverFrom(id, 'n1'),
