@@ -140,6 +140,8 @@ export const clusterNode = v.object({
    * started it with etcd's defaults. A restart closes it.
    */
   openToPages: v.boolean(),
+  /** Whether it has a process, and its links to the other nodes go through the app. */
+  isLinked: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */
   joins: v.nullable(v.picklist(['voter', 'learner'])),
   /** Whether it last answered as a learner, also in an earlier run of the app. */

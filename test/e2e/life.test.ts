@@ -109,6 +109,28 @@ describe('the app', () => {
     );
   });
 
+  it('names the nodes that still need it when a cluster with a dead node is to be kept, and restarts them', async () => {
+    const { app, view } = await openWithCluster();
+    await view.act('Kill', 'n2');
+    await view.untilRing(
+      'two nodes are up',
+      (ring) => ring.filter(({ state }) => state === 'up').length === 2,
+    );
+    await view.choose('Keep running when Quorate closes');
+    const notice = app.page.getByRole('alert').filter({ hasText: 'still go through Quorate' });
+    await notice.getByText('The links of n1, n3 still').waitFor();
+    await app.page.getByRole('button', { name: 'Start stopped nodes' }).click();
+    await view.untilLed(3);
+    await notice.getByRole('button', { name: 'Restart 2 nodes, one by one' }).click();
+    await notice.waitFor({ state: 'detached' });
+    await until('all nodes reach each other without the app', () =>
+      nodesIn(home).every(({ isLinked }) => !isLinked),
+    );
+    await view.untilLed(3);
+    await view.choose('Keep running when Quorate closes');
+    await app.page.getByText('Stays running').waitFor({ state: 'detached' });
+  });
+
   it('deletes a cluster and its data after its name was typed', async () => {
     const { app, view } = await openWithCluster();
     const name = (await app.page.getByRole('main').getByRole('heading', { level: 2 }).innerText()).trim();

@@ -48,7 +48,7 @@ export class KeepRunning {
     const { nodes, restart } = this.#cluster;
     for (const node of nodes) {
       if (!(await allServe(nodes)) || this.#isClosing) return;
-      if (isLinked(node) !== this.hasDirectLinks) continue;
+      if (node.isLinked !== this.hasDirectLinks) continue;
       await restart(node);
       await untilServing(node);
     }
@@ -87,16 +87,11 @@ export class KeepRunning {
   /** The nodes that need direct links, and could start again. */
   async #toRestart(): Promise<readonly LocalNode[]> {
     const { nodes, refuseUnusableEtcd } = this.#cluster;
-    const linked = nodes.filter(isLinked);
+    const linked = nodes.filter(({ isLinked }) => isLinked);
     if (!this.hasDirectLinks || linked.length === 0) return [];
     return refuseUnusableEtcd().then(
       () => restartable(linked, nodes),
       () => [],
     );
   }
-}
-
-/** Whether it runs with links that go through the app. */
-function isLinked({ lives, record }: LocalNode): boolean {
-  return lives && record.listensAt !== undefined;
 }

@@ -96,6 +96,11 @@ export class LocalNode {
     return isServing(this.#state());
   }
 
+  /** Whether it runs with links that go through the app. */
+  get isLinked(): boolean {
+    return this.lives && this.#record.listensAt !== undefined;
+  }
+
   get process(): NodeProcess | null {
     return this.#process;
   }
@@ -115,6 +120,7 @@ export class LocalNode {
       logFile: this.logFile,
       state: isDataGone ? { ...state, isDataGone } : state,
       openToPages: this.#process?.openToPages ?? false,
+      isLinked: this.isLinked,
       joins: this.#record.joins ?? null,
       isLearner: this.#record.isLearner ?? false,
       copiedAt: this.#record.copiedAt ?? null,

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import EtcdChanged from './EtcdChanged.vue';
+import StillLinked from './faults/StillLinked.vue';
 import OpenToPages from './OpenToPages.vue';
 import RecoveryUndone from './recovery/RecoveryUndone.vue';
 import UnreadableClusters from './UnreadableClusters.vue';
@@ -12,4 +13,5 @@ import UnreadableClusters from './UnreadableClusters.vue';
   <RecoveryUndone />
   <EtcdChanged />
   <OpenToPages />
+  <StillLinked />
 </template>

@@ -41,6 +41,12 @@ export default {
     restart: 'Restart {n} node | Restart {n} nodes, one by one',
   },
 
+  stillLinked: {
+    title: 'The links of {nodes} still go through Quorate',
+    text: 'If Quorate crashes, the other nodes lose this node. Closing Quorate restarts it with direct links, even if it is paused. A restart does that now; while another node is down, it can interrupt writes. | If Quorate crashes, these nodes lose each other. Closing Quorate restarts them with direct links, paused ones too. A restart does that now; while another node is down, it can interrupt writes.',
+    restart: 'Restart {n} node | Restart {n} nodes, one by one',
+  },
+
   header: {
     addNode: 'Add a node…',
     recover: 'Recover from one node…',
@@ -71,7 +77,7 @@ export default {
     keepHint:
       'Its nodes then reach each other without Quorate: you cannot cut their links, and a malicious web page can write to their peer ports',
     keepRestarts:
-      'Restarts the nodes one by one. You then cannot cut their links, and a malicious web page can write to their peer ports.',
+      'Restarts the nodes one by one, if all are up. You then cannot cut their links, and a malicious web page can write to their peer ports.',
     delete: 'Delete…',
   },
 
