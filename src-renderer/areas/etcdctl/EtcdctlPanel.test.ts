@@ -125,6 +125,23 @@ describe('the command log', () => {
     expect(typed).toHaveBeenCalledWith(connection, 'etcdctl put k v2');
   });
 
+  it.each([
+    ['letters', 'a'.repeat(1024)],
+    ['fewer letters of three bytes each', '中'.repeat(342)],
+  ])('copies a line that a terminal can cut, but does not type it: %s', async (_, key) => {
+    const line = `etcdctl get '${key}'`;
+    fakeEngine.etcdctl.line.mockResolvedValue({ line });
+    rows.value = [row(0, { length: line.length })];
+    const { button, lines } = await show();
+    await lines()[0]?.trigger('dblclick');
+    await flushPromises();
+    expect(typed).not.toHaveBeenCalled();
+    expect(toasts.value.at(-1)?.title).toBe('Too long to type; copy it instead');
+    await button(0, 'Copy command')?.trigger('click');
+    await flushPromises();
+    expect(copied).toHaveBeenCalledWith(line);
+  });
+
   it('asks the engine for one area, of this connection or of all', async () => {
     const { wrapper } = await show();
     expect(asked()).toEqual({ connection, area: null, search: '' });

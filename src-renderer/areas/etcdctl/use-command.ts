@@ -6,9 +6,7 @@ import { copyText } from '../../ui/clipboard';
 import { showToast } from '../../ui/overlays/toast';
 import { announceFailure } from '../../words/announce';
 import { typeIntoTerminal } from '../../navigation/terminal-input';
-
-/** Longer lines are too long to type and to read, but can be copied. Characters. */
-const TYPED_AT_MOST = 16 * 1024;
+import { fitsLine, MAX_LINE_BYTES } from '../../navigation/terminal-line';
 
 /** The actions on a command of the log. */
 export function useCommand() {
@@ -39,7 +37,8 @@ export function useCommand() {
   function hindrance(row: CommandRow): string | null {
     if (engineInfo.value?.terminal !== true) return t('etcdctl.noTerminal');
     if (row.hindrance) return t(`etcdctl.hindrance.${row.hindrance}`);
-    return row.length > TYPED_AT_MOST ? t('etcdctl.tooLong') : null;
+    // A row counts characters, so a line that passes here may still have too many bytes.
+    return row.length > MAX_LINE_BYTES ? t('etcdctl.tooLong') : null;
   }
 
   /**
@@ -54,8 +53,8 @@ export function useCommand() {
     }
     const line = await lineOf(row);
     if (line === null) return;
-    if (!(await typeIntoTerminal(row.connection, line))) return;
-    dock.show('terminal');
+    if (!fitsLine(line)) showToast({ tone: 'warn', title: t('etcdctl.tooLong') });
+    else if (await typeIntoTerminal(row.connection, line)) dock.show('terminal');
   }
 
   return { copy, hindrance, typeInTerminal };

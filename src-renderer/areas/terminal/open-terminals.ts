@@ -27,6 +27,14 @@ function readsAsMeant(line: string, shell: string): boolean {
   return bashLike.has(shell) || !/['$]/.test(line) || (posixShells.has(shell) && !line.includes("$'"));
 }
 
+/**
+ * Puts Ctrl+U before a line, which erases what waits in the shell's line. Together they could be long enough to be cut, and an open
+ * quote there would turn a key into a command. Other shells may not know Ctrl+U, and they get no quoted lines.
+ */
+function onEmptyLine(line: string, shell: string): string {
+  return bashLike.has(shell) || posixShells.has(shell) ? `\u0015${line}` : line;
+}
+
 /** A terminal of the engine, in this window. */
 interface View {
   readonly screen: Screen;
@@ -164,7 +172,7 @@ export const useTerminals = defineStore('terminals', () => {
 
   /**
    * Types a command line for bash, without Enter, into a terminal of the connection: the visible one, else any, else
-   * a new one.
+   * a new one. It replaces what was typed there since the last Enter.
    */
   async function type(connection: ConnectionRef, text: string): Promise<boolean> {
     const usable = terminals.value.filter(
@@ -183,7 +191,7 @@ export const useTerminals = defineStore('terminals', () => {
     const { input, wrote } = await view(info);
     // Text typed before the prompt appears would show up twice.
     await Promise.race([wrote, new Promise((resolve) => setTimeout(resolve, PROMPT_LIMIT_MS))]);
-    input.write(new TextEncoder().encode(text));
+    input.write(new TextEncoder().encode(onEmptyLine(text, info.shell)));
     return true;
   }
 

@@ -101,4 +101,16 @@ describe('the terminal in the dock', () => {
     await app.page.keyboard.press('Enter');
     await terminal.shows(/[|│]\shttp:\/\/127\.0\.0\.1:/);
   });
+
+  it('types a command in place of what waits in the line, so that it never lands within quotes', async () => {
+    await terminal.type('echo "It w""aits."; read -r line; echo "It got <$line>."');
+    await terminal.shows('It waits.');
+    await app.page.keyboard.type("echo 'unclosed ");
+    await app.page.getByRole('button', { name: 'etcdctl log', exact: true }).click();
+    const command = app.page.getByRole('row', { name: /etcdctl endpoint status/ });
+    await command.hover();
+    await command.getByRole('button', { name: 'Type it in the terminal, without pressing Enter' }).click();
+    await terminal.input.press('Enter');
+    await terminal.shows('It got <etcdctl endpoint status --write-out=table');
+  });
 });
