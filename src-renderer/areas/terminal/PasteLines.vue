@@ -6,7 +6,7 @@ import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { shortened } from '../../words/format';
 import { useTerminals } from './open-terminals';
 
-/** Asks before lines are pasted that would run at once, and shows the first of them. */
+/** Asks before a text is pasted that may run at once or be cut, and shows its start. */
 const { wishes } = useTerminals();
 /** Characters. */
 const SHOWN = 2000;
@@ -16,6 +16,7 @@ const open = computed({
     if (!on) wishes.paste = null;
   },
 });
+const risk = computed(() => wishes.paste?.risk ?? 'lines');
 const start = computed(() => shortened(wishes.paste?.text ?? '', SHOWN).replaceAll(/\r\n?/g, '\n'));
 
 function paste(): void {
@@ -25,8 +26,8 @@ function paste(): void {
 </script>
 
 <template>
-  <UiDialog v-model:open="open" size="sm" :title="t('terminal.paste.title')">
-    <p>{{ t('terminal.paste.text') }}</p>
+  <UiDialog v-model:open="open" size="sm" :title="t(`terminal.paste.${risk}.title`)">
+    <p>{{ t(`terminal.paste.${risk}.text`) }}</p>
     <p class="mt-2 max-h-32 overflow-y-auto font-mono text-xs break-all whitespace-pre-wrap select-text">
       {{ start }}
     </p>

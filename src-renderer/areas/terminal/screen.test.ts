@@ -8,6 +8,7 @@ type Follow = (event: unknown, uri: string) => void;
 const follow = vi.hoisted(() => vi.fn());
 const coloured = vi.hoisted(() => vi.fn(() => false));
 const typed = vi.hoisted(() => vi.fn());
+const held = vi.hoisted(() => vi.fn());
 const links = vi.hoisted((): { follow: Follow } => ({ follow: () => undefined }));
 vi.mock('@xterm/addon-web-links', () => ({
   WebLinksAddon: class {
@@ -41,6 +42,12 @@ vi.mock('@xterm/xterm', async (original) => {
       override attachCustomKeyEventHandler(handler: Press): void {
         keys.press = handler;
       }
+      override open(): void {
+        // There is no screen to draw on.
+      }
+      override paste(text: string): void {
+        this.input(text);
+      }
       override hasSelection(): boolean {
         return keys.selected !== '';
       }
@@ -63,7 +70,7 @@ beforeEach(() => {
       titled: nothing,
       left: nothing,
       search: nothing,
-      held: nothing,
+      held,
       found: nothing,
       follow,
     },
@@ -175,3 +182,30 @@ it('lets xterm rest within a value that is full of resets', async () => {
   await screen.show(new TextEncoder().encode('\u001bc'.repeat(300)), false);
   expect(writes[0]?.mock.calls.filter(([piece]) => piece.length > 0).length).toBeGreaterThan(2);
 });
+
+function paste(text: string): void {
+  const host = document.createElement('div');
+  screen.mount(host);
+  const clipboardData = new DataTransfer();
+  clipboardData.setData('text/plain', text);
+  host.firstChild?.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+}
+
+it('pastes a short line at once', () => {
+  paste('etcdctl get a');
+  expect(typed).toHaveBeenCalledWith(new TextEncoder().encode('etcdctl get a'));
+  expect(held).not.toHaveBeenCalled();
+});
+
+it.each([
+  ['lines', 'one\ntouch two\n'],
+  ['long', `etcdctl get '${'中'.repeat(342)}'`],
+])(
+  'asks before a paste that may run (%s), even after a value claims that pasting is safe',
+  async (risk, text) => {
+    await screen.show(new TextEncoder().encode('\u001b[?2004h'), false);
+    paste(text);
+    expect(typed).not.toHaveBeenCalled();
+    expect(held).toHaveBeenCalledWith(expect.objectContaining({ risk, text }));
+  },
+);

@@ -5,6 +5,7 @@ import { WebglAddon } from '@xterm/addon-webgl';
 import { type IDisposable, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import { watch } from 'vue';
+import { fitsLine } from '../../navigation/terminal-line';
 import { copyText } from '../../ui/clipboard';
 import { scale } from '../../ui/scale';
 import { limitAccents } from './limits/accents';
@@ -25,6 +26,8 @@ export interface ScreenSize {
 
 /** Pasted text that the terminal gets only when `send` is called. */
 export interface HeldPaste {
+  /** `lines`: it has a line break, which may count as Enter. `long`: the terminal may cut it. */
+  readonly risk: 'lines' | 'long';
   readonly text: string;
   readonly send: () => void;
 }
@@ -41,7 +44,7 @@ export interface ScreenEvents {
   search(): void;
   /** The user clicked a web link whose text may be anything. */
   follow(uri: string): void;
-  /** The user pasted lines that would run at once. */
+  /** The user pasted a text that may run at once, or be cut. */
   held(paste: HeldPaste): void;
   found(result: { index: number; count: number }): void;
 }
@@ -229,15 +232,16 @@ export class Screen implements OutputSink {
   /**
    * Pastes without control characters, which xterm would pass on. Shells run nothing that is pasted until Enter is pressed, but
    * an escape sequence in the text ends what counts as pasted. Without bracketed paste (while a command runs, in `sh`, in the bash
-   * of macOS) every line break is Enter, so the user is asked first.
+   * of macOS) every line break is Enter, so the user is asked first. Xterm's mode for it proves nothing: any output can set it.
    */
   #paste(event: ClipboardEvent): void {
     event.preventDefault();
     event.stopPropagation();
     const text = (event.clipboardData?.getData('text/plain') ?? '').replaceAll(/[^\P{Cc}\t\r\n]/gu, '');
     const send = () => this.#terminal.paste(text);
-    if (this.#terminal.modes.bracketedPasteMode || !/[\r\n]/.test(text)) send();
-    else this.#events.held({ text, send });
+    if (/[\r\n]/.test(text)) this.#events.held({ risk: 'lines', text, send });
+    else if (fitsLine(text)) send();
+    else this.#events.held({ risk: 'long', text, send });
   }
 
   /** Returning false leaves a key to the page. */

@@ -48,8 +48,14 @@ export default {
     submit: 'Open link',
   },
   paste: {
-    title: 'Paste these lines?',
-    text: 'The terminal takes every line break as Enter right now, so the lines may run as commands:',
+    lines: {
+      title: 'Paste these lines?',
+      text: 'The terminal may take every line break as Enter, so the lines may run as commands:',
+    },
+    long: {
+      title: 'Paste this long line?',
+      text: 'It may be cut, unless bash or zsh waits at its prompt. Quoted text may then run as a command:',
+    },
     submit: 'Paste',
   },
   copyAll: 'Copy all output',

@@ -36,7 +36,12 @@ describe('the terminal in the dock', () => {
     await app.page.keyboard.type(': ready ');
     await terminal.shows(/[#$]\s:\sready/);
     await terminal.pasteText('a value\u001b[201~\necho "It r""an."\n');
+    // Any output can claim that the shell waits for Enter, so the question comes at a prompt too.
+    const dialog = app.page.getByRole('dialog', { name: 'Paste these lines?' });
+    await dialog.getByRole('button', { name: 'Paste' }).click();
+    await dialog.waitFor({ state: 'detached' });
     await terminal.shows('a value');
+    await terminal.input.focus();
     await app.page.keyboard.press('Control+C');
     await terminal.type('echo "It is o""ver."');
     await terminal.shows('It is over.');
