@@ -1,6 +1,7 @@
 import type { MemberRow } from '@shared/contract/members';
 import { expect, it } from 'vitest';
 import { Failure } from '../base/failure';
+import { answeredRow } from '../members/rows.fixture';
 import type { ConnectionRecord } from './records';
 import { remoteShell } from './remote-shell';
 
@@ -21,6 +22,7 @@ it('names all endpoints, and no certificate where none is used', () => {
   expect(remoteShell(plain, asked)).toEqual({
     env: { ETCDCTL_ENDPOINTS: 'http://a:2379,http://b:2379' },
     etcdctl: '/bin/etcdctl',
+    timeoutMs: 15_000,
     notes: [],
     prompt: { name: 'staging', colour: 1 },
   });
@@ -50,6 +52,17 @@ it('names certificates and the user of a secure connection', () => {
     ETCDCTL_USER: 'al',
     ETCDCTL_PASSWORD: 'a:b c',
   });
+});
+
+it.each([
+  ['a fast link', 2000, [1, 399], undefined],
+  ['a link to one slow member', 2000, [1, 400], 15_000],
+  ['a link that nobody has answered on yet', 2000, [null], 15_000],
+  ['a link that is slower than its connection says', 100, [3000], 20_000],
+  ['a link that its connection calls slow', 5000, [1], 30_000],
+])('gives etcdctl the time for %s', (_, roundTripMs, measured, timeoutMs) => {
+  const rows = measured.map((each) => ({ ...answeredRow({}), roundTripMs: each }));
+  expect(remoteShell({ ...plain, roundTripMs }, { ...asked, rows }).timeoutMs).toBe(timeoutMs);
 });
 
 it('asks one member, by its endpoint or its name, and refuses one that is not there', () => {

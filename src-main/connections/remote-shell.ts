@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import { connectionColours } from '@shared/contract/connections';
+import { connectionColours, ROUND_TRIP_MS } from '@shared/contract/connections';
 import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
 import { Failure } from '../base/failure';
 import type { Live } from '../base/live';
 import type { ClusterGroup } from '../etcd/links/lineage';
+import { Patience } from '../etcd/links/patience';
 import { compareVersions, type Etcdctl, isSameMinor } from './etcdctl-choice';
 import type { ConnectionRecord } from './records';
 
@@ -18,6 +19,8 @@ export interface ConnectionShell {
   readonly liveNotes?: Live<readonly EtcdctlNote[]>;
   /** Path of the etcdctl to use; null when there is none. */
   readonly etcdctl: string | null;
+  /** How long etcdctl waits to connect, and for an answer; absent where its own limits do. Milliseconds. */
+  readonly timeoutMs?: number;
   /** What the user should know about it. */
   readonly notes: readonly EtcdctlNote[];
   /** What its prompt shows: the connection and its colour's number in `connectionColours`. */
@@ -42,7 +45,7 @@ export interface RemoteShellOptions {
  * unknown.
  */
 export function remoteShell(
-  { name, colour, endpoints, user, tls }: ConnectionRecord,
+  { name, colour, endpoints, user, tls, roundTripMs }: ConnectionRecord,
   { member, password, etcdctl, version, rows }: RemoteShellOptions,
 ): ConnectionShell {
   const secure = endpoints.some((endpoint) => endpoint.startsWith('https:'));
@@ -64,7 +67,20 @@ export function remoteShell(
     colour: connectionColours.indexOf(colour),
   };
   const notes = [...versionNotes(etcdctl, version), ...(secure ? nameNotes(tls) : [])];
-  return { env, etcdctl: etcdctl?.path ?? null, notes, prompt };
+  return { env, etcdctl: etcdctl?.path ?? null, notes, prompt, ...timeoutFor(roundTripMs, rows) };
+}
+
+/** etcdctl has 2 s to connect and sign in, which takes up to five round trips. Milliseconds. */
+const SLOW_MS = 400;
+/** How long etcdctl waits for an answer by default. Milliseconds. */
+const COMMAND_MS = 5000;
+
+/** A link counts as slow until its members have answered fast, and always when its connection has a raised round trip. */
+function timeoutFor(roundTripMs: number, rows: readonly MemberRow[]): Pick<ConnectionShell, 'timeoutMs'> {
+  const measured = rows.flatMap((row) => row.roundTripMs ?? []);
+  const isFast = measured.length > 0 && Math.max(...measured) < SLOW_MS;
+  if (isFast && roundTripMs <= ROUND_TRIP_MS.usual) return {};
+  return { timeoutMs: Math.ceil(new Patience(Math.max(roundTripMs, ...measured)).answerMs(COMMAND_MS)) };
 }
 
 /** A socket that does not exist, which etcdctl names in its error. */

@@ -12,7 +12,8 @@ beforeEach(() => {
   writeFileSync(etcdctl, '#!/bin/sh\nenv | grep "^ETCDCTL_" | sort | tr "\\n" " "\nprintf "<%s>" "$@"\n');
   writeFileSync(join(folder, 'script'), etcdctlScript(etcdctl, null));
   writeFileSync(join(folder, 'live'), etcdctlScript(etcdctl, { file: file(), atStart: 'a' }));
-  for (const name of ['etcdctl', 'script', 'live']) chmodSync(join(folder, name), 0o700);
+  writeFileSync(join(folder, 'slow'), etcdctlScript(etcdctl, null, 15_000));
+  for (const name of ['etcdctl', 'script', 'live', 'slow']) chmodSync(join(folder, name), 0o700);
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
@@ -62,6 +63,19 @@ describe('the etcdctl of a terminal', () => {
       encoding: 'utf8',
     });
     expect(stdout).toBe(`ETCDCTL_ENDPOINTS=${asked} <--user=me><snapshot><save><a,b>`);
+  });
+
+  const [dial, command] = ['ETCDCTL_DIAL_TIMEOUT=15000ms ', '<--command-timeout=15000ms>'];
+  it.each([
+    [['get'], {}, `${dial}${command}<get>`],
+    [['--dial-timeout=1s'], {}, `${command}<--dial-timeout=1s>`],
+    [['--command-timeout', '1s'], {}, `${dial}${command}<--command-timeout><1s>`],
+    [['get'], { ETCDCTL_DIAL_TIMEOUT: '1s' }, `ETCDCTL_DIAL_TIMEOUT=1s ${command}<get>`],
+    [['get'], { ETCDCTL_COMMAND_TIMEOUT: '1s' }, `ETCDCTL_COMMAND_TIMEOUT=1s ${dial}<get>`],
+    [['snapshot', 'save', 'a'], {}, `${dial}<snapshot><save><a>`],
+  ])('with %j and %j waits longer on a slow link, unless the user says how long', (args, own, out) => {
+    const given = { PATH: env.PATH, ...own };
+    expect(spawnSync(join(folder, 'slow'), args, { env: given, encoding: 'utf8' }).stdout).toBe(out);
   });
 
   it('asks the endpoints in its file, unless others are set or the file is gone', () => {

@@ -32,13 +32,14 @@ const flags: readonly (readonly [long: string, short?: string])[] = [
  * A POSIX script that runs `etcdctl` with the arguments it gets. etcdctl refuses a flag while its variable is set, and
  * in our terminal the variables of the connection are always set; so the script removes the variable of each flag
  * that is given, for this call alone. With another user the connection's password goes, too. With `live`, it asks the
- * endpoints in that file at each call, unless the user chose others. The script itself holds no secret.
+ * endpoints in that file at each call, unless the user chose others. With `timeoutMs`, etcdctl waits that long, unless
+ * the user says how long. The script itself holds no secret.
  */
-export function etcdctlScript(etcdctl: string, live: AskedFile | null): string {
+export function etcdctlScript(etcdctl: string, live: AskedFile | null, timeoutMs?: number): string {
   const branches = flags.map(([long, short]) => `  ${patterns(long, short)}) unset ${variables(long)} ;;`);
   // What follows `--` belongs to a command that etcdctl starts, or is a key.
   return `#!/bin/sh
-${live ? fromFile(live) : ''}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
+${live ? fromFile(live) : ''}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
 for quorate_word do
   case $quorate_word in
   --) break ;;
@@ -61,6 +62,21 @@ unset quorate_endpoints
 }
 
 /**
+ * The command timeout is a flag, because `put`, `get` and others start their clock before they read the variables. It comes first, so
+ * the user's own wins. A snapshot gets none: without one, it has all the time that it needs.
+ */
+function forSlowLink(timeoutMs: number): string {
+  return `# The link is slow.
+export ETCDCTL_DIAL_TIMEOUT="\${ETCDCTL_DIAL_TIMEOUT:-${timeoutMs}ms}"
+[ -n "\${ETCDCTL_COMMAND_TIMEOUT-}" ] || quorate_timeout=--command-timeout=${timeoutMs}ms
+case " $* " in
+*' snapshot save '*) ;;
+*) set -- \${quorate_timeout-} "$@" ;;
+esac
+`;
+}
+
+/**
  * A member that is cut off would give an old snapshot. A linearizable read shows which one is up to date, even when etcd then refuses
  * the user; `endpoint health` would fail under an alarm. When no member is, etcdctl asks the user to choose one.
  */
@@ -71,7 +87,7 @@ case " $* |\${ETCDCTL_ENDPOINTS-}" in
   set -f
   IFS=,
   for quorate_endpoint in $ETCDCTL_ENDPOINTS; do
-    case $(ETCDCTL_ENDPOINTS=$quorate_endpoint ${quote(etcdctl)} get health </dev/null 2>&1 >/dev/null && echo answered) in
+    case $(ETCDCTL_ENDPOINTS=$quorate_endpoint ${quote(etcdctl)} \${quorate_timeout-} get health </dev/null 2>&1 >/dev/null && echo answered) in
     *answered | *'user name is empty'* | *'permission denied'*)
       ETCDCTL_ENDPOINTS=$quorate_endpoint
       break

@@ -8,6 +8,8 @@ it('on Windows no batch file stands between the shell and etcdctl', async () => 
   const folder = await mkdtemp(join(tmpdir(), 'quorate-programs-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const release = join(folder, 'release');
-  expect(await linkPrograms(join(folder, 'bin'), join(release, 'etcdctl.exe'), null, 'win32')).toBe(release);
+  expect(
+    await linkPrograms(join(folder, 'bin'), { etcdctl: join(release, 'etcdctl.exe') }, null, 'win32'),
+  ).toBe(release);
   expect(await readdir(folder)).toEqual([]);
 });

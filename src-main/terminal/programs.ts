@@ -1,6 +1,7 @@
 import { access, constants, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { PRIVATE_FOLDER } from '../base/private';
+import type { ConnectionShell } from '../connections/remote-shell';
 import { etcdctlScript } from './etcdctl-script';
 import type { LiveEndpoints } from './live-endpoints';
 
@@ -14,14 +15,14 @@ import type { LiveEndpoints } from './live-endpoints';
  */
 export async function linkPrograms(
   bin: string,
-  etcdctl: string | null,
+  { etcdctl, timeoutMs }: Pick<ConnectionShell, 'etcdctl' | 'timeoutMs'>,
   live: LiveEndpoints | null,
   platform: NodeJS.Platform = process.platform,
 ): Promise<string> {
   if (etcdctl !== null && platform === 'win32') return dirname(etcdctl);
   await mkdir(bin, { recursive: true, mode: PRIVATE_FOLDER });
   if (etcdctl === null) return bin;
-  await writeFile(join(bin, 'etcdctl'), etcdctlScript(etcdctl, live), { mode: 0o700 });
+  await writeFile(join(bin, 'etcdctl'), etcdctlScript(etcdctl, live, timeoutMs), { mode: 0o700 });
   const etcdutl = join(dirname(etcdctl), 'etcdutl');
   if (await runs(etcdutl)) await symlink(etcdutl, join(bin, 'etcdutl'));
   return bin;

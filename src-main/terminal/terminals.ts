@@ -161,7 +161,7 @@ export class Terminals implements Disposable {
     const live = given.endpoints
       ? parts.add(new LiveEndpoints(join(folder, 'endpoints'), atStart, given.endpoints, log))
       : null;
-    const bin = await linkPrograms(join(folder, 'bin'), given.etcdctl, live);
+    const bin = await linkPrograms(join(folder, 'bin'), given, live);
     const setting = { bin, env: given.env, unset: foreignVariables(given.env), prompt: given.prompt };
     const { args, env, files } = shellStart(shell, folder, setting, {
       login: platform === 'darwin',

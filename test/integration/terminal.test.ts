@@ -10,6 +10,7 @@ import { Terminals } from '../../src-main/terminal/terminals';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';
 import { enableAuth } from '../support/etcd/secured';
+import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
 import { until } from '../support/until';
 
@@ -136,6 +137,24 @@ describe.each(etcdFolders())('a shell for a cluster of etcd $version', ({ folder
     screen.type('etcdctl version; command -v etcdctl\r');
     await screen.shows(new RegExp(`etcdctl version: ${version}\\r`));
     await screen.shows(new RegExp(`\\r\n?${join(folder, 'terminal', screen.id, 'bin', 'etcdctl')}\\r`));
+  });
+
+  it('signs in over a round trip of 2 s, unless the user allows less time', async () => {
+    const cluster = await startCluster({ size: 1, folder: etcd });
+    const proxy = await TcpProxy.open(cluster.node('n1').clientPort);
+    try {
+      await enableAuth(cluster);
+      proxy.slow({ delayMs: 1000, bytesPerSecond: 10_000 });
+      const env = { ETCDCTL_ENDPOINTS: proxy.url, ETCDCTL_USER: 'root', ETCDCTL_PASSWORD: 'secret' };
+      shell = { ...shell, etcdctl: join(etcd, 'etcdctl'), env, timeoutMs: 30_000 };
+      const screen = await open();
+      screen.type('etcdctl put a 1 --command-timeout=1s & etcdctl put b 2; echo "plain=$?"\r');
+      expect((await screen.shows(/plain=(\d+)/, { deadlineMs: 40_000 }))[1]).toBe('0');
+      await screen.shows(/Error: context deadline exceeded/);
+    } finally {
+      await proxy.dispose();
+      await cluster.dispose();
+    }
   });
 
   it('takes the lines of every tutorial: a flag wins over what the connection sets', async () => {
