@@ -6,13 +6,24 @@ const LINK = '\u001b]8;;https://etcd.io/\u0007';
 
 it.each([
   ['links in one place', LINK.repeat(5000), 0],
-  ['lines of one link', `${LINK}${'\r\nx'.repeat(5000)}`, 5000],
+  ['links of two lines', `${LINK}x\r\nx`.repeat(5000), 5000],
 ])('keeps the newest of thousands of %s', async (_, printed, line) => {
   const terminal = new Terminal({ allowProposedApi: true, scrollback: 10_000 });
   limitLinks(terminal);
   await new Promise<void>((resolve) => terminal.write(printed, resolve));
   expect(terminal.markers.length).toBeLessThanOrEqual(2000);
   expect(terminal.markers.at(-1)?.line).toBe(line);
+  terminal.dispose();
+});
+
+it.each([LINK, LINK.replace(';;', ';id=1;')])('ends a link that is never closed: %j', async (link) => {
+  const terminal = new Terminal({ allowProposedApi: true, scrollback: 10_000 });
+  limitLinks(terminal);
+  const print = (text: string) => new Promise<void>((resolve) => terminal.write(text, resolve));
+  await print(`${LINK}older${link}${'\r\nx'.repeat(5000)}`);
+  expect(terminal.markers).toHaveLength(0);
+  await print(`\r\n${link}newer`);
+  expect(terminal.markers).toHaveLength(1);
   terminal.dispose();
 });
 

@@ -8,14 +8,21 @@ const LONGEST = 16_384;
 /**
  * Makes the oldest links (OSC 8) lead nowhere when there are too many. Xterm visits all markers for each line that leaves the
  * scrollback, and for each marker that goes: a value with 100,000 links would freeze the window for ten seconds.
+ * A link that has all markers to itself was never closed. It loses them all, which ends it: each further line would visit them.
  * Also ignores a link that is too long to open, because showing its address takes seconds.
  */
 export function limitLinks(terminal: Terminal): void {
+  /** The newest marker from before the latest link. IDs count up. */
+  let earlier = 0;
   const makeRoom = () => {
-    for (const marker of terminal.markers.slice(0, 1 - MOST_MARKERS)) marker.dispose();
+    const { markers } = terminal;
+    if (markers.length < MOST_MARKERS) return;
+    const isEndless = markers.every(({ id }) => id > earlier);
+    for (const marker of isEndless ? [...markers] : markers.slice(0, 1 - MOST_MARKERS)) marker.dispose();
   };
   terminal.onScroll(makeRoom);
   terminal.parser.registerOscHandler(8, (link) => {
+    earlier = terminal.markers.at(-1)?.id ?? earlier;
     makeRoom();
     return link.length > LONGEST;
   });
