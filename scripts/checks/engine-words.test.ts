@@ -28,6 +28,7 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['#!/bin/sh', 'a shell’s script'],
   ['# The endpoints follow the cluster', 'a shell’s script'],
   ['# A snapshot comes from one member', 'a shell’s script'],
+  ['# The link is slow', 'a shell’s script'],
   ['set -g quorate_name ', 'a shell’s start-up file'],
   ['CommandLine like ', 'a query of Windows'],
 ]);
