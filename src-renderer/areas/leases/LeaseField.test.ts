@@ -115,6 +115,7 @@ it('keeps a lease alive where it was granted, even if another connection is show
   let finish = (): void => undefined;
   calls.grant.mockReturnValue(new Promise((resolve) => (finish = () => resolve({ id: '7b', ttl: 60 }))));
   const view = mount(GrantLease, {
+    attachTo: document.body,
     props: { open: true, connection },
     global: { stubs: dialogInPlace },
   });

@@ -28,6 +28,7 @@ const inPlace = { template: '<div><slot /><slot name="footer" /></div>' };
 /** The open dialog, rendered in place. */
 function dialog(stubs: object = { UiDialog: inPlace }) {
   const wrapper = mount(NewWatch, {
+    attachTo: document.body,
     props: { open: true },
     global: { stubs: { ...stubs } },
   });

@@ -37,6 +37,7 @@ test.each([
 ])('%s', async (_name, inBackground) => {
   const busy = ref(true);
   const dialog = mount(UiDialog, {
+    attachTo: document.body,
     props: { open: true, title: 'Title' },
     slots: {
       default: () => [h('input'), h(UiCodeEditor, { modelValue: '', label: 'Value' })],
