@@ -19,7 +19,7 @@ export interface ConnectionShell {
   readonly liveNotes?: Live<readonly EtcdctlNote[]>;
   /** Path of the etcdctl to use; null when there is none. */
   readonly etcdctl: string | null;
-  /** How long etcdctl waits to connect, and for an answer; absent where its own limits do. Milliseconds. */
+  /** How long etcdctl waits to connect, and for an answer; absent when its defaults are enough. Milliseconds. */
   readonly timeoutMs?: number;
   /** What the user should know about it. */
   readonly notes: readonly EtcdctlNote[];

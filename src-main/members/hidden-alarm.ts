@@ -2,7 +2,7 @@ import { get } from 'node:http';
 import type { Alarm } from '@shared/contract/members';
 import type { Clock } from './pace';
 
-/** etcd logs warnings for each answer that tells of an alarm, so it is asked less often than for its status. Milliseconds. */
+/** etcd logs warnings each time `/health` reports an alarm, so it is polled less often than the status. Milliseconds. */
 const [EVERY_MS, DEADLINE_MS] = [5000, 1000];
 
 /**

@@ -124,7 +124,7 @@ export class Workload implements Disposable {
     if (this.#isDisposed) loading.kill();
   }
 
-  /** The load has clients of its own, which would go on where the connection no longer leads. It outlasts a change of members. */
+  /** The load has its own clients, which would keep using the old cluster. It goes on as long as one of its endpoints remains. */
   async #stopIfRedirected(used: Access, loading: Loading): Promise<void> {
     const now = await this.#needs.access().catch(() => null);
     const isSame =

@@ -17,7 +17,7 @@ export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
   return [...once.values()].map((alarm) => ({ alarm, name: nameOf(alarm, rows, state?.voters ?? null) }));
 }
 
-/** The alarms that members tell of while they hide their status, each kind once. */
+/** The alarms that members report while they hide their status, each kind once. */
 export function hiddenAlarmsOf(state: MembersState | null): readonly Alarm['kind'][] {
   return [...new Set(state?.rows.flatMap(({ hiddenAlarm }) => hiddenAlarm ?? []))];
 }

@@ -24,7 +24,7 @@ const draft = {
 } as const;
 
 it.for(etcdFolders().slice(-1))(
-  'a workload outlasts a further endpoint of its connection, and ends when that leads elsewhere',
+  'a workload goes on when its connection gains an endpoint, and ends when all are replaced',
   async (etcd, { onTestFinished }) => {
     const [first, second] = await Promise.all([startCluster({ size: 2 }), startCluster({ size: 1 })]);
     for (const cluster of [first, second]) onTestFinished(() => cluster.dispose());
