@@ -52,11 +52,15 @@ watch([count, open], async ([marked, isOpen], _before, onCleanup) => {
   if (!signal.aborted) attached.value = now;
 });
 
+/** Not an attempt, which would lock the dialog: the field that appears could not take the focus. */
 async function mark(): Promise<void> {
   count.value = null;
-  await attempt(async () => {
+  error.value = null;
+  try {
     count.value = (await engine.leases.mark({ list })).count;
-  });
+  } catch (failure) {
+    error.value = failure;
+  }
 }
 void mark();
 
