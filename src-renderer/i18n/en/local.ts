@@ -35,16 +35,16 @@ export default {
     still: '{n} cluster still could not be read | {n} clusters still could not be read',
   },
 
+  restartNodes: 'Restart {n} node | Restart {n} nodes, one by one',
+
   openToPages: {
     title: 'Any web page you open can read and write {name}',
     text: 'An earlier Quorate started its nodes with etcd’s defaults, which let every page of a browser on this machine use etcd’s HTTP gateway. A restart closes it; data, etcdctl and other clients stay as they are.',
-    restart: 'Restart {n} node | Restart {n} nodes, one by one',
   },
 
   stillLinked: {
     title: 'The links of {nodes} still go through Quorate',
     text: 'If Quorate crashes, the other nodes lose this node. Closing Quorate restarts it with direct links, even if it is paused. A restart does that now; while another node is down, it can interrupt writes. | If Quorate crashes, these nodes lose each other. Closing Quorate restarts them with direct links, paused ones too. A restart does that now; while another node is down, it can interrupt writes.',
-    restart: 'Restart {n} node | Restart {n} nodes, one by one',
   },
 
   header: {
