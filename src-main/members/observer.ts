@@ -24,6 +24,8 @@ export interface MemberObserverOptions {
   readonly credentials?: Credentials;
   /** Who leads by the members' logs: they tell it first, also where members keep their status to themselves. */
   readonly leaderByLog?: () => Leader;
+  /** Whether the members are nodes of this app, whose `/health` tells alarms that they hide from a caller without a user. */
+  readonly isLocal?: boolean;
   /** For tests. */
   readonly clock?: Clock;
 }
@@ -127,7 +129,7 @@ export class MemberObserver implements Disposable {
     return new MemberProbe(url, {
       clock: this.#clock,
       channelOptions: { ...this.#options.credentials, lineage: this.lineage },
-      isLocal: !this.#options.credentials,
+      isLocal: this.#options.isLocal ?? false,
       refreshMs: this.#options.intervalMs,
       hurriedMs: () => this.#hurriedMs(),
       changed: () => this.#publish(),

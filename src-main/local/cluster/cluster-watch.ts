@@ -64,7 +64,7 @@ export class ClusterWatch implements Disposable {
     this.begin(new Date());
     const leaderByLog = () => this.#story.leader();
     this.observer = this.#store.add(
-      new MemberObserver({ intervalMs: options.refreshMs, leaderByLog, log: options.log }),
+      new MemberObserver({ intervalMs: options.refreshMs, leaderByLog, isLocal: true, log: options.log }),
     );
     this.#store.defer(() => clearTimeout(this.#afterElection));
     this.nodesChanged();

@@ -31,7 +31,7 @@ describe.each(etcdFolders())('etcd $version', ({ folder, version }) => {
   it('tells an observer without a password of an alarm, and of its end', async () => {
     const { cluster, url } = await withAlarms(AlarmType.NOSPACE);
     await enableAuth(cluster);
-    const observer = store.add(new MemberObserver({ intervalMs: () => 100, log: silentLog }));
+    const observer = store.add(new MemberObserver({ intervalMs: () => 100, isLocal: true, log: silentLog }));
     observer.setEndpoints([{ url, name: 'n1', running: true }]);
     const told = () => observer.state.value.rows.map((row) => row.hiddenAlarm ?? row.status?.errors.join());
     await expect.poll(told).toEqual([isOld ? expect.stringContaining('NOSPACE') : 'nospace']);
