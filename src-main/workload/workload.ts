@@ -26,6 +26,8 @@ export interface WorkloadNeeds {
   /** The connection's own client, which refuses writes when the connection is read-only. */
   readonly client: () => EtcdClient;
   readonly access: () => Promise<Access>;
+  /** A local cluster loses an endpoint only with its node, and a workload is there to show that. */
+  readonly isLocal: boolean;
   /** See `Order`. */
   readonly quota: () => number;
   readonly timeline: Pick<Timeline, 'add' | 'addClients'>;
@@ -124,13 +126,13 @@ export class Workload implements Disposable {
     if (this.#isDisposed) loading.kill();
   }
 
-  /** The load has its own clients, which would keep using the old cluster. It goes on as long as one of its endpoints remains. */
+  /** The load has its own clients, which would keep using an endpoint that the user has removed. */
   async #stopIfRedirected(used: Access, loading: Loading): Promise<void> {
     const now = await this.#needs.access().catch(() => null);
-    const isSame =
-      now?.endpoints.some((endpoint) => used.endpoints.includes(endpoint)) &&
-      isDeepStrictEqual({ ...now, endpoints: used.endpoints }, used);
-    if (!isSame) loading.stop({ kind: 'redirected' });
+    const left = used.endpoints.filter((endpoint) => now?.endpoints.includes(endpoint));
+    const hasEndpoints = this.#needs.isLocal ? left.length > 0 : left.length === used.endpoints.length;
+    if (!hasEndpoints || !isDeepStrictEqual({ ...now, endpoints: used.endpoints }, used))
+      loading.stop({ kind: 'redirected' });
   }
 
   async #afterwards(lease: bigint, clusterId: bigint, { ended }: Loading): Promise<void> {

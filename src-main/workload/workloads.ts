@@ -28,6 +28,7 @@ export function openWorkloads({ connections, clusters, timelines, dataFolder, ho
     new Workload({
       client: () => connections.client(connection),
       access: () => connections.access(connection),
+      isLocal: connection.kind === 'local',
       quota: () => tuningOf(connection)?.quotaBytes || DEFAULT_QUOTA,
       timeline: timelines.of(connection),
       folder: join(dataFolder, 'workloads'),

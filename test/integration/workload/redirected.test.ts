@@ -23,7 +23,9 @@ const draft = {
   roundTripMs: 0,
 } as const;
 
-it.for(etcdFolders().slice(-1))(
+const newest = etcdFolders().slice(-1);
+
+it.for(newest)(
   'a workload goes on when its connection gains an endpoint, and ends when all are replaced',
   async (etcd, { onTestFinished }) => {
     const [first, second] = await Promise.all([startCluster({ size: 2 }), startCluster({ size: 1 })]);
@@ -44,6 +46,24 @@ it.for(etcdFolders().slice(-1))(
         check: { missing: 0 },
         removed: false,
       });
+    });
+  },
+);
+
+it.for(newest)(
+  'a workload ends when its connection loses one of its endpoints',
+  async (etcd, { onTestFinished }) => {
+    const cluster = await startCluster({ size: 2 });
+    onTestFinished(() => cluster.dispose());
+    await withGround(etcd, async ({ remotes, workloads }) => {
+      const id = await remotes.save(null, { ...draft, endpoints: [...cluster.endpoints] });
+      const workload = workloads.get({ kind: 'remote', id });
+      const phase = () => workload.state.value.run?.phase;
+      await workload.start(plan);
+
+      await remotes.save(id, { ...draft, endpoints: cluster.endpoints.slice(1) });
+      await until('it has ended', () => phase()?.kind === 'ended');
+      expect(phase()).toMatchObject({ why: { kind: 'redirected' }, removed: true });
     });
   },
 );

@@ -59,7 +59,14 @@ async function workloadWith(needs: Pick<WorkloadNeeds, 'client' | 'access' | 'th
   store.defer(() => rm(folder, { recursive: true }));
   const client = needs.client();
   const workload = store.add(
-    new Workload({ ...needs, quota: () => DEFAULT_QUOTA, timeline: new Timeline(), folder, log: silentLog }),
+    new Workload({
+      ...needs,
+      isLocal: false,
+      quota: () => DEFAULT_QUOTA,
+      timeline: new Timeline(),
+      folder,
+      log: silentLog,
+    }),
   );
   const figures = () => workload.state.value.run?.figures ?? null;
   const acknowledged = (count: number) =>
