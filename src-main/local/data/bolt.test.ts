@@ -1,10 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { allBoltEntries, boltEntries, checksumOf, readBolt } from './bolt';
 import { circle, leaf, meta, PAGE, withLarge } from './bolt-pages.fixture';
 import { dataSays, databaseOf } from './data-says';
+
+vi.mock('node:fs', { spy: true });
 
 let folder: string;
 let file: string;
@@ -75,10 +77,12 @@ it('pages that lead in a circle are not read for ever', () => {
     file,
     withLarge((more) => circle(3n, more)),
   );
-  const begin = performance.now();
-  expect(() => readBolt(file, 'key', 'any')).toThrow();
-  expect(() => [...boltEntries(file, 'key')]).toThrow();
-  expect(performance.now() - begin).toBeLessThan(2000);
+  for (const read of [() => readBolt(file, 'key', 'any'), () => [...boltEntries(file, 'key')]]) {
+    const reads = vi.mocked(readSync).mockClear().mock;
+    expect(read).toThrow();
+    // Each page is half of the file, so a few of them are already too much.
+    expect(reads.calls.length).toBeLessThan(20);
+  }
 });
 
 it('a branch that claims to be empty is damaged, because etcd follows it all the same', () => {

@@ -1,24 +1,20 @@
 import { expect, test } from 'vitest';
 import { looksLikeYaml, yamlEntries } from './yaml';
 
-/** The whole window waits for it. One pass takes a twentieth of this, and more than one took up to 40 s. Milliseconds. */
-const LIMIT_MS = 2000;
-
+// These texts are ten times as long as a paste may be. Work that grows with the square of their length took up to 40 s for a
+// paste, so here it cannot end within a test's time limit.
 test.each([
-  ['dashes', '- '.repeat(90_000) + 'a: b'],
-  ['lists in brackets', 'k1: [a]\n'.repeat(20_000)],
-  ['names', 'k1: v\n'.repeat(30_000)],
-  ['block scalars', 'k1: |\n  a\n'.repeat(15_000)],
-  ['a name and blanks', 'x'.repeat(50_000) + ' '.repeat(50_000)],
-  ['empty lines', '\n'.repeat(150_000)],
-  ['lists that never end', 'a: ' + '['.repeat(20_000)],
-  ['items of nested lists', 'a: ' + '[[a,'.repeat(50_000)],
-  ['nested names', Array.from({ length: 600 }, (_, at) => `${' '.repeat(at)}a:`).join('\n')],
-])('200 kB of %s are read without holding up the window', (_, text) => {
-  const begin = performance.now();
-  looksLikeYaml(text);
-  yamlEntries(text);
-  expect(performance.now() - begin).toBeLessThan(LIMIT_MS);
+  ['dashes', '- '.repeat(900_000) + 'a: b'],
+  ['lists in brackets', 'k1: [a]\n'.repeat(200_000)],
+  ['names', 'k1: v\n'.repeat(300_000)],
+  ['block scalars', 'k1: |\n  a\n'.repeat(150_000)],
+  ['a name and blanks', 'x'.repeat(500_000) + ' '.repeat(500_000)],
+  ['empty lines', '\n'.repeat(1_500_000)],
+  ['lists that never end', 'a: ' + '['.repeat(200_000)],
+  ['items of nested lists', 'a: ' + '[[a,'.repeat(500_000)],
+  ['nested names', Array.from({ length: 1900 }, (_, at) => `${' '.repeat(at)}a:`).join('\n')],
+])('2 MB of %s are read without holding up the window', (_, text) => {
+  expect(() => [looksLikeYaml(text), yamlEntries(text)]).not.toThrow();
 });
 
 test('lists in brackets may go over lines, and what follows them is read', () => {
