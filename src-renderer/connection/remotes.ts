@@ -8,7 +8,7 @@ import { engine } from '../rpc/engine';
 /** The open dialog, and the connection it is about. */
 export type Question =
   | { readonly about: 'create' }
-  /** A connection to a local cluster, by its ID, to sign in to it. */
+  /** `id` is that of a connection, or of a local cluster, which then gets one. */
   | { readonly about: 'signIn'; readonly id: string }
   | { readonly about: 'edit' | 'remove'; readonly id: string };
 

@@ -125,7 +125,9 @@ describe.each(etcdFolders().filter(isLast))(
       const connections = new ConnectionView(page);
       expect((await connections.typed()).Endpoints?.split('\n')).toEqual(endpoints);
       await connections.type({ User: 'root', Password: 'secret' });
-      await connections.saveAndConnect();
+      await page.keyboard.press('Enter');
+      await main.getByText('No keys yet').waitFor();
+      await page.getByRole('button', { name: 'Cluster', exact: true }).click();
       await bar.getByText('2/3 up').waitFor();
       await main.getByText('user root').waitFor();
     });

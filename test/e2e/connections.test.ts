@@ -8,9 +8,11 @@ import { launch } from '../support/app/app';
 import { ConnectionView } from '../support/views/connection-view';
 import { startCluster } from '../support/etcd/etcd';
 import { TestHome } from '../support/app/home';
+import { hasFocus } from '../support/app/keyboard';
 import { KeysView } from '../support/views/keys-view';
 import { enableAuth, startTlsCluster } from '../support/etcd/secured';
 import { TcpProxy } from '../support/tcp-proxy';
+import { until } from '../support/until';
 
 /** Remote clusters: the app knows only their addresses. */
 describe('a connection made in the window', () => {
@@ -215,8 +217,11 @@ describe('a connection made in the window', () => {
 
     await app.page.getByRole('button', { name: 'Cluster', exact: true }).click();
     await main.getByRole('button', { name: 'Sign in…' }).click();
-    await connections.type({ Password: 'secret' });
-    await connections.saveAndConnect();
+    await until('the password has the focus', () =>
+      hasFocus(app.page.getByLabel('Password', { exact: true })),
+    );
+    await app.page.keyboard.type('secret');
+    await app.page.keyboard.press('Enter');
     await connections.member('n1', 'leader').waitFor();
     await keys.open();
     await keys.expandAll();

@@ -63,12 +63,13 @@ beforeEach(() => {
   );
 });
 
-function show(connection: RemoteConnection | null) {
+function show(connection: RemoteConnection | null, signsIn = false) {
   const wrapper = mount(ConnectionDialog, {
     attachTo: document.body,
     props: {
       open: true,
       connection,
+      signsIn,
       'onUpdate:open': (open: boolean) => void wrapper.setProps({ open }),
     },
     global: {
@@ -101,6 +102,21 @@ describe('the dialog of a connection', () => {
     expect(select).toHaveBeenCalledWith({ kind: 'remote', id: 'new' });
     expect(openArea).toHaveBeenCalledWith('members');
     expect(wrapper.find('[role="dialog"]').exists()).toBe(false);
+  });
+
+  it.each([
+    [null, 'User'],
+    ['ann', 'Password'],
+  ])('signing in as %s begins at the field %s, and stays in the area', async (user, first) => {
+    const { wrapper, field } = show({ ...staging, user }, true);
+    await flushPromises();
+    expect(document.activeElement).toBe(field(first).element);
+    await field('User').setValue('ann');
+    await field('Password').setValue('secret');
+    await wrapper.get('form').trigger('submit');
+    await flushPromises();
+    expect(save).toHaveBeenCalledOnce();
+    expect(openArea).not.toHaveBeenCalled();
   });
 
   it('saves what another window has changed meanwhile, except for the fields that were typed here', async () => {

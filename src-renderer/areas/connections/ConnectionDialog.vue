@@ -42,11 +42,13 @@ import { useRemotes } from '../../connection/remotes';
  * Creates or edits a connection. A test reports for each endpoint whether it answers; saving contacts none.
  * Input stays until it is saved or cancelled; Escape keeps it.
  */
-const { connection, local } = defineProps<{
+const { connection, local, signsIn } = defineProps<{
   /** The connection to edit; null for a new one. */
   connection: RemoteConnection | null;
   /** The local cluster that a new one leads to. */
   local?: Cluster;
+  /** Whether "Sign in" opened it. Then it begins at the user or the password, and leads back to where the user was. */
+  signsIn?: boolean;
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const remotes = useRemotes();
@@ -138,6 +140,10 @@ const defaultName = computed(() =>
     remotes.connections.filter(({ id }) => id !== connection?.id).map(({ name }) => name),
   ),
 );
+const first = computed(() => {
+  if (!signsIn) return 'name';
+  return connection?.user ? 'password' : 'user';
+});
 const problems = computed(() => problemsOf(form.value));
 const errors = computed<Readonly<Partial<Record<FormField, string>>>>(() => {
   const texts: Partial<Record<FormField, string>> = {};
@@ -199,7 +205,7 @@ async function save(then: 'save' | 'connect'): Promise<void> {
     return;
   }
   current.select({ kind: 'remote', id: outcome.value.id });
-  openArea('members');
+  if (!signsIn) openArea('members');
 }
 
 function discard(): void {
@@ -260,6 +266,7 @@ function askToDelete(): void {
       <ConnectionFields
         :form="form"
         :errors="errors"
+        :first="first"
         :secrets-kept="remotes.secretsKept"
         :default-name="defaultName"
         :taken="taken.lines.value"

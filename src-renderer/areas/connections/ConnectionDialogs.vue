@@ -37,7 +37,7 @@ provideRemedies((failure) => {
   if (remote && !remotes.asking && refusesUserOf(remote, failure))
     return {
       label: t('connections.remote.signIn'),
-      run: () => (remotes.asking = { about: 'edit', id: remote.id }),
+      run: () => (remotes.asking = { about: 'signIn', id: remote.id }),
     };
   if (failure.code !== 'AUTH_REQUIRED' || !cluster) return null;
   return {
@@ -56,9 +56,10 @@ const isOpen = (about: Question['about']) => ({
 
 <template>
   <ConnectionDialog v-bind="isOpen('create')" :connection="null" />
-  <ConnectionDialog v-if="local" v-bind="isOpen('signIn')" :connection="null" :local="local" />
+  <ConnectionDialog v-if="local" v-bind="isOpen('signIn')" :connection="null" :local="local" signs-in />
   <template v-if="asked">
     <ConnectionDialog v-bind="isOpen('edit')" :connection="asked" />
+    <ConnectionDialog v-bind="isOpen('signIn')" :connection="asked" signs-in />
     <DeleteConnection v-bind="isOpen('remove')" :connection="asked" />
   </template>
 </template>

@@ -20,8 +20,10 @@ import type { TakenLine } from './pasted/taken';
 import TlsFields from './TlsFields.vue';
 
 /** The fields of a connection. Slot `reports`: the test result of each endpoint, below the endpoints. */
-const { form, errors, secretsKept, defaultName, taken } = defineProps<{
+const { form, first, errors, secretsKept, defaultName, taken } = defineProps<{
   form: ConnectionForm;
+  /** The field that gets the focus. */
+  first: 'name' | 'user' | 'password';
   /** The name of a connection whose name is empty; null while it is not known. */
   defaultName: string | null;
   /** What was taken from a paste or a drop. */
@@ -37,7 +39,7 @@ const emit = defineEmits<{
   pasted: [pasted: Pasted];
 }>();
 
-useFirstField();
+useFirstField(first);
 
 const colours = connectionColours.map((value) => ({
   value,
@@ -92,7 +94,7 @@ const passwordHint = computed(() => {
   <div class="grid grid-cols-2 gap-x-4 gap-y-3.5">
     <UiField v-slot="field" :label="t('connections.form.name')" :error="errors.name">
       <UiTextInput
-        ref="first"
+        ref="name"
         v-bind="field"
         :placeholder="defaultName ?? t('connections.form.namePlaceholder')"
         :model-value="form.name"
@@ -141,6 +143,7 @@ const passwordHint = computed(() => {
       :error="errors.user"
     >
       <UiTextInput
+        ref="user"
         v-bind="field"
         :model-value="form.user"
         @update:model-value="(user) => emit('change', { user })"
@@ -153,6 +156,7 @@ const passwordHint = computed(() => {
       :error="errors.password"
     >
       <UiPasswordInput
+        ref="password"
         v-bind="field"
         :placeholder="usesKept(form) ? '••••••••' : ''"
         :model-value="form.password"

@@ -73,7 +73,7 @@ test('a refused user is no outage: the button that helps signs in', async () => 
   expect(story(state)).toBe('The cluster does not accept the user');
   expect(buttons[0]).toBe('Sign in…');
   await press('Sign in…');
-  expect(remotes.asking).toEqual({ about: 'edit', id: 'r1' });
+  expect(remotes.asking).toEqual({ about: 'signIn', id: 'r1' });
 });
 
 test('when no endpoint answers the buttons try again or edit, and nobody says that nobody leads', async () => {

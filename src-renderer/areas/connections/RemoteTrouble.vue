@@ -17,15 +17,15 @@ const members = useMembers();
 const remotes = useRemotes();
 
 const condition = computed(() => conditionOf(members.state));
-function edit(): void {
-  if (connection.remote) remotes.asking = { about: 'edit', id: connection.remote.id };
+function ask(about: 'edit' | 'signIn'): void {
+  if (connection.remote) remotes.asking = { about, id: connection.remote.id };
 }
 </script>
 
 <template>
   <UiFailure v-if="members.error" class="m-3" :error="members.error">
     <template #actions>
-      <UiButton size="sm" @click="edit">{{ t('connections.remote.edit') }}</UiButton>
+      <UiButton size="sm" @click="ask('edit')">{{ t('connections.remote.edit') }}</UiButton>
     </template>
   </UiFailure>
   <DifferentClusters
@@ -34,7 +34,7 @@ function edit(): void {
     :connection="connection.remote"
     :state="members.state"
   >
-    <UiButton @click="edit">{{ t('connections.remote.edit') }}</UiButton>
+    <UiButton @click="ask('edit')">{{ t('connections.remote.edit') }}</UiButton>
   </DifferentClusters>
   <DeadEndpoints
     v-else-if="condition.kind === 'dead'"
@@ -42,7 +42,7 @@ function edit(): void {
     :endpoints="condition.endpoints"
     :sign-in="condition.signIn"
   >
-    <UiButton v-if="condition.signIn" variant="primary" :icon="KeyRound" @click="edit">
+    <UiButton v-if="condition.signIn" variant="primary" :icon="KeyRound" @click="ask('signIn')">
       {{ t('connections.remote.signIn') }}
     </UiButton>
     <UiButton
@@ -52,6 +52,6 @@ function edit(): void {
     >
       {{ t('connections.remote.retry') }}
     </UiButton>
-    <UiButton v-if="!condition.signIn" @click="edit">{{ t('connections.remote.edit') }}</UiButton>
+    <UiButton v-if="!condition.signIn" @click="ask('edit')">{{ t('connections.remote.edit') }}</UiButton>
   </DeadEndpoints>
 </template>

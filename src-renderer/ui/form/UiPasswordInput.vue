@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Eye, EyeOff } from '@lucide/vue';
-import { ref } from 'vue';
+import { ref, useTemplateRef } from 'vue';
 import { t } from '../../i18n/text';
 import UiIconButton from '../buttons/UiIconButton.vue';
 
@@ -14,6 +14,8 @@ const { id, placeholder, invalid, disabled, describedBy } = defineProps<{
 }>();
 const model = defineModel<string>({ required: true });
 const revealed = ref(false);
+const input = useTemplateRef<HTMLInputElement>('input');
+defineExpose({ focus: () => input.value?.focus(), select: () => input.value?.select() });
 </script>
 
 <template>
@@ -21,6 +23,7 @@ const revealed = ref(false);
     <!-- Not a login of this page: `new-password` stops the browser from filling in its saved passwords. -->
     <input
       :id="id"
+      ref="input"
       v-model="model"
       :type="revealed ? 'text' : 'password'"
       class="field pr-8"
