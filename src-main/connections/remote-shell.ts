@@ -89,6 +89,8 @@ const NOBODY = 'unix:///different-clusters';
 /** What is known of a connection now. */
 export interface ConnectionNow {
   readonly record: ConnectionRecord;
+  /** The password that was last saved for its user since the app started; null when none was. */
+  readonly newPassword: string | null;
   /** The different clusters behind its endpoints; empty when there is no sign of several. */
   readonly clusters: readonly ClusterGroup[];
   /** The same for the endpoints that it had before a change. */
@@ -106,8 +108,8 @@ export function following(
 ): ConnectionShell {
   const own = shell.env['ETCDCTL_ENDPOINTS'] ?? '';
   const notes = (): EtcdctlNote[] => {
-    const { record, clusters, formerClusters } = connection.value;
-    const outdated = outdatedNote(shell, before, record);
+    const { clusters, formerClusters } = connection.value;
+    const outdated = outdatedNote(shell, before, connection.value);
     const isSplit = spans(own, clusters) || (outdated !== null && spans(own, formerClusters));
     return [...(isSplit ? [{ kind: 'differentClusters' } as const] : []), ...(outdated ? [outdated] : [])];
   };
@@ -136,20 +138,21 @@ function spans(asked: string, clusters: readonly ClusterGroup[]): boolean {
 }
 
 /**
- * The note for a shell that began with the record `before`; null while it reaches what the connection reaches `now`. A
+ * The note for a shell that began with the record `before`; null while it reaches what the connection reaches now. A
  * running shell cannot get other variables, and its password must not go to other endpoints.
  */
 function outdatedNote(
   { env }: ConnectionShell,
   before: ConnectionRecord,
-  now: ConnectionRecord,
+  { record: now, newPassword }: ConnectionNow,
 ): EtcdctlNote | null {
   const reach = ({ endpoints, user, tls }: ConnectionRecord) => ({
     endpoints: new Set(endpoints),
     user,
     tls,
   });
-  if (isDeepStrictEqual(reach(before), reach(now))) return null;
+  const hasPassword = newPassword === null || newPassword === env['ETCDCTL_PASSWORD'];
+  if (hasPassword && isDeepStrictEqual(reach(before), reach(now))) return null;
   return { kind: 'outdated', name: before.name, endpoints: env['ETCDCTL_ENDPOINTS']?.split(',') ?? [] };
 }
 

@@ -27,7 +27,7 @@ export class Remote implements Disposable {
   #members: ObservedMembers | null = null;
 
   constructor(record: ConnectionRecord, options: RemoteOptions) {
-    this.#now = new LiveValue<ConnectionNow>({ record, clusters: [], formerClusters: [] });
+    this.#now = new LiveValue<ConnectionNow>({ record, newPassword: null, clusters: [], formerClusters: [] });
     this.#options = options;
     this.#lineage.keep(record.endpoints);
     const { clusters } = this.#lineage;
@@ -69,12 +69,17 @@ export class Remote implements Disposable {
 
   /**
    * Applies a changed record. Users of the connection continue with the new settings; a new name alone does not
-   * reconnect.
+   * reconnect. `password` is null when none was typed.
    */
-  change(record: ConnectionRecord, passwordChanged: boolean): void {
-    const { record: before, clusters, formerClusters } = this.#now.value;
-    this.#now.value = { record, clusters, formerClusters: clusters.length > 0 ? clusters : formerClusters };
-    if (!passwordChanged && isDeepStrictEqual(whatConnects(before), whatConnects(record))) return;
+  change(record: ConnectionRecord, password: string | null): void {
+    const { record: before, newPassword, clusters, formerClusters } = this.#now.value;
+    this.#now.value = {
+      record,
+      newPassword: password ?? (record.user === before.user ? newPassword : null),
+      clusters,
+      formerClusters: clusters.length > 0 ? clusters : formerClusters,
+    };
+    if (password === null && isDeepStrictEqual(whatConnects(before), whatConnects(record))) return;
     const { endpoints } = record;
     this.#lineage.restart(endpoints);
     this.#client?.reconnect({ endpoints, credentials: this.#credentials() });

@@ -65,6 +65,20 @@ describe('a connection', () => {
     });
   });
 
+  it('marks a shell as outdated when it gets another password, and no shell that is opened afterwards', async () => {
+    const remotes = open(null);
+    const id = await remotes.save(null, draft);
+    const { liveNotes } = await remotes.shell(id, null);
+    await remotes.save(id, draft);
+    expect(liveNotes?.value).toEqual([]);
+    await remotes.save(id, { ...draft, password: 'new' });
+    await remotes.save(id, { ...draft, password: null });
+    expect(liveNotes?.value).toMatchObject([{ kind: 'outdated' }]);
+    expect((await remotes.shell(id, null)).liveNotes?.value).toEqual([]);
+    await remotes.save(id, { ...draft, user: 'bob', password: null });
+    expect((await remotes.shell(id, null)).liveNotes?.value).toEqual([]);
+  });
+
   it('is tested with the slowest round trip that it says, before one was measured', () => {
     expect(open(null).credentialsOf(null, draft).roundTripMs).toBe(5000);
   });

@@ -163,7 +163,7 @@ export class RemoteConnections implements Disposable {
     );
     if (isNewPassword) this.#passwords.set(own, password);
     else if (!sameUser) this.#passwords.forget(own);
-    if (old) old.change(record, password !== null);
+    if (old) old.change(record, isNewPassword ? password : null);
     else this.#remotes.set(own, this.#remote(record));
     this.#publish();
     return own;
