@@ -394,7 +394,8 @@ export class EtcdChannel implements Disposable {
 function isAboutUser(failure: FailureValue): boolean {
   if (failure.code === 'AUTH_REQUIRED') return true;
   return (
-    failure.code === 'PERMISSION_DENIED' && !['Status', 'UserGet', 'RoleGet'].includes(failure.data.action)
+    failure.code === 'PERMISSION_DENIED' &&
+    !['Status', 'UserGet', 'UserList', 'RoleGet'].includes(failure.data.action)
   );
 }
 

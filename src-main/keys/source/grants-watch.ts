@@ -7,7 +7,7 @@ import { Maintenance } from '../../etcd/gen/maintenance_pb';
 import { saysNoSuchUser } from '../../etcd/links/channel';
 import type { EtcdClient } from '../../etcd/links/client';
 import { grantsOf, isRefusal } from '../../etcd/calls/grants';
-import { userRoles } from '../../etcd/calls/users';
+import { listUsers } from '../../etcd/calls/users';
 
 const LOOK_EVERY_MS = 4000;
 /** For so long an answer is shared: a listing that is refused asks just after the watch did. Milliseconds. */
@@ -86,10 +86,10 @@ export class GrantsWatch {
     return { user, read, entries: isSame ? await this.#entries(signal).catch(() => null) : null };
   }
 
-  /** Whether authentication is off, or the user may do everything: else only root may look up root. */
+  /** Whether authentication is off, or the user may do everything: nobody else may list the users. */
   async #isUnchecked(signal: AbortSignal): Promise<boolean> {
     try {
-      await userRoles(this.#client, ALL_POWERFUL, { signal });
+      await listUsers(this.#client, { signal });
       return true;
     } catch (error) {
       if (isRefusal(error)) return false;

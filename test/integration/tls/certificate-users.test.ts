@@ -1,13 +1,14 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { systemTls } from '../../../src-main/etcd/tls/security';
+import { GrantsWatch } from '../../../src-main/keys/source/grants-watch';
 import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
@@ -29,6 +30,12 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
 
   /** Starts a node with authentication on. Returns its endpoints without and with TLS. */
   async function start(...flags: readonly string[]): Promise<{ plain: string; secure: string }> {
+    const { cluster, secure } = await startWithoutUsers(...flags);
+    await enableAuth(cluster);
+    return { plain: cluster.node('n1').clientUrl, secure };
+  }
+
+  async function startWithoutUsers(...flags: readonly string[]) {
     const server = ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
     const [port = 0] = await freePorts(1);
     const secure = `https://127.0.0.1:${port}`;
@@ -43,8 +50,7 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
         ...flags,
       ],
     });
-    await enableAuth(store.add(cluster));
-    return { plain: cluster.node('n1').clientUrl, secure };
+    return { cluster: store.add(cluster), secure };
   }
 
   function clientOf(endpoint: string, files: CertificateFiles): EtcdClient {
@@ -56,6 +62,16 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
     const files = ca.issue('alice', { name: 'alice' });
     for (const endpoint of Object.values(await start()))
       await expect(getKey(clientOf(endpoint, files), key)).rejects.toMatchObject({ code: 'AUTH_REQUIRED' });
+  });
+
+  it('adds no more entries to the Raft log once it is known that there are no users', async () => {
+    const { secure } = await startWithoutUsers('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
+    const client = clientOf(secure, ca.issue('alice', { name: 'alice' }));
+    const call = vi.spyOn(client, 'call');
+    const asked = () => call.mock.calls.map(([method]) => method.name);
+    store.add(new GrantsWatch(client).follow(() => undefined));
+    await until('it has looked three times', () => asked().length >= 4);
+    expect(asked()).toEqual(['UserList', 'UserList', 'Status', 'Status']);
   });
 
   it('that has expired works again once its files are renewed', async () => {
