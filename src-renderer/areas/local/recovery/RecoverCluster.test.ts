@@ -108,6 +108,18 @@ it('offers only Close once the node runs the new cluster alone', async () => {
   expect(dialog.findAll('button').at(-1)?.text()).toBe('Close');
 });
 
+it('keeps telling what the nodes had before while the recovery runs', async () => {
+  setActivePinia(createPinia());
+  fakeEngine.local.recoverFrom.mockReturnValue(new Promise(() => undefined));
+  const cluster = sampleCluster([killed, killed, up]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  await dialog.findAll('button').at(-1)?.trigger('click');
+  const anew = sampleMembers([sampleRow(2, { status: sampleStatus(2, { raftIndex: '4' }) })]);
+  await dialog.setProps({ nodes: viewNodes(cluster, anew, sampleTrail) });
+  expect(dialog.text()).toContain('has entries up to 1,204');
+});
+
 it('does not suggest a node whose data turned out to be an older copy', () => {
   setActivePinia(createPinia());
   const reason = { trouble: 'data-older', detail: '' } as const;

@@ -13,6 +13,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import { formatClock, formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
+import { asBefore } from './as-before';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Brings a cluster without a majority back from one of its nodes, and explains first what that costs. */
@@ -72,18 +73,20 @@ function hintOf(view: NodeView): string {
   if (!isAlive(view.node)) return t('local.recovery.node.lastIndex', named);
   return t(view.row.failure === null ? 'local.recovery.node.index' : 'local.recovery.node.oldIndex', named);
 }
-const options = computed(() =>
-  nodes.map((view) => {
-    const hint = hintOf(view);
-    return {
-      value: view.name,
-      label: view.name,
-      hint: view.isCutOff ? t('local.recovery.node.cutOff', { hint }) : hint,
-    };
-  }),
+const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
+const options = asBefore(
+  () =>
+    nodes.map((view) => {
+      const hint = hintOf(view);
+      return {
+        value: view.name,
+        label: view.name,
+        hint: view.isCutOff ? t('local.recovery.node.cutOff', { hint }) : hint,
+      };
+    }),
+  isBusy,
 );
 const isDone = computed(() => isRecovered(failed.value));
-const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function confirm(): Promise<void> {
   failed.value = null;

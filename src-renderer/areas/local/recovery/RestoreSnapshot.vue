@@ -12,6 +12,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
+import { asBefore } from './as-before';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Begins a cluster anew with the data of a snapshot file, and tells first what is in it and what is lost. */
@@ -32,16 +33,19 @@ watch([open, file], () => {
   failed.value = null;
 });
 
+const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
+const reached = asBefore(() => revision, isBusy);
 const words = computed(() => {
   if (!found.value) return null;
   const { keys, etcd, raises, hasAuth, isDowngrading } = found.value;
   const named = { revision: formatNumber(found.value.revision) };
-  const isBehind = revision !== null && BigInt(revision) > BigInt(found.value.revision);
+  const last = reached.value;
+  const isBehind = last !== null && BigInt(last) > BigInt(found.value.revision);
   return {
     holds: t('local.recovery.snapshot.holds', { ...named, n: formatNumber(keys) }, keys),
     needs: etcd && t('local.recovery.snapshot.needs', { version: etcd }),
     lost: isBehind
-      ? t('local.recovery.snapshot.lostUpTo', { ...named, last: formatNumber(revision) })
+      ? t('local.recovery.snapshot.lostUpTo', { ...named, last: formatNumber(last) })
       : t('local.recovery.snapshot.lost', named),
     hasAuth: hasAuth && cluster.nodes.length > 1 ? t('local.recovery.snapshot.hasAuth') : null,
     isDowngrading:
@@ -50,7 +54,6 @@ const words = computed(() => {
   };
 });
 const isDone = computed(() => isRecovered(failed.value));
-const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function look(): Promise<void> {
   const path = file.value;
