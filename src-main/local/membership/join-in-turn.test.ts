@@ -6,13 +6,14 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function nodeOf(name: string, joins: 'voter' | null, lives = false) {
-  return { name, lives, record: { joins }, dataFolder: `/nowhere/${name}` };
+  return { name, lives, serves: !joins, record: { joins }, dataFolder: `/nowhere/${name}` };
 }
+const asNodes = (...nodes: readonly ReturnType<typeof nodeOf>[]) => nodes as unknown as LocalNode[];
 
 it('nodes that are to join wait for one that was joining when the app was killed', async () => {
   const [n1, n2, n3] = [nodeOf('n1', 'voter'), nodeOf('n2', 'voter', true), nodeOf('n3', null)];
   const started: string[] = [];
-  const done = startAll([n1, n2, n3] as unknown as LocalNode[], (nodes) => {
+  const done = startAll(asNodes(n1, n2, n3), (nodes) => {
     for (const node of nodes) {
       started.push(node.name);
       Object.assign(node, { lives: true });
@@ -27,4 +28,15 @@ it('nodes that are to join wait for one that was joining when the app was killed
   n1.record.joins = null;
   await vi.advanceTimersByTimeAsync(1000);
   await done;
+});
+
+it('nobody waits for a node to join once the only voter has ended', async () => {
+  const [n1, n2] = [nodeOf('n1', null, true), nodeOf('n2', 'voter', true)];
+  const failed = vi.fn();
+  startAll(asNodes(n1, n2), () => Promise.resolve()).catch(failed);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(failed).not.toHaveBeenCalled();
+  Object.assign(n1, { lives: false, serves: false });
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(failed).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ code: 'NODE_NOT_JOINED' }));
 });

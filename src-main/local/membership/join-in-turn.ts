@@ -1,6 +1,8 @@
-import { type Failure, isFailure } from '../../base/failure';
+import { quorumOf } from '@shared/etcd/quorum';
+import { Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import type { LocalNode } from '../node/node';
+import { runs } from '../node/until-serving';
 import { isNew } from '../node/without-data';
 
 /** A new member copies the data first: gigabytes take a while. Milliseconds. */
@@ -9,10 +11,12 @@ const LOOK_MS = 250;
 
 /**
  * Starts nodes that are to join the others, one after the other: etcd takes in one learner at a time. A node whose port is
- * taken does not hold up the rest; its failure is thrown at the end.
+ * taken does not hold up the rest; its failure is thrown at the end. Throws NODE_NOT_JOINED as soon as too few of `all` nodes
+ * run to take one in.
  */
 export async function joinInTurn(
   nodes: readonly LocalNode[],
+  all: readonly LocalNode[],
   start: (node: LocalNode) => Promise<void>,
 ): Promise<void> {
   let taken: Failure | undefined;
@@ -23,7 +27,7 @@ export async function joinInTurn(
       if (!isFailure(error) || error.code !== 'NODE_PORT_TAKEN') throw taken ?? error;
       taken ??= error;
     }
-    await untilMember(node);
+    await untilMember(node, all);
   }
   if (taken) throw taken;
 }
@@ -35,15 +39,27 @@ export async function startAll(
 ): Promise<void> {
   const joining = nodes.filter(({ record }) => record.joins);
   const isKnown = (node: LocalNode) => node.lives || !isNew(node);
-  try {
-    await start(nodes.filter((node) => !joining.includes(node)));
-  } finally {
+  const join = () => {
     const inTurn = [...joining.filter(isKnown), ...joining.filter((node) => !isKnown(node))];
-    await joinInTurn(inTurn, (node) => start([node]));
+    return joinInTurn(inTurn, nodes, (node) => start([node]));
+  };
+  await start(nodes.filter((node) => !joining.includes(node))).then(join, async (error: unknown) => {
+    // The first failure is the one to tell.
+    await join().catch(() => undefined);
+    throw error;
+  });
+}
+
+async function untilMember(node: LocalNode, all: readonly LocalNode[]): Promise<void> {
+  const until = performance.now() + JOINS_WITHIN_MS;
+  while (node.lives && node.record.joins && performance.now() < until) {
+    if (lacksQuorum(all)) throw new Failure('NODE_NOT_JOINED', { node: node.name });
+    await pause(LOOK_MS);
   }
 }
 
-async function untilMember(node: LocalNode): Promise<void> {
-  const until = performance.now() + JOINS_WITHIN_MS;
-  while (node.lives && node.record.joins && performance.now() < until) await pause(LOOK_MS);
+/** Whether no voter serves, and too few run for an election to change that. */
+function lacksQuorum(nodes: readonly LocalNode[]): boolean {
+  const voters = nodes.filter(({ record }) => !record.joins && !record.isLearner);
+  return !voters.some(({ serves }) => serves) && voters.filter(runs).length < quorumOf(voters.length);
 }

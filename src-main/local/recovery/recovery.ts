@@ -210,7 +210,7 @@ export class Recovery {
     // A copy of before belongs to another cluster now: no member would talk to a node that starts with it.
     for (const node of nodes()) node.noteCopy(undefined);
     for (const node of nodes()) await forgetEmpty(node, aside);
-    await joinInTurn(others, start).catch((error: unknown) => {
+    await joinInTurn(others, nodes(), start).catch((error: unknown) => {
       if (!isFailure(error)) throw error;
       // By itself, the failure would read as if nothing had changed.
       const code = error.code === 'MEMBERS_NEED_USER' ? 'RECOVERED_ALONE' : 'RECOVERED_IN_PART';

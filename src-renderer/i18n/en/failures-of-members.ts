@@ -98,7 +98,7 @@ export default {
     next: 'Open a terminal and type: etcdctl --user root auth disable. Then press “Start stopped nodes”. Once they have joined, type: etcdctl auth enable.',
   },
   RECOVERED_IN_PART: {
-    what: '{node} now runs the new cluster, but not all nodes could join it.',
+    what: '{node} has the data of the new cluster, but not all nodes could join it.',
     next: 'Press “Start stopped nodes” in the Cluster area. If a node still cannot join, Quorate says why.',
   },
   QUORUM_NEEDS_NODE: {

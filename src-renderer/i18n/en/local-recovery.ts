@@ -12,7 +12,7 @@ export default {
     text: 'If the nodes still have their latest data, start them again. If not:',
   },
 
-  inPart: 'The cluster is back, but nodes are missing',
+  inPart: 'The data is back, but nodes are missing',
   undone: {
     title: '{name} was not restored',
     text: 'The restore or recovery did not finish, so every node has its old data back. Start the cluster as it was, or try again.',

@@ -6,8 +6,9 @@ import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import { etcdctlAt } from '../../support/etcd/etcdctl';
 import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
+import { until } from '../../support/until';
 
-describe.each(etcdFolders().filter(isLast))('a recovery with a taken port, with etcd $version', (etcd) => {
+describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $version', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;
@@ -45,6 +46,17 @@ describe.each(etcdFolders().filter(isLast))('a recovery with a taken port, with 
     await expect(clusters.restore(id, file)).rejects.toMatchObject({
       value: { code: 'RECOVERED_IN_PART', data: { node: 'n2' } },
     });
+  });
+
+  it('ends when its first node dies while another one joins, and the cluster can be started', async () => {
+    const recovered = clusters.recoverFrom(id, 'n1').catch((error: unknown) => error);
+    await until('n2 has a process', () => 'pid' in nodeOf(clusters, id, 'n2').state, { everyMs: 5 });
+    await clusters.killNode(id, 'n1');
+    const failure = await recovered;
+    expect(failure).toHaveProperty('code', 'RECOVERED_IN_PART');
+    expect(failure).toHaveProperty('cause.code', 'NODE_NOT_JOINED');
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
   });
 
   it('lets the nodes join whose ports are free, and says that it took place', async () => {

@@ -72,7 +72,7 @@ describe('the store of clusters', () => {
     const restored = clusters.restore('running', '/snapshot.db', '1');
     clusters.asking = null;
     await restored;
-    expect(toasts.value).toMatchObject([{ title: 'The cluster is back, but nodes are missing' }]);
+    expect(toasts.value).toMatchObject([{ title: 'The data is back, but nodes are missing' }]);
     for (const { id } of toasts.value) dismissToast(id);
   });
 
