@@ -37,7 +37,7 @@ export function reportText(
 ): string {
   const { title, nodes, startedAt, steps } = run;
   const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
-  if (format === 'json') return `${JSON.stringify({ ...about, ...report, steps }, null, 2)}\n`;
+  if (format === 'json') return `${asciiJson({ ...about, ...report, steps })}\n`;
   const summary = `${texts.drill.summary[summaryOf(report)]} ${texts.drill.about(about)}`;
   const tables = tablesOf(run, report, stories).filter((table) => table.length > 1);
   if (format === 'md') return `${[`# ${plain(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
@@ -103,4 +103,10 @@ function htmlOf([titles = [], ...rows]: Table): string {
   const rowOf = (cells: readonly string[], tag: string) =>
     `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
   return `<table>${rowOf(titles, 'th')}${rows.map((row) => rowOf(row, 'td')).join('')}</table>`;
+}
+
+/** A report is printed to terminals, and JSON itself leaves many of their control characters as they are. */
+function asciiJson(value: unknown): string {
+  const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return JSON.stringify(value, null, 2).replace(/[^\n -~]/g, escaped);
 }
