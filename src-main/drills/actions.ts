@@ -8,8 +8,8 @@ import { PROBE_KEY, type Subject, succeeds } from './subject';
 
 const FLAP = { upMs: 1500, downMs: 1500 };
 const WRITERS = 50;
-/** `fill` writes values of this size, 256 MiB at most. */
-const [FILLER_BYTES, MOST_FILLERS] = [2 ** 18, 1024];
+/** `fill` writes values of this size. */
+const FILLER_BYTES = 2 ** 18;
 
 /** Does one action of a drill, and yields what there is to tell of it. Throws as the same action of a user does. */
 export async function* perform(action: DrillAction, subject: Subject): AsyncGenerator<DrillNote> {
@@ -113,7 +113,7 @@ async function onDatabase(task: DatabaseTask, subject: Subject): Promise<void> {
   switch (task) {
     case 'fill': {
       const filler = { key: PROBE_KEY, value: Buffer.alloc(FILLER_BYTES, '.') };
-      for (let count = 0; count < MOST_FILLERS; count++)
+      for (; subject.fillBytesLeft > 0; subject.fillBytesLeft -= FILLER_BYTES)
         if (!(await succeeds(put(client, filler, { signal })))) return;
       return;
     }

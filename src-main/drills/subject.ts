@@ -22,6 +22,8 @@ export const PROBE_KEY = Buffer.from('quorate-drill/probe');
 
 /** The cluster of a drill: who is who in it, and whether it is as expected. Throws NOT_FOUND once it is deleted, and as `signal` does. */
 export class Subject {
+  /** What `fill` may still write. It counts for the whole drill, because etcd's log keeps what a compaction drops. */
+  fillBytesLeft = 256 * 2 ** 20;
   /** The nodes of the latest action, and who led before the latest fault. */
   #chosen: readonly ClusterNode[] = [];
   #ledBefore: MembersState['leader'] = null;

@@ -1,7 +1,11 @@
 import type { DrillAction } from '@shared/contract/drill-script';
 import { describe, expect, it } from 'vitest';
+import { perform } from '../../../src-main/drills/actions';
 import { Drill } from '../../../src-main/drills/drill';
+import { Subject } from '../../../src-main/drills/subject';
 import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
+import { presentRevision } from '../../../src-main/members/alarm-steps';
+import { Timeline } from '../../../src-main/timeline/timeline';
 import { contradictionsIn } from '../../../src-main/workload/check';
 import type { HistoryLine } from '../../../src-main/workload/history';
 import { isLinearizable } from '../../../src-main/workload/search';
@@ -66,6 +70,15 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       expect(notes).toEqual([{ kind: 'expected', what: 'no-writes', isMet: false }]);
     }));
 
+  it('a report in JSON has no character that controls a terminal', () =>
+    withGround(etcd, async (ground) => {
+      const title = 'a\u009b\u202e😀';
+      const { drill } = await runDrill(ground, { ...(await doing({ heal: 'all' })), title }, 3);
+      const json = drill.report('json') ?? '';
+      expect(json).toMatch(/^[\n -~]+$/);
+      expect(JSON.parse(json)).toMatchObject({ title });
+    }));
+
   it('a drill neither reports nor stops a workload that the user started in place of its own', () =>
     withGround(etcd, async (ground) => {
       const script = await doing({ heal: 'all' });
@@ -81,6 +94,19 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       expect(drill.state.value.phase).toMatchObject({ report: { operations: { tried: null, lost: null } } });
       expect(workload.state.value.run?.phase.kind).toBe('running');
       await drill.close();
+    }));
+
+  it('all fills of a drill share one budget', () =>
+    withGround(etcd, async ({ clusters, connections }) => {
+      const id = await clusters.create(plan(1));
+      await allNodes(clusters, id, 'up');
+      const client = connections.client({ kind: 'local', cluster: id });
+      const { signal } = new AbortController();
+      const subject = new Subject(id, clusters, client, new Timeline(), signal);
+      subject.fillBytesLeft = 2 ** 20;
+      const before = await presentRevision(client, { signal });
+      for (let fill = 0; fill < 2; fill++) await perform({ database: 'fill' }, subject).next();
+      expect(await presentRevision(client, { signal })).toBe(before + 4n);
     }));
 
   it('a drill names the node that it lacks', () =>
