@@ -1,4 +1,4 @@
-import { copyFile, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -16,6 +16,7 @@ import { builtIn, readDrillFile } from '../drills/library';
 import { readDrill } from '../drills/read-drill';
 import { type Ground, openGround } from '../ground';
 import { SettingsStore } from '../settings/settings';
+import { homesIn } from '../toolchain/find';
 import { headlessHost } from './host';
 
 // npm run drill: runs one drill without a window, in a temporary data folder.
@@ -77,11 +78,9 @@ async function temporaryGround(parts: DisposableStore, etcd: string | undefined)
   parts.defer(() => rm(dataFolder, { recursive: true, force: true }));
   // Drills that run at the same time must not all try the same ports first.
   process.env['QUORATE_FIRST_PORT'] ??= String(12_000 + (process.pid % 400) * 20);
-  const installed = join(dataFolderPath(), 'etcd');
-  const versions = await readdir(installed).catch(() => []);
   const folders = [
     ...(etcd && /[/\\]/.test(etcd) ? [dirname(resolve(etcd))] : []),
-    ...versions.reverse().map((each) => join(installed, each)),
+    ...(await homesIn(join(dataFolderPath(), 'etcd'))),
   ];
   const path = [...folders, process.env['PATH']].join(delimiter);
   return openGround(

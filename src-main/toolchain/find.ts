@@ -2,6 +2,7 @@ import type { EtcdInstall } from '@shared/contract/toolchain';
 import { constants } from 'node:fs';
 import { access, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
+import { isOfAnotherUser } from '../base/files/owner';
 import { withHome } from '../base/files/typed-path';
 import type { Prober } from './probe';
 import { unusable } from './probe';
@@ -49,6 +50,19 @@ export async function inspect(path: string, places: Places, prober: Prober): Pro
   return look({ path, source: 'path', home: null, folders: [dirname(path)] }, places, prober);
 }
 
+/** The folder of each version in the app's own folder, newest first. Leaves out what another user has put there. */
+export async function homesIn(folder: string): Promise<string[]> {
+  const names = await readdir(folder).catch(() => []);
+  const versions = names.flatMap((name) => readVersion(name) ?? []).sort(newestFirst);
+  const homes: string[] = [];
+  for (const { text } of versions) {
+    const home = join(folder, text);
+    const foreign = await Promise.all([dirname(folder), folder, home].map(isOfAnotherUser));
+    if (!foreign.includes(true)) homes.push(home);
+  }
+  return homes;
+}
+
 /** The first executable with that name on PATH; null when there is none. */
 export async function programOnPath(name: string, searchPath: string): Promise<string | null> {
   for (const folder of foldersOf(searchPath)) {
@@ -85,11 +99,8 @@ async function namedByUser({ etcdPath: typed, suffix }: Places): Promise<Candida
 }
 
 async function inAppFolder({ folder, suffix }: Places): Promise<Candidate[]> {
-  const names = await readdir(folder).catch(() => []);
-  const versions = names.flatMap((name) => readVersion(name) ?? []).sort(newestFirst);
   const found: Candidate[] = [];
-  for (const { text } of versions) {
-    const home = join(folder, text);
+  for (const home of await homesIn(folder)) {
     const path = join(home, `etcd${suffix}`);
     if (await isFile(path)) found.push(await candidate(path, 'app', home));
   }

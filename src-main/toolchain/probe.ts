@@ -3,6 +3,7 @@ import type { BinaryReason } from '@shared/contract/base/reasons';
 import type { Stats } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { errorText, Failure } from '../base/failure';
+import { refuseForeign } from '../base/files/own-folder';
 import { openRegular } from '../base/files/regular-file';
 import { onDisk } from '../base/files/file-failure';
 import { RunError, type RunProgram } from '../base/programs/run';
@@ -51,9 +52,10 @@ export class Prober {
     }
   }
 
-  /** Throws ETCD_UNUSABLE, WRONG_ARCHITECTURE, NOT_PERMITTED. */
+  /** Throws ETCD_UNUSABLE, WRONG_ARCHITECTURE, NOT_PERMITTED; DATA_FOLDER_GONE in a data folder that was replaced. */
   async version(path: string): Promise<Version> {
     const stamp = stampOf(await statFile(path));
+    refuseForeign(path);
     const known = this.#known.get(path);
     if (known?.stamp === stamp) return known.version;
     await this.#checkHeader(path);

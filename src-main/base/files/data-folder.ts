@@ -1,10 +1,11 @@
-import { chmod, mkdir, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Failure, systemErrorCode } from '../failure';
 import { fileFailure } from './file-failure';
 import { type FolderLock, lockFolder } from './folder-lock';
 import { OwnFolder } from './own-folder';
+import { isOfAnotherUser } from './owner';
 import { readRegular } from './regular-file';
 import type { Disposable } from '../lifecycle';
 import { OTHERS, PRIVATE_FILE, PRIVATE_FOLDER } from '../private';
@@ -92,13 +93,18 @@ function keep(path: string, lock: FolderLock): { dispose(): void } {
   };
 }
 
-/** A folder that was there before may be open to others, or belong to one of them. The app runs programs that it finds there. */
+/**
+ * A folder that was there before may be open to others, belong to one of them, or hold what they have put there. The app runs
+ * programs that it finds there.
+ */
 async function closeToOthers(path: string): Promise<void> {
   const { mode, uid } = await stat(path);
   if (process.getuid && uid !== process.getuid()) throw new Failure('DATA_FOLDER_NOT_YOURS', { path });
-  if ((mode & OTHERS) === 0) return;
   // Some file systems have no modes.
-  await chmod(path, mode & 0o777 & ~OTHERS).catch(() => undefined);
+  if ((mode & OTHERS) !== 0) await chmod(path, mode & 0o777 & ~OTHERS).catch(() => undefined);
+  for (const name of await readdir(path))
+    if (await isOfAnotherUser(join(path, name)))
+      throw new Failure('DATA_FOLDER_NOT_YOURS', { path: join(path, name) });
 }
 
 async function checkFormat(path: string): Promise<void> {

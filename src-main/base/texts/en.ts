@@ -96,7 +96,7 @@ export const en = {
       (address === null ? 'Use that one, or close it first' : `Open it at ${address}, or close it first`) +
       '; to use another folder, set QUORATE_DATA.',
     notYours: (path: string) =>
-      `The data folder ${path} belongs to another user, who could make Quorate run their programs. ` +
+      `${path} belongs to another user, who could make Quorate run their programs. ` +
       'Set QUORATE_DATA to a folder of your own.',
     newer: (path: string) =>
       `The data folder ${path} was written by a newer version of Quorate. Start that version; to use another folder, ` +

@@ -102,8 +102,8 @@ export default {
     next: 'Put it back in its place, or close Quorate and start it again with what is there now.',
   },
   DATA_FOLDER_NOT_YOURS: {
-    what: 'The data folder {path} belongs to another user.',
-    next: 'Start Quorate with a data folder of your own.',
+    what: '{path} belongs to another user.',
+    next: 'Start Quorate with a data folder that holds only your own files.',
   },
   DATA_FOLDER_NEWER: {
     what: 'The data folder {path} was written by a newer version of Quorate (format {version}).',

@@ -197,7 +197,7 @@ const single = {
   DATA_FOLDER_GONE: v.object({ path: v.string() }),
   /** The data folder was written by a newer version of the app. */
   DATA_FOLDER_NEWER: v.object({ path: v.string(), version: v.number() }),
-  /** Another user owns the folder. */
+  /** Another user owns the data folder, or that entry of it. */
   DATA_FOLDER_NOT_YOURS: v.object({ path: v.string() }),
   /**
    * A newer version of the app wrote that file, in format `version`; this one reads formats up to `known`. The
