@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
-import RestartNotice from './node/RestartNotice.vue';
+import RestartNotice from './faults/RestartNotice.vue';
 import { useClusters } from './state/clusters';
 
 /** Tells that web pages can read and write the shown cluster, because an earlier Quorate started its nodes. */

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
-import RestartNotice from '../node/RestartNotice.vue';
+import RestartNotice from './RestartNotice.vue';
 import { useClusters } from '../state/clusters';
 import { stillLinked } from './still-linked';
 
