@@ -4,10 +4,10 @@ import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
 import { live, procedure } from './base/procedures';
 
-/** How many files a schema may have, and how many bytes they may have together. */
-export const MAX_SCHEMA = { files: 2000, bytes: 4 * 2 ** 20 };
+/** How many files a schema may have, how many bytes they may have together, and how many characters a name may have. */
+export const MAX_SCHEMA = { files: 2000, bytes: 4 * 2 ** 20, name: 1024 };
 
-const name = v.pipe(v.string(), v.nonEmpty(), v.maxLength(1024));
+const name = v.pipe(v.string(), v.nonEmpty(), v.maxLength(MAX_SCHEMA.name));
 const partOfKey = v.pipe(bytes, v.maxLength(MAX_PATH));
 
 /** The source of a schema when its name ends in `.proto`, else a descriptor set. */

@@ -58,14 +58,25 @@ it.each([
 });
 
 it.each([
-  ['its messages', (at: number) => `message M${at} { optional bool b = 1; }`],
-  [
-    'the types of its fields',
-    (at: number) => (at === 0 ? 'message M {' : `optional M f${at} = ${at}; ${at === 999 ? '}' : ''}`),
-  ],
-])('a small schema is refused when a long package name repeats in %s for megabytes', (_where, line) => {
-  const lines = Array.from({ length: 1000 }, (_, at) => line(at));
-  const source = `package ${'p'.repeat(10_000)}; ${lines.join('\n')}`;
-  const result = compile([file('a.proto', source)]);
-  expect('why' in result && result.why).toBe('too-large');
+  ['its messages', 4200, 1, 'bool'],
+  ['the types of its fields', 70, 60, 'M0'],
+])(
+  'a small schema is refused when a long package name repeats in %s for megabytes',
+  (_where, messages, fields, type) => {
+    const body = Array.from({ length: fields }, (_, at) => `optional ${type} f${at} = ${at + 1};`).join(' ');
+    const lines = Array.from({ length: messages }, (_, at) => `message M${at} { ${body} }`);
+    const source = `package ${'p'.repeat(1000)}; ${lines.join('\n')}`;
+    const result = compile([file('a.proto', source)]);
+    expect('why' in result && result.why).toBe('too-large');
+  },
+);
+
+it.each([
+  ['its own name', (length: number) => `message ${'M'.repeat(length)}`],
+  ['its package', (length: number) => `package ${'p'.repeat(length - 2)}; message M`],
+])('a message is refused when %s makes its full name too long for a binding', (_what, start) => {
+  const withName = (length: number) =>
+    compile([file('a.proto', `${start(length)} { optional bool b = 1; }`)]);
+  expect(withName(1024)).toHaveProperty('types.0.length', 1024);
+  expect(withName(1025)).toHaveProperty('why', 'too-large');
 });

@@ -50,6 +50,7 @@ function compiled(files: readonly SchemaFile[]): CompiledSchema {
   if (names.reduce((sum, name) => sum + name.length, 0) > MAX_SCHEMA.bytes) throw refused('too-large');
   const types = messages.flatMap(({ typeName, fields }) => (fields.length > 0 ? typeName : []));
   if (types.length === 0) throw refused('empty');
+  if (types.some(({ length }) => length > MAX_SCHEMA.name)) throw refused('too-large');
   return { set: toBinary(FileDescriptorSetSchema, set), types: types.sort() };
 }
 

@@ -36,7 +36,7 @@ export default {
     unreadable: 'One of these files cannot be read.',
     'next-unreadable': 'Check its permissions, then add the files again.',
     'too-large':
-      'A schema can have at most 2,000 files and 4 MiB. Its full type names must also fit in 4 MiB.',
+      'A schema can have at most 2,000 files and 4 MiB. Its full type names can have 1,024 characters each, and 4 MiB together.',
     'next-too-large': 'Add only the file with your message, and its imports.',
     full: 'Quorate has no room for another schema.',
     'next-full': 'Remove bindings that you no longer need, or use fewer files.',
