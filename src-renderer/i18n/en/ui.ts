@@ -16,6 +16,7 @@ export default {
   details: 'Details',
   browse: 'Browse for {what}',
   clearSearch: 'Clear search',
+  tooLongForField: 'Too long to show. Type to replace it.',
   copy: 'Copy {what}',
   reveal: 'Show password',
   readOnly: 'This connection is read-only.',

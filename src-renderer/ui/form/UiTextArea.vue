@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useTemplateRef } from 'vue';
+import { useFieldText } from './field-text';
 
 /** A few lines of text. */
 const {
@@ -20,6 +21,7 @@ const {
   describedBy?: string | undefined;
 }>();
 const model = defineModel<string>({ required: true });
+const { text, note } = useFieldText(model);
 const area = useTemplateRef<HTMLTextAreaElement>('area');
 defineExpose({ focus: () => area.value?.focus(), select: () => area.value?.select() });
 </script>
@@ -28,11 +30,11 @@ defineExpose({ focus: () => area.value?.focus(), select: () => area.value?.selec
   <textarea
     :id="id"
     ref="area"
-    v-model="model"
+    v-model="text"
     class="field block h-auto resize-y py-1"
     :class="mono ? 'font-mono text-sm' : ''"
     :rows="rows"
-    :placeholder="placeholder"
+    :placeholder="note ?? placeholder"
     :disabled="disabled"
     :aria-invalid="invalid || undefined"
     :aria-describedby="describedBy"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { nextTick, onMounted, useTemplateRef } from 'vue';
+import { useFieldText } from './field-text';
 
 /** One line of text. */
 const { id, mono, placeholder, invalid, disabled, describedBy, autofocus, selectFrom, label } = defineProps<{
@@ -16,6 +17,7 @@ const { id, mono, placeholder, invalid, disabled, describedBy, autofocus, select
   label?: string | undefined;
 }>();
 const model = defineModel<string>({ required: true });
+const { text, note } = useFieldText(model);
 const input = useTemplateRef<HTMLInputElement>('input');
 onMounted(() => {
   if (autofocus) input.value?.focus();
@@ -37,11 +39,11 @@ defineExpose({ focus: () => input.value?.focus(), select: () => input.value?.sel
   <input
     :id="id"
     ref="input"
-    v-model="model"
+    v-model="text"
     type="text"
     class="field"
     :class="mono ? 'font-mono text-sm' : ''"
-    :placeholder="placeholder"
+    :placeholder="note ?? placeholder"
     :disabled="disabled"
     :aria-label="label"
     :aria-invalid="invalid || undefined"

@@ -62,6 +62,14 @@ it('a value with control characters gets no field', () => {
   expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
 });
 
+it('a long value that is taken from elsewhere stays whole, and out of its field', async () => {
+  const { form, editor } = formOf({ a: 'b' });
+  editor.set('a', LONG);
+  await nextTick();
+  expect(form.get<HTMLInputElement>('li input').element.value).toHaveLength(0);
+  expect(editor.draftOf('a')?.value).toBe(LONG);
+});
+
 it('long values in ASCII are all shown', () => {
   expect(formOf(many(5, 'ab'.repeat(9000))).form.findAll('li')).toHaveLength(5);
 });

@@ -1,0 +1,30 @@
+import { computed, type Ref, shallowRef, type WritableComputedRef } from 'vue';
+import { t } from '../../i18n/text';
+
+/**
+ * Characters that a field takes from the app; the longest key has fewer, even when each byte is escaped. A browser lays out all
+ * text of a field, and needs more than 30 s for 200,000 characters of mixed directions.
+ */
+const LONGEST = 20_000;
+
+interface FieldText {
+  readonly text: WritableComputedRef<string>;
+  /** Says why the field looks empty; undefined while it shows its model. */
+  readonly note: Readonly<Ref<string | undefined>>;
+}
+
+/**
+ * What a browser's field holds of its model. A text that is too long stays whole in the model and out of the field, and typing
+ * replaces all of it: an edit of its beginning would save it cut. What the user typed or pasted always stays in the field.
+ */
+export function useFieldText(model: Ref<string>): FieldText {
+  const typed = shallowRef('');
+  const isLeftOut = computed(() => model.value.length > LONGEST && model.value !== typed.value);
+  return {
+    text: computed({
+      get: () => (isLeftOut.value ? '' : model.value),
+      set: (text) => (model.value = typed.value = text),
+    }),
+    note: computed(() => (isLeftOut.value ? t('ui.tooLongForField') : undefined)),
+  };
+}
