@@ -36,7 +36,7 @@ vi.mock('@xterm/xterm', async (original) => {
         super(options);
         made[0] = this;
         // Xterm asks the oldest handler last, just before its own.
-        for (const code of [4, 104]) this.parser.registerOscHandler(code, coloured);
+        for (const code of [4, 104, 11, 111]) this.parser.registerOscHandler(code, coloured);
         hidden.handler = options.linkHandler ?? null;
       }
       override attachCustomKeyEventHandler(handler: Press): void {
@@ -166,6 +166,19 @@ it.each([
   for (const count of [256, 5000])
     await screen.show(new TextEncoder().encode(`\u001b]${code}${colour.repeat(count)}\u0007`), false);
   expect(coloured).toHaveBeenCalledTimes(1);
+});
+
+it.each([
+  ['restores the palette', `104${';1'.repeat(256)}`, 2],
+  ['sets a colour', '4;1;#fff', 512],
+  ['sets the background', '11;#fff', 512],
+  ['restores the background', '111', 512],
+])('follows a value that %s again and again only so far, and later output again', async (_, code, most) => {
+  const sequence = `\u001b]${code}\u0007`;
+  await screen.show(new TextEncoder().encode(sequence.repeat(most + 50)), false);
+  expect(coloured).toHaveBeenCalledTimes(most);
+  await screen.show(new TextEncoder().encode(sequence), false);
+  expect(coloured).toHaveBeenCalledTimes(most + 1);
 });
 
 it('asks before a link opens whose text may be partly concealed', async () => {

@@ -79,6 +79,7 @@ export class Screen implements OutputSink {
   readonly #search = new SearchAddon({ highlightLimit: 1000 });
   readonly #events: ScreenEvents;
   readonly #text: ScreenText;
+  readonly #allowColours: () => void;
   readonly #ends: (() => void)[] = [];
   /** While old output is shown, queries that programs sent to the terminal back then are not answered again. */
   #silent = false;
@@ -115,7 +116,7 @@ export class Screen implements OutputSink {
     searchByRows(this.#terminal, this.#search);
     this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => this.#follow(uri)));
     refuseEndlessRepeats(this.#terminal);
-    refuseEndlessColours(this.#terminal);
+    this.#allowColours = refuseEndlessColours(this.#terminal);
     limitAccents(this.#terminal);
     limitLinks(this.#terminal);
     this.#listen();
@@ -158,6 +159,7 @@ export class Screen implements OutputSink {
   async show(data: Uint8Array, past: boolean): Promise<void> {
     this.#silent = past;
     this.#answersLeft = MOST_ANSWERS;
+    this.#allowColours();
     for (let at = 0; at < data.length; at += PIECE) this.#terminal.write(data.subarray(at, at + PIECE));
     await new Promise<void>((resolve) => this.#terminal.write('', resolve));
     this.#silent = false;

@@ -15,17 +15,25 @@ export function refuseEndlessRepeats(terminal: Terminal): void {
     );
 }
 
-/** The sequences that set and restore colours of the palette, and how many parameters all 256 colours take. */
-const COLOURS = [
-  [4, 512],
-  [104, 256],
-] as const;
+/** The sequences that set and restore colours (palette, text, background, cursor), and how many parameters a colour takes. */
+const COLOURS = { 4: 2, 10: 1, 11: 1, 12: 1, 104: 1, 110: 1, 111: 1, 112: 1 };
+const PALETTE = 256;
+/** Colours that up to 64 KiB of output may change. A program can restore each one of the palette, and then set its own. */
+const MOST_COLOURS = 2 * PALETTE;
 
 /**
- * Leaves out each sequence with more colours than the palette has. Xterm takes all of them without a rest, and needs seconds for
- * each 100 kB.
+ * Leaves out each sequence with more colours than the palette has, and all sequences after too many colours. Xterm draws the
+ * screen again for each colour, and takes a sequence without a rest. Call what it returns before each part of the output, to start
+ * the count again.
  */
-export function refuseEndlessColours(terminal: Terminal): void {
-  for (const [code, most] of COLOURS)
-    terminal.parser.registerOscHandler(code, (data) => data.split(';', most + 1).length > most);
+export function refuseEndlessColours(terminal: Terminal): () => void {
+  let left = MOST_COLOURS;
+  for (const [code, each] of Object.entries(COLOURS))
+    terminal.parser.registerOscHandler(Number(code), (data) => {
+      const colours = data.split(';', PALETTE * each + 1).length / each;
+      if (colours > Math.min(PALETTE, left)) return true;
+      left -= colours;
+      return false;
+    });
+  return () => (left = MOST_COLOURS);
 }
