@@ -1,19 +1,16 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Pattern } from '@shared/contract/playground';
-import { signedLeaseId } from '@shared/lease-id';
-import { isFailure } from '../base/failure';
 import type { HostCapabilities } from '../base/host';
 import type { PerConnection } from '../base/per-connection';
 import type { Recorder } from '../base/recorder';
 import type { Connections } from '../connections/connections';
-import { leaseTimeToLive } from '../etcd/calls/lease';
-import type { EtcdClient } from '../etcd/links/client';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import { changeConfig } from './config/change';
 import type { Patterns } from './patterns';
 import { findSites } from './sites/find';
+import { timeLeft } from './sites/time-left';
 
 interface Needs {
   readonly patterns: PerConnection<Patterns>;
@@ -58,14 +55,4 @@ export function patternsArea({ patterns, connections, commands, host }: Needs, o
     fence: os.fence.handler(({ input }) => playground(input).fence(input.checksTokens)),
   };
   return { router, retain: (isThere) => patterns.retain(isThere) } satisfies Area<unknown>;
-}
-
-async function timeLeft(client: EtcdClient, id: string) {
-  try {
-    const { ttl, grantedTtl } = await leaseTimeToLive(client, signedLeaseId(id));
-    return { left: ttl, ttl: grantedTtl };
-  } catch (error) {
-    if (!isFailure(error)) throw error;
-    return error.code === 'LEASE_NOT_FOUND' ? 'ended' : 'unknown';
-  }
 }

@@ -95,7 +95,7 @@ const siteState = v.object({
 });
 export type SiteState = v.InferOutput<typeof siteState>;
 
-/** `value` null deletes the key. `modRevision` is the one that the user saw; 0 for no key. `lease` is for a new key. */
+/** `value` null deletes the key. `modRevision` is the one that the user saw; 0 for no key. `lease` is for a new key, and is ignored when it has ended. */
 export const edit = v.object({
   name: escaped,
   value: v.nullable(escaped),

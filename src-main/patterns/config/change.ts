@@ -9,6 +9,7 @@ import { deleteOperation, putOperation, txn, unchangedSince } from '../../etcd/c
 import type { EtcdClient } from '../../etcd/links/client';
 import { readKeys, refuseTooMuch } from '../../etcd/watch/mirror';
 import { rangeOf } from '../sites/range';
+import { timeLeft } from '../sites/time-left';
 import { problemsApart } from './validate-apart';
 
 interface Needs {
@@ -30,7 +31,7 @@ interface Write {
   readonly lease: bigint;
 }
 
-/** See `patterns.change` in the contract. Costs a read of the whole configuration, and a transaction. */
+/** See `patterns.change` in the contract. Costs a read of the whole configuration, a request for each lease of a new key, and a transaction. */
 export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
   { client, commands, lease: usualLease, threads, unsent }: Needs,
@@ -44,11 +45,12 @@ export async function changeConfig(
   const problems = await problemsApart(config, edits, threads);
   if (problems.length > 0) return { kind: 'invalid', problems };
 
+  const ended = await endedLeases(client, edits);
   const writeOf = ({ name, value, modRevision, lease }: Edit): Write => ({
     key: bytesOf(prefix + name),
     value: value === null ? null : bytesOf(value),
     modRevision: BigInt(modRevision),
-    lease: lease ? signedLeaseId(lease) : usualLease,
+    lease: lease && !ended.has(lease) ? signedLeaseId(lease) : usualLease,
   });
   const writes = (canary ? [canaryEdit({ apps: canary, edits })] : edits).map(writeOf);
   const after = new Map([...keys.values(), ...writes].map((each) => [toText(each.key), each]));
@@ -69,6 +71,15 @@ export async function changeConfig(
   const action = { connection, area: 'keys', command: commandOf(guarded, writes) } as const;
   const { succeeded, header } = await recorded(commands, action, () => txn(client, request, options));
   return succeeded ? { kind: 'saved', revision: String(header?.revision) } : { kind: 'conflict' };
+}
+
+/** etcd refuses a put with a lease that has ended, and a key that expired has such a lease. */
+async function endedLeases(client: EtcdClient, edits: readonly Edit[]): Promise<Set<string>> {
+  const leases = [
+    ...new Set(edits.flatMap(({ modRevision, lease }) => (modRevision === '0' && lease ? lease : []))),
+  ];
+  const times = await Promise.all(leases.map((lease) => timeLeft(client, lease)));
+  return new Set(leases.filter((_lease, index) => times[index] === 'ended'));
 }
 
 function canaryEdit(canary: Canary): Edit {

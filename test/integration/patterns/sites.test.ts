@@ -185,6 +185,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
         { name: 'a', value: '\\xff', modRevision },
         { name: 'b', value: '', modRevision: '0' },
         { name: 'c', value: '', modRevision: '0', lease: id.toString(16) },
+        { name: 'd', value: 'of a lease that has ended', modRevision: '0', lease: 'dead' },
       ];
       const needs = { client, commands: { record: () => undefined }, lease: 0n, threads: null };
       return (
@@ -203,6 +204,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       { value: '\\xff', lease: id.toString(16) },
       { value: '', lease: null },
       { lease: id.toString(16) },
+      { value: 'of a lease that has ended', lease: null },
     ]);
   });
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Undo2 } from '@lucide/vue';
 import type { SiteChange } from '@shared/contract/patterns';
+import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { CANARY, SCHEMA } from '@shared/patterns/config';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
@@ -21,6 +22,10 @@ const changes = computed(() =>
     return {
       ...change,
       reversal: keys.length === 0 || isBeginning ? null : editor.reversalOf({ ...change, keys }),
+      // A playground gives its own lease to a key that has none.
+      mayLoseLease:
+        !editor.prefix.startsWith(PLAYGROUND_PREFIX) &&
+        keys.some(({ after, lease }) => after === null && lease),
     };
   }),
 );
@@ -32,7 +37,7 @@ const changes = computed(() =>
     tabindex="0"
     :aria-label="t('patterns.history.title')"
   >
-    <li v-for="{ revision, at, isSum, keys, reversal } in changes" :key="`${revision} ${at}`">
+    <li v-for="{ revision, at, isSum, keys, reversal, mayLoseLease } in changes" :key="`${revision} ${at}`">
       <p class="flex min-h-6 items-center gap-2 whitespace-nowrap">
         <span class="truncate font-medium">{{
           t(isSum ? 'patterns.history.upTo' : 'patterns.history.revision', { revision })
@@ -68,6 +73,9 @@ const changes = computed(() =>
       </p>
       <p v-if="keys.length > MOST_KEYS" class="text-ink-muted">
         {{ t('patterns.history.more', { n: keys.length - MOST_KEYS }) }}
+      </p>
+      <p v-if="reversal && mayLoseLease" class="text-xs text-ink-faint">
+        {{ t('patterns.history.leaseEnded') }}
       </p>
     </li>
     <li v-if="changes.length === 0" class="text-ink-muted">{{ t('patterns.history.empty') }}</li>

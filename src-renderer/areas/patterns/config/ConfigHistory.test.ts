@@ -1,0 +1,32 @@
+import type { SiteState } from '@shared/contract/patterns';
+import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { mount } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
+import { expect, it, vi } from 'vitest';
+import ConfigHistory from './ConfigHistory.vue';
+import { useConfigEditor } from './editor';
+
+vi.mock('../../../rpc/engine', () => ({ engine: {} }));
+vi.mock('../../../connection/current', () => ({ useConnection: () => ({ isRemoved: () => false }) }));
+
+it.each([
+  ['a deleted key that had a lease may come back without it', 'config/', '7b', true],
+  ['nothing about leases for a key that had none', 'config/', null, false],
+  ['nothing about leases in a playground, whose keys get its lease', PLAYGROUND_PREFIX, '7b', false],
+])('the history says %s', (_what, prefix, lease, isSaid) => {
+  setActivePinia(createPinia());
+  const keys = [{ name: 'a', service: '', before: '1', after: null, lease }];
+  const state: SiteState = {
+    status: 'live',
+    failure: null,
+    clusterId: '1',
+    listedAt: 0,
+    heldSince: null,
+    history: [{ revision: '3', at: 0, isSum: false, keys }],
+    entries: [],
+  };
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, prefix, () => state);
+  const list = mount(ConfigHistory, { props: { editor, history: state.history } });
+  expect(list.get('button').text()).toBe('Roll back');
+  expect(list.text().includes('without a lease')).toBe(isSaid);
+});
