@@ -18,6 +18,7 @@ import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import type { Assistant } from '../../ui/editor/assistant';
 import UiSegmented from '../../ui/form/UiSegmented.vue';
 import UiSelect from '../../ui/form/UiSelect.vue';
+import { showToast } from '../../ui/overlays/toast';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import UiCodeEditor from '../../ui/UiCodeEditor.vue';
 import { copyAnnounced } from '../../words/announce';
@@ -93,9 +94,15 @@ function start(isStepwise: boolean): void {
 
 const save = () =>
   run('save drill', async () => {
-    const [{ id }, saved] = [drill, draft.value];
+    const [{ id, path }, saved] = [drill, draft.value];
     if (!saved) return;
     drills.chosen = (await engine.drills.save({ id, ...saved })).id;
+    if (path && drills.chosen !== id)
+      showToast({
+        tone: 'warn',
+        title: t('drills.savedCopy', { file: drills.chosen }),
+        text: t('drills.savedCopyText', { file: id }),
+      });
     const typedSince = drills.drafts.get(id)?.yaml ?? saved.yaml;
     drills.drafts.delete(id);
     if (typedSince !== saved.yaml) drills.drafts.set(drills.chosen, { before: saved.yaml, yaml: typedSince });

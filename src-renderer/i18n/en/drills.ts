@@ -20,6 +20,8 @@ export default {
   ownHint: 'To write a drill of your own, edit the YAML and save a copy.',
   save: 'Save',
   saveCopy: 'Save a copy',
+  savedCopy: 'Saved as a copy: {file}',
+  savedCopyText: '{file} was changed or deleted while you edited it, so Quorate left it alone.',
   discard: 'Discard changes',
   copyPath: 'Copy the path of its file',
   delete: 'Delete the drill…',
