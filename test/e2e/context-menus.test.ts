@@ -46,13 +46,17 @@ describe('the context menu', () => {
     await page.getByRole('menu').waitFor({ state: 'detached' });
   }
 
-  it('of a node in the ring has what its buttons have, and chooses the node', async () => {
+  it('of a node in the ring has what its buttons have, chooses the node, and leaves the focus on it', async () => {
     const card = page.getByRole('option', { name: /^n2, / });
     expect(await offered(card)).toEqual(
       expect.arrayContaining(['Kill', 'Pause', 'Stop', 'Restart', 'Open log', 'Copy endpoint']),
     );
     await dismiss();
     await page.getByRole('region', { name: 'Node n2' }).waitFor();
+    await offered(card);
+    await choose('Change ports…');
+    await page.getByRole('dialog').getByLabel('Client port').press('Escape');
+    await card.and(page.locator(':focus')).waitFor();
   });
 
   it('of a key in the tree deletes that key, and of a folder its folder', async () => {
