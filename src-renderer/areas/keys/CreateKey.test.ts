@@ -197,6 +197,7 @@ describe('the form of a new key', () => {
     await field('Key').setValue('/app/a');
     await submit();
     expect(wrapper.get('[role="alert"]').text()).toContain('already exists (revision 1,204)');
+    expect(field('Key').attributes('aria-invalid')).toBe('true');
     await button('Open it')?.trigger('click');
     expect(opened).toHaveBeenCalledExactlyOnceWith(bytes('/app/a'));
   });

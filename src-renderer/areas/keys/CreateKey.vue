@@ -130,6 +130,8 @@ function leave(): void {
   open.value = false;
 }
 
+/** The key that exists, while its name is still in the field. */
+const taken = computed(() => (exists.value?.text === input.value.key ? exists.value : null));
 const isDoubted = computed(() => doubted.value !== null && doubted.value === typedNow.value);
 
 const parsed = computed(() => fromText(input.value.key));
@@ -236,6 +238,7 @@ function openExisting(key: Uint8Array): void {
           ref="keyField"
           v-bind="field"
           v-model="input.key"
+          :invalid="field.invalid || taken !== null"
           :connection="connection"
           :select-from="start.nameAt"
         />
@@ -246,13 +249,9 @@ function openExisting(key: Uint8Array): void {
         :title="t('keys.invalid.title', { language })"
         :text="t('keys.invalid.text', { language })"
       />
-      <UiBanner
-        v-if="exists && exists.text === input.key"
-        tone="warn"
-        :title="t('keys.create.exists', { revision: exists.revision })"
-      >
+      <UiBanner v-if="taken" tone="warn" :title="t('keys.create.exists', { revision: taken.revision })">
         <template #actions>
-          <UiButton size="sm" @click="openExisting(exists.key)">{{ t('keys.create.open') }}</UiButton>
+          <UiButton size="sm" @click="openExisting(taken.key)">{{ t('keys.create.open') }}</UiButton>
         </template>
       </UiBanner>
       <div class="flex flex-col gap-1">

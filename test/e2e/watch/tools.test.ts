@@ -105,8 +105,9 @@ it('the summary leads to the key that changes most, and a JSON field narrows tha
 it('what is shown is saved, after a folder that cannot be used', async () => {
   await button(page, 'Save…').click();
   await field('Folder').fill('/dev/null/logs');
-  await field('Folder').press('Enter');
+  await button(page, 'Save').click();
   await page.getByText('Something else is at').waitFor();
+  await field('Folder').and(page.locator('[aria-invalid=true]:focus')).waitFor();
   await field('Folder').fill('');
   await field('Folder').press('Enter');
   await seen(page, 'Saved to');

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { type FilePurpose, filePurposes, type WatchInfo } from '@shared/contract/watch';
 import { computed, ref, useId } from 'vue';
+import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../rpc/attempt';
 import { engine, engineInfo } from '../../../rpc/engine';
+import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
@@ -32,6 +34,10 @@ const replaces = computed(() =>
 );
 const typed = ref('');
 const usual = computed(() => `${engineInfo.value?.dataFolder ?? '~'}/watches`);
+/** A failure that names a path is about the folder, and is shown beside its field. */
+const folderError = computed(() =>
+  'path' in (failureOf(error.value)?.data ?? {}) ? failureSentence(error.value) : null,
+);
 
 const submit = () =>
   attempt(async () => {
@@ -46,10 +52,21 @@ const submit = () =>
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="submit">
       <UiRadios v-model="chosen" :options="options" :label="t('watch.file.what')" />
       <p v-if="replaces" class="text-xs text-warn">{{ t('watch.file.replaces') }}</p>
-      <UiField v-slot="field" :label="t('watch.file.folder')" :hint="t('watch.file.folderText')">
-        <UiTextInput v-bind="field" v-model="typed" mono :placeholder="usual" />
+      <UiField
+        v-slot="field"
+        :label="t('watch.file.folder')"
+        :hint="t('watch.file.folderText')"
+        :error="folderError"
+      >
+        <UiTextInput
+          v-bind="field"
+          v-model="typed"
+          mono
+          :placeholder="usual"
+          @update:model-value="error = null"
+        />
       </UiField>
-      <UiFailure v-if="error !== null" :error="error" />
+      <UiFailure v-if="error !== null && folderError === null" :error="error" />
     </form>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
