@@ -54,6 +54,7 @@ describe('the members of a cluster', () => {
     await dialog()
       .getByText(`Port ${before - 2} belongs to the cluster`)
       .waitFor();
+    await port.and(app.page.locator('[aria-invalid=true]:focus')).waitFor();
     await port.fill(String(before + 2));
     await dialog().getByRole('button', { name: 'Change ports' }).click();
     await dialog().waitFor({ state: 'detached' });

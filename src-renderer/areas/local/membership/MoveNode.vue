@@ -3,6 +3,7 @@ import type { Cluster, ClusterNode } from '@shared/contract/local';
 import { computed, shallowRef, watch } from 'vue';
 import { isAlive } from '../../../connection/running';
 import { t } from '../../../i18n/text';
+import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
@@ -25,15 +26,21 @@ watch(open, () => {
   port.value = node.clientPort;
   failed.value = null;
 });
+watch(port, () => (failed.value = null));
+const isTaken = computed(() => failureOf(failed.value)?.code === 'PORT_TAKEN');
 const isGood = computed(
   () => Number.isInteger(port.value) && (port.value ?? 0) >= LOWEST && (port.value ?? 0) <= HIGHEST,
 );
-const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
+/** Lasts until the failure is set, so that the dialog finds the refused field when it unlocks. */
+const isSending = shallowRef(false);
+const isBusy = computed(() => isSending.value || clusters.busy(`member ${cluster.id}`));
 
 async function move(): Promise<void> {
   if (port.value === null || !isGood.value) return;
   failed.value = null;
+  isSending.value = true;
   const outcome = await clusters.moveNode(cluster.id, node.name, port.value);
+  isSending.value = false;
   if (outcome.ok) open.value = false;
   else failed.value = outcome.error;
 }
@@ -53,7 +60,13 @@ async function move(): Promise<void> {
         :hint="isGood && port !== null ? t('local.members.move.next', { port: port + 1 }) : undefined"
         :error="isGood ? null : t('local.members.move.invalid', { min: LOWEST, max: HIGHEST })"
       >
-        <UiNumberInput v-bind="field" v-model="port" :min="LOWEST" :max="HIGHEST" />
+        <UiNumberInput
+          v-bind="field"
+          v-model="port"
+          :invalid="field.invalid || isTaken"
+          :min="LOWEST"
+          :max="HIGHEST"
+        />
       </UiField>
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
