@@ -72,7 +72,7 @@ const change = v.object({
       service: v.string(),
       before: v.nullable(v.string()),
       after: v.nullable(v.string()),
-      /** The one that it had before. */
+      /** The one that it had before, or null for none; absent when the change left it as it was. */
       lease: v.nullish(v.string()),
     }),
   ),
@@ -95,7 +95,10 @@ const siteState = v.object({
 });
 export type SiteState = v.InferOutput<typeof siteState>;
 
-/** `value` null deletes the key. `modRevision` is the one that the user saw; 0 for no key. `lease` is for a new key, and is ignored when it has ended. */
+/**
+ * `value` null deletes the key. `modRevision` is the one that the user saw; 0 for no key. Without `lease`, a key keeps its own.
+ * A lease that has ended counts as null, which is none.
+ */
 export const edit = v.object({
   name: escaped,
   value: v.nullable(escaped),
@@ -148,7 +151,7 @@ export const patterns = {
     .output(
       v.array(v.union([v.object({ left: v.number(), ttl: v.number() }), v.picklist(['ended', 'unknown'])])),
     ),
-  /** Writes all edits in one transaction, or none. Keys keep their leases. SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX, PREFIX_TOO_LARGE, and as a put fails. */
+  /** Writes all edits in one transaction, or none. SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX, PREFIX_TOO_LARGE, and as a put fails. */
   change: procedure.input(configChange).output(changeResult),
 
   playgrounds: live(v.object(connection), playgrounds),

@@ -27,11 +27,11 @@ interface Write {
   readonly key: Uint8Array;
   readonly value: Uint8Array | null;
   readonly modRevision: bigint;
-  /** Counts for a new key only. */
-  readonly lease: bigint;
+  /** null keeps the one that the key has. */
+  readonly lease: bigint | null;
 }
 
-/** See `patterns.change` in the contract. Costs a read of the whole configuration, a request for each lease of a new key, and a transaction. */
+/** See `patterns.change` in the contract. Costs a read of the whole configuration, a request for each lease that is named, and a transaction. */
 export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
   { client, commands, lease: usualLease, threads, unsent }: Needs,
@@ -46,11 +46,12 @@ export async function changeConfig(
   if (problems.length > 0) return { kind: 'invalid', problems };
 
   const ended = await endedLeases(client, edits);
+  const leaseOf = (lease: Edit['lease']) => (lease && !ended.has(lease) ? signedLeaseId(lease) : usualLease);
   const writeOf = ({ name, value, modRevision, lease }: Edit): Write => ({
     key: bytesOf(prefix + name),
     value: value === null ? null : bytesOf(value),
     modRevision: BigInt(modRevision),
-    lease: lease && !ended.has(lease) ? signedLeaseId(lease) : usualLease,
+    lease: lease === undefined && modRevision !== '0' ? null : leaseOf(lease),
   });
   const writes = (canary ? [canaryEdit({ apps: canary, edits })] : edits).map(writeOf);
   const after = new Map([...keys.values(), ...writes].map((each) => [toText(each.key), each]));
@@ -62,9 +63,9 @@ export async function changeConfig(
   const guarded = canary ? [...writes, ...edits.map(writeOf)] : writes;
   const request = {
     compare: guarded.map(({ key, modRevision }) => unchangedSince(key, modRevision)),
-    success: writes.map(({ key, value, modRevision, lease }) =>
+    success: writes.map(({ key, value, lease }) =>
       value
-        ? putOperation({ key, value, ...(modRevision === 0n ? { lease } : { ignoreLease: true }) })
+        ? putOperation({ key, value, ...(lease === null ? { ignoreLease: true } : { lease }) })
         : deleteOperation({ key }),
     ),
   };
@@ -75,9 +76,7 @@ export async function changeConfig(
 
 /** etcd refuses a put with a lease that has ended, and a key that expired has such a lease. */
 async function endedLeases(client: EtcdClient, edits: readonly Edit[]): Promise<Set<string>> {
-  const leases = [
-    ...new Set(edits.flatMap(({ modRevision, lease }) => (modRevision === '0' && lease ? lease : []))),
-  ];
+  const leases = [...new Set(edits.flatMap(({ lease }) => lease ?? []))];
   const times = await Promise.all(leases.map((lease) => timeLeft(client, lease)));
   return new Set(leases.filter((_lease, index) => times[index] === 'ended'));
 }
@@ -87,11 +86,11 @@ function canaryEdit(canary: Canary): Edit {
 }
 
 function commandOf(guarded: readonly Write[], writes: readonly Write[]): EtcdctlCommand {
-  const ofNewKey = (lease: bigint) => (lease === 0n ? [] : [`--lease=${lease.toString(16)}`]);
+  const flagsOf = (lease: bigint) => (lease === 0n ? [] : [`--lease=${lease.toString(16)}`]);
   const conditions = guarded.map(({ key, modRevision }) => `mod(${quoted(key)}) = "${modRevision}"`);
-  const operations = writes.map(({ key, value, modRevision, lease }) =>
+  const operations = writes.map(({ key, value, lease }) =>
     value
-      ? operation('put', modRevision === 0n ? ofNewKey(lease) : ['--ignore-lease'], [key, value])
+      ? operation('put', lease === null ? ['--ignore-lease'] : flagsOf(lease), [key, value])
       : operation('del', [], [key]),
   );
   return { words: ['txn'], stdin: `${conditions.join('\n')}\n\n${operations.join('\n')}\n\n\n` };

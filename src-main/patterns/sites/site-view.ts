@@ -111,7 +111,7 @@ export class SiteView implements Disposable {
       service,
       before: before?.[part] ?? null,
       after: after?.[part] ?? null,
-      lease: before?.lease,
+      lease: before?.lease === after?.lease ? undefined : before?.lease,
     });
   }
 

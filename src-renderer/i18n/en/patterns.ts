@@ -87,7 +87,7 @@ export default {
     rollBack: 'Roll back',
     rollBackUpTo: 'Roll back these changes up to revision {revision}',
     rollBackOf: 'Roll back revision {revision}',
-    leaseEnded: 'If a key’s lease has ended, a rollback creates the key again without a lease.',
+    leaseEnded: 'If a key’s earlier lease has ended, a rollback brings the key back without a lease.',
     schema: 'The schema changed',
     canaryStarts: 'A trial on some apps began',
     canaryEnds: 'The trial ended',

@@ -208,6 +208,23 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     ]);
   });
 
+  it('a rollback takes back the lease that its change attached', async () => {
+    await set('leased/a', 'good', 0n);
+    const modRevision = String(await set('leased/a', 'bad', id));
+    const { shows } = look({ pattern: 'config', prefix: 'leased/' });
+    const { clusterId, history } = await shows((state) => state.history.length > 0);
+    const edits = history.flatMap(({ keys }) =>
+      keys.map(({ name, before, lease }) => ({ name, value: before, lease, modRevision })),
+    );
+    const needs = { client, commands: { record: () => undefined }, lease: 0n, threads: null };
+    await changeConfig(
+      { connection: { kind: 'remote', id: '' }, prefix: 'leased/', clusterId, edits },
+      needs,
+    );
+    const { entries } = await shows((state) => state.history.length === 2);
+    expect(entries).toMatchObject([{ value: 'good', lease: null }]);
+  });
+
   it('a user who may read a part finds what is there, and is told that keys were left out', async () => {
     await enableAuth(cluster);
     const alice = connect({ name: 'alice', password: 'wonder land' });

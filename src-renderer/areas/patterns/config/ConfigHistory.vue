@@ -23,9 +23,7 @@ const changes = computed(() =>
       ...change,
       reversal: keys.length === 0 || isBeginning ? null : editor.reversalOf({ ...change, keys }),
       // A playground gives its own lease to a key that has none.
-      mayLoseLease:
-        !editor.prefix.startsWith(PLAYGROUND_PREFIX) &&
-        keys.some(({ after, lease }) => after === null && lease),
+      mayLoseLease: !editor.prefix.startsWith(PLAYGROUND_PREFIX) && keys.some(({ lease }) => lease),
     };
   }),
 );
@@ -38,7 +36,7 @@ const changes = computed(() =>
     :aria-label="t('patterns.history.title')"
   >
     <li v-for="{ revision, at, isSum, keys, reversal, mayLoseLease } in changes" :key="`${revision} ${at}`">
-      <p class="flex min-h-6 items-center gap-2 whitespace-nowrap">
+      <p class="flex min-h-6 flex-wrap items-center gap-x-2 whitespace-nowrap">
         <span class="truncate font-medium">{{
           t(isSum ? 'patterns.history.upTo' : 'patterns.history.revision', { revision })
         }}</span>
