@@ -88,7 +88,7 @@ export default {
     lost: 'Lost',
   },
   unknownHint:
-    'An unknown write got no answer, so it may or may not have happened. Only an acknowledged write can be lost.',
+    'An unknown write got no clear answer, so it may or may not have happened. Only an acknowledged write can be lost.',
   leader: 'Leader',
   failovers: 'Changes of leader',
   failover: {

@@ -2,7 +2,7 @@
 export default {
   DRILL_NO_TARGET: {
     what: 'No node is “{target}” at this step of the drill.',
-    next: 'Change the step, or run the drill with more nodes.',
+    next: 'If nodes were stopped meanwhile, run the drill again. Otherwise change the step, or use more nodes.',
   },
   DRILL_NOT_READY: {
     what: 'The cluster “{name}” did not become healthy within a minute.',
