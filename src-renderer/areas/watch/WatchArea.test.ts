@@ -17,6 +17,7 @@ import { withoutFormats } from '../../values/decoded.fixture';
 import WatchArea from './WatchArea.vue';
 import EventLine from './EventLine.vue';
 import { useWatchFilter } from './filter/filter';
+import { watchOf } from './watch.fixture';
 import { rangeName, useWatches } from './watches';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -73,27 +74,6 @@ async function dialog() {
   };
   const radio = (name: string) => wrapper.findAll('[role="radio"]').find((each) => each.text() === name);
   return { wrapper, field, radio };
-}
-
-function watchOf(id: string, more: Partial<WatchInfo> = {}): WatchInfo {
-  return {
-    id,
-    range: { kind: 'prefix', key: bytes(`/${id}/`) },
-    from: '5',
-    startedAt: '2026-11-23T10:00:00.000Z',
-    phase: { kind: 'live', endpoint: 'http://127.0.0.1:2379' },
-    revision: '9',
-    options: defaultOptions,
-    received: 3,
-    deletions: 0,
-    rate: 0,
-    gap: null,
-    files: [],
-    paused: false,
-    waiting: 0,
-    dropped: 0,
-    ...more,
-  };
 }
 
 const at = '2026-11-23T10:00:00.123Z';

@@ -1,0 +1,22 @@
+import { mount } from '@vue/test-utils';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { effectScope } from 'vue';
+import { provideRemedies } from '../../ui/remedy';
+import { watchOf } from './watch.fixture';
+import WatchState from './WatchState.vue';
+
+it('a watch that has ended offers what helps, and a live one offers nothing', async () => {
+  const run = vi.fn();
+  const scope = effectScope();
+  onTestFinished(() => scope.stop());
+  scope.run(() =>
+    provideRemedies((failure) => (failure.code === 'AUTH_FAILED' ? { label: 'Sign in…', run } : null)),
+  );
+  const state = mount(WatchState, { props: { watch: watchOf('a'), stale: false } });
+  expect(state.find('button').exists()).toBe(false);
+
+  const failure = { code: 'AUTH_FAILED', data: { endpoint: 'http://a:1', user: 'ann' } } as const;
+  await state.setProps({ watch: watchOf('a', { phase: { kind: 'failed', failure } }) });
+  await state.get('button').trigger('click');
+  expect(run).toHaveBeenCalledOnce();
+});
