@@ -29,7 +29,7 @@ async function programsRun(): Promise<number> {
   return run.mock.calls.length;
 }
 
-it.each(['data', 'data/etcd', 'data/etcd/3.6.99'])(
+it.each(['data', 'data/etcd', 'data/etcd/3.6.99', 'data/etcd/3.6.99/etcd'])(
   'no etcd runs when %s belongs to another user',
   async (part) => {
     await plant();

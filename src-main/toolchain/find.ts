@@ -57,7 +57,8 @@ export async function homesIn(folder: string): Promise<string[]> {
   const homes: string[] = [];
   for (const { text } of versions) {
     const home = join(folder, text);
-    const foreign = await Promise.all([dirname(folder), folder, home].map(isOfAnotherUser));
+    const programs = (await readdir(home).catch(() => [])).map((name) => join(home, name));
+    const foreign = await Promise.all([dirname(folder), folder, home, ...programs].map(isOfAnotherUser));
     if (!foreign.includes(true)) homes.push(home);
   }
   return homes;

@@ -31,9 +31,9 @@ export class OwnFolder implements Disposable {
     this.#taken = true;
   }
 
-  /** Why nothing may be written in it any more: DATA_FOLDER_GONE; null while it is ours. Two looks at most, 20 µs. */
+  /** Why nothing may be written in it any more: DATA_FOLDER_GONE; null while it is ours. Three looks at most, 20 µs. */
   get problem(): Failure<'DATA_FOLDER_GONE'> | null {
-    const isOurs = !this.#taken && (look(this.#claim) !== null || this.#isFirst());
+    const isOurs = !this.#taken && (this.#isFirst() || this.#hasClaim());
     return isOurs ? null : new Failure('DATA_FOLDER_GONE', { path: this.path });
   }
 
@@ -44,6 +44,11 @@ export class OwnFolder implements Disposable {
 
   dispose(): void {
     own.delete(this);
+  }
+
+  /** Another user's folder could have a link to the claim. */
+  #hasClaim(): boolean {
+    return look(this.#claim) !== null && look(this.path)?.uid === this.#first?.uid;
   }
 
   /** Inodes of some file systems change, so this alone does not tell that a folder is another one. */
