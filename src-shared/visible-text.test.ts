@@ -73,6 +73,12 @@ describe.each([true, false])('what a template draws, in several lines: %s', (inL
     expect(drawn(start, inLines)).toBe(start);
   });
 
+  it('counts the numbers too, once a letter is written from right to left', () => {
+    const numbers = '12!'.repeat(20_000);
+    expect(drawn(`\u05d0${numbers}`, inLines)).toBe(`\u05d0${'12!'.repeat(2999)}…`);
+    expect(drawn(`µ${numbers}`, inLines)).toBe(`µ${numbers}`);
+  });
+
   it.each([
     ['the longest key', '\u0628'.repeat(2048)],
     ['a long log', 'the request took 120µs '.repeat(1000)],
