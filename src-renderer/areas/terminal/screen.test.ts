@@ -181,6 +181,17 @@ it.each([
   expect(coloured).toHaveBeenCalledTimes(most + 1);
 });
 
+it.each([
+  ['?12', 'cursorBlink'],
+  ['20', 'convertEol'],
+] as const)('follows a value that switches the mode %s again and again only so far', async (mode, option) => {
+  const [on, off] = [`\u001b[${mode}h`, `\u001b[${mode}l`];
+  await screen.show(new TextEncoder().encode((on + off).repeat(256) + on), false);
+  expect(made[0]?.options[option]).toBe(false);
+  await screen.show(new TextEncoder().encode(on), false);
+  expect(made[0]?.options[option]).toBe(true);
+});
+
 it('asks before a link opens whose text may be partly concealed', async () => {
   const opened = vi.spyOn(window, 'open').mockReturnValue(null);
   await screen.show(new TextEncoder().encode('https://etcd.io\u001b[8m.evil.example/\u001b[0m'), false);

@@ -16,7 +16,7 @@ import { fontFamily, hitColours, themeOf } from './look';
 import { concealsText, isWebLink, openLink } from './links';
 import { limitLinks } from './limits/links';
 import type { OutputSink } from './output';
-import { refuseEndlessColours, refuseEndlessRepeats } from './limits/repeats';
+import { refuseEndlessRedraws, refuseEndlessRepeats } from './limits/repeats';
 import { searchByRows } from './limits/search-by-rows';
 
 export interface ScreenSize {
@@ -79,7 +79,7 @@ export class Screen implements OutputSink {
   readonly #search = new SearchAddon({ highlightLimit: 1000 });
   readonly #events: ScreenEvents;
   readonly #text: ScreenText;
-  readonly #allowColours: () => void;
+  readonly #allowRedraws: () => void;
   readonly #ends: (() => void)[] = [];
   /** While old output is shown, queries that programs sent to the terminal back then are not answered again. */
   #silent = false;
@@ -116,7 +116,7 @@ export class Screen implements OutputSink {
     searchByRows(this.#terminal, this.#search);
     this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => this.#follow(uri)));
     refuseEndlessRepeats(this.#terminal);
-    this.#allowColours = refuseEndlessColours(this.#terminal);
+    this.#allowRedraws = refuseEndlessRedraws(this.#terminal);
     limitAccents(this.#terminal);
     limitLinks(this.#terminal);
     this.#listen();
@@ -159,7 +159,7 @@ export class Screen implements OutputSink {
   async show(data: Uint8Array, past: boolean): Promise<void> {
     this.#silent = past;
     this.#answersLeft = MOST_ANSWERS;
-    this.#allowColours();
+    this.#allowRedraws();
     for (let at = 0; at < data.length; at += PIECE) this.#terminal.write(data.subarray(at, at + PIECE));
     await new Promise<void>((resolve) => this.#terminal.write('', resolve));
     this.#silent = false;

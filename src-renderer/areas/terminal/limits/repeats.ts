@@ -18,16 +18,22 @@ export function refuseEndlessRepeats(terminal: Terminal): void {
 /** The sequences that set and restore colours (palette, text, background, cursor), and how many parameters a colour takes. */
 const COLOURS = { 4: 2, 10: 1, 11: 1, 12: 1, 104: 1, 110: 1, 111: 1, 112: 1 };
 const PALETTE = 256;
-/** Colours that up to 64 KiB of output may change. A program can restore each one of the palette, and then set its own. */
-const MOST_COLOURS = 2 * PALETTE;
+/** How often up to 64 KiB of output may redraw the screen. A program can restore each colour of the palette, and then set its own. */
+const MOST_REDRAWS = 2 * PALETTE;
+
+/** Modes that change one of xterm's options: a cursor that blinks, and a line feed that also returns. */
+const OPTION_MODES = [
+  [{ prefix: '?' }, 12],
+  [{}, 20],
+] as const;
 
 /**
- * Leaves out each sequence with more colours than the palette has, and all sequences after too many colours. Xterm draws the
- * screen again for each colour, and takes a sequence without a rest. Call what it returns before each part of the output, to start
- * the count again.
+ * Xterm draws the screen again for each colour, option and reset, and takes a sequence without a rest. So this leaves out each
+ * sequence with more colours than the palette has, and all of them once there were too many. Call what it returns before each
+ * part of the output, to start the count again.
  */
-export function refuseEndlessColours(terminal: Terminal): () => void {
-  let left = MOST_COLOURS;
+export function refuseEndlessRedraws(terminal: Terminal): () => void {
+  let left = MOST_REDRAWS;
   for (const [code, each] of Object.entries(COLOURS))
     terminal.parser.registerOscHandler(Number(code), (data) => {
       const colours = data.split(';', PALETTE * each + 1).length / each;
@@ -35,5 +41,10 @@ export function refuseEndlessColours(terminal: Terminal): () => void {
       left -= colours;
       return false;
     });
-  return () => (left = MOST_COLOURS);
+  const isTooMany = () => left-- <= 0;
+  terminal.parser.registerEscHandler({ final: 'c' }, isTooMany);
+  for (const [kind, mode] of OPTION_MODES)
+    for (const final of ['h', 'l'])
+      terminal.parser.registerCsiHandler({ ...kind, final }, (modes) => modes.includes(mode) && isTooMany());
+  return () => (left = MOST_REDRAWS);
 }
