@@ -26,7 +26,7 @@ export function provideDialogLock(dialog: () => HTMLElement | null | undefined):
   provide(LOCK, { reasons, isLocked });
 
   let before: Element | null = null;
-  watch(isLocked, async (locks) => {
+  async function moveFocus(locks: boolean): Promise<void> {
     if (locks) before = document.activeElement;
     await nextTick();
     const element = dialog();
@@ -41,7 +41,9 @@ export function provideDialogLock(dialog: () => HTMLElement | null | undefined):
       ])
         if (next instanceof HTMLElement && element === document.activeElement) next.focus();
     }
-  });
+  }
+  // Before the busy button is disabled: in older versions of Chrome, it loses the focus at once.
+  watch(isLocked, moveFocus, { flush: 'sync' });
   return isLocked;
 }
 
