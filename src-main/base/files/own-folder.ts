@@ -31,7 +31,7 @@ export class OwnFolder implements Disposable {
     this.#taken = true;
   }
 
-  /** Why nothing may be written in it any more: DATA_FOLDER_GONE; null while it is ours. Three looks at most, 20 µs. */
+  /** Why nothing may be written in it any more: DATA_FOLDER_GONE; null while it is ours. Costs up to three calls of `stat`. */
   get problem(): Failure<'DATA_FOLDER_GONE'> | null {
     const isOurs = !this.#taken && (this.#isFirst() || this.#hasClaim());
     return isOurs ? null : new Failure('DATA_FOLDER_GONE', { path: this.path });

@@ -9,7 +9,7 @@ function clockSteps(ms: number): void {
   onTestFinished(() => clock.mockRestore());
 }
 
-// The library alone would need ten minutes for these texts, far more than a test's time limit.
+// The library alone took 6 s for a tenth of these texts, and its time grows with the square of their length.
 it('compares large texts that repeat themselves without holding up the window', () => {
   const ones = '1,'.repeat(690_000);
   clockSteps(0);
