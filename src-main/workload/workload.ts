@@ -26,7 +26,7 @@ export interface WorkloadNeeds {
   /** The connection's own client, which refuses writes when the connection is read-only. */
   readonly client: () => EtcdClient;
   readonly access: () => Promise<Access>;
-  /** A local cluster loses an endpoint only with its node, and a workload is there to show that. */
+  /** On a local cluster the workload outlives a removed node, since it is meant to show what that costs. */
   readonly isLocal: boolean;
   /** See `Order`. */
   readonly quota: () => number;

@@ -8,7 +8,7 @@ import { engine } from '../rpc/engine';
 /** The open dialog, and the connection it is about. */
 export type Question =
   | { readonly about: 'create' }
-  /** `id` is that of a connection, or of a local cluster, which then gets one. */
+  /** `id` names a connection, or a local cluster for which a connection is created. */
   | { readonly about: 'signIn'; readonly id: string }
   | { readonly about: 'edit' | 'remove'; readonly id: string };
 

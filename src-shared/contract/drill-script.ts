@@ -97,7 +97,7 @@ export const drillCluster = v.strictObject({
   electionMs: v.optional(between(50, 5000), defaultTuning.electionMs),
   /** At most etcd's default, so that a drill from somebody else cannot fill the disk. */
   quotaBytes: v.optional(between(0, 2 ** 31), defaultTuning.quotaBytes),
-  /** At most the default of etcd 3.5: a node keeps so many entries in memory. */
+  /** At most the default of etcd 3.5: a node keeps that many entries in memory. */
   snapshotCount: v.optional(v.nullable(between(1, 100_000)), null),
   /** The only flag that a drill may set: others can write files, and drills are passed around. */
   preVote: v.optional(v.boolean()),

@@ -72,7 +72,7 @@ const change = v.object({
       service: v.string(),
       before: v.nullable(v.string()),
       after: v.nullable(v.string()),
-      /** The one that it had before, or null for none; absent when the change left it as it was. */
+      /** The key's lease before the change, or null for none; absent when the lease did not change. */
       lease: v.nullish(v.string()),
     }),
   ),

@@ -15,7 +15,7 @@ import { OwnFolder } from './own-folder';
 
 vi.mock('node:fs', { spy: true });
 
-it('a folder of another user is not taken for ours because it has a link to our claim', () => {
+it('a link to our claim does not make the folder of another user ours', () => {
   const root = mkdtempSync(join(tmpdir(), 'quorate-own-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const [path, moved] = [join(root, 'data'), join(root, 'moved')];

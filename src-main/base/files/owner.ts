@@ -1,7 +1,7 @@
 import { lstat } from 'node:fs/promises';
 
 /**
- * Whether a file, folder or link belongs to somebody else than this user or root, who can do anything anyway. False when
+ * Whether a file, folder or link belongs to somebody other than this user or root, who can do anything anyway. False when
  * it is missing, and on Windows.
  */
 export async function isOfAnotherUser(path: string): Promise<boolean> {

@@ -44,7 +44,7 @@ export async function startAll(
     return joinInTurn(inTurn, nodes, (node) => start([node]));
   };
   await start(nodes.filter((node) => !joining.includes(node))).then(join, async (error: unknown) => {
-    // The first failure is the one to tell.
+    // Report the first failure, not what follows from it.
     await join().catch(() => undefined);
     throw error;
   });

@@ -47,7 +47,7 @@ const { connection, local, signsIn } = defineProps<{
   connection: RemoteConnection | null;
   /** The local cluster that a new one leads to. */
   local?: Cluster;
-  /** Whether "Sign in" opened it. Then it begins at the user or the password, and leads back to where the user was. */
+  /** Whether "Sign in" opened it. If so, the focus starts on User or Password, and saving stays in the current area. */
   signsIn?: boolean;
 }>();
 const open = defineModel<boolean>('open', { required: true });

@@ -15,7 +15,7 @@ interface FieldText {
 
 /**
  * What a browser's field holds of its model. A text that is too long stays whole in the model and out of the field, and typing
- * replaces all of it: an edit of its beginning would save it cut. What the user typed or pasted always stays in the field.
+ * replaces all of it: editing only its beginning would truncate it. What the user typed or pasted always stays in the field.
  */
 export function useFieldText(model: Ref<string>): FieldText {
   const typed = shallowRef('');

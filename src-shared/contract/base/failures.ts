@@ -88,7 +88,7 @@ const single = {
   RECOVERY_UNDONE: v.object({ node: v.string() }),
   /** A recovery or a restore is done, and its first node serves. Authentication keeps the other nodes from joining it. */
   RECOVERED_ALONE: v.object({ node: v.string() }),
-  /** One is done, but something else keeps a node from joining, such as the end of the first node. Starting the nodes says what. */
+  /** A recovery or a restore is done, but a node could not join, for example because the first node died. */
   RECOVERED_IN_PART: v.object({ node: v.string() }),
   /** Without the node, `left` voting members would be up, and `needed` have to be. */
   QUORUM_NEEDS_NODE: v.object({ node: v.string(), left: v.number(), needed: v.number() }),

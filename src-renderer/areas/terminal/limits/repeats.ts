@@ -28,8 +28,8 @@ const OPTION_MODES = [
 ] as const;
 
 /**
- * Xterm draws the screen again for each colour, option and reset, and takes a sequence without a rest. So this leaves out each
- * sequence with more colours than the palette has, and all of them once there were too many. Call what it returns before each
+ * Xterm draws the screen again for each colour, option and reset, and never yields within a sequence. So this leaves out each
+ * sequence with more colours than the palette has, and all of them once there have been too many. Call what it returns before each
  * part of the output, to start the count again.
  */
 export function refuseEndlessRedraws(terminal: Terminal): () => void {
