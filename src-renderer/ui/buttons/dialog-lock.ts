@@ -27,8 +27,9 @@ export function provideDialogLock(dialog: () => HTMLElement | null | undefined):
 
   let before: Element | null = null;
   async function moveFocus(locks: boolean): Promise<void> {
-    if (locks) before = document.activeElement;
-    await nextTick();
+    if (locks && document.activeElement !== dialog()) before = document.activeElement;
+    // A form may learn why it was refused only some promises after its button has stopped being busy.
+    await (locks ? nextTick() : new Promise((resolve) => setTimeout(resolve)));
     const element = dialog();
     if (locks) {
       if (element?.contains(before) && before?.closest(':disabled')) element.focus();

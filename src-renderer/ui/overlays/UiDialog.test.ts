@@ -1,6 +1,6 @@
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { afterEach, expect, test, vi } from 'vitest';
-import { h, ref } from 'vue';
+import { h, nextTick, ref } from 'vue';
 import UiButton from '../buttons/UiButton.vue';
 import UiCodeEditor from '../UiCodeEditor.vue';
 import { dialogInPlace, isLocked } from './real-dialog.fixture';
@@ -55,4 +55,24 @@ test.each([
   busy.value = false;
   await flushPromises();
   expect(locked()).toEqual([false, false, false]);
+});
+
+test('a field gets the focus when it is refused just after the dialog has unlocked', async () => {
+  const [busy, isRefused] = [ref(true), ref(false)];
+  const dialog = mount(UiDialog, {
+    attachTo: document.body,
+    props: { open: true, title: 'Title' },
+    slots: {
+      default: () => [h('input'), h('input', { id: 'port', 'aria-invalid': isRefused.value })],
+      footer: () => h(UiButton, { busy: busy.value }),
+    },
+    global: { stubs: dialogInPlace },
+  });
+  await flushPromises();
+  dialog.get<HTMLElement>('[role=dialog]').element.focus();
+  busy.value = false;
+  await nextTick();
+  isRefused.value = true;
+  await vi.waitUntil(() => document.activeElement instanceof HTMLInputElement);
+  expect(document.activeElement?.id).toBe('port');
 });

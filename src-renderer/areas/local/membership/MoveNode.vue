@@ -31,16 +31,12 @@ const isTaken = computed(() => failureOf(failed.value)?.code === 'PORT_TAKEN');
 const isGood = computed(
   () => Number.isInteger(port.value) && (port.value ?? 0) >= LOWEST && (port.value ?? 0) <= HIGHEST,
 );
-/** Lasts until the failure is set, so that the dialog finds the refused field when it unlocks. */
-const isSending = shallowRef(false);
-const isBusy = computed(() => isSending.value || clusters.busy(`member ${cluster.id}`));
+const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function move(): Promise<void> {
   if (port.value === null || !isGood.value) return;
   failed.value = null;
-  isSending.value = true;
   const outcome = await clusters.moveNode(cluster.id, node.name, port.value);
-  isSending.value = false;
   if (outcome.ok) open.value = false;
   else failed.value = outcome.error;
 }
