@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Eye, FunnelX } from '@lucide/vue';
+import { Eye, EyeOff, FunnelX } from '@lucide/vue';
 import type { EventRow, WatchInfo, WatchQuery, WatchRow } from '@shared/contract/watch';
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
 import { t } from '../../i18n/text';
@@ -160,6 +160,12 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
           :icon="Eye"
           :title="t('watch.empty.paused')"
           :text="t('watch.state.pausedHint')"
+        />
+        <UiEmpty
+          v-else-if="empty === 'notLive'"
+          :icon="EyeOff"
+          :title="t('watch.empty.notLive')"
+          :text="t('watch.empty.notLiveText')"
         />
         <UiEmpty v-else-if="empty === 'cleared'" :icon="Eye" :title="t('watch.empty.cleared')" />
         <UiEmpty

@@ -7,5 +7,13 @@ it.each([
   ['paused', { received: 2, waiting: 2, paused: true }],
   ['cleared', { received: 3, waiting: 0, paused: false }],
 ] as const)('a log is empty for the reason %s with %j', (reason, info) => {
-  expect(whyEmpty(info)).toBe(reason);
+  expect(whyEmpty({ ...info, phase: { kind: 'live', endpoint: 'a' } })).toBe(reason);
+});
+
+it.each([
+  { kind: 'failed', failure: { code: 'PERMISSION_DENIED', data: { user: null, action: 'Watch', key: 'a' } } },
+  { kind: 'resuming', since: '2026-01-01T00:00:00Z', failure: null },
+  { kind: 'behind', endpoint: 'a', revision: '9' },
+] as const)('a watch in the phase $kind does not claim that nothing has changed', (phase) => {
+  expect(whyEmpty({ received: 0, waiting: 0, paused: false, phase })).toBe('notLive');
 });

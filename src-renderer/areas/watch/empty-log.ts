@@ -5,7 +5,10 @@ export function whyEmpty({
   received,
   waiting,
   paused,
-}: Pick<WatchInfo, 'received' | 'waiting' | 'paused'>): 'nothing' | 'paused' | 'cleared' {
+  phase,
+}: Pick<WatchInfo, 'received' | 'waiting' | 'paused' | 'phase'>):
+  'nothing' | 'paused' | 'cleared' | 'notLive' {
   if (received > waiting) return 'cleared';
-  return paused ? 'paused' : 'nothing';
+  if (paused) return 'paused';
+  return phase.kind === 'live' ? 'nothing' : 'notLive';
 }

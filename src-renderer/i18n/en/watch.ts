@@ -252,6 +252,8 @@ export default {
     cleared: 'No changes since the log was cleared',
     nothing: 'No changes yet',
     nothingText: 'Changes appear here as they happen.',
+    notLive: 'No changes received',
+    notLiveText: 'This watch is not live, so keys may have changed meanwhile.',
     noMatch: 'No changes match',
     noMatchText: 'The filter hides the changes so far. New ones that match appear here.',
     clearFilter: 'Clear filter',
