@@ -57,12 +57,15 @@ async function pidOf(screen: TerminalScreen): Promise<number> {
 describe('a shell on a real terminal', () => {
   it('takes what its program does not read yet, while everything else goes on', async () => {
     const screen = await open();
-    screen.type('stty raw -echo; echo "rea""dy"; sleep 2; head -c 1000000 | wc -c; stty sane\r');
+    const gate = join(folder, 'gate');
+    screen.type(
+      `stty raw -echo; echo "rea""dy"; until [ -e ${gate} ]; do sleep 0.1; done; head -c 1000000 | wc -c; stty sane\r`,
+    );
     await screen.shows(/ready/);
-    const begin = performance.now();
     const written = terminals.write(screen.id, new Uint8Array(1_000_000).fill(120));
     await new Promise((resolve) => setTimeout(resolve, 1));
-    expect(performance.now() - begin).toBeLessThan(1000);
+    // A write that blocks never gets here, and the program never reads.
+    await writeFile(gate, '');
     await written;
     await screen.shows(/1000000/);
   });
