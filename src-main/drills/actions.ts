@@ -8,8 +8,6 @@ import { PROBE_KEY, type Subject, succeeds } from './subject';
 
 const FLAP = { upMs: 1500, downMs: 1500 };
 const WRITERS = 50;
-/** `fill` writes values of this size. */
-const FILLER_BYTES = 2 ** 18;
 
 /** Does one action of a drill, and yields what there is to tell of it. Throws as the same action of a user does. */
 export async function* perform(action: DrillAction, subject: Subject): AsyncGenerator<DrillNote> {
@@ -111,12 +109,8 @@ async function writeOften(times: number, { client, signal }: Subject): Promise<v
 async function onDatabase(task: DatabaseTask, subject: Subject): Promise<void> {
   const { id, clusters, client, signal, running } = subject;
   switch (task) {
-    case 'fill': {
-      const filler = { key: PROBE_KEY, value: Buffer.alloc(FILLER_BYTES, '.') };
-      for (; subject.fillBytesLeft > 0; subject.fillBytesLeft -= FILLER_BYTES)
-        if (!(await succeeds(put(client, filler, { signal })))) return;
-      return;
-    }
+    case 'fill':
+      return subject.fill();
     case 'compact': {
       const revision = await presentRevision(client, { signal });
       // Only the member that is asked waits until its space is free. It does so also when it then refuses a repeated request.

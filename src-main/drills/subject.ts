@@ -4,7 +4,7 @@ import { type Alarm, alarmIn, type MembersState } from '@shared/contract/members
 import { quorumOf } from '@shared/etcd/quorum';
 import { Failure, isFailure } from '../base/failure';
 import { pause } from '../base/live';
-import { range } from '../etcd/calls/kv';
+import { put, range } from '../etcd/calls/kv';
 import { kvCalls } from '../etcd/calls/kv-answers';
 import type { EtcdClient } from '../etcd/links/client';
 import type { LocalClusters } from '../local/local-clusters';
@@ -17,13 +17,14 @@ const LOOK_EVERY_MS = 100;
 const ANSWER_MS = 2000;
 /** Together they outlast an election, and the 7 s for which etcd may wait for a lost read index. */
 const READ_TRIES = 5;
+/** `fill` writes values of this size. */
+const FILLER_BYTES = 2 ** 18;
 /** What a drill writes and reads itself, beside its workload. */
 export const PROBE_KEY = Buffer.from('quorate-drill/probe');
 
 /** The cluster of a drill: who is who in it, and whether it is as expected. Throws NOT_FOUND once it is deleted, and as `signal` does. */
 export class Subject {
-  /** What `fill` may still write. It counts for the whole drill, because etcd's log keeps what a compaction drops. */
-  fillBytesLeft = 256 * 2 ** 20;
+  #filledBytes = 0;
   /** The nodes of the latest action, and who led before the latest fault. */
   #chosen: readonly ClusterNode[] = [];
   #ledBefore: MembersState['leader'] = null;
@@ -36,6 +37,8 @@ export class Subject {
     readonly client: EtcdClient,
     readonly timeline: Timeline,
     readonly signal: AbortSignal,
+    /** For all fills together, because etcd's log keeps what a compaction drops. */
+    readonly mostFillMib = 256,
   ) {}
 
   get cluster(): Cluster {
@@ -163,6 +166,14 @@ export class Subject {
       succeeds(this.client.callAt(clientUrl, kvCalls.put, { key: PROBE_KEY }, this.#briefly)),
     );
     return (await Promise.all(tries)).some(Boolean);
+  }
+
+  /** Writes until etcd refuses. DRILL_FILL_LIMIT. */
+  async fill(): Promise<void> {
+    const filler = { key: PROBE_KEY, value: Buffer.alloc(FILLER_BYTES, '.') };
+    for (; this.#filledBytes < this.mostFillMib * 2 ** 20; this.#filledBytes += FILLER_BYTES)
+      if (!(await succeeds(put(this.client, filler, { signal: this.signal })))) return;
+    throw new Failure('DRILL_FILL_LIMIT', { mib: this.mostFillMib });
   }
 
   async #until(isTrue: () => boolean | Promise<boolean>): Promise<boolean> {

@@ -78,7 +78,10 @@ const sentences: readonly Sentence[] = [
   ],
   [
     /^(?:requested lease not found|lease not found)$/,
-    ({ subject }, cause) => new Failure('LEASE_NOT_FOUND', { lease: subject.lease ?? '' }, cause),
+    ({ subject: { lease = '', leases = 1 } }, cause) =>
+      leases > 1
+        ? new Failure('SOME_LEASE_NOT_FOUND', { leases }, cause)
+        : new Failure('LEASE_NOT_FOUND', { lease }, cause),
   ],
   [
     /^lease already exists$/,

@@ -27,6 +27,8 @@ export interface Subject {
   /** The key, the `[key, end)` of a range, or the first key of a transaction. */
   readonly key?: string;
   readonly lease?: string;
+  /** For a transaction: how many different leases it names. */
+  readonly leases?: number;
   /** Seconds. */
   readonly ttl?: number;
   readonly revision?: string;
@@ -65,8 +67,9 @@ function subjectOfTxn({ compare, success, failure }: TxnRequest): Subject {
   const operations = Math.max(success.length, failure.length, compare.length);
   const parts = [...success, ...failure].flatMap(partOf);
   const [first = compare[0] && { key: rangeText(compare[0].key, compare[0].rangeEnd) }] = parts;
-  const lease = parts.find((part) => part.lease !== undefined && part.lease !== '0')?.lease;
-  return { ...first, ...(lease !== undefined && { lease }), operations };
+  const leases = new Set(parts.flatMap(({ lease = '0' }) => (lease === '0' ? [] : lease)));
+  const [lease] = leases;
+  return { ...first, ...(lease !== undefined && { lease }), leases: leases.size, operations };
 }
 
 function partOf({ request }: RequestOp): Subject[] {

@@ -39,6 +39,8 @@ Built in: ${ids.join(', ')}`,
       }[kind]
     }`,
   failed: (failure: FailureValue | null) => {
+    if (failure?.code === 'DRILL_FILL_LIMIT')
+      return `The drill stopped: it wrote ${failure.data.mib} MiB, and the database is still not full. Use a smaller quota.`;
     if (failure?.code === 'DRILL_NO_TARGET')
       return `The drill stopped: no node is “${failure.data.target}” at this step.`;
     return `The drill stopped: ${failure ? `${failure.code} ${JSON.stringify(failure.data)}` : 'an error in Quorate'}. Run it in the window to see the nodes’ logs.`;

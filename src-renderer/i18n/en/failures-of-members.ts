@@ -8,6 +8,10 @@ export default {
     what: 'The cluster “{name}” did not become healthy within a minute.',
     next: 'Check its logs, then close the drill and run it again.',
   },
+  DRILL_FILL_LIMIT: {
+    what: 'The database is not full yet, and a drill writes at most {mib} MiB to fill it.',
+    next: 'Give the drill a smaller quota, or fill the database less often.',
+  },
   PREFIX_TOO_LARGE: {
     what: 'This prefix holds more than {keys} keys or {kib} KiB, which is too much for this view.',
     next: 'Open a longer prefix, or browse it under Keys.',

@@ -290,6 +290,10 @@ export default {
     what: 'There is no lease {lease}: it expired, was revoked, or never existed.',
     next: 'Choose another lease, or grant one.',
   },
+  SOME_LEASE_NOT_FOUND: {
+    what: 'At least one of the {leases} leases in this change has ended, so etcd refused it.',
+    next: 'Check under Leases which ones still exist, then try again.',
+  },
   LEASE_EXISTS: {
     what: 'A lease with the ID {lease} already exists.',
     next: 'Choose another ID, or leave it empty to let etcd choose.',

@@ -96,16 +96,19 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       await drill.close();
     }));
 
-  it('all fills of a drill share one budget', () =>
+  it('all fills of a drill share one limit, and say when they reach it', () =>
     withGround(etcd, async ({ clusters, connections }) => {
       const id = await clusters.create(plan(1));
       await allNodes(clusters, id, 'up');
       const client = connections.client({ kind: 'local', cluster: id });
       const { signal } = new AbortController();
-      const subject = new Subject(id, clusters, client, new Timeline(), signal);
-      subject.fillBytesLeft = 2 ** 20;
+      const subject = new Subject(id, clusters, client, new Timeline(), signal, 1);
       const before = await presentRevision(client, { signal });
-      for (let fill = 0; fill < 2; fill++) await perform({ database: 'fill' }, subject).next();
+      for (let fill = 0; fill < 2; fill++)
+        await expect(perform({ database: 'fill' }, subject).next()).rejects.toMatchObject({
+          code: 'DRILL_FILL_LIMIT',
+          data: { mib: 1 },
+        });
       expect(await presentRevision(client, { signal })).toBe(before + 4n);
     }));
 

@@ -109,6 +109,15 @@ describe.each(etcdFolders())('a client of etcd $version', ({ folder }) => {
     await expect(revokeLease(client, lease.id)).rejects.toMatchObject(gone);
     await expect(leaseTimeToLive(client, lease.id)).rejects.toMatchObject(gone);
     await expect(put(client, { key, value: key, lease: lease.id })).rejects.toMatchObject(gone);
+    const alive = await grantLease(client, { ttl: 60 });
+    const success = [alive, lease].map(({ id }) =>
+      putOperation({ key: bytes(`/leased/${id}`), value: key, lease: id }),
+    );
+    await expect(txn(client, { success })).rejects.toMatchObject({
+      code: 'SOME_LEASE_NOT_FOUND',
+      data: { leases: 2 },
+    });
+    await revokeLease(client, alive.id);
     await expect(grantLease(client, { ttl: 10_000_000_000 })).rejects.toMatchObject({
       code: 'LEASE_TTL_TOO_LARGE',
       data: { seconds: 10_000_000_000 },
