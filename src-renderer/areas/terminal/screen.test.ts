@@ -192,6 +192,14 @@ it.each([
   expect(made[0]?.options[option]).toBe(true);
 });
 
+it('follows a value that resets the terminal again and again only so far', async () => {
+  const [reset, pastesBracketed] = ['\u001bc', '\u001b[?2004h'];
+  await screen.show(new TextEncoder().encode(reset.repeat(512) + pastesBracketed + reset), false);
+  expect(made[0]?.modes.bracketedPasteMode).toBe(true);
+  await screen.show(new TextEncoder().encode(reset), false);
+  expect(made[0]?.modes.bracketedPasteMode).toBe(false);
+});
+
 it('asks before a link opens whose text may be partly concealed', async () => {
   const opened = vi.spyOn(window, 'open').mockReturnValue(null);
   await screen.show(new TextEncoder().encode('https://etcd.io\u001b[8m.evil.example/\u001b[0m'), false);

@@ -1,4 +1,3 @@
-import type { SiteState } from '@shared/contract/patterns';
 import { DOMWrapper, enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -6,6 +5,7 @@ import { useConnection } from '../../../connection/current';
 import { sampleCluster, up } from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
+import { sampleEntry, sampleSite } from '../site/site.fixture';
 import CompareConfig from './CompareConfig.vue';
 import { useConfigEditor } from './editor';
 
@@ -17,22 +17,8 @@ const { state: theirs } = fakeLive(fakeEngine.patterns.watch);
 fakeLive(fakeEngine.connections.watch);
 enableAutoUnmount(afterEach);
 
-const rest = { service: '', who: '', metadata: '', term: null, lease: null, since: null };
-const siteOf = (value: string): SiteState => ({
-  status: 'live',
-  failure: null,
-  clusterId: '1',
-  listedAt: 0,
-  heldSince: null,
-  history: [],
-  entries: Array.from({ length: 100 }, (_, index) => ({
-    ...rest,
-    name: `k${index}`,
-    value,
-    createRevision: '2',
-    modRevision: '2',
-  })),
-});
+const siteOf = (value: string) =>
+  sampleSite(Array.from({ length: 100 }, (_, index) => sampleEntry({ name: `k${index}`, value })));
 
 async function compare(letters: string, isStale = false): Promise<void> {
   setActivePinia(createPinia());

@@ -1,8 +1,8 @@
-import type { SiteEntry, SiteState } from '@shared/contract/patterns';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { nextTick } from 'vue';
+import { sampleEntry, sampleSite } from '../site/site.fixture';
 import ConfigForm from './ConfigForm.vue';
 import { useConfigEditor } from './editor';
 
@@ -10,26 +10,10 @@ vi.mock('../../../rpc/engine', () => ({ engine: {} }));
 vi.mock('../../../connection/current', () => ({ useConnection: () => ({ isRemoved: () => false }) }));
 
 const LONG = 'x'.repeat(50_000);
-const rest = { service: '', who: '', metadata: '', term: null, lease: null, since: null };
 
 function formOf(values: Readonly<Record<string, string>>) {
   setActivePinia(createPinia());
-  const entries = Object.entries(values).map(([name, value]): SiteEntry => ({
-    ...rest,
-    name,
-    value,
-    createRevision: '2',
-    modRevision: '2',
-  }));
-  const state: SiteState = {
-    status: 'live',
-    failure: null,
-    clusterId: '1',
-    listedAt: 0,
-    heldSince: null,
-    history: [],
-    entries,
-  };
+  const state = sampleSite(Object.entries(values).map(([name, value]) => sampleEntry({ name, value })));
   const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
   return { editor, form: mount(ConfigForm, { props: { editor, apps: ['app-1'] } }) };
 }

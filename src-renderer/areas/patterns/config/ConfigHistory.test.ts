@@ -1,8 +1,8 @@
-import type { SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
+import { sampleSite } from '../site/site.fixture';
 import ConfigHistory from './ConfigHistory.vue';
 import { useConfigEditor } from './editor';
 
@@ -16,15 +16,7 @@ it.each([
 ])('the history says %s', (_what, prefix, lease, isSaid) => {
   setActivePinia(createPinia());
   const keys = [{ name: 'a', service: '', before: '1', after: null, lease }];
-  const state: SiteState = {
-    status: 'live',
-    failure: null,
-    clusterId: '1',
-    listedAt: 0,
-    heldSince: null,
-    history: [{ revision: '3', at: 0, isSum: false, keys }],
-    entries: [],
-  };
+  const state = sampleSite([], [{ revision: '3', at: 0, isSum: false, keys }]);
   const editor = useConfigEditor({ kind: 'remote', id: 'r' }, prefix, () => state);
   const list = mount(ConfigHistory, { props: { editor, history: state.history } });
   expect(list.get('button').text()).toBe('Roll back');

@@ -1,7 +1,7 @@
-import type { SiteEntry, SiteState } from '@shared/contract/patterns';
 import { createPinia, disposePinia, setActivePinia } from 'pinia';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { shallowRef } from 'vue';
+import { sampleEntry, sampleSite } from '../site/site.fixture';
 import { useConfigEditor } from './editor';
 
 vi.mock('../../../rpc/engine', () => ({
@@ -13,27 +13,8 @@ vi.mock('../../../connection/current', () => ({
   useConnection: () => ({ isRemoved: () => isRemoved.value }),
 }));
 
-const entry: SiteEntry = {
-  name: 'a',
-  value: 'old',
-  service: '',
-  who: '',
-  metadata: '',
-  term: null,
-  createRevision: '2',
-  modRevision: '2',
-  lease: null,
-  since: null,
-};
-const state: SiteState = {
-  status: 'live',
-  failure: null,
-  clusterId: '1',
-  listedAt: 0,
-  heldSince: null,
-  history: [],
-  entries: [entry],
-};
+const entry = sampleEntry({ name: 'a', value: 'old' });
+const state = sampleSite([entry]);
 
 it.each(['old', 'other'])(
   '%j, typed while a save is under way, is an edit of what was saved',

@@ -1,5 +1,5 @@
-import type { SiteEntry, SiteState } from '@shared/contract/patterns';
 import { expect, it } from 'vitest';
+import { sampleEntry, sampleSite } from './site.fixture';
 import { flappingIn, summaryOf } from './words';
 
 it('an address that left three times in five minutes is flapping, whatever its keys were', () => {
@@ -13,27 +13,8 @@ it('an address that left three times in five minutes is flapping, whatever its k
 });
 
 it('a holder is not said to have held for longer than is known, nor beyond its term', () => {
-  const entry: SiteEntry = {
-    name: '',
-    value: '',
-    service: '',
-    who: 'a',
-    metadata: '',
-    term: null,
-    createRevision: '2',
-    modRevision: '2',
-    lease: null,
-    since: null,
-  };
-  const state: SiteState = {
-    status: 'live',
-    failure: null,
-    clusterId: '1',
-    listedAt: 0,
-    heldSince: null,
-    history: [],
-    entries: [entry, entry],
-  };
+  const entry = sampleEntry({ who: 'a' });
+  const state = sampleSite([entry, entry]);
   const lock = { pattern: 'lock', prefix: 'l/' } as const;
   expect(summaryOf(lock, state, 9000)).toBe('a has held the lock for at least 9 s. 1 is waiting.');
   expect(summaryOf(lock, { ...state, heldSince: 7000 }, 9000)).toContain('for 2 s.');

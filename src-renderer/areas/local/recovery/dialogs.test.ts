@@ -16,6 +16,7 @@ import {
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import RecoverCluster from './RecoverCluster.vue';
+import RestoreSnapshot from './RestoreSnapshot.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
@@ -118,6 +119,26 @@ it('keeps telling what the nodes had before while the recovery runs', async () =
   const anew = sampleMembers([sampleRow(2, { status: sampleStatus(2, { raftIndex: '4' }) })]);
   await dialog.setProps({ nodes: viewNodes(cluster, anew, sampleTrail) });
   expect(dialog.text()).toContain('has entries up to 1,204');
+});
+
+it('keeps telling what a restore loses while it runs', async () => {
+  setActivePinia(createPinia());
+  const file = { fingerprint: 'f', revision: '5', keys: 1, etcd: null };
+  fakeEngine.local.lookAtSnapshot.mockResolvedValue({
+    ...file,
+    raises: true,
+    hasAuth: false,
+    isDowngrading: false,
+  });
+  fakeEngine.local.restore.mockReturnValue(new Promise(() => undefined));
+  const props = { open: true, cluster: sampleCluster([killed]), revision: '777' };
+  const dialog = mount(RestoreSnapshot, { props, global: { stubs: { UiDialog } } });
+  await dialog.get('input').setValue('snapshot.db');
+  await dialog.get('form').trigger('submit');
+  await flushPromises();
+  await dialog.findAll('button').at(-1)?.trigger('click');
+  await dialog.setProps({ revision: '1000000005' });
+  expect(dialog.text()).toContain('777');
 });
 
 it('does not suggest a node whose data turned out to be an older copy', () => {
