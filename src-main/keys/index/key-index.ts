@@ -56,9 +56,14 @@ export class KeyIndex {
 
   /** The key of that ordinal, copied; empty when there is none. */
   at(ordinal: number): Uint8Array {
+    return this.view(ordinal).slice();
+  }
+
+  /** The same without a copy, which is slow for a key of a megabyte; valid until the next change. */
+  view(ordinal: number): Uint8Array {
     if (ordinal < 0 || ordinal >= this.#size) return new Uint8Array();
     const place = this.chunkOf(ordinal);
-    return this.#chunks[place]?.key(ordinal - this.startOf(place)) ?? new Uint8Array();
+    return this.#chunks[place]?.view(ordinal - this.startOf(place)) ?? new Uint8Array();
   }
 
   has(key: Uint8Array): boolean {

@@ -35,8 +35,9 @@ export class Segments {
 
   /** Where the path of its folder at that depth ends (1 is the topmost), including the delimiter; 0 for none. */
   folderEnd(key: Uint8Array, depth: number): number {
+    if (depth > MAX_DEPTH) return 0;
     let end = 0;
-    for (let at = 0; at < depth && at < MAX_DEPTH; at++) {
+    for (let at = 0; at < depth; at++) {
       end = this.#next(key, end);
       if (end === 0) return 0;
     }

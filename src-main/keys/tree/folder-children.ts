@@ -39,7 +39,7 @@ export class FolderChildren {
   /** Whether a path is a child now. */
   has(path: Uint8Array): boolean {
     const { index } = this.keys;
-    const child = this.childOf(index.at(index.rank(path)));
+    const child = this.childOf(index.view(index.rank(path)));
     return child !== null && bytesEqual(child, path);
   }
 

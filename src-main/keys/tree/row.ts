@@ -23,9 +23,9 @@ export function rowAt(
       expanded: isOpen(path),
     };
   }
-  const key = index.at(ordinal);
+  const key = index.view(ordinal);
   const isLong = key.length > MAX_PATH;
-  const path = isLong ? key.slice(0, MAX_PATH + 1) : key;
+  const path = key.slice(0, MAX_PATH + 1);
   const label = path.slice(parent.path.length);
   const within = tellingName(parent, label);
   return {
@@ -48,7 +48,7 @@ function tellingName(
   if (level === 0 || length > FEW_CHILDREN) return null;
   const { index, segments } = outline;
   const hasNamesake = [from - 1, to].some((neighbour) => {
-    const key = index.at(neighbour);
+    const key = index.view(neighbour);
     const end = segments.folderEnd(key, level);
     return end > 0 && index.has(Buffer.concat([key.subarray(0, end), name]));
   });

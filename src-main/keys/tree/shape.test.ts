@@ -2,6 +2,8 @@ import type { TreeRow } from '@shared/contract/keys';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LiveKeys } from '../index/live-keys';
+import { MAX_DEPTH, MAX_FOLDER } from '../index/segments';
+import { JOINED_LEVELS } from './outline/part';
 import { TreeView } from './tree-view';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -16,18 +18,28 @@ interface Node {
   readonly path: string;
   readonly name: string;
   readonly isFolder: boolean;
+  readonly level: number;
   readonly keys: string[];
 }
 
 /** The children of a folder, found with strings and sorted the plain way. */
-function childrenOf({ path: above, keys }: Node, { delimiters, byNumber }: Options): Node[] {
+function childrenOf({ path: above, level, keys }: Node, { delimiters, byNumber }: Options): Node[] {
   const pattern = new RegExp(
     `^(.*?)(${[...delimiters.map((one) => one.replace(/\W/g, '\\$&')), '$'].join('|')})`,
   );
   const nodes = new Map<string, Node>();
   for (const key of keys.filter((one) => one !== above)) {
-    const [segment = '', name = ''] = pattern.exec(key.slice(above.length)) ?? [];
-    const node = nodes.get(segment) ?? { path: above + segment, name, isFolder: name !== segment, keys: [] };
+    const rest = key.slice(above.length);
+    const [found = '', before = ''] = pattern.exec(rest) ?? [];
+    const isSplit = level < MAX_DEPTH && above.length + found.length <= MAX_FOLDER;
+    const [segment, name] = isSplit ? [found, before] : [rest, rest];
+    const node = nodes.get(segment) ?? {
+      path: above + segment,
+      name,
+      isFolder: name !== segment,
+      level: level + 1,
+      keys: [],
+    };
     node.keys.push(key);
     nodes.set(segment, node);
   }
@@ -44,7 +56,8 @@ function model(parent: Node, options: Options, isOpen: (path: string) => boolean
     if (!node.isFolder) return [`${depth} key ${node.path} [${label}] 1`];
     const kind = node.keys[0] === node.path ? 'both' : 'folder';
     const [only, second] = childrenOf(node, options);
-    if (options.joinChains && kind === 'folder' && only?.isFolder && !second) return row(only, node.path);
+    const mayJoin = options.joinChains && node.level < JOINED_LEVELS;
+    if (mayJoin && kind === 'folder' && only?.isFolder && !second) return row(only, node.path);
     const below = isOpen(node.path) ? model(node, options, isOpen, depth + 1) : [];
     return [`${depth} ${kind} ${node.path} [${label}] ${node.keys.length}`, ...below];
   };
@@ -55,6 +68,7 @@ const rootOf = (keys: Iterable<string>): Node => ({
   path: '',
   name: '',
   isFolder: true,
+  level: 0,
   keys: [...keys].sort(),
 });
 const foldersOf = (parent: Node, options: Options): string[] =>
@@ -99,49 +113,60 @@ const manyKeys = fc
     ...Array.from({ length }, (_, n) => `${top}${8 + (n % width)}/${middle}${n}`),
     ...few.slice(0, 4).map((key) => top + key),
   ]);
+/** Keys that branch where folders are no longer joined, or no longer split. */
+const keysAtLimits = fc
+  .tuple(
+    fc.constantFrom('a/'.repeat(JOINED_LEVELS - 2), '/'.repeat(MAX_DEPTH - 2), 'a'.repeat(MAX_FOLDER - 4)),
+    fewKeys,
+  )
+  .map(([top, few]) => few.map((key) => top + key));
 
 describe('the rows of a tree', () => {
   it.each([
-    ['a few keys', fewKeys, 300],
-    ['many keys', manyKeys, 20],
-  ] as const)('are those of a plain model, for %s that come and go', async (_, anyKeys, numRuns) => {
-    const anyChance = fc.infiniteStream(fc.noBias(fc.nat(999)));
-    await fc.assert(
-      fc.asyncProperty(
-        anyKeys,
-        anyOptions,
-        fc.boolean(),
-        anyChance,
-        async (all, options, allOpen, chance) => {
-          const sometimes = (share: number) => Number(chance.next().value) < 1000 * share;
-          const keys = new Set(all);
-          const folders = foldersOf(rootOf(keys), options);
-          const open = new Set(folders.filter(() => sometimes(0.85)));
-          const others = folders.filter((path) => open.has(path) !== allOpen);
-          const { live, tree, rows } = await treeOf(keys, options, allOpen, others);
-          for (const flipped of [
-            [],
-            all.slice(-4),
-            all.filter(() => sometimes(0.5)),
-            all.slice(-2),
-            all.filter(() => sometimes(0.01)),
-          ]) {
-            for (const key of flipped) {
-              if (!keys.delete(key)) keys.add(key);
-              live[keys.has(key) ? 'insert' : 'delete'](bytes(key));
+    ['a few keys', fewKeys, 300, 0.85],
+    ['many keys', manyKeys, 20, 0.85],
+    ['deep and long keys', keysAtLimits, 60, 0.995],
+  ] as const)(
+    'are those of a plain model, for %s that come and go',
+    async (_, anyKeys, numRuns, openShare) => {
+      const anyChance = fc.infiniteStream(fc.noBias(fc.nat(999)));
+      await fc.assert(
+        fc.asyncProperty(
+          anyKeys,
+          anyOptions,
+          fc.boolean(),
+          anyChance,
+          async (all, options, allOpen, chance) => {
+            const sometimes = (share: number) => Number(chance.next().value) < 1000 * share;
+            const keys = new Set(all);
+            const folders = foldersOf(rootOf(keys), options);
+            const open = new Set(folders.filter(() => sometimes(openShare)));
+            const others = folders.filter((path) => open.has(path) !== allOpen);
+            const { live, tree, rows } = await treeOf(keys, options, allOpen, others);
+            for (const flipped of [
+              [],
+              all.slice(-4),
+              all.filter(() => sometimes(0.5)),
+              all.slice(-2),
+              all.filter(() => sometimes(0.01)),
+            ]) {
+              for (const key of flipped) {
+                if (!keys.delete(key)) keys.add(key);
+                live[keys.has(key) ? 'insert' : 'delete'](bytes(key));
+              }
+              expect(rows().map(line)).toEqual(model(rootOf(keys), options, (path) => open.has(path)));
             }
-            expect(rows().map(line)).toEqual(model(rootOf(keys), options, (path) => open.has(path)));
-          }
-          for (const path of [...keys].filter(() => sometimes(3 / keys.size))) {
-            const row = (await tree.reveal(bytes(path))) ?? -1;
-            expect(tree.rows(row, row + 1).map((one) => text(one.path))).toEqual([path]);
-          }
-          await tree.dispose();
-        },
-      ),
-      { numRuns },
-    );
-  });
+            for (const path of [...keys].filter(() => sometimes(3 / keys.size))) {
+              const row = (await tree.reveal(bytes(path))) ?? -1;
+              expect(tree.rows(row, row + 1).map((one) => text(one.path))).toEqual([path]);
+            }
+            await tree.dispose();
+          },
+        ),
+        { numRuns },
+      );
+    },
+  );
 
   const usual: Options = { delimiters: ['/'], joinChains: true, byNumber: true };
   const labels = (rows: readonly TreeRow[]) => rows.map(({ label }) => text(label));
@@ -176,6 +201,11 @@ describe('the rows of a tree', () => {
   it('join 30 folders at most', async () => {
     const { rows } = await treeOf([`${'a/'.repeat(32)}key`], usual);
     expect(labels(rows())).toEqual([`${'a/'.repeat(29)}a`, 'a', 'a', 'key']);
+  });
+
+  it('end below the deepest folder', async () => {
+    const { tree } = await treeOf([`${'/'.repeat(MAX_DEPTH)}a/b`], usual);
+    expect(tree.rows(tree.length - 1, tree.length)).toMatchObject([{ kind: 'key', label: bytes('a/b') }]);
   });
 
   it('ignore a delimiter that contains another', async () => {

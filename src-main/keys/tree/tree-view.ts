@@ -296,7 +296,7 @@ export class TreeView implements ListSource<TreeRow> {
     let left = 0;
     const opened: Uint8Array[] = [];
     for (const { ordinal, shared } of this.#outline.folderStarts(from, to)) {
-      const folders = this.#segments.folders(this.#keys.index.at(ordinal));
+      const folders = this.#segments.folders(this.#keys.index.view(ordinal));
       opened.push(...folders.slice(Math.max(shared, depth)));
       if (opened.length < EXPAND_LIMIT) continue;
       left = opened.splice(EXPAND_LIMIT).length + this.#outline.foldersIn(ordinal + 1, to);

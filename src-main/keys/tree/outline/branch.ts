@@ -61,12 +61,12 @@ export class Branch {
   /** The class of the name of the child that holds this key. */
   classOf(ordinal: number): number {
     const { index, segments } = this.outline;
-    const [key, path] = [index.at(ordinal), this.#pathBelow(ordinal)];
+    const [key, path] = [index.view(ordinal), this.#pathBelow(ordinal)];
     return nameClass(key, this.path.length, path ? segments.nameEnd(path) : key.length);
   }
 
   #pathBelow(ordinal: number): Uint8Array | null {
-    const key = this.outline.index.at(ordinal);
+    const key = this.outline.index.view(ordinal);
     const end = this.outline.segments.folderEnd(key, this.level + 1);
     return end === 0 ? null : key.slice(0, end);
   }
