@@ -1,4 +1,4 @@
-import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { networkInterfaces } from 'node:os';
 import { KEY_HEADER, keyOffered } from '@shared/session-key';
@@ -127,18 +127,16 @@ export class Access {
   }
 
   #hasSession({ headers }: IncomingMessage): boolean {
-    for (const pair of headers.cookie?.split(';') ?? []) {
-      const [name, value] = pair.trim().split('=');
-      if (name === this.#cookie && sameText(value ?? '', this.#session)) return true;
-    }
-    return false;
+    // Another server of this machine can set more cookies of this name. Only those of the right length cost a comparison.
+    const values = new RegExp(`(?<=(?:^|; ?)${this.#cookie}=)[^;]{${this.#session.length}}(?=;|$)`, 'g');
+    return headers.cookie?.match(values)?.some((value) => sameText(value, this.#session)) ?? false;
   }
 }
 
-/** Compares in constant time, wherever the texts differ. */
+/** Compares in constant time, wherever the texts differ. Their length is no secret. */
 function sameText(a: string, b: string): boolean {
-  const [left, right] = [a, b].map((text) => createHash('sha256').update(text).digest());
-  return left !== undefined && right !== undefined && timingSafeEqual(left, right);
+  const [left, right] = [Buffer.from(a), Buffer.from(b)];
+  return left.length === right.length && timingSafeEqual(left, right);
 }
 
 /** The valid names of a server on `address`, as in a Host header. */

@@ -1,8 +1,11 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
-/** Requests of one connection that wait for their answers, at most. A browser sends one at a time. */
-export const MOST_UNANSWERED = 16;
+/**
+ * Requests of one connection that wait for their answers, at most. A browser sends one at a time, and four of the
+ * largest size fit into one read.
+ */
+export const MOST_UNANSWERED = 2;
 
 /**
  * Ends a connection that pipelines requests or sends a chunked body. Our pages do neither, and Node parses both without

@@ -71,6 +71,10 @@ it('whoever asks for a file again and again, and reads no answer, takes no memor
 
 it.each([
   ['requests without waiting for answers', 'GET / HTTP/1.1\r\nHost: a\r\n\r\n'.repeat(1000)],
+  [
+    'such requests with long headers',
+    `GET / HTTP/1.1\r\nHost: a\r\nCookie: ${'a;'.repeat(7500)}\r\n\r\n`.repeat(100),
+  ],
   ['such requests without a host', 'GET / HTTP/1.1\r\n\r\n'.repeat(1000)],
   ['such requests with an expectation', 'GET / HTTP/1.1\r\nHost: a\r\nExpect: a\r\n\r\n'.repeat(1000)],
 ])('whoever sends %s loses the connection before the rest is read', async (_what, text) => {
