@@ -149,10 +149,22 @@ it('a .tar.gz whose etcd lies in dozens of folders is refused', async () => {
   await expect(unpacked([etcd], LINUX)).rejects.toMatchObject({ code: 'ARCHIVE_UNUSABLE' });
 });
 
-it('a .zip with thousands of files is refused', async () => {
+it.each([
+  ['.zip', MAC],
+  ['.tar.gz', LINUX],
+])('a %s with thousands of files is refused', async (_kind, target) => {
   const others = Array.from({ length: 3000 }, (_, at) => ({ name: `${at}`, body: Buffer.alloc(0) }));
-  const unpacking = unpacked([{ name: 'etcd', body: program(MAC, '') }, ...others], MAC);
+  const unpacking = unpacked([{ name: 'etcd', body: program(target, '') }, ...others], target);
   await expect(unpacking).rejects.toMatchObject({ value: { data: { reason: { kind: 'too-many' } } } });
+});
+
+it('a .zip with megabytes of names is refused', async () => {
+  const others = Array.from({ length: 20 }, (_, at) => ({
+    name: `${at}`.padEnd(60_000, 'a'),
+    body: Buffer.alloc(0),
+  }));
+  const unpacking = unpacked([{ name: 'etcd', body: program(MAC, '') }, ...others], MAC);
+  await expect(unpacking).rejects.toMatchObject({ value: { data: { reason: { kind: 'too-large' } } } });
 });
 
 describe('a .tar.gz with 3 GB of zeros in 3 MB', () => {

@@ -26,9 +26,9 @@ const MAX_BYTES = 1024 * 1024 * 1024;
 const MAX_RATIO = 100;
 /** A release has its programs in one folder. A path of 1,000 folders took 5 s to unpack. */
 const MAX_DEPTH = 8;
-/** Far more than a release has. A zip with 60,000 empty files took more than 12 s to read. */
-const MAX_ZIP_ENTRIES = 2000;
-/** Of all extended headers in a tar. 90 MB of them took 23 s to read. Characters. */
+/** Far more than a release has. A zip with 60,000 empty files took more than 12 s to read, and a tar with a million 29 s. */
+const MAX_ENTRIES = 2000;
+/** Of all extended headers in a tar, or all names, extra fields and comments in a zip. 90 MB of them took 23 s to read. */
 const MAX_HEADERS = 1024 * 1024;
 /** The folder is ours and empty, so only the names in an archive can cause these errors. */
 const OF_NAMES: ReadonlySet<string | null> = new Set(['EEXIST', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
@@ -113,6 +113,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
   const taken = new Map<string, string>();
   const refusals: unknown[] = [];
   let latest = '';
+  let entries = 0;
   const parser = extract({
     cwd: raw,
     strict: true,
@@ -124,6 +125,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
     zstd: false,
     filter: (path, entry) => {
       latest = path;
+      entries++;
       if (refusals.length > 0) return false;
       try {
         const type = 'type' in entry ? entry.type : 'unknown';
@@ -163,6 +165,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
       bytes += part.length;
       if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead || headers > MAX_HEADERS)
         throw new ArchiveError({ kind: 'too-large', name: shown(basename(latest)) });
+      if (entries > MAX_ENTRIES) throw new ArchiveError({ kind: 'too-many' });
       const hasRoom = write(part);
       if (refusals.length > 0) throw refusals[0];
       if (!hasRoom) await once(parser, 'drain');
@@ -187,9 +190,13 @@ function tarKind(type: string): ArchiveEntry['kind'] {
 async function unzip(archive: string, wanted: readonly string[], folder: string): Promise<string[]> {
   const zip = await openPromise(archive, { autoClose: false });
   const taken: string[] = [];
+  let headers = 0;
   try {
-    if (zip.entryCount > MAX_ZIP_ENTRIES) throw new ArchiveError({ kind: 'too-many' });
+    if (zip.entryCount > MAX_ENTRIES) throw new ArchiveError({ kind: 'too-many' });
     for await (const entry of zip.eachEntry()) {
+      headers += entry.fileNameLength + entry.extraFieldLength + entry.fileCommentLength;
+      if (headers > MAX_HEADERS)
+        throw new ArchiveError({ kind: 'too-large', name: shown(basename(entry.fileName)) });
       if (!judge(zipEntry(entry), wanted, taken)) continue;
       const name = basename(entry.fileName);
       // yauzl limits the stream to the size that the entry announces.
