@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFile } from 'node:fs/promises';
+import { copyFile, readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -94,6 +94,21 @@ describe.each(etcdFolders())('after the app was killed, with etcd $version, the 
       await clusters.resumeNode(before.id, 'n1');
       await clusters.start(before.id);
       await allNodes(clusters, before.id, 'up');
+    });
+
+    it('knows since when a node is paused', async () => {
+      const before = await serving();
+      const [, pid = 0] = before.nodes.map(pidOf);
+      process.kill(pid, 'SIGSTOP');
+      const { clusters: told } = await engine.state(
+        'n2 is paused',
+        (state) => state.clusters[0]?.nodes[1]?.state.kind === 'paused',
+      );
+      await until('the record says so', async () =>
+        (await readFile(join(before.folder, 'cluster.json'), 'utf8')).includes('pausedSince'),
+      );
+      await engine.crash();
+      expect(nodeOf(await fixture.open(), before.id, 'n2').state).toEqual(told[0]?.nodes[1]?.state);
     });
 
     it('names the program that took the peer port of a node meanwhile, and takes it back once it is free', async () => {

@@ -146,6 +146,7 @@ export class LocalNode {
       logOffset: log.offset,
       listensAt: listensAt ?? undefined,
       runs: undefined,
+      pausedSince: undefined,
     };
     return log;
   }
@@ -171,10 +172,10 @@ export class LocalNode {
    * had paused it for a copy.
    */
   adopt(entry: ProcessEntry, identity: NodeIdentity): void {
-    const { fate } = this.#record;
+    const { fate, pausedSince } = this.#record;
     const wasStopping = this.isStopping;
     this.#record = { ...this.#record, fate: { kind: 'running' } };
-    const process = NodeProcess.adopt(entry, identity, this.#table);
+    const process = NodeProcess.adopt(entry, identity, this.#table, pausedSince);
     this.#begin(process);
     // One that does not end is shown as living.
     if (wasStopping) void this.stop().catch(() => undefined);
@@ -272,22 +273,24 @@ export class LocalNode {
 
   /** Updates the state from a look at the process table. */
   seen(process: NodeProcess, entry: ProcessEntry | undefined): void {
-    const news = process.seen(entry);
-    if (process !== this.#process) return;
-    this.#noteProgram(process);
-    if (news) this.#events.changed();
+    this.#noteLook(process, process.seen(entry));
   }
 
-  /** A script as binary turns into another program. The next app recognises the process by that program. */
-  #noteProgram({ runs }: NodeProcess): void {
-    if (runs === (this.#record.runs ?? null)) return;
-    this.#record = { ...this.#record, runs: runs ?? undefined };
-    this.#events.recordChanged();
+  /** Keeps what the next app needs: since when the process is paused, and the program that a script as binary has turned into. */
+  #noteLook(process: NodeProcess, isNews: boolean): void {
+    if (process !== this.#process) return;
+    const [runs, pausedSince] = [process.runs ?? undefined, process.pausedSince ?? undefined];
+    if (runs !== this.#record.runs || pausedSince !== this.#record.pausedSince) {
+      this.#record = { ...this.#record, runs, pausedSince };
+      this.#events.recordChanged();
+    }
+    if (isNews) this.#events.changed();
   }
 
   /** Looks at the process now. */
   async look(): Promise<void> {
-    if (await this.#process?.look()) this.#events.changed();
+    const process = this.#process;
+    if (process) this.#noteLook(process, await process.look());
   }
 
   /**

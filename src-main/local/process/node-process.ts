@@ -87,9 +87,15 @@ export class NodeProcess {
     return own;
   }
 
-  /** Adopts a living process. */
-  static adopt(entry: ProcessEntry, identity: NodeIdentity, table: ProcessTable): NodeProcess {
+  /** Adopts a living process. `pausedSince` is what the earlier app knew; the system does not tell. */
+  static adopt(
+    entry: ProcessEntry,
+    identity: NodeIdentity,
+    table: ProcessTable,
+    pausedSince: string | null = null,
+  ): NodeProcess {
     const adopted = new NodeProcess({ ...entry, child: null }, identity, table);
+    adopted.#pausedSince = pausedSince;
     adopted.#take(entry);
     return adopted;
   }
