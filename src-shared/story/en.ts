@@ -13,7 +13,7 @@ export default {
     first: '{leader} leads the cluster',
     change: '{leader} took over from {about}',
     again: '{leader} leads again',
-    anew: '{leader} leads a new cluster',
+    anew: '{leader} leads with different data',
     vacant: 'The leader is gone',
     noQuorum: 'The cluster has no quorum',
     quorumBack: 'The cluster lost its quorum and got it back',
@@ -55,7 +55,7 @@ export default {
       healed: '{node} was reconnected{after}.',
     },
     'new-cluster':
-      '{node} started a new cluster, as after a restore: the term count started over. Earlier writes may be lost.',
+      '{node} won a term that was already used, so its data was replaced, as by a restore or an undone recovery. Writes to the replaced data may be lost.',
     learner: '{node} is a learner, so it could neither vote nor win.',
     wins: '{node} stood for election in term {term}{after}, got {votes} of {voters} votes in {took}, and became the leader.',
     leads: '{node} was seen to lead in term {term}{after}. Its votes were not seen.',
