@@ -4,12 +4,12 @@ import { isFailure } from '../base/failure';
 import { pause } from '../base/live';
 import { silentLog } from '../base/log';
 import { getKey, put, putOperation, txn, unchangedSince } from '../etcd/calls/kv';
-import { grantLease, revokeLease } from '../etcd/calls/lease';
+import { grantLease, leaseTimeToLive, revokeLease } from '../etcd/calls/lease';
 import { lock } from '../etcd/calls/lock';
 import type { EtcdClient } from '../etcd/links/client';
 import { WatchSession } from '../etcd/watch/watch';
 import type { HistoryLine } from './history';
-import { nameIn } from './operations';
+import { isOwnValue, nameIn } from './operations';
 import {
   bySearch,
   type FencedWrite,
@@ -52,9 +52,10 @@ export class Auditors {
       {
         events: (batch) => {
           if (events.length > MOST_EVENTS) return;
-          // A deletion has no value. Only the end of the workload's lease deletes its keys.
+          // Deletions and the writes of other clients are not judged. A write of ours that comes garbled counts as missed.
           for (const { kv } of batch)
-            if (kv?.value.length) events.push({ revision: kv.modRevision, value: nameIn(kv.value) });
+            if (kv && isOwnValue(kv.value))
+              events.push({ revision: kv.modRevision, value: nameIn(kv.value) });
         },
         gap: (gap) => gaps.push(gap),
         uncertain: () => undefined,
@@ -111,7 +112,19 @@ export class Auditors {
       this.#ending.signal.throwIfAborted();
       await pause(REST_MS, this.#ending.signal);
     }
-    this.#lives.push({ ttlMs: ttl * 1000, livedMs: performance.now() - askedAt });
+    const life = { ttlMs: ttl * 1000, livedMs: performance.now() - askedAt };
+    if (life.livedMs >= life.ttlMs || (await this.#hasEnded(id))) this.#lives.push(life);
+  }
+
+  /** A key also goes when another client deletes it. */
+  async #hasEnded(lease: bigint): Promise<boolean> {
+    try {
+      await leaseTimeToLive(this.#client, lease, this.#options);
+      return false;
+    } catch (error) {
+      if (isFailure(error) && error.code === 'LEASE_NOT_FOUND') return true;
+      throw error;
+    }
   }
 
   /** Each round has a lease of its own, so that a call that etcd handles late cannot touch the next round's key. */

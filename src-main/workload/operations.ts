@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { workloadLimits, type WorkloadPlan } from '@shared/contract/workload';
+import { asBuffer } from '../base/memory/buffer';
 
 /** What a client does next. */
 export interface Operation {
@@ -47,9 +48,9 @@ export function nameIn(value: Uint8Array | undefined): string | null {
   return Buffer.from(value.subarray(0, end < 0 ? 0 : end)).toString();
 }
 
-/** Whether it is named as the values of a workload are. */
+/** Whether it looks like a value of a workload. One that somebody has edited may still begin with its name. */
 export function isOwnValue(value: Uint8Array): boolean {
-  return /^\d+-\d+$/.test(nameIn(value) ?? '');
+  return /^\d+-\d+ \.*$/.test(asBuffer(value).toString('latin1'));
 }
 
 /** Two numbers from 0 up to 1 that look random, and only depend on the text. Takes 3 µs. */

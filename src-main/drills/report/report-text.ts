@@ -38,7 +38,8 @@ export function reportText(
   const { title, nodes, startedAt, steps } = run;
   const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
   if (format === 'json') return `${asciiJson({ ...about, ...report, steps })}\n`;
-  const summary = `${texts.drill.summary[summaryOf(report)]} ${texts.drill.about(about)}`;
+  const hints = report.promises.lease.outcome === 'broken' ? [texts.drill.revokedHint] : [];
+  const summary = [texts.drill.summary[summaryOf(report)], ...hints, texts.drill.about(about)].join(' ');
   const tables = tablesOf(run, report, stories).filter((table) => table.length > 1);
   if (format === 'md') return `${[`# ${plain(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
   const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;

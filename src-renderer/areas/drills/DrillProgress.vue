@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Download, Presentation, Trash2 } from '@lucide/vue';
 import {
+  type DrillReport,
   type DrillRun,
   failoverFigures,
   operationFigures,
@@ -28,6 +29,11 @@ const report = computed(() => (run.phase.kind === 'ended' ? run.phase.report : n
 const tones = { held: 'ok', broken: 'danger', undecided: 'warn' } as const;
 const orDash = (value: number | null, format: (value: number) => string) =>
   value === null ? '–' : format(value);
+
+function hintOn({ outcome, promises }: DrillReport): string | undefined {
+  if (promises.lease.outcome === 'broken') return t('drills.revokedHint');
+  return outcome === 'undecided' ? t('drills.undecidedHint') : undefined;
+}
 </script>
 
 <template>
@@ -54,7 +60,7 @@ const orDash = (value: number | null, format: (value: number) => string) =>
         v-else-if="run.phase.kind === 'ended'"
         :tone="tones[run.phase.report.outcome]"
         :title="t(`drills.summary.${summaryOf(run.phase.report)}`)"
-        :text="run.phase.report.outcome === 'undecided' ? t('drills.undecidedHint') : undefined"
+        :text="hintOn(run.phase.report)"
       />
       <UiBanner v-else tone="info" :title="t(`drills.phase.${run.phase.kind}`)">
         <template #actions>

@@ -1,8 +1,12 @@
+import { prefixEnd } from '@shared/bytes';
 import type { DrillAction } from '@shared/contract/drill-script';
+import { WORKLOAD_PREFIX } from '@shared/contract/workload';
 import { describe, expect, it } from 'vitest';
 import { perform } from '../../../src-main/drills/actions';
 import { Drill } from '../../../src-main/drills/drill';
-import { Subject } from '../../../src-main/drills/subject';
+import { Subject, succeeds } from '../../../src-main/drills/subject';
+import { deleteRange, put, range } from '../../../src-main/etcd/calls/kv';
+import { revokeLease } from '../../../src-main/etcd/calls/lease';
 import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
 import { presentRevision } from '../../../src-main/members/alarm-steps';
 import { Timeline } from '../../../src-main/timeline/timeline';
@@ -95,6 +99,42 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       expect(workload.state.value.run?.phase.kind).toBe('running');
       await drill.close();
     }));
+
+  it.each([
+    ['does not blame etcd for what another client writes and deletes', false],
+    ['says that a lease that ended early may have been revoked', true],
+  ])('a drill %s', (_, revokes) =>
+    withGround(etcd, async (ground) => {
+      const script = await doing({ heal: 'all' });
+      const drill = new Drill({ script, nodes: 3, etcdPath: null, isStepwise: true }, ground);
+      await until('it waits', () => drill.state.value.phase.kind === 'waiting', { deadlineMs: 60_000 });
+      const connection = { kind: 'local', cluster: drill.state.value.cluster?.id ?? '' } as const;
+      const client = ground.connections.client(connection);
+      const prefix = `${WORKLOAD_PREFIX}${ground.workloads.get(connection).state.value.run?.id ?? ''}/`;
+      await put(client, { key: Buffer.from(`${prefix}k-mine`), value: Buffer.from('0-1 .., edited') });
+      const key = Buffer.from(`${prefix}lease/`);
+      // The first may be about to expire anyway, and the drill has judged one when the next appears.
+      for (let round = 0; round < 4; round++) {
+        const kv = await until(
+          'there is a lease',
+          async () => (await range(client, { key, rangeEnd: prefixEnd(key) })).kvs[0],
+        );
+        await succeeds(revokes ? revokeLease(client, kv.lease) : deleteRange(client, { key: kv.key }));
+      }
+      await until(
+        'the drill has ended',
+        () => {
+          drill.next(drill.state.value.step);
+          return drill.state.value.phase.kind === 'ended';
+        },
+        { deadlineMs: 60_000 },
+      );
+      const promises = { watch: { wrong: 0 }, lease: { outcome: revokes ? 'broken' : 'held' } };
+      expect(drill.state.value.phase).toMatchObject({ report: { promises } });
+      expect(drill.report('md')?.includes('was revoked')).toBe(revokes);
+      await drill.close();
+    }),
+  );
 
   it('all fills of a drill share one limit, and say when they reach it', () =>
     withGround(etcd, async ({ clusters, connections }) => {
