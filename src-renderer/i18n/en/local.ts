@@ -194,7 +194,7 @@ export default {
     down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
     whenAllUp: 'That assumes that all members are up, and one may be down now.',
     unwell:
-      '{nodes} is not up: etcd takes in a new member only while all others are | {nodes} are not up: etcd takes in a new member only while all others are',
+      '{nodes} is not healthy: etcd takes in a new member only while all others are | {nodes} are not healthy: etcd takes in a new member only while all others are',
     move: {
       title: 'Change the ports of {node}',
       restarts: '{node} restarts, and the other nodes learn its new address.',
