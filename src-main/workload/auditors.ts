@@ -39,6 +39,7 @@ export class Auditors {
   readonly #fenced: FencedWrite[] = [];
   readonly #watch: WatchSession;
   readonly #running: Promise<unknown>;
+  #hasSeenOthers = false;
 
   /** Owns the client. Watches from the first revision, so the cluster should be a new one. */
   constructor(client: EtcdClient, prefix: string) {
@@ -56,6 +57,7 @@ export class Auditors {
           for (const { kv } of batch)
             if (kv && isOwnValue(kv.value))
               events.push({ revision: kv.modRevision, value: nameIn(kv.value) });
+            else this.#hasSeenOthers = true;
         },
         gap: (gap) => gaps.push(gap),
         uncertain: () => undefined,
@@ -69,12 +71,22 @@ export class Auditors {
     );
   }
 
+  /**
+   * Whether another client wrote to the workload's keys or deleted some, up to the revision of its last write. Null when the watch
+   * has not seen all changes.
+   */
+  async sawOthers(revision: bigint): Promise<boolean | null> {
+    await this.#catchUp(() => this.#isBehind(revision));
+    if (this.#hasSeenOthers) return true;
+    const { events, gaps } = this.#watched;
+    return this.#isBehind(revision) || gaps.length > 0 || events.length > MOST_EVENTS ? null : false;
+  }
+
   /** Ends them. `lines` is the workload's history, null when it is not complete; `revision` is that of its last write. */
   async end(lines: readonly HistoryLine[] | null, revision: bigint): Promise<Omit<Audit, 'kept' | 'order'>> {
-    const patience = AbortSignal.timeout(CATCH_UP_MS);
-    const isBehind = () =>
-      (this.#watch.revision ?? 0n) < revision || this.#lives.length === 0 || this.#fenced.length === 0;
-    while (isBehind() && !patience.aborted) await pause(REST_MS);
+    await this.#catchUp(
+      () => this.#isBehind(revision) || this.#lives.length === 0 || this.#fenced.length === 0,
+    );
     this.#ending.abort();
     this.#watch.dispose();
     await this.#running;
@@ -86,6 +98,15 @@ export class Auditors {
       lease: ofLeases(this.#lives),
       lock: ofLock(this.#fenced),
     };
+  }
+
+  #isBehind(revision: bigint): boolean {
+    return (this.#watch.revision ?? 0n) < revision;
+  }
+
+  async #catchUp(isBehind: () => boolean): Promise<void> {
+    const patience = AbortSignal.timeout(CATCH_UP_MS);
+    while (isBehind() && !patience.aborted) await pause(REST_MS);
   }
 
   #key(name: string): Buffer {

@@ -151,9 +151,15 @@ class Load {
     // All keys went with the lease, so a read that found none is no contradiction.
     const lines = this.#history.lines().filter((line) => !this.#isLeaseOver || !foundNothing(line));
     const contradictions = isComplete ? contradictionsIn(lines) : null;
-    if (await this.#isChangedByOthers(lacking ?? [], contradictions ?? [], lines)) {
+    const byHistory = await this.#isChangedByOthers(lacking ?? [], contradictions ?? [], lines);
+    const isByOthers = byHistory ?? (auditors && (await auditors.sawOthers(revision)));
+    if (isByOthers !== false) {
       await auditors?.end(null, 0n);
-      return { missing: null, wrong: null, isChangedByOthers: true };
+      return {
+        missing: null,
+        wrong: null,
+        ...(isByOthers ? { isChangedByOthers: true } : { isUnexplained: true }),
+      };
     }
     const [missing, wrong] = [lacking?.length ?? null, contradictions?.length ?? null];
     if (!auditors) return { missing, wrong };
@@ -168,12 +174,12 @@ class Load {
     return { missing, wrong, audit };
   }
 
-  /** Whether another client, and not etcd, is why a key is missing or a read is wrong. */
+  /** Whether another client, and not etcd, is why a key is missing or a read is wrong. Null when etcd's history does not tell. */
   async #isChangedByOthers(
     missing: readonly string[],
     wrong: readonly HistoryLine[],
     lines: readonly HistoryLine[],
-  ): Promise<boolean> {
+  ): Promise<boolean | null> {
     // The same revisions hold other writes there.
     if (this.#why.kind === 'other-history') return false;
     const surprises = [
@@ -187,7 +193,7 @@ class Load {
     ];
     const options = { deadlineMs: this.#answerMs };
     const found = await Promise.all(surprises.map((each) => isChangedByOther(this.#client, each, options)));
-    return found.includes(true);
+    return found.length > 0 && found.every((each) => each === null) ? null : found.includes(true);
   }
 
   /**

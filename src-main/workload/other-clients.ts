@@ -15,13 +15,13 @@ export interface Surprise {
 
 /**
  * Whether etcd's history shows that another client wrote to the key or deleted it. A write that etcd has lost is not in that
- * history. False when the history cannot be read, as after a compaction.
+ * history. Null when the history cannot be read, as after a compaction.
  */
 export async function isChangedByOther(
   client: EtcdClient,
   { key, writtenAt, seenAt }: Surprise,
   options: CallOptions,
-): Promise<boolean> {
+): Promise<boolean | null> {
   // One transaction, so that one member answers both reads.
   const success = [writtenAt, seenAt].map((revision) => rangeOperation({ key, revision }));
   try {
@@ -32,6 +32,7 @@ export async function isChangedByOther(
     return seen ? !isOwnValue(seen.value) : written?.modRevision === writtenAt;
   } catch (error) {
     if (!isFailure(error)) throw error;
-    return false;
+    // A cluster that lacks the revision of an acknowledged write has lost it.
+    return error.code === 'REVISION_FUTURE' ? false : null;
   }
 }

@@ -15,6 +15,7 @@ export class TcpProxy {
   #refuses = false;
   #held = false;
   #slowness: Slowness | null = null;
+  #garbled: RegExp | null = null;
 
   private constructor(server: Server, target: number) {
     this.#server = server;
@@ -65,6 +66,11 @@ export class TcpProxy {
     this.#slowness = slowness;
   }
 
+  /** Overwrites the last byte of the next match in what a client sends. */
+  garble(pattern: RegExp): void {
+    this.#garbled = pattern;
+  }
+
   async dispose(): Promise<void> {
     this.cut();
     this.#server.close();
@@ -84,6 +90,12 @@ export class TcpProxy {
       server.destroy();
       this.#pairs.delete(pair);
     };
+    client.on('data', (data: Buffer) => {
+      const found = this.#garbled?.exec(data.toString('latin1'));
+      if (!found) return;
+      data.write('?', found.index + found[0].length - 1);
+      this.#garbled = null;
+    });
     for (const [from, to] of [pair, [server, client]] as const) {
       passOn(from, to, () => this.#slowness, end);
       from.on('error', end);

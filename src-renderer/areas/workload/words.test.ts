@@ -36,7 +36,8 @@ describe('a workload', () => {
       unknown: 2,
       failures: [
         { count: 1000, last: { code: 'NO_LEADER', data: { endpoint: 'http://n1' } } },
-        { count: 4, last: { code: 'LEARNER', data: { endpoint: 'http://n2' } } },
+        { count: 3, last: { code: 'LEARNER', data: { endpoint: 'http://n2' } } },
+        { count: 1, last: { code: 'LEASE_NOT_FOUND', data: { lease: '26' } } },
       ],
     };
     expect(failuresText(failed)).toBe('1,004 failed: no leader 1,000, other 4');
@@ -49,7 +50,7 @@ describe('a workload', () => {
     expect(headlineOf({ phase: ended, figures }).text).toBe('12,345 operations acknowledged in 1 min 5 s');
     expect(endText({ figures, phase: ended })).toBeNull();
     expect(endText({ figures, phase: { ...ended, why: { kind: 'size' }, removed: false } })).toBe(
-      'It ended early: a workload may use only a quarter of the database’s free space, and 512 MiB at most. Its keys could not be removed. etcd removes them within a minute, as long as it has a leader.',
+      'It ended early: a workload may use only a quarter of the database’s free space, and 512 MiB at most. Quorate could not remove its keys. etcd removes any that are left within a minute, as long as it has a leader.',
     );
   });
 
@@ -64,6 +65,13 @@ describe('a workload', () => {
     expect(endText({ figures, phase: { kind: 'ended', why, check: null, removed: true } })).toBe(
       'It ended early: its lease was revoked or ran out, and etcd deleted its keys.',
     );
+  });
+
+  it('blames nobody for changed keys when the history is gone', () => {
+    const check = { missing: null, wrong: null, isUnexplained: true };
+    const phase = { kind: 'ended', why: { kind: 'stopped' }, check, removed: true } as const;
+    expect(endText({ figures, phase })).toContain('Either etcd lost writes, or another client');
+    expect(isBroken({ phase })).toBe(true);
   });
 
   it('says that a restore may have lost writes', () => {

@@ -33,10 +33,14 @@ const known = ['DEADLINE_EXCEEDED', 'NO_LEADER', 'ENDPOINT_UNREACHABLE', 'ETCD_E
 /** How many operations failed, and of what. */
 export function failuresText({ failed, failures }: WorkloadFigures): string {
   if (failed === 0) return t('workload.noFailures');
-  const kinds = failures.map(({ count, last }) => {
+  const counts = new Map<(typeof known)[number] | 'other', number>();
+  for (const { count, last } of failures) {
     const code = known.find((each) => each === last.code) ?? 'other';
-    return t('workload.kind', { n: formatNumber(count), kind: t(`workload.kinds.${code}`) });
-  });
+    counts.set(code, (counts.get(code) ?? 0) + count);
+  }
+  const kinds = [...counts].map(([code, count]) =>
+    t('workload.kind', { n: formatNumber(count), kind: t(`workload.kinds.${code}`) }),
+  );
   return t('workload.failures', { n: formatNumber(failed), kinds: formatList(kinds) });
 }
 
@@ -48,18 +52,19 @@ export function failuresHint({ failures, unknown }: WorkloadFigures): string {
   );
 }
 
-/** Whether etcd broke a promise, as far as is known. */
+/** Whether etcd broke a promise, or may have. */
 export function isBroken({ phase }: Pick<WorkloadRun, 'phase'>): boolean {
   const check = phase.kind === 'ended' ? phase.check : null;
-  return (check?.missing ?? 0) > 0 || (check?.wrong ?? 0) > 0;
+  return check?.isUnexplained === true || (check?.missing ?? 0) > 0 || (check?.wrong ?? 0) > 0;
 }
 
 /** Whether etcd kept its promises. */
 function checkSentences(
-  { missing, wrong, isChangedByOthers }: WorkloadCheck,
+  { missing, wrong, isChangedByOthers, isUnexplained }: WorkloadCheck,
   why: WorkloadEnd,
 ): readonly string[] {
   if (isChangedByOthers) return [t('workload.ended.changedByOthers')];
+  if (isUnexplained) return [t('workload.ended.unexplained')];
   const contradiction = wrong ? [t('workload.ended.wrong', { n: formatNumber(wrong) }, wrong)] : [];
   if (missing === null)
     return [

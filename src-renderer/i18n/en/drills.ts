@@ -68,7 +68,7 @@ export default {
     undecided: 'Not every promise could be decided',
   },
   undecidedHint:
-    'Either another client changed the workload’s keys, or the workload ended early, had too few or too many operations, or could not read its keys at the end.',
+    'Either another client may have changed the workload’s keys, or the workload ended early, had too few or too many operations, or could not read its keys at the end.',
   revokedHint:
     'etcd does not tell whether a lease expired or was revoked. If somebody revoked leases during the drill, etcd is not at fault for those.',
   promises: 'Promises',

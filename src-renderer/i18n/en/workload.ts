@@ -44,9 +44,12 @@ export default {
     notRead: 'Whether acknowledged writes are lost is not known: the keys could not be read at the end.',
     changedByOthers:
       'Whether acknowledged writes are lost is not known: another client changed or deleted its keys.',
+    unexplained:
+      'Some keys were not as it had written them. Either etcd lost writes, or another client changed the keys: the history that would tell is compacted or could not be read.',
     wrong:
       '1 acknowledged operation contradicts others, such as a read of an older value. | {n} acknowledged operations contradict others, such as reads of older values.',
-    keysLeft: 'Its keys could not be removed. etcd removes them within a minute, as long as it has a leader.',
+    keysLeft:
+      'Quorate could not remove its keys. etcd removes any that are left within a minute, as long as it has a leader.',
   },
   action: {
     open: 'Start workload…',

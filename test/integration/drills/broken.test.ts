@@ -1,5 +1,5 @@
 import { prefixEnd } from '@shared/bytes';
-import type { DrillAction } from '@shared/contract/drill-script';
+import type { DrillAction, DrillScript } from '@shared/contract/drill-script';
 import { WORKLOAD_PREFIX } from '@shared/contract/workload';
 import { describe, expect, it } from 'vitest';
 import { perform } from '../../../src-main/drills/actions';
@@ -8,6 +8,7 @@ import { Subject, succeeds } from '../../../src-main/drills/subject';
 import { deleteRange, put, range } from '../../../src-main/etcd/calls/kv';
 import { revokeLease } from '../../../src-main/etcd/calls/lease';
 import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
+import type { Ground } from '../../../src-main/ground';
 import { presentRevision } from '../../../src-main/members/alarm-steps';
 import { Timeline } from '../../../src-main/timeline/timeline';
 import { contradictionsIn } from '../../../src-main/workload/check';
@@ -22,6 +23,26 @@ const doing = async (...actions: DrillAction[]) => ({
   ...(await scriptOf('kill-leader')),
   steps: [{ title: 'T', say: 'S', do: actions, repeat: 1, seconds: 0 }],
 });
+
+/** Starts a drill step by step, and acts as another client of its cluster before the first step. */
+async function waitingDrill(ground: Ground, script: DrillScript) {
+  const drill = new Drill({ script, nodes: 3, etcdPath: null, isStepwise: true }, ground);
+  const deadline = { deadlineMs: 60_000 };
+  await until('it waits', () => drill.state.value.phase.kind === 'waiting', deadline);
+  const connection = { kind: 'local', cluster: drill.state.value.cluster?.id ?? '' } as const;
+  const workload = ground.workloads.get(connection);
+  const step = () => {
+    drill.next(drill.state.value.step);
+    return drill.state.value.phase.kind === 'ended' && drill.state.value.phase;
+  };
+  return {
+    drill,
+    workload,
+    client: ground.connections.client(connection),
+    prefix: `${WORKLOAD_PREFIX}${workload.state.value.run?.id ?? ''}/`,
+    finish: () => until('the drill has ended', step, deadline),
+  };
+}
 
 describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 }, (etcd) => {
   it('both checkers refuse a serializable read from a member that is cut off', () =>
@@ -86,16 +107,10 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
   it('a drill neither reports nor stops a workload that the user started in place of its own', () =>
     withGround(etcd, async (ground) => {
       const script = await doing({ heal: 'all' });
-      const drill = new Drill({ script, nodes: 3, etcdPath: null, isStepwise: true }, ground);
-      await until('it waits', () => drill.state.value.phase.kind === 'waiting', { deadlineMs: 60_000 });
-      const workload = ground.workloads.get({ kind: 'local', cluster: drill.state.value.cluster?.id ?? '' });
+      const { drill, workload, finish } = await waitingDrill(ground, script);
       await workload.stop();
       await workload.start({ ...script.workload, minutes: 5, endpoints: null });
-      await until('the drill has ended', () => {
-        drill.next(drill.state.value.step);
-        return drill.state.value.phase.kind === 'ended';
-      });
-      expect(drill.state.value.phase).toMatchObject({ report: { operations: { tried: null, lost: null } } });
+      expect(await finish()).toMatchObject({ report: { operations: { tried: null, lost: null } } });
       expect(workload.state.value.run?.phase.kind).toBe('running');
       await drill.close();
     }));
@@ -105,12 +120,7 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     ['says that a lease that ended early may have been revoked', true],
   ])('a drill %s', (_, revokes) =>
     withGround(etcd, async (ground) => {
-      const script = await doing({ heal: 'all' });
-      const drill = new Drill({ script, nodes: 3, etcdPath: null, isStepwise: true }, ground);
-      await until('it waits', () => drill.state.value.phase.kind === 'waiting', { deadlineMs: 60_000 });
-      const connection = { kind: 'local', cluster: drill.state.value.cluster?.id ?? '' } as const;
-      const client = ground.connections.client(connection);
-      const prefix = `${WORKLOAD_PREFIX}${ground.workloads.get(connection).state.value.run?.id ?? ''}/`;
+      const { drill, client, prefix, finish } = await waitingDrill(ground, await doing({ heal: 'all' }));
       await put(client, { key: Buffer.from(`${prefix}k-mine`), value: Buffer.from('0-1 .., edited') });
       const key = Buffer.from(`${prefix}lease/`);
       // The first may be about to expire anyway, and the drill has judged one when the next appears.
@@ -121,20 +131,27 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
         );
         await succeeds(revokes ? revokeLease(client, kv.lease) : deleteRange(client, { key: kv.key }));
       }
-      await until(
-        'the drill has ended',
-        () => {
-          drill.next(drill.state.value.step);
-          return drill.state.value.phase.kind === 'ended';
-        },
-        { deadlineMs: 60_000 },
-      );
       const promises = { watch: { wrong: 0 }, lease: { outcome: revokes ? 'broken' : 'held' } };
-      expect(drill.state.value.phase).toMatchObject({ report: { promises } });
+      expect(await finish()).toMatchObject({ report: { promises } });
       expect(drill.report('md')?.includes('was revoked')).toBe(revokes);
       await drill.close();
     }),
   );
+
+  it('a drill decides nothing when another client deletes its keys and the history is compacted', () =>
+    withGround(etcd, async (ground) => {
+      const usual = await doing({ database: 'compact' });
+      // Among so many keys, later writes bring back next to none.
+      const script = { ...usual, workload: { ...usual.workload, keys: 10_000 } };
+      const { drill, client, prefix, finish } = await waitingDrill(ground, script);
+      const key = Buffer.from(`${prefix}k`);
+      await until(
+        'keys are deleted',
+        async () => (await deleteRange(client, { key, rangeEnd: prefixEnd(key) })).deleted > 5n,
+      );
+      expect(await finish()).toMatchObject({ report: { outcome: 'undecided', operations: { lost: null } } });
+      await drill.close();
+    }));
 
   it('all fills of a drill share one limit, and say when they reach it', () =>
     withGround(etcd, async ({ clusters, connections }) => {

@@ -178,7 +178,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     expect(await ended()).toMatchObject({ check: { missing: null, wrong: 0 } });
   });
 
-  it('tells when acknowledged writes are gone', async () => {
+  it('tells when acknowledged writes are gone, and blames nobody when the history is gone too', async () => {
     const cluster = store.add(await startCluster({ folder, size: 1 }));
     const { client, workload, acknowledged, ended } = await workloadOn(cluster);
     // The next write would bring the key back.
@@ -189,7 +189,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     // Without its history, the key looks as if it had never been written.
     await compact(client, { revision: header?.revision ?? 0n });
     await workload.stop();
-    expect(await ended()).toMatchObject({ check: { missing: 1, wrong: 0 } });
+    expect(await ended()).toMatchObject({ check: { missing: null, wrong: null, isUnexplained: true } });
   });
 
   it('does not blame etcd when another client deletes its keys', async () => {
@@ -297,6 +297,24 @@ it('a workload does not say that its keys are removed when the connection leads 
   client.reconnect({ endpoints: second.endpoints });
   await workload.stop();
   expect(await ended()).toMatchObject({ removed: false });
+});
+
+it('a workload reports a write that was acknowledged and never made', async () => {
+  const cluster = store.add(await startCluster({ size: 1 }));
+  const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
+  proxy.garble(new RegExp(`${WORKLOAD_PREFIX}[^/]+/k`));
+  const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
+  const access = () => Promise.resolve({ endpoints: [proxy.url], user: null, tls: null });
+  const { workload, acknowledged, ended } = await workloadWith({
+    client: () => client,
+    access,
+    thread: null,
+  });
+  // Among so many keys, no later write brings it back.
+  await workload.start({ ...plan, readPercent: 0, keys: 10_000, perSecond: 5 });
+  await acknowledged(2);
+  await workload.stop();
+  expect((await ended()).check).toEqual({ missing: 1, wrong: 0 });
 });
 
 it('a workload is acknowledged and checked over a link with a round trip of 2 s', async () => {
