@@ -6,7 +6,7 @@ import { pause } from '../base/live';
 import { sortedInSlices } from '../base/pace/slices';
 import type { ConnectionLeases } from './connection-leases';
 import { failureOf } from '../base/failure';
-import { nextCount } from './schedule';
+import { countWait } from './schedule';
 import { shownKey } from './tracked-lease';
 
 /** The minimum interval between two requests; longer for many keys. Milliseconds. */
@@ -59,7 +59,7 @@ export class AttachedKeys implements ListSource<AttachedKey> {
 
   async #keepUp(signal: AbortSignal): Promise<void> {
     for (let tookMs = 0; ;) {
-      await pause(Math.max(AGAIN_MS, nextCount(this.#keys.length, 0) / 2, tookMs * SHARE), signal);
+      await pause(Math.max(AGAIN_MS, countWait(this.#keys, 0) / 2, tookMs * SHARE), signal);
       if (signal.aborted) return;
       const askedAt = performance.now();
       try {

@@ -272,7 +272,7 @@ export class LeaseBook implements Disposable {
       const life = await this.#source.timeToLive(lease.id, { keys, signal: this.#end.signal });
       if (this.#leases.get(lease.id) !== lease) return;
       const asked = { askedAt, answeredAt: this.#clock() };
-      if (keys && lease.hearKeys(life.keys, askedAt)) this.#changed();
+      if (keys && lease.hearKeys(life.keys, asked)) this.#changed();
       this.hear(lease.id, asked, heardExpiry(life.ttl, asked), life.grantedTtl);
     } catch (error) {
       if (this.#leases.get(lease.id) !== lease || this.#end.signal.aborted) return;
@@ -282,7 +282,7 @@ export class LeaseBook implements Disposable {
         return;
       }
       if (code === 'PERMISSION_DENIED' && keys) {
-        if (lease.hearKeys('denied', askedAt)) this.#changed();
+        if (lease.hearKeys('denied', { askedAt, answeredAt: this.#clock() })) this.#changed();
         lease.askedAt = before;
       } else {
         lease.missAnswer(askedAt);

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { listWait, nextAsk, nextCount, renewalWait } from './schedule';
+import { countWait, listWait, nextAsk, renewalWait } from './schedule';
+
+const keysOf = (count: number, bytes: number) => Array<Uint8Array>(count).fill(new Uint8Array(bytes));
 
 const expiry = { earliest: 60_000, latest: 61_000 };
 const uncounted = { countAt: -Infinity, overdueAnswers: 0 };
@@ -35,7 +37,17 @@ describe('a lease is asked for next', () => {
 });
 
 it('few keys are counted every five seconds, many rarer, and those one may not read every minute', () => {
-  expect([nextCount(3, 0), nextCount(100_000, 0), nextCount('denied', 0)]).toEqual([5000, 200_000, 60_000]);
+  expect([countWait(keysOf(3, 20), 1), countWait(keysOf(100_000, 20), 1), countWait('denied', 1)]).toEqual([
+    5000, 200_000, 60_000,
+  ]);
+});
+
+it.each([
+  ['less often when they are long', keysOf(50, 1e6), 500, 50_000],
+  ['less often over a narrow link', keysOf(300, 60), 12_000, 120_000],
+  ['as usual after a small answer has waited for an election', keysOf(3, 20), 12_000, 5000],
+])('keys are counted %s', (_, keys, tookMs, wait) => {
+  expect(countWait(keys, tookMs)).toBe(wait);
 });
 
 it('leases are listed every second, sooner when one should have ended, and never most of the time', () => {

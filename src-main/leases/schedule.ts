@@ -10,9 +10,14 @@ export const AGAIN_MS = 1000;
 const OVERDUE_MS = { least: 250, most: 2000 } as const;
 /** A lease that never has time left is asked for less and less often, up to this: the listing tells when it is gone. */
 const LEAST_OFTEN_MS = 30_000;
-/** How often the keys of a lease in sight are counted; less often for many keys, because each count sends them all. */
+/** How often the keys of a lease in sight are counted; less often for many or long keys, because each count sends them all. */
 const KEYS_MS = 5000;
 const KEYS_MS_EACH = 2;
+const KEY_BYTES_EACH_MS = 1000;
+/** A link of 10 kB a second that eight calls share. */
+const SLOWEST_MS_EACH_BYTE = 0.8;
+/** Listing leases, and counting the keys of one, each take at most one part in this many of the time. */
+const SHARE = 10;
 /** How often to retry without the right to read the keys, since roles change. Milliseconds. */
 const DENIED_MS = 60_000;
 
@@ -51,23 +56,25 @@ export function nextAskAmong(lease: AskState, count: number): number {
   return Math.max(nextAsk(lease, false), (lease.askedAt ?? -Infinity) + (count / UNSEEN_RATE) * 1000);
 }
 
-/** When to count the keys of a lease in sight next, given the count of `askedAt`. */
-export function nextCount(keys: number | 'denied', askedAt: number): number {
-  return askedAt + (keys === 'denied' ? DENIED_MS : Math.max(KEYS_MS, keys * KEYS_MS_EACH));
+/** How long to wait before the keys of a lease in sight are counted again, after a count that took `tookMs`. */
+export function countWait(keys: readonly Uint8Array[] | 'denied', tookMs: number): number {
+  if (keys === 'denied') return DENIED_MS;
+  const bytes = keys.reduce((sum, { length }) => sum + length, 0);
+  // A small answer that took long has waited for an election, which says nothing about its cost.
+  const costMs = Math.min(tookMs, bytes * SLOWEST_MS_EACH_BYTE);
+  return Math.max(KEYS_MS, keys.length * KEYS_MS_EACH, bytes / KEY_BYTES_EACH_MS, costMs * SHARE);
 }
 
 /** How often leases are listed; more often while one is overdue. Milliseconds. */
 const LIST_MS = 1000;
 const LIST_OVERDUE_MS = 250;
-/** Listing takes at most one part in this many of the time. */
-const LIST_SHARE = 10;
 /** The pause after a failed listing. */
 const LIST_AGAIN_MS = 1000;
 
 /** How long to wait before the next listing; `tookMs` is the duration of the last one, null when it failed. */
 export function listWait(tookMs: number | null, overdue: boolean): number {
   if (tookMs === null) return LIST_AGAIN_MS;
-  return Math.max(overdue ? LIST_OVERDUE_MS : LIST_MS, tookMs * LIST_SHARE);
+  return Math.max(overdue ? LIST_OVERDUE_MS : LIST_MS, tookMs * SHARE);
 }
 
 /** Node's timers are limited to 31 bits of milliseconds. */

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type AttachedKey, LEASE_KEY_BYTES } from '@shared/contract/leases';
 import { hexId } from '../etcd/ids';
 import { type Asked, type Expiry, narrowed } from './expiry';
-import { AGAIN_MS, type AskState, nextCount } from './schedule';
+import { AGAIN_MS, type AskState, countWait } from './schedule';
 
 /** What is known about one lease. Instants are on the engine's clock, in milliseconds. */
 export class TrackedLease implements AskState {
@@ -47,12 +47,13 @@ export class TrackedLease implements AskState {
   }
 
   /** Applies the attached keys, which come unordered. Returns whether the change is visible. */
-  hearKeys(keys: readonly Uint8Array[] | 'denied', askedAt: number): boolean {
+  hearKeys(keys: readonly Uint8Array[] | 'denied', { askedAt, answeredAt }: Asked): boolean {
     const before = [this.keys, this.firstKey];
     this.keys = keys === 'denied' ? keys : keys.length;
     this.firstKey = keys === 'denied' || keys.length === 0 ? null : shownKey(keys.reduce(lower));
     // A client writes its keys just after the grant, so the first count may have come too soon.
-    this.countAt = this.keys === 0 && before[0] === null ? askedAt + AGAIN_MS : nextCount(this.keys, askedAt);
+    this.countAt =
+      askedAt + (this.keys === 0 && before[0] === null ? AGAIN_MS : countWait(keys, answeredAt - askedAt));
     return !isDeepStrictEqual(before, [this.keys, this.firstKey]);
   }
 
