@@ -4,7 +4,7 @@ import { Damaged } from '../etcd/fields';
 import type { RangeResponse } from '../etcd/gen/kv_pb';
 import type { EtcdClient } from '../etcd/links/client';
 import { nextKey } from '../etcd/ranges';
-import { nextLimit, unreadable } from '../etcd/calls/key-pages';
+import { fewerThan, isTooLarge, LEAST_PAGE, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
 import { countPrefix, createdUpTo, deletedBy, meantFor, PREFIX_DEADLINE_MS } from './edits';
@@ -58,6 +58,7 @@ export async function removeInBatches(
   let reached = BigInt(confirmed.revision);
   let count = 0;
   let pagesLeft = 2 * confirmed.count + SPARE_PAGES;
+  let mostKeys = PAGE;
   deleted(count);
 
   /** Deletes one span; false when a newer key is in it, and nothing was deleted. */
@@ -77,12 +78,22 @@ export async function removeInBatches(
   /** Halves the batches where newer keys keep appearing; what fails alone is newer itself. So it always ends. */
   async function removeWithin(whole: KeyRange, batch: number): Promise<void> {
     let { key } = whole;
-    for (let limit = BATCH; ;) {
+    for (let limit = Math.min(BATCH, mostKeys); ;) {
       if (pagesLeft-- === 0) throw unreadable(new Damaged('more'), client);
       const request = { key, rangeEnd: whole.rangeEnd, keysOnly: true, limit: BigInt(limit) };
       const askedAt = performance.now();
-      const page = await range(client, request, { deadlineMs: PREFIX_DEADLINE_MS, signal, ...ofCluster });
-      limit = Math.min(nextLimit(limit, performance.now() - askedAt), PAGE);
+      const page = await range(client, request, {
+        deadlineMs: PREFIX_DEADLINE_MS,
+        signal,
+        ...ofCluster,
+      }).catch((error: unknown) => {
+        if (request.limit <= LEAST_PAGE || !isTooLarge(error)) throw error;
+      });
+      if (!page) {
+        limit = mostKeys = fewerThan(limit);
+        continue;
+      }
+      limit = Math.min(nextLimit(limit, performance.now() - askedAt), mostKeys);
       const spans = upTo === null ? allSpans(page, whole, batch) : spansUpTo(page, upTo, batch);
       for (const span of spans)
         if (!(await remove(span)) && batch > 1) await removeWithin(span, Math.ceil(batch / 2));

@@ -30,7 +30,7 @@ const MOST_WAITING = 2;
 /** A page that is too large for what is accepted, or for the time limit, is asked for with so many times fewer keys. */
 const FEWER = 8;
 /** Keys in the smallest page. As many fit into an answer even at 1.5 MiB each, which is etcd's default limit. */
-const LEAST_PAGE = FIRST_PAGE / FEWER;
+export const LEAST_PAGE = FIRST_PAGE / FEWER;
 /** The time limit for one page, in milliseconds. */
 const PAGE_DEADLINE_MS = 60_000;
 /** A page that takes this long comes over a slow link; further ones are to take about `PACE_MS`. Milliseconds. */
@@ -178,7 +178,7 @@ async function* paged(
         if (asked.limit <= LEAST_PAGE || !isTooLarge(error)) throw error;
       });
       if (!answer) {
-        limit = most = Math.min(most, Math.max(LEAST_PAGE, Math.floor(asked.limit / FEWER)));
+        limit = most = Math.min(most, fewerThan(asked.limit));
         isQuick = false;
         continue;
       }
@@ -209,6 +209,11 @@ export function nextLimit(limit: number, tookMs: number): number {
   return Math.min(Math.max(Math.round((limit * PACE_MS) / tookMs), FIRST_PAGE), PAGE);
 }
 
+/** How many keys to ask for after a page of `limit` keys was too large. */
+export function fewerThan(limit: number): number {
+  return Math.max(LEAST_PAGE, Math.floor(limit / FEWER));
+}
+
 async function onePage(
   client: EtcdClient,
   { count: left, ...range }: Rest,
@@ -237,6 +242,6 @@ export function unreadable({ damage }: Damaged, { endpoints }: EtcdClient): Fail
 }
 
 /** Whether a page of fewer keys may succeed. */
-function isTooLarge(error: unknown): boolean {
+export function isTooLarge(error: unknown): boolean {
   return isFailure(error) && (error.code === 'ANSWER_TOO_LARGE' || error.code === 'DEADLINE_EXCEEDED');
 }

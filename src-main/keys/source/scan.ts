@@ -1,6 +1,7 @@
 import { bytesEqual } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { Failure, isFailure } from '../../base/failure';
+import { isTooLarge } from '../../etcd/calls/key-pages';
 import { range } from '../../etcd/calls/kv';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import type { EtcdClient } from '../../etcd/links/client';
@@ -102,9 +103,9 @@ async function onePage(
     const stretches = request.limit === 1n;
     return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS, stretches });
   } catch (error) {
-    const code = isFailure(error) ? error.code : null;
-    if (code === 'REVISION_COMPACTED') throw new Failure('SCAN_COMPACTED', {}, { cause: error });
-    if (request.limit > 1n && (code === 'ANSWER_TOO_LARGE' || code === 'DEADLINE_EXCEEDED')) return null;
+    if (isFailure(error) && error.code === 'REVISION_COMPACTED')
+      throw new Failure('SCAN_COMPACTED', {}, { cause: error });
+    if (request.limit > 1n && isTooLarge(error)) return null;
     throw error;
   }
 }

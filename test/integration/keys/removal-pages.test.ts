@@ -36,6 +36,21 @@ it('a removal asks for few keys while it does not know how narrow the link is', 
   expect(limits).toEqual([1000n]);
 });
 
+it('a removal asks for fewer keys after a page was too large', async () => {
+  const limits = new Set<bigint>();
+  const narrow: Lie = (reply, request) => {
+    const { keysOnly, limit } = fromBinary(input, request);
+    if (keysOnly) limits.add(limit);
+    if (keysOnly && limit > 200n) reply.announce(2 ** 30);
+    else {
+      reply.send(encoded(output, { header }));
+      reply.end();
+    }
+  };
+  await removeFrom(narrow, 'all');
+  expect([...limits]).toEqual([1000n, 125n]);
+});
+
 it('a removal ends when its server has more keys for ever', async () => {
   let pages = 0;
   const endless: Lie = (reply) => {
