@@ -7,6 +7,7 @@ import { Listeners } from '../../base/listeners';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
+import { isTooLarge } from '../calls/key-pages';
 import { range } from '../calls/kv';
 import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
@@ -17,7 +18,10 @@ import { WatchSession } from './watch';
 
 /** What a mirror holds at most: keys, and their size with their values. */
 const MOST = { keys: 1000, kib: 1024 };
-const FIRST_PAGE = 16;
+/** etcd limits an answer only by its keys, so pages start small and grow step by step. */
+const [FIRST_PAGE, GROWTH] = [16, 4];
+/** Reading a range that is too large takes at most one part in this many of the time, but is tried again after 5 minutes. */
+const [SHARE, LONGEST_REST_MS] = [10, 5 * 60_000];
 /** Failures that another try will not mend soon. */
 const LASTING = new Set([
   'PREFIX_TOO_LARGE',
@@ -46,11 +50,16 @@ export async function readKeys(
 ) {
   const keys = new Map<string, KeyValue>();
   let { key, revision = 0n } = of;
-  for (let bytes = 0, read = 0; ;) {
-    // etcd limits an answer only by its keys, so each page asks for as many as the sizes so far leave room for.
-    const fitting = bytes === 0 ? 0 : Math.floor((read * MOST.kib * 1024) / bytes);
-    const limit = BigInt(FIRST_PAGE + Math.min(fitting, MOST.keys));
-    const { kvs, header, count, more } = await range(client, { ...of, key, revision, limit }, options);
+  for (let bytes = 0, read = 0, limit = FIRST_PAGE; ;) {
+    const request = { ...of, key, revision, limit: BigInt(limit) };
+    const page = await range(client, request, options).catch((error: unknown) => {
+      if (request.limit === 1n || !isTooLarge(error)) throw error;
+    });
+    if (!page) {
+      limit = 1;
+      continue;
+    }
+    const { kvs, header, count, more } = page;
     bytes = kvs.reduce((sum, kv) => sum + sizeOf(kv), bytes);
     refuseTooMuch(read + Math.max(kvs.length, Number(count)), bytes);
     read += kvs.length;
@@ -58,6 +67,9 @@ export async function readKeys(
     for (const kv of kvs) keys.set(toText(kv.key), copyOf(kv));
     if (!more) return { keys, bytes, revision };
     key = nextKey(kvs.at(-1)?.key ?? key);
+    // One key more than there is room for, at the sizes so far, shows that the range is too large.
+    const fitting = Math.floor((read * (MOST.kib * 1024 - bytes)) / Math.max(bytes, 1));
+    limit = Math.min(limit * GROWTH, fitting + 1);
   }
 }
 
@@ -118,6 +130,7 @@ export class Mirror implements Disposable {
     const backoff = new Backoff();
     let refusals = 0;
     while (!signal.aborted && !this.#client.disposed) {
+      const startedAt = performance.now();
       try {
         const listing = await readKeys(this.#client, this.#range, { signal });
         if (this.#ended.signal.aborted) return;
@@ -130,7 +143,10 @@ export class Mirror implements Disposable {
       } catch (error) {
         this.#tell(false, asFailure(error).value);
       }
-      await pause(LASTING.has(this.failure?.code ?? '') ? refusedWait(refusals++) : backoff.next(), signal);
+      const code = this.failure?.code ?? '';
+      const restMs =
+        code === 'PREFIX_TOO_LARGE' ? Math.min((performance.now() - startedAt) * SHARE, LONGEST_REST_MS) : 0;
+      await pause(LASTING.has(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next(), signal);
     }
   }
 

@@ -1,0 +1,51 @@
+import { fromBinary } from '@bufbuild/protobuf';
+import { expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { readKeys } from '../../../src-main/etcd/watch/mirror';
+import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+
+const { input, output } = KV.method.range;
+const header = { memberId: 1n, clusterId: 1n, revision: 5n };
+const written = { createRevision: 2n, modRevision: 2n, version: 1n };
+
+/** Reads values of these sizes from a server whose answers are too large above `mostBytes`. Returns how many keys it sent. */
+async function keysSent(sizes: readonly number[], mostBytes = Infinity): Promise<number> {
+  const all = sizes.map((size, at) => ({
+    key: Buffer.from(`a/${1000 + at}`),
+    value: new Uint8Array(size),
+    ...written,
+  }));
+  let sent = 0;
+  const page: Lie = (reply, request) => {
+    const { key, limit } = fromBinary(input, request);
+    const rest = all.filter((each) => Buffer.compare(each.key, key) >= 0);
+    const kvs = rest.slice(0, Number(limit));
+    const answer = encoded(output, { header, kvs, count: BigInt(rest.length), more: rest.length > limit });
+    if (answer.length > mostBytes) {
+      reply.announce(2 ** 30);
+      return;
+    }
+    sent += kvs.length;
+    reply.send(answer);
+    reply.end();
+  };
+  const server = await LyingServer.start([[KV.method.range, page]]);
+  onTestFinished(() => server.stop());
+  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+  onTestFinished(() => client.dispose());
+  const reading = readKeys(client, { key: Buffer.from('a/'), rangeEnd: Buffer.from('a0') });
+  await expect(reading).rejects.toMatchObject({ code: 'PREFIX_TOO_LARGE' });
+  return sent;
+}
+
+const times = (count: number, size: number) => Array<number>(count).fill(size);
+
+it('a range that begins with small values is not read whole before it is refused', async () => {
+  expect(await keysSent([...times(16, 1), ...times(400, 30_000)])).toBe(16 + 64);
+});
+
+it('a range whose first page does not arrive is read in smaller pages, and only until it is too large', async () => {
+  expect(await keysSent(times(16, 200_000), 1e6)).toBe(6);
+});
