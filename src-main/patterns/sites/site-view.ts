@@ -7,6 +7,7 @@ import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/links/client';
 import { type Keys, Mirror, readKeys } from '../../etcd/watch/mirror';
+import { Backlog } from './backlog';
 import { History, type When } from './history';
 import { meaningOf } from './meaning';
 import { rangeOf } from './range';
@@ -24,6 +25,7 @@ export class SiteView implements Disposable {
   readonly #prefixBytes: number;
   readonly #state: LiveValue<SiteState>;
   readonly #histories: Disposable;
+  readonly #backlog = new Backlog();
   #history = new History();
   /** Whether the cluster has another history than at the last listing. */
   #wentBack = false;
@@ -40,7 +42,8 @@ export class SiteView implements Disposable {
     this.#histories = client.lineage.onWentBack(() => (this.#wentBack = true));
     this.mirror = new Mirror(client, range, log, {
       listed: (keys) => this.#list(keys),
-      changed: (key, kv, revision) => this.#change(key, kv, revision),
+      changed: (key, kv, revision) =>
+        this.#backlog.add({ key, kv, when: { revision: String(revision), at: Date.now() } }),
     });
     this.#state = new LiveValue(this.#now());
     this.mirror.onChange(() => (this.#publishing ??= setTimeout(() => this.#publish(), restMs(this.mirror))));
@@ -57,6 +60,7 @@ export class SiteView implements Disposable {
   }
 
   #list(keys: Keys): void {
+    this.#catchUp();
     const [before, clusterId] = [this.#entries, hexId(this.#client.lineage.clusterId)];
     const isSameHistory = this.#listed.clusterId === clusterId && !this.#wentBack;
     this.#wentBack = false;
@@ -72,12 +76,15 @@ export class SiteView implements Disposable {
     if (this.#site.pattern === 'config') this.#recallLatestChange(keys).catch(() => undefined);
   }
 
-  #change(key: string, kv: KeyValue | null, revision: bigint): void {
-    const before = this.#entries.get(key);
-    const after = kv ? this.#entryOf(key, kv, before ? before.since : Date.now()) : undefined;
-    if (after) this.#entries.set(key, after);
-    else this.#entries.delete(key);
-    this.#note({ revision: String(revision), at: Date.now() }, before, after);
+  #catchUp(): void {
+    for (const { key, kv, when } of this.#backlog.take()) {
+      const before = this.#entries.get(key);
+      const isSameKey = before?.createRevision === String(kv?.createRevision);
+      const after = kv ? this.#entryOf(key, kv, isSameKey ? before.since : when.at) : undefined;
+      if (after) this.#entries.set(key, after);
+      else this.#entries.delete(key);
+      this.#note(when, before, after);
+    }
   }
 
   /** Whoever opens a configuration after a bad change wants to roll that one back. */
@@ -91,6 +98,7 @@ export class SiteView implements Disposable {
     const at = async (revision: bigint) =>
       this.#entriesOf((await readKeys(this.#client, { ...rangeOf(this.#site), revision })).keys);
     const [before, after] = await Promise.all([at(latest - 1n), at(latest)]);
+    this.#catchUp();
     if (history !== this.#history || history.changes.length > 0) return;
     this.#noteAll({ revision: String(latest), at: null }, before, after);
     // Keys that were deleted since have no revision to go by.
@@ -165,6 +173,7 @@ export class SiteView implements Disposable {
   #publish(): void {
     clearTimeout(this.#publishing);
     this.#publishing = undefined;
+    this.#catchUp();
     this.#state.value = this.#now();
   }
 }

@@ -1,0 +1,23 @@
+import { create } from '@bufbuild/protobuf';
+import { expect, it } from 'vitest';
+import { KeyValueSchema } from '../../etcd/gen/mvcc_pb';
+import { Backlog } from './backlog';
+
+/** Writes two keys in turn, six times. */
+function backlogOf(bytes: number) {
+  const backlog = new Backlog();
+  const kv = create(KeyValueSchema, { value: new Uint8Array(bytes) });
+  for (let revision = 1; revision <= 6; revision++)
+    backlog.add({ key: revision % 2 ? 'a' : 'b', kv, when: { revision: String(revision), at: 0 } });
+  const taken = backlog.take().map(({ key, when }) => `${key}${when.revision}${when.isSum ? ' sum' : ''}`);
+  expect(backlog.take()).toEqual([]);
+  return taken;
+}
+
+it('small changes are all kept, in order', () => {
+  expect(backlogOf(1000)).toEqual(['a1', 'b2', 'a3', 'b4', 'a5', 'b6']);
+});
+
+it('large changes are summed up, and say so', () => {
+  expect(backlogOf(500_000)).toEqual(['a5 sum', 'b5 sum', 'b6']);
+});

@@ -1,0 +1,37 @@
+import type { KeyValue } from '../../etcd/gen/mvcc_pb';
+import type { When } from './history';
+
+/** Twice what a site holds, and far more than its history keeps. */
+const MOST_BYTES = 2 * 2 ** 20;
+
+export interface Change {
+  readonly key: string;
+  /** Null for a key that was deleted. */
+  readonly kv: KeyValue | null;
+  readonly when: When;
+}
+
+/**
+ * The changes of a site that are not shown yet. Making text of a value is slow, so when they get too large, only the latest
+ * one of each key stays, and together they count as one sum of changes.
+ */
+export class Backlog {
+  #changes: Change[] = [];
+  #bytes = 0;
+
+  add(change: Change): void {
+    this.#changes.push(change);
+    this.#bytes += change.key.length + (change.kv?.value.length ?? 0);
+    if (this.#bytes <= MOST_BYTES) return;
+    const latest = new Map(this.take().map((each) => [each.key, each]));
+    const when = { ...change.when, isSum: true };
+    this.#changes = [...latest.values()].map((each) => ({ ...each, when }));
+  }
+
+  /** Empties it. The oldest change comes first. */
+  take(): readonly Change[] {
+    const changes = this.#changes;
+    [this.#changes, this.#bytes] = [[], 0];
+    return changes;
+  }
+}
