@@ -9,7 +9,7 @@ import { lock } from '../etcd/calls/lock';
 import type { EtcdClient } from '../etcd/links/client';
 import { WatchSession } from '../etcd/watch/watch';
 import type { HistoryLine } from './history';
-import { isOwnValue, nameIn } from './operations';
+import { type Handwriting, isOwnWrite, nameIn } from './operations';
 import {
   bySearch,
   type FencedWrite,
@@ -42,7 +42,7 @@ export class Auditors {
   #hasSeenOthers = false;
 
   /** Owns the client. Watches from the first revision, so the cluster should be a new one. */
-  constructor(client: EtcdClient, prefix: string) {
+  constructor(client: EtcdClient, prefix: string, own: Handwriting) {
     this.#client = client;
     this.#prefix = prefix;
     const key = this.#key('k');
@@ -55,8 +55,7 @@ export class Auditors {
           if (events.length > MOST_EVENTS) return;
           // Deletions and the writes of other clients are not judged. A write of ours that comes garbled counts as missed.
           for (const { kv } of batch)
-            if (kv && isOwnValue(kv.value))
-              events.push({ revision: kv.modRevision, value: nameIn(kv.value) });
+            if (kv && isOwnWrite(kv, own)) events.push({ revision: kv.modRevision, value: nameIn(kv.value) });
             else this.#hasSeenOthers = true;
         },
         gap: (gap) => gaps.push(gap),

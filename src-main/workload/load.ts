@@ -13,7 +13,7 @@ import { Auditors } from './auditors';
 import { contradictionsIn, lastWriteTo, missingKeys } from './check';
 import { History, type HistoryLine } from './history';
 import { memberFor } from './member-choice';
-import { nameIn, type Operation, Operations, valueOf } from './operations';
+import { type Handwriting, nameIn, type Operation, Operations, valueOf } from './operations';
 import { isChangedByOther } from './other-clients';
 import type { Desk, Order, Progress } from './protocol';
 import { MOST_WRITTEN, roomAt } from './room';
@@ -118,7 +118,9 @@ class Load {
   async run(): Promise<void> {
     const { id, plan, access, quota, isAudited } = this.#order;
     const { minutes, perSecond } = plan;
-    const auditors = isAudited ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`) : null;
+    const auditors = isAudited
+      ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`, this.#handwriting)
+      : null;
     const answering = (await this.#client.check()).flatMap((each) =>
       each.state === 'fails' ? [] : each.endpoint,
     );
@@ -192,7 +194,9 @@ class Load {
       }),
     ];
     const options = { deadlineMs: this.#answerMs };
-    const found = await Promise.all(surprises.map((each) => isChangedByOther(this.#client, each, options)));
+    const found = await Promise.all(
+      surprises.map((each) => isChangedByOther(this.#client, each, this.#handwriting, options)),
+    );
     return found.length > 0 && found.every((each) => each === null) ? null : found.includes(true);
   }
 
@@ -221,6 +225,10 @@ class Load {
 
   #key(name: string): Buffer {
     return Buffer.from(`${WORKLOAD_PREFIX}${this.#order.id}/${name}`);
+  }
+
+  get #handwriting(): Handwriting {
+    return { lease: this.#order.lease, valueBytes: this.#order.plan.valueBytes };
   }
 
   get #now(): number {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { workloadLimits, type WorkloadPlan } from '@shared/contract/workload';
-import { asBuffer } from '../base/memory/buffer';
+import type { KeyValue } from '../etcd/gen/mvcc_pb';
 
 /** What a client does next. */
 export interface Operation {
@@ -48,9 +48,18 @@ export function nameIn(value: Uint8Array | undefined): string | null {
   return Buffer.from(value.subarray(0, end < 0 ? 0 : end)).toString();
 }
 
-/** Whether it looks like a value of a workload. One that somebody has edited may still begin with its name. */
-export function isOwnValue(value: Uint8Array): boolean {
-  return /^\d+-\d+ \.*$/.test(asBuffer(value).toString('latin1'));
+/** What all writes of a workload have in common. */
+export interface Handwriting {
+  readonly lease: bigint;
+  readonly valueBytes: number;
+}
+
+/** Whether the workload could have written it. A copy or an edit may still begin with the name of one of its values. */
+export function isOwnWrite(
+  kv: Pick<KeyValue, 'value' | 'lease'>,
+  { lease, valueBytes }: Handwriting,
+): boolean {
+  return kv.lease === lease && valueOf(nameIn(kv.value) ?? '', valueBytes).equals(kv.value);
 }
 
 /** Two numbers from 0 up to 1 that look random, and only depend on the text. Takes 3 µs. */

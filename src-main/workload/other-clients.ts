@@ -2,7 +2,7 @@ import { isFailure } from '../base/failure';
 import { rangeOperation, txn } from '../etcd/calls/kv';
 import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
-import { isOwnValue } from './operations';
+import { type Handwriting, isOwnWrite } from './operations';
 
 /** A key that was not as the workload had left it. */
 export interface Surprise {
@@ -20,6 +20,7 @@ export interface Surprise {
 export async function isChangedByOther(
   client: EtcdClient,
   { key, writtenAt, seenAt }: Surprise,
+  own: Handwriting,
   options: CallOptions,
 ): Promise<boolean | null> {
   // One transaction, so that one member answers both reads.
@@ -29,7 +30,7 @@ export async function isChangedByOther(
     const [written, seen] = responses.map(({ response }) =>
       response.case === 'responseRange' ? response.value.kvs[0] : undefined,
     );
-    return seen ? !isOwnValue(seen.value) : written?.modRevision === writtenAt;
+    return seen ? !isOwnWrite(seen, own) : written?.modRevision === writtenAt;
   } catch (error) {
     if (!isFailure(error)) throw error;
     // A cluster that lacks the revision of an acknowledged write has lost it.

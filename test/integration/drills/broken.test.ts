@@ -122,6 +122,10 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     withGround(etcd, async (ground) => {
       const { drill, client, prefix, finish } = await waitingDrill(ground, await doing({ heal: 'all' }));
       await put(client, { key: Buffer.from(`${prefix}k-mine`), value: Buffer.from('0-1 .., edited') });
+      const own = { key: Buffer.from(`${prefix}k0`), rangeEnd: Buffer.from(`${prefix}k:`), limit: 1n };
+      const written = await until('it has written', async () => (await range(client, own)).kvs[0]);
+      // The same value without the lease, as "Change lease" writes it; to a key that nobody reads.
+      await put(client, { key: Buffer.from(`${prefix}k-copy`), value: written.value });
       const key = Buffer.from(`${prefix}lease/`);
       // The first may be about to expire anyway, and the drill has judged one when the next appears.
       for (let round = 0; round < 4; round++) {
