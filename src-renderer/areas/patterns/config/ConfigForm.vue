@@ -103,10 +103,11 @@ const stages = computed(() =>
           <UiButton
             size="sm"
             variant="primary"
+            :disabled="editor.busy"
             @click="editor.send([...canary.edits, editor.editOf(CANARY, null)])"
             >{{ t('patterns.config.promote') }}</UiButton
           >
-          <UiButton size="sm" @click="editor.send([editor.editOf(CANARY, null)])">{{
+          <UiButton size="sm" :disabled="editor.busy" @click="editor.send([editor.editOf(CANARY, null)])">{{
             t('patterns.config.abort')
           }}</UiButton>
         </template>
@@ -164,7 +165,7 @@ const stages = computed(() =>
         >
         <UiMenu v-if="stages.length > 0 && !canary" :label="t('patterns.config.stage')" :items="stages">
           <template #trigger
-            ><UiButton>{{ t('patterns.config.stage') }}</UiButton></template
+            ><UiButton :disabled="editor.busy">{{ t('patterns.config.stage') }}</UiButton></template
           >
         </UiMenu>
         <UiButton variant="ghost" @click="editor.undo()">{{ t('patterns.config.discard') }}</UiButton>

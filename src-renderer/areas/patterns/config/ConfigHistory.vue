@@ -47,6 +47,7 @@ const changes = computed(() =>
           v-if="reversal"
           size="sm"
           :icon="Undo2"
+          :disabled="editor.busy"
           :aria-label="
             t(isSum ? 'patterns.history.rollBackUpTo' : 'patterns.history.rollBackOf', { revision })
           "

@@ -1,12 +1,17 @@
+import type { ChangeResult } from '@shared/contract/patterns';
 import { createPinia, disposePinia, setActivePinia } from 'pinia';
-import { expect, it, onTestFinished, vi } from 'vitest';
-import { shallowRef } from 'vue';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { effectScope, shallowRef } from 'vue';
+import { toasts } from '../../../ui/overlays/toast';
 import { sampleEntry, sampleSite } from '../site/site.fixture';
 import { useConfigEditor } from './editor';
 
-vi.mock('../../../rpc/engine', () => ({
-  engine: { patterns: { change: () => Promise.resolve({ kind: 'saved', revision: '9' }) } },
-}));
+const change = vi.hoisted(() =>
+  vi.fn<(input: unknown, options: { signal: AbortSignal }) => Promise<ChangeResult>>(() =>
+    Promise.resolve({ kind: 'saved', revision: '9' }),
+  ),
+);
+vi.mock('../../../rpc/engine', () => ({ engine: { patterns: { change } } }));
 
 const isRemoved = shallowRef(false);
 vi.mock('../../../connection/current', () => ({
@@ -54,4 +59,55 @@ it('an edit is not saved over another value with the same mod revision, as after
   editor.drafts.forEach(editor.keepMine);
   await editor.send(editor.drafts);
   expect(editor.drafts).toEqual([]);
+});
+
+describe('while a save waits for a leader', () => {
+  const open = () => useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
+  function holding() {
+    setActivePinia(createPinia());
+    let answer: (result: ChangeResult) => void = () => undefined;
+    change.mockClear().mockImplementationOnce(
+      (_, { signal }) =>
+        new Promise((resolve, reject) => {
+          answer = resolve;
+          signal.addEventListener('abort', () => reject(new Error('aborted')));
+        }),
+    );
+    const page = effectScope();
+    const editor = page.run(open) ?? expect.unreachable();
+    editor.set('a', 'mine');
+    const saving = editor.send(editor.drafts);
+    return { editor, page, saving, answer, isTakenBack: () => change.mock.lastCall?.[1].signal.aborted };
+  }
+
+  it.each([undefined, 'a'])('undoing %s takes it back, without an error', async (name) => {
+    const { editor, saving, isTakenBack } = holding();
+    editor.undo(name);
+    expect(isTakenBack()).toBe(true);
+    await saving;
+    expect(editor).toMatchObject({ busy: false, error: null, drafts: [] });
+  });
+
+  it('typing, and undoing another edit, leave it alone', () => {
+    const { editor, isTakenBack } = holding();
+    editor.set('a', 'more');
+    editor.set('b', '1');
+    editor.undo('b');
+    expect(isTakenBack()).toBe(false);
+  });
+
+  it('the page that is opened again is busy, and sends nothing twice', async () => {
+    holding().page.stop();
+    const editor = open();
+    await editor.send(editor.drafts);
+    expect([editor.busy, change.mock.calls.length]).toEqual([true, 1]);
+  });
+
+  it('a refusal after the page was left is a toast', async () => {
+    const { page, saving, answer } = holding();
+    page.stop();
+    answer({ kind: 'conflict' });
+    await saving;
+    expect(toasts.value.at(-1)?.text).toContain('Nothing was saved');
+  });
 });

@@ -1,8 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
+import type { ChangeResult, ConfigChange, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
-import { computed, reactive, shallowReactive, shallowRef } from 'vue';
+import { computed, onScopeDispose, reactive, shallowReactive, shallowRef } from 'vue';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../rpc/attempt';
@@ -25,7 +25,14 @@ interface Drafts {
   readonly drafts: readonly Draft[];
 }
 
-/** The edits of each configuration, which stay while the user looks at something else. */
+/** A change that is under way, which may wait for a leader. */
+interface Sending {
+  readonly abort: AbortController;
+  /** The names of the drafts in it. */
+  readonly names: readonly string[];
+}
+
+/** The edits of each configuration and its change under way, which stay while the user looks at something else. */
 const useDrafts = defineStore('patterns.drafts', () => {
   const all = shallowReactive(new Map<string, Drafts>());
   const current = useConnection();
@@ -36,14 +43,14 @@ const useDrafts = defineStore('patterns.drafts', () => {
         drafts.length > 0 && !prefix.startsWith(PLAYGROUND_PREFIX) && !current.isRemoved(connection),
     ),
   );
-  return { all };
+  return { all, sending: shallowReactive(new Map<string, Sending>()) };
 });
 
 export type ConfigEditor = ReturnType<typeof useConfigEditor>;
 
 /** Edits a configuration. Values are escaped text, and null for no key. */
 export function useConfigEditor(connection: ConnectionRef, prefix: string, state: () => SiteState) {
-  const { all } = useDrafts();
+  const { all, sending } = useDrafts();
   const id = prefix + JSON.stringify(connection);
   const drafts = computed({
     get: () => all.get(id)?.drafts ?? [],
@@ -51,7 +58,10 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   });
   const entries = computed(() => new Map(state().entries.map((entry) => [entry.name, entry])));
   const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
-  const { busy, error, attempt } = useAttempt(announceFailure);
+  const { error, attempt } = useAttempt(announceFailure);
+  const busy = computed(() => sending.has(id));
+  let isGone = false;
+  onScopeDispose(() => (isGone = true), true);
 
   const saved = (name: string) => entries.value.get(name)?.value ?? null;
   const draftOf = (name: string) => drafts.value.find((each) => each.name === name);
@@ -67,34 +77,57 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   const isReplaced = ({ name, modRevision, read }: Draft) =>
     modRevision === editOf(name, null).modRevision && read !== saved(name);
 
+  /** Drops one edit or all, and takes back the save that has it, unless that was sent. */
   function undo(name?: string): void {
+    const save = sending.get(id);
+    if (save?.names.some((each) => name === undefined || each === name)) save.abort.abort();
+    drop(name);
+  }
+
+  function drop(name?: string): void {
     drafts.value = drafts.value.filter((each) => name !== undefined && each.name !== name);
     refusal.value = error.value = null;
   }
 
   function keep(draft: Draft): void {
-    undo(draft.name);
+    drop(draft.name);
     // While a save is under way, the old value is an edit, too.
     if (busy.value || draft.value !== saved(draft.name)) drafts.value = [...drafts.value, draft];
+  }
+
+  /** Null when the change was taken back. */
+  async function change(input: ConfigChange, names: readonly string[]): Promise<ChangeResult | null> {
+    const abort = new AbortController();
+    sending.set(id, { abort, names });
+    try {
+      return await engine.patterns.change(input, { signal: abort.signal });
+    } catch (failure) {
+      if (abort.signal.aborted) return null;
+      throw failure;
+    } finally {
+      sending.delete(id);
+    }
+  }
+
+  function refuse(why: NonNullable<typeof refusal.value>): void {
+    refusal.value = why;
+    if (isGone)
+      showToast({ tone: 'danger', title: shortened(prefix), text: t(`patterns.config.${why.kind}`) });
   }
 
   /** Drafts that were sent go when they are saved; what was typed meanwhile stays. */
   const send = (edits: readonly (Edit | Draft)[], canary?: string[]) =>
     attempt(async () => {
+      if (busy.value) return;
       refusal.value = null;
-      if (edits.some((each) => 'read' in each && isReplaced(each)))
-        return void (refusal.value = { kind: 'conflict' });
+      if (edits.some((each) => 'read' in each && isReplaced(each))) return refuse({ kind: 'conflict' });
       const { clusterId } =
         edits.find((each): each is Draft => 'clusterId' in each && each.clusterId !== state().clusterId) ??
         state();
-      const result = await engine.patterns.change({
-        connection,
-        prefix,
-        clusterId,
-        edits: [...edits],
-        canary,
-      });
-      if (result.kind !== 'saved') return void (refusal.value = result);
+      const names = drafts.value.filter((draft) => edits.includes(draft)).map(({ name }) => name);
+      const result = await change({ connection, prefix, clusterId, edits: [...edits], canary }, names);
+      if (!result) return;
+      if (result.kind !== 'saved') return refuse(result);
       drafts.value = drafts.value.flatMap((draft) => {
         const sent = canary ? undefined : edits.find(({ name }) => name === draft.name);
         if (edits.includes(draft) || sent?.value === draft.value) return [];
