@@ -24,6 +24,7 @@ it.each([
   ['a URL whose password is a long token', `mysql://app:${'hunter2'.repeat(200)}@db`, '@db'],
   ['a URL whose password has slashes', 'postgres://app:3x/hunter2+/y==@db/x', '@db/x'],
   ['a SecretList', '{"kind":"SecretList","items":[{"metadata":{"annotations":{"last":"hunter2"}}}]}', 'last'],
+  ['YAML with a byte order mark', '\uFEFFkind: Secret\ndata:\n  pw: hunter2', 'pw: '],
   ['a List in YAML', 'items:\n- data:\n    pw: hunter2\n  kind: Secret\nkind: List', 'kind: Secret'],
 ])('hides the secret in %s, and keeps the rest', (_, text, kept) => {
   const masked = maskSecrets(text);
@@ -72,4 +73,9 @@ it.each([
 
 it('hides a Secret of a million blank lines whole, instead of reading them all', () => {
   expect(maskSecrets(`kind: Secret\ndata:\n${' \n'.repeat(1_000_000)}`)).toBe(MASK);
+});
+
+it('hides all of a text that has a Secret and is not quite JSON', () => {
+  const secret = '{"kind":"Secret","data":{"pw":"hunter2"}}';
+  expect([`\uFEFF${secret}`, `${secret}\n${secret}`].map(maskSecrets)).toEqual([MASK, MASK]);
 });

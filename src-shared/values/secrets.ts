@@ -14,7 +14,7 @@ const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 const MOST_ENTRIES = 10_000;
 /** The same for all lines of YAML, including those that masking drops. */
 const MOST_LINES = 100_000;
-const YAML_SECRET = /^kind: +["']?Secret(List)?\b/m;
+const YAML_SECRET = /^\uFEFF?kind: +["']?Secret(List)?\b/m;
 
 /**
  * The text without what must not be on a projector: the data of a Kubernetes Secret, private keys in PEM, and passwords
@@ -33,7 +33,7 @@ const ENCODED_SECRET = /^k8s.{5}v1..Secret|kind[Ff]Secret/s;
 const CUT_SECRET =
   /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*?(\bkind\b|apiVersion\W+v1\W+data\W))/s;
 
-/** As `maskSecrets`, for up to a few kB of a value that is not decoded and may be cut. It may hide all of a Secret. */
+/** As `maskSecrets`, for a value that is not decoded. Of one that is cut, it takes up to a few kB. It may hide all of a Secret. */
 export function maskStored(text: string, isCut: boolean): string {
   if (ENCODED_SECRET.test(text) || (isCut && CUT_SECRET.test(text))) return MASK;
   // The cut may have taken the @ that ends a password.
@@ -79,7 +79,7 @@ type Fields = Record<string, unknown>;
 const hasFields = (part: unknown): part is Fields => part instanceof Object;
 const fieldsOf = (part: unknown): Fields => (hasFields(part) ? part : {});
 
-/** The Secrets anywhere in a JSON text, as parts of `whole`; null when it is too long or too deep to tell. */
+/** The Secrets anywhere in a JSON text, as parts of `whole`; null when it is too long, too deep or too broken to tell. */
 function secretsInJson(
   text: string,
 ): { readonly whole?: unknown; readonly secrets: readonly Fields[] } | null {
@@ -100,7 +100,8 @@ function secretsInJson(
       ? { whole, secrets: [...new Set(secrets)].map(fieldsOf) }
       : null;
   } catch (error) {
-    return error instanceof SyntaxError ? { secrets: [] } : null;
+    // Several Secrets in a row are no JSON either.
+    return error instanceof SyntaxError && !/"(data|stringData)"\s*:/.test(text) ? { secrets: [] } : null;
   }
 }
 

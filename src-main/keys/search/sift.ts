@@ -1,7 +1,7 @@
 import { isAscii } from 'node:buffer';
 import { createContext, Script } from 'node:vm';
 import type { SearchPattern, Snippet } from '@shared/contract/search';
-import { maskSecrets } from '@shared/values/secrets';
+import { maskStored } from '@shared/values/secrets';
 import { asBuffer } from '../../base/memory/buffer';
 import type { Found } from '../../base/search/needle';
 import { canBeSlow, finderOf } from './pattern';
@@ -62,7 +62,7 @@ export function sift(batch: Batch): Sifted[] | null {
 /** A value without its secrets; null when it has none. */
 function maskedOf(value: Uint8Array): Uint8Array | null {
   const text = asBuffer(value).toString();
-  const masked = maskSecrets(text);
+  const masked = maskStored(text, false);
   return masked === text ? null : Buffer.from(masked);
 }
 
