@@ -32,12 +32,12 @@ export async function findSites(client: EtcdClient, signal: AbortSignal) {
     },
   );
   const check = async (
-    { name, patternOf }: Convention,
+    { name, patternOf, keysOnly = false }: Convention,
     prefix: string,
     { key, revision }: Sample,
   ): Promise<FoundSite[]> => {
     // At the listing's revision, because the key of a lock may be gone a moment later.
-    const { kvs } = await range(client, { key: Buffer.from(key, 'latin1'), revision }, { signal });
+    const { kvs } = await range(client, { key: Buffer.from(key, 'latin1'), revision, keysOnly }, { signal });
     const pattern = kvs[0] && patternOf(kvs[0], key);
     return pattern ? [{ pattern, prefix: toText(Buffer.from(prefix, 'latin1')), convention: name }] : [];
   };

@@ -1,6 +1,6 @@
 import { cpSync, rmSync } from 'node:fs';
 import type { Edit, Site, SiteState } from '@shared/contract/patterns';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
@@ -93,6 +93,17 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       'election patroni /service/db/leader',
       'lock concurrency /löck/',
     ]);
+  });
+
+  it('a configuration is found without reading its values', async () => {
+    await set('/bob/config/blob', Buffer.alloc(200_000));
+    const call = vi.spyOn(client, 'call');
+    onTestFinished(() => call.mockRestore());
+    await findSites(client, signal);
+    const requests = call.mock.calls.map(([, request]) => request);
+    expect(requests).toContainEqual(
+      expect.objectContaining({ key: Buffer.from('/bob/config/blob'), keysOnly: true }),
+    );
   });
 
   it('a queue is in the order of creation, and is listed again after events were compacted', async () => {
