@@ -3,13 +3,14 @@ import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/k
 import type { EtcdctlCommand } from '../base/recorder';
 import { operation, quoted } from '../base/txn-text';
 import { deleteOperation, hasValue, putOperation, range, txn, unchangedSince } from '../etcd/calls/kv';
+import { keysFor } from '../etcd/calls/value-pages';
 import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
 import { asKeyValue, meantFor } from './edits';
 import { some } from './folder';
 
-/** Keys of one call. Few, because each value may have megabytes. */
-const PAGE = 32n;
+/** Keys of the first call, and of any. Few, because each value may have megabytes. */
+const [FIRST_PAGE, PAGE] = [2n, 32];
 
 /** The keys below a prefix at one revision; null as soon as they are beyond `MAX_SUBTREE`. KEY_EMPTY. */
 export async function readSubtree(
@@ -17,7 +18,7 @@ export async function readSubtree(
   prefix: Uint8Array,
   options: CallOptions,
 ): Promise<KeyValue[] | null> {
-  const request = { key: some(prefix), rangeEnd: prefixEnd(prefix), limit: PAGE, revision: 0n };
+  const request = { key: some(prefix), rangeEnd: prefixEnd(prefix), limit: FIRST_PAGE, revision: 0n };
   const all: KeyValue[] = [];
   for (let bytes = 0; ;) {
     const { kvs, more, count, header } = await range(client, request, options);
@@ -28,6 +29,8 @@ export async function readSubtree(
     const last = kvs.at(-1);
     if (!more || !last) return all;
     request.key = Buffer.concat([last.key, Buffer.of(0)]);
+    const fitting = keysFor(MAX_SUBTREE.bytes - bytes, Number(request.limit), { keys: all.length, bytes });
+    request.limit = BigInt(Math.min(fitting, PAGE));
     request.revision ||= header?.revision ?? 0n;
   }
 }

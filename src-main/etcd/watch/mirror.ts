@@ -9,6 +9,7 @@ import type { Log } from '../../base/log';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
 import { isTooLarge } from '../calls/key-pages';
 import { range } from '../calls/kv';
+import { keysFor } from '../calls/value-pages';
 import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
 import type { CallOptions } from '../links/channel';
@@ -18,8 +19,7 @@ import { WatchSession } from './watch';
 
 /** What a mirror holds at most: keys, and their size with their values. */
 const MOST = { keys: 1000, kib: 1024 };
-/** etcd limits an answer only by its keys, so pages start small and grow step by step. */
-const [FIRST_PAGE, GROWTH] = [16, 4];
+const FIRST_PAGE = 16;
 /** Reading a range that is too large takes at most one part in this many of the time, but is tried again after 5 minutes. */
 const [SHARE, LONGEST_REST_MS] = [10, 5 * 60_000];
 /** Failures that another try will not mend soon. */
@@ -67,9 +67,7 @@ export async function readKeys(
     for (const kv of kvs) keys.set(toText(kv.key), copyOf(kv));
     if (!more) return { keys, bytes, revision };
     key = nextKey(kvs.at(-1)?.key ?? key);
-    // One key more than there is room for, at the sizes so far, shows that the range is too large.
-    const fitting = Math.floor((read * (MOST.kib * 1024 - bytes)) / Math.max(bytes, 1));
-    limit = Math.min(limit * GROWTH, fitting + 1);
+    limit = keysFor(MOST.kib * 1024 - bytes, limit, { keys: read, bytes });
   }
 }
 

@@ -3,6 +3,7 @@ import type { KeyRange } from '@shared/contract/keys';
 import { Failure, isFailure } from '../../base/failure';
 import { isTooLarge } from '../../etcd/calls/key-pages';
 import { range } from '../../etcd/calls/kv';
+import { keysFor, roomAfter } from '../../etcd/calls/value-pages';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import type { EtcdClient } from '../../etcd/links/client';
 import { endOf, nextKey } from '../../etcd/ranges';
@@ -27,11 +28,8 @@ export interface ScanOptions {
   readonly index?: { rank(key: Uint8Array): number; at(ordinal: number): Uint8Array };
 }
 
-/** etcd limits a page by its keys alone. So pages start small, and grow while they stay below `PAGE_BYTES`. */
 const FIRST_KEYS = 16;
 const MOST_KEYS = 1000;
-const GROWTH = 4;
-const PAGE_BYTES = 4 * 2 ** 20;
 const PAGE_DEADLINE_MS = 30_000;
 
 /**
@@ -55,6 +53,7 @@ export async function* scan(
       signal.throwIfAborted();
       const stop: Uint8Array | null = before(end, index?.at(index.rank(key) + limit));
       const rangeEnd = whole.rangeEnd.length === 0 ? whole.rangeEnd : (stop ?? end ?? END);
+      const askedAt = performance.now();
       const page = await onePage(client, { key, rangeEnd, revision, limit: BigInt(limit) }, signal);
       if (!page) {
         limit = 1;
@@ -71,7 +70,7 @@ export async function* scan(
       revision ||= page.header?.revision ?? 0n;
       const last: KeyValue | undefined = page.kvs.at(-1);
       key = page.more && last ? nextKey(last.key) : stop;
-      if (last) limit = limitAfter(page.kvs, limit);
+      if (last) limit = limitAfter(page.kvs, limit, performance.now() - askedAt);
       yield { revision, kvs: page.kvs };
     }
   }
@@ -87,9 +86,9 @@ function before(end: Uint8Array | null, key: Uint8Array | undefined): Uint8Array
   return key?.length && (end === null || Buffer.compare(key, end) < 0) ? key : null;
 }
 
-function limitAfter(kvs: readonly KeyValue[], limit: number): number {
+function limitAfter(kvs: readonly KeyValue[], limit: number, tookMs: number): number {
   const bytes = kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
-  return Math.min(Math.ceil((kvs.length * PAGE_BYTES) / bytes), limit * GROWTH, MOST_KEYS);
+  return Math.min(keysFor(roomAfter(bytes, tookMs), limit, { keys: kvs.length, bytes }), MOST_KEYS);
 }
 
 /** null when the page is too large, and a page of fewer keys may fit. */

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
@@ -40,6 +40,15 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
       { value: text(''), lease: one?.lease },
       { key: text('a/3'), lease: null },
     ]);
+  });
+
+  it('is refused after its first large values', async () => {
+    for (let at = 0; at < 8; at++)
+      await put(client, { key: text(`large/${at}`), value: new Uint8Array(200_000) });
+    const call = vi.spyOn(client, 'call');
+    onTestFinished(() => call.mockRestore());
+    expect(await read('large/')).toBeNull();
+    expect(call.mock.calls.map(([, request]) => request)).toMatchObject([{ limit: 2n }]);
   });
 
   it('is not saved over another value at the same revision, as after a restore', async () => {
