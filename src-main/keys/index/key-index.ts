@@ -59,7 +59,7 @@ export class KeyIndex {
     return this.view(ordinal).slice();
   }
 
-  /** The same without a copy, which is slow for a key of a megabyte; valid until the next change. */
+  /** The key itself, valid until the next change. A key can have a megabyte, which is slow to copy. */
   view(ordinal: number): Uint8Array {
     if (ordinal < 0 || ordinal >= this.#size) return new Uint8Array();
     const place = this.chunkOf(ordinal);
