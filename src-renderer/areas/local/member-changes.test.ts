@@ -72,7 +72,9 @@ it('without a leader the members stay as they are, and nobody is told to start a
   expect(whyNotLeave(cluster)).not.toContain(null);
   const { hindrance } = useClusterActions();
   expect(hindrance('addNode', cluster)).toMatch(/^Start n3 or remove it/);
-  expect(hindrance('addNode', await becomes([up, up, { ...up, kind: 'paused' }]))).toMatch(/^n3 is not up/);
+  expect(hindrance('addNode', await becomes([up, up, { ...up, kind: 'paused' }]))).toMatch(
+    /^n3 is not healthy/,
+  );
 });
 
 it('a node that is no member any more does not keep another from being added', async () => {
