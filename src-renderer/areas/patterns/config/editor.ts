@@ -120,14 +120,20 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     attempt(async () => {
       if (busy.value) return;
       refusal.value = null;
-      if (edits.some((each) => 'read' in each && isReplaced(each))) return refuse({ kind: 'conflict' });
+      if (edits.some((each) => 'read' in each && isReplaced(each))) {
+        refuse({ kind: 'conflict' });
+        return;
+      }
       const { clusterId } =
         edits.find((each): each is Draft => 'clusterId' in each && each.clusterId !== state().clusterId) ??
         state();
       const names = drafts.value.filter((draft) => edits.includes(draft)).map(({ name }) => name);
       const result = await change({ connection, prefix, clusterId, edits: [...edits], canary }, names);
       if (!result) return;
-      if (result.kind !== 'saved') return refuse(result);
+      if (result.kind !== 'saved') {
+        refuse(result);
+        return;
+      }
       drafts.value = drafts.value.flatMap((draft) => {
         const sent = canary ? undefined : edits.find(({ name }) => name === draft.name);
         if (edits.includes(draft) || sent?.value === draft.value) return [];
