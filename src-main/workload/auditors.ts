@@ -9,7 +9,7 @@ import { lock } from '../etcd/calls/lock';
 import type { EtcdClient } from '../etcd/links/client';
 import { WatchSession } from '../etcd/watch/watch';
 import type { HistoryLine } from './history';
-import { type Handwriting, isOwnWrite, nameIn } from './operations';
+import { isOwnWrite, nameIn, type WriteShape } from './operations';
 import {
   bySearch,
   type FencedWrite,
@@ -42,7 +42,7 @@ export class Auditors {
   #hasSeenOthers = false;
 
   /** Owns the client. Watches from the first revision, so the cluster should be a new one. */
-  constructor(client: EtcdClient, prefix: string, own: Handwriting) {
+  constructor(client: EtcdClient, prefix: string, own: WriteShape) {
     this.#client = client;
     this.#prefix = prefix;
     const key = this.#key('k');

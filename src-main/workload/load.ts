@@ -13,7 +13,7 @@ import { Auditors } from './auditors';
 import { contradictionsIn, lastWriteTo, missingKeys } from './check';
 import { History, type HistoryLine } from './history';
 import { memberFor } from './member-choice';
-import { type Handwriting, nameIn, type Operation, Operations, valueOf } from './operations';
+import { nameIn, type Operation, Operations, valueOf, type WriteShape } from './operations';
 import { isChangedByOther } from './other-clients';
 import type { Desk, Order, Progress } from './protocol';
 import { MOST_WRITTEN, roomAt } from './room';
@@ -119,7 +119,7 @@ class Load {
     const { id, plan, access, quota, isAudited } = this.#order;
     const { minutes, perSecond } = plan;
     const auditors = isAudited
-      ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`, this.#handwriting)
+      ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`, this.#writeShape)
       : null;
     const answering = (await this.#client.check()).flatMap((each) =>
       each.state === 'fails' ? [] : each.endpoint,
@@ -195,7 +195,7 @@ class Load {
     ];
     const options = { deadlineMs: this.#answerMs };
     const found = await Promise.all(
-      surprises.map((each) => isChangedByOther(this.#client, each, this.#handwriting, options)),
+      surprises.map((each) => isChangedByOther(this.#client, each, this.#writeShape, options)),
     );
     return found.length > 0 && found.every((each) => each === null) ? null : found.includes(true);
   }
@@ -227,7 +227,7 @@ class Load {
     return Buffer.from(`${WORKLOAD_PREFIX}${this.#order.id}/${name}`);
   }
 
-  get #handwriting(): Handwriting {
+  get #writeShape(): WriteShape {
     return { lease: this.#order.lease, valueBytes: this.#order.plan.valueBytes };
   }
 

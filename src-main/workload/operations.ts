@@ -49,7 +49,7 @@ export function nameIn(value: Uint8Array | undefined): string | null {
 }
 
 /** What all writes of a workload have in common. */
-export interface Handwriting {
+export interface WriteShape {
   readonly lease: bigint;
   readonly valueBytes: number;
 }
@@ -57,7 +57,7 @@ export interface Handwriting {
 /** Whether the workload could have written it. A copy or an edit may still begin with the name of one of its values. */
 export function isOwnWrite(
   kv: Pick<KeyValue, 'value' | 'lease'>,
-  { lease, valueBytes }: Handwriting,
+  { lease, valueBytes }: WriteShape,
 ): boolean {
   return kv.lease === lease && valueOf(nameIn(kv.value) ?? '', valueBytes).equals(kv.value);
 }

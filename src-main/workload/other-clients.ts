@@ -2,7 +2,7 @@ import { isFailure } from '../base/failure';
 import { rangeOperation, txn } from '../etcd/calls/kv';
 import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
-import { type Handwriting, isOwnWrite } from './operations';
+import { isOwnWrite, type WriteShape } from './operations';
 
 /** A key that was not as the workload had left it. */
 export interface Surprise {
@@ -20,7 +20,7 @@ export interface Surprise {
 export async function isChangedByOther(
   client: EtcdClient,
   { key, writtenAt, seenAt }: Surprise,
-  own: Handwriting,
+  own: WriteShape,
   options: CallOptions,
 ): Promise<boolean | null> {
   // One transaction, so that one member answers both reads.
