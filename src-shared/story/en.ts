@@ -55,7 +55,7 @@ export default {
       healed: '{node} was reconnected{after}.',
     },
     'new-cluster':
-      '{node} won a term that was already used, so its data was replaced, as by a restore or an undone recovery. Writes to the replaced data may be lost.',
+      '{node} won a term that was already used. That happens when its data is replaced, such as by a restore or an undone recovery. Writes to the old data may be lost.',
     learner: '{node} is a learner, so it could neither vote nor win.',
     wins: '{node} stood for election in term {term}{after}, got {votes} of {voters} votes in {took}, and became the leader.',
     leads: '{node} was seen to lead in term {term}{after}. Its votes were not seen.',

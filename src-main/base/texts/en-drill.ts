@@ -61,7 +61,7 @@ Built in: ${ids.join(', ')}`,
     readonly startedAt: string;
   }) => `${nodes} nodes of etcd ${etcd}, started ${startedAt.slice(0, 19).replace('T', ' at ')} UTC.`,
   revokedHint:
-    'etcd does not tell whether a lease expired or was revoked. If somebody revoked leases during the drill, etcd is not at fault for those.',
+    'etcd does not report whether a lease expired or was revoked. If somebody revoked a lease during the drill, that is not etcd’s fault.',
   promiseTitles: ['Promise', 'Outcome', 'Checked', 'Wrong'],
   promise: {
     script: 'Each step went as planned',

@@ -68,9 +68,9 @@ export default {
     undecided: 'Not every promise could be decided',
   },
   undecidedHint:
-    'Either another client may have changed the workload’s keys, or the workload ended early, had too few or too many operations, or could not read its keys at the end.',
+    'Another client may have changed the workload’s keys. Or the workload ended early, had too few or too many operations, or could not read its keys at the end.',
   revokedHint:
-    'etcd does not tell whether a lease expired or was revoked. If somebody revoked leases during the drill, etcd is not at fault for those.',
+    'etcd does not report whether a lease expired or was revoked. If somebody revoked a lease during the drill, that is not etcd’s fault.',
   promises: 'Promises',
   promise: {
     script: 'Each step went as planned',

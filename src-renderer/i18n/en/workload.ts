@@ -45,7 +45,7 @@ export default {
     changedByOthers:
       'Whether acknowledged writes are lost is not known: another client changed or deleted its keys.',
     unexplained:
-      'Some keys were not as it had written them. Either etcd lost writes, or another client changed the keys: the history that would tell is compacted or could not be read.',
+      'Some keys differ from what the workload wrote. Either etcd lost writes, or another client changed the keys. Quorate cannot tell which, because etcd’s history is compacted or could not be read.',
     wrong:
       '1 acknowledged operation contradicts others, such as a read of an older value. | {n} acknowledged operations contradict others, such as reads of older values.',
     keysLeft:
