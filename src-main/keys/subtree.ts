@@ -9,7 +9,7 @@ import type { EtcdClient } from '../etcd/links/client';
 import { asKeyValue, meantFor } from './edits';
 import { some } from './folder';
 
-/** Keys of the first call, and of any. Few, because each value may have megabytes. */
+/** Keys in the first page, and the most in any page. Few, because each value may have megabytes. */
 const [FIRST_PAGE, PAGE] = [2n, 32];
 
 /** The keys below a prefix at one revision; null as soon as they are beyond `MAX_SUBTREE`. KEY_EMPTY. */

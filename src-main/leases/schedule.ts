@@ -16,7 +16,7 @@ const KEYS_MS_EACH = 2;
 const KEY_BYTES_EACH_MS = 1000;
 /** A link of 10 kB a second that eight calls share. */
 const SLOWEST_MS_EACH_BYTE = 0.8;
-/** Listing leases, and counting the keys of one, each take at most one part in this many of the time. */
+/** After a listing or a count of keys, the next one waits this many times as long as it took. */
 const SHARE = 10;
 /** How often to retry without the right to read the keys, since roles change. Milliseconds. */
 const DENIED_MS = 60_000;

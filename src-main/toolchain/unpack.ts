@@ -28,7 +28,7 @@ const MAX_RATIO = 100;
 const MAX_DEPTH = 8;
 /** Far more than a release has. A zip with 60,000 empty files took more than 12 s to read, and a tar with a million 29 s. */
 const MAX_ENTRIES = 2000;
-/** Of all extended headers in a tar, or all names, extra fields and comments in a zip. 90 MB of them took 23 s to read. */
+/** Of all extended headers in a tar, or all names, extra fields and comments in a zip. A tar with 90 MB of them took 23 s to read. */
 const MAX_HEADERS = 1024 * 1024;
 /** The folder is ours and empty, so only the names in an archive can cause these errors. */
 const OF_NAMES: ReadonlySet<string | null> = new Set(['EEXIST', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);

@@ -113,7 +113,7 @@ export const workloadCheck = v.object({
   wrong: v.nullable(count),
   /** Another client changed or deleted the workload's keys, so nothing can be checked. */
   isChangedByOthers: v.optional(v.boolean()),
-  /** Keys are missing or reads are wrong, and etcd's history cannot tell whether another client is why. */
+  /** Keys are missing or reads are wrong, and etcd's history cannot tell whether another client caused that. */
   isUnexplained: v.optional(v.boolean()),
   audit: v.optional(audit),
 });

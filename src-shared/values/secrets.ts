@@ -33,7 +33,7 @@ const ENCODED_SECRET = /^k8s.{5}v1..Secret|kind[Ff]Secret/s;
 const CUT_SECRET =
   /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*?(\bkind\b|apiVersion\W+v1\W+data\W))/s;
 
-/** As `maskSecrets`, for a value that is not decoded. Of one that is cut, it takes up to a few kB. It may hide all of a Secret. */
+/** As `maskSecrets`, for a value that is not decoded. A cut value must be a few kB at most. It may hide all of a Secret. */
 export function maskStored(text: string, isCut: boolean): string {
   if (ENCODED_SECRET.test(text) || (isCut && CUT_SECRET.test(text))) return MASK;
   // The cut may have taken the @ that ends a password.
@@ -100,7 +100,7 @@ function secretsInJson(
       ? { whole, secrets: [...new Set(secrets)].map(fieldsOf) }
       : null;
   } catch (error) {
-    // Several Secrets in a row are no JSON either.
+    // Text that does not parse may still hold Secrets, such as one on each line.
     return error instanceof SyntaxError && !/"(data|stringData)"\s*:/.test(text) ? { secrets: [] } : null;
   }
 }

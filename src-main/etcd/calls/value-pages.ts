@@ -1,12 +1,12 @@
-/* etcd limits an answer only by its keys. So pages with values start small, and grow by what earlier ones have brought. */
+/* etcd limits an answer only by its number of keys. So pages with values start small, and grow with the sizes seen so far. */
 
 const GROWTH = 4;
-/** A page of more bytes blocks the engine, and one of fewer is mostly waiting. */
+/** A smaller page wastes round trips, and a larger one blocks the engine. */
 const [LEAST_BYTES, MOST_BYTES] = [100_000, 4 * 2 ** 20];
 /** How long a page should take over a narrow link. Milliseconds. */
 const PACE_MS = 15_000;
 
-/** What was read: so many keys, which have so many bytes with their values. */
+/** How many keys were read, and their size including their values. */
 interface Brought {
   readonly keys: number;
   readonly bytes: number;

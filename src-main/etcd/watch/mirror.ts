@@ -20,7 +20,7 @@ import { WatchSession } from './watch';
 /** What a mirror holds at most: keys, and their size with their values. */
 const MOST = { keys: 1000, kib: 1024 };
 const FIRST_PAGE = 16;
-/** Reading a range that is too large takes at most one part in this many of the time, but is tried again after 5 minutes. */
+/** After a range turns out too large, the next try waits this many times as long as the read took, up to 5 minutes. */
 const [SHARE, LONGEST_REST_MS] = [10, 5 * 60_000];
 /** Failures that another try will not mend soon. */
 const LASTING = new Set([

@@ -276,7 +276,7 @@ export class LocalNode {
     this.#noteLook(process, process.seen(entry));
   }
 
-  /** Keeps what the next app needs: since when the process is paused, and the program that a script as binary has turned into. */
+  /** Records what the next app needs: when the process was paused, and which program it runs if the binary is a script. */
   #noteLook(process: NodeProcess, isNews: boolean): void {
     if (process !== this.#process) return;
     const [runs, pausedSince] = [process.runs ?? undefined, process.pausedSince ?? undefined];

@@ -49,7 +49,7 @@ const nodeRecord = v.object({
   fate: nodeFate,
   /** Where in its log file the latest run begins, in bytes. */
   logOffset: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-  /** Since when its latest run is paused. */
+  /** When its process was paused; missing while it is not. */
   pausedSince: v.optional(at),
   /** Set once its etcd has made data: it is not started without. Missing until then, and in older records. */
   hasData: v.optional(v.literal(true)),

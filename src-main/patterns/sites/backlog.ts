@@ -12,8 +12,8 @@ export interface Change {
 }
 
 /**
- * The changes of a site that are not shown yet. Making text of a value is slow, so when they get too large, only the latest
- * one of each key stays, and together they count as one sum of changes.
+ * The changes of a site that are not shown yet. Converting values to text is slow. So when the changes get too large,
+ * only the latest one of each key is kept, and they are merged into one.
  */
 export class Backlog {
   #changes: Change[] = [];

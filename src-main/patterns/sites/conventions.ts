@@ -10,7 +10,7 @@ export interface Convention {
   readonly name: FoundSite['convention'];
   /** Matches a key that may follow it; the first group is the site's prefix. */
   readonly shape: RegExp;
-  /** Its values may be large and say nothing, so they are not read. etcd 3.7 then leaves out the lease, too. */
+  /** Its values may be large and do not matter, so they are not read. etcd 3.7 then leaves out the lease, too. */
   readonly keysOnly?: boolean;
   /** The pattern that such a key belongs to, by its lease and value; false when it only looks like it. */
   readonly patternOf: (kv: Pick<KeyValue, 'lease' | 'value'>, key: string) => Pattern | false;

@@ -28,7 +28,7 @@ export function provideDialogLock(dialog: () => HTMLElement | null | undefined):
   let before: Element | null = null;
   async function moveFocus(locks: boolean): Promise<void> {
     if (locks && document.activeElement !== dialog()) before = document.activeElement;
-    // A form may learn why it was refused only some promises after its button has stopped being busy.
+    // A form may mark its refused field a few microtasks after its button stops being busy.
     await (locks ? nextTick() : new Promise((resolve) => setTimeout(resolve)));
     const element = dialog();
     if (locks) {

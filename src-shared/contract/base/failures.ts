@@ -208,7 +208,7 @@ const single = {
   DRILL_NO_TARGET: v.object({ target: v.string() }),
   /** The cluster of a drill did not become healthy within a minute. */
   DRILL_NOT_READY: v.object({ name: v.string() }),
-  /** The fills of a drill have written all that they may, and the database still has room. */
+  /** A drill has reached its limit for filling, and the database still has room. */
   DRILL_FILL_LIMIT: v.object({ mib: v.number() }),
   /** A prefix has more keys, or larger ones, than the view of a pattern holds. */
   PREFIX_TOO_LARGE: v.object({ keys: v.number(), kib: v.number() }),
@@ -343,7 +343,7 @@ const single = {
   TOO_MANY_OPERATIONS: v.object({ count: v.number() }),
   /** The lease does not exist: it expired, was revoked, or never existed. Hex. */
   LEASE_NOT_FOUND: v.object({ lease: v.string() }),
-  /** etcd does not say which of the leases of a transaction it lacks. */
+  /** etcd does not say which of a transaction's leases is missing. */
   SOME_LEASE_NOT_FOUND: v.object({ leases: v.number() }),
   /** A lease with that ID already exists. Hex. */
   LEASE_EXISTS: v.object({ lease: v.string() }),

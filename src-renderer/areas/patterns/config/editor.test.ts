@@ -80,7 +80,10 @@ describe('while a save waits for a leader', () => {
     return { editor, page, saving, answer, isTakenBack: () => change.mock.lastCall?.[1].signal.aborted };
   }
 
-  it.each([undefined, 'a'])('undoing %s takes it back, without an error', async (name) => {
+  it.each([
+    ['all edits', undefined],
+    ['its edit', 'a'],
+  ])('undoing %s takes it back, without an error', async (_, name) => {
     const { editor, saving, isTakenBack } = holding();
     editor.undo(name);
     expect(isTakenBack()).toBe(true);
