@@ -86,7 +86,7 @@ export class EndpointLink implements Disposable {
   /**
    * Asks whether the endpoint answers and knows a leader; concurrent callers share one call. `false` means a
    * member without a leader. Costs a member almost nothing and needs no quorum. Fails within a second, over a slow
-   * link within a few round trips, and behind a long answer within `Patience.measuringMs` more.
+   * link within a few round trips, and behind long answers within 3 minutes.
    */
   probe(): Promise<boolean> {
     this.#probe ??= this.#ask().finally(() => (this.#probe = null));
@@ -163,16 +163,16 @@ export class EndpointLink implements Disposable {
   }
 }
 
-/** On a narrow link a probe waits behind the answer that is arriving, so it then gets a second and longer try. */
+/** On a narrow link a probe waits behind the answer that is arriving, so it then gets a second try, which lasts as long as data arrives. */
 async function statusOf(channel: EtcdChannel) {
-  const ask = (deadlineMs: number) =>
-    channel.unary(Maintenance.method.status, {}, { ...probeOptions, deadlineMs });
+  const ask = (deadlineMs: number, stretches = false) =>
+    channel.unary(Maintenance.method.status, {}, { ...probeOptions, deadlineMs, stretches });
   const limitMs = channel.patience.answerMs(PROBE_MS);
   try {
     return await ask(limitMs);
   } catch (error) {
     const isLate = isFailure(error) && error.code === 'DEADLINE_EXCEEDED';
     if (!isLate || channel.silentMs > limitMs / 2) throw error;
-    return ask(channel.patience.measuringMs);
+    return ask(channel.patience.measuringMs, true);
   }
 }

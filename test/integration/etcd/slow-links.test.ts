@@ -168,12 +168,21 @@ describe.concurrent('a long value', () => {
     }
   }
 
-  // In these two the value takes 17 s. gRPC sends its ping after 10, and waits 5 for the answer.
+  // In these three the value takes 17 s or more. gRPC sends its ping after 10, and waits 5 for the answer.
   it('is read over a narrow link', () =>
     over(async (client, proxy) => {
       proxy.slow({ delayMs: 0, bytesPerSecond: 3500 });
       const { kvs } = await range(client, { key }, { deadlineMs: 28_000 });
       expect(kvs[0]?.value.length).toBe(60_000);
+    }));
+
+  it('does not make its endpoint fail, however long probes wait behind it', () =>
+    over(async (client, proxy) => {
+      proxy.slow({ delayMs: 0, bytesPerSecond: 2800 });
+      const states: string[] = [];
+      client.health.onChange(() => states.push(...client.health.value.map(({ state }) => state)));
+      await range(client, { key });
+      expect(states).not.toContain('fails');
     }));
 
   it('is written over a narrow link', () =>
