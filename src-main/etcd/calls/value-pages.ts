@@ -21,3 +21,24 @@ export function keysFor(room: number, limit: number, { keys, bytes }: Brought): 
 export function roomAfter(bytes: number, tookMs: number): number {
   return Math.min(Math.max((bytes * PACE_MS) / Math.max(tookMs, 1), LEAST_BYTES), MOST_BYTES);
 }
+
+/** Single keys that are read at the same time, and their bytes. On a narrow link, more would hold up the user's own calls. */
+const AT_ONCE = { keys: 8, bytes: 32 * 1024 };
+
+/**
+ * Calls `read` for each item and returns the results in order. It begins with one call at a time, and makes more at once
+ * while the values are small. `read` tells the size of the value that it got, in bytes.
+ */
+export async function readEach<T, R>(
+  items: readonly T[],
+  read: (item: T) => Promise<{ result: R; bytes: number }>,
+): Promise<R[]> {
+  const results: R[] = [];
+  for (let width = 1; results.length < items.length;) {
+    const some = await Promise.all(items.slice(results.length, results.length + width).map(read));
+    results.push(...some.map(({ result }) => result));
+    const largest = Math.max(1, ...some.map(({ bytes }) => bytes));
+    width = Math.min(Math.floor(AT_ONCE.bytes / largest) || 1, 2 * width, AT_ONCE.keys);
+  }
+  return results;
+}

@@ -1,23 +1,27 @@
 import { toText } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { type FoundSite, LONGEST_PREFIX } from '@shared/contract/patterns';
+import { isFailure } from '../../base/failure';
 import { eachInSlices } from '../../base/pace/slices';
 import { grantsOf, isRefusal } from '../../etcd/calls/grants';
 import { keysIn } from '../../base/memory/key-run';
 import { keyPages } from '../../etcd/calls/key-pages';
 import { ALL_KEYS, range } from '../../etcd/calls/kv';
+import { readEach } from '../../etcd/calls/value-pages';
 import type { EtcdClient } from '../../etcd/links/client';
 import { type Convention, conventions } from './conventions';
 
 const MOST_KEYS = 1_000_000;
 const MOST_RANGES = 100;
-/** Prefixes that are checked for each convention, and so many at once. */
-const [MOST_PREFIXES, AT_ONCE] = [100, 10];
+/** Prefixes that are checked for each convention. */
+const MOST_PREFIXES = 100;
 /** Escaping makes a byte four characters at most. */
 const LONGEST_KEY = LONGEST_PREFIX / 4;
 
-/** A key that has a convention's shape. `key` has one character for each byte. */
+/** A key that has a convention's shape. Its texts have one character for each byte. */
 interface Sample {
+  readonly convention: Convention;
+  readonly prefix: string;
   readonly key: string;
   readonly revision: bigint;
 }
@@ -31,23 +35,30 @@ export async function findSites(client: EtcdClient, signal: AbortSignal) {
       return { ...(await scan(client, read, signal)), isWhole: false };
     },
   );
-  const check = async (
-    { name, patternOf, keysOnly = false }: Convention,
-    prefix: string,
-    { key, revision }: Sample,
-  ): Promise<FoundSite[]> => {
-    // At the listing's revision, because the key of a lock may be gone a moment later.
-    const { kvs } = await range(client, { key: Buffer.from(key, 'latin1'), revision, keysOnly }, { signal });
-    const pattern = kvs[0] && patternOf(kvs[0], key);
-    return pattern ? [{ pattern, prefix: toText(Buffer.from(prefix, 'latin1')), convention: name }] : [];
+  const all = samples.flatMap(({ byPrefix }) => [...byPrefix.values()]);
+  const sites = await readEach(all, (sample) => check(client, sample, signal));
+  return { sites: sites.filter((site) => site !== null), isWhole };
+}
+
+/** Reads a key, and tells the site that it belongs to; null when it only looks like a key of one. */
+async function check(
+  client: EtcdClient,
+  { convention, prefix, key, revision }: Sample,
+  signal: AbortSignal,
+): Promise<{ result: FoundSite | null; bytes: number }> {
+  const { name, patternOf, keysOnly = false } = convention;
+  const readAt = (at: bigint) =>
+    range(client, { key: Buffer.from(key, 'latin1'), revision: at, keysOnly }, { signal });
+  // At the listing's revision if etcd still has it, because the key of a lock may be gone a moment later.
+  const { kvs } = await readAt(revision).catch((error: unknown) => {
+    if (isFailure(error) && error.code === 'REVISION_COMPACTED') return readAt(0n);
+    throw error;
+  });
+  const pattern = kvs[0] && patternOf(kvs[0], key);
+  return {
+    result: pattern ? { pattern, prefix: toText(Buffer.from(prefix, 'latin1')), convention: name } : null,
+    bytes: kvs[0]?.value.length ?? 0,
   };
-  const left = samples.flatMap(({ convention, byPrefix }) =>
-    [...byPrefix].map((each) => () => check(convention, ...each)),
-  );
-  const sites: FoundSite[] = [];
-  while (left.length > 0)
-    sites.push(...(await Promise.all(left.splice(0, AT_ONCE).map((run) => run()))).flat());
-  return { sites, isWhole };
 }
 
 async function scan(client: EtcdClient, ranges: readonly KeyRange[], signal: AbortSignal) {
@@ -60,7 +71,8 @@ async function scan(client: EtcdClient, ranges: readonly KeyRange[], signal: Abo
     for (const { convention, byPrefix } of samples) {
       const prefix = convention.shape.exec(key)?.[1];
       if (prefix === undefined) continue;
-      if (byPrefix.size < MOST_PREFIXES || byPrefix.has(prefix)) byPrefix.set(prefix, { key, revision });
+      if (byPrefix.size < MOST_PREFIXES || byPrefix.has(prefix))
+        byPrefix.set(prefix, { convention, prefix, key, revision });
       else isWhole = false;
       return;
     }

@@ -106,6 +106,29 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     );
   });
 
+  it('a compaction during the search loses nothing, and large values are read one at a time', async () => {
+    for (let n = 0; n < 12; n++) await set(`/large${n}/host:80`, Buffer.alloc(40_000));
+    await set('/service/late/leader', 'pg1', id);
+    const own = connect();
+    onTestFinished(() => own.dispose());
+    const call = own.call.bind(own);
+    let underWay = 0;
+    const atOnce: number[] = [];
+    let compacted: Promise<unknown> | undefined;
+    vi.spyOn(own, 'call').mockImplementation(async (method, request, options) => {
+      if ('rangeEnd' in request || !('key' in request)) return call(method, request, options);
+      await (compacted ??= set('other', '').then((revision) => compact(client, { revision })));
+      const isLarge = String(request['key']).startsWith('/large');
+      if (isLarge) atOnce.push(++underWay);
+      return call(method, request, options).finally(() => isLarge && underWay--);
+    });
+    const { sites } = await findSites(own, signal);
+    expect(compacted).toBeDefined();
+    expect(sites.map(({ prefix }) => prefix)).toContain('/service/late/leader');
+    // The first few may be read together, because nothing tells their size in advance.
+    expect(atOnce.slice(-4)).toEqual([1, 1, 1, 1]);
+  });
+
   it('a queue is in the order of creation, and is listed again after events were compacted', async () => {
     for (const name of ['c', 'a', 'b', 'c']) await set(`queue/${name}`, name);
     const { own, shows } = look({ pattern: 'election', prefix: 'queue/' });
