@@ -150,7 +150,8 @@ it('an edit of a named prefix survives another area, and does not overwrite some
   await view.reads('Nothing was saved');
   await view.reads('It is now: 15');
   await view.click('Keep mine');
-  await view.click('Save 1 change');
+  // The field has the focus again, so Enter saves.
+  await keyboard.press('Enter');
   await view.reads('15 → 20');
   expect(await etcdctl('get', '--print-value-only', '/shop/limit')).toBe('20\n');
 });

@@ -69,6 +69,11 @@ const row = useTemplateRef<HTMLElement>('row');
 watch(problems, ({ length }) => length > 0 && row.value?.scrollIntoView({ block: 'nearest' }), {
   flush: 'post',
 });
+/** The button goes away, so the row's first control takes the focus. */
+function keepMine(): void {
+  row.value?.querySelector<HTMLElement>('input, textarea, button, a')?.focus();
+  if (draft.value) editor.keepMine(draft.value);
+}
 const typeText = computed(() => t(`patterns.config.type.${type.value}`));
 </script>
 
@@ -122,7 +127,7 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
       <p v-for="{ detail } in problems" :key="detail" class="text-danger">{{ detail }}</p>
       <p v-if="draft && editor.isOvertaken(draft)" class="pt-1 text-warn">
         {{ t('patterns.config.theirs', { value: editor.briefly(editor.saved(name)) }) }}
-        <UiButton size="sm" @click="editor.keepMine(draft)">{{ t('patterns.config.keepMine') }}</UiButton>
+        <UiButton size="sm" @click="keepMine">{{ t('patterns.config.keepMine') }}</UiButton>
       </p>
       <p v-else-if="draft && draft.value !== null && !isOfType[type](text)" class="text-warn">
         {{ t('patterns.config.otherType', { type: typeText }) }}
