@@ -1,4 +1,4 @@
-import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
+import { onScopeDispose, type Ref, ref, shallowReactive, shallowRef, type ShallowRef } from 'vue';
 import { newSender, type Sender } from './wire';
 
 interface Attempt {
@@ -8,6 +8,8 @@ interface Attempt {
   readonly error: ShallowRef<unknown>;
   /** Runs `action` unless one is already running. Resolves when it has ended and never rejects. */
   readonly attempt: (action: () => Promise<void>) => Promise<void>;
+  /** Whether the dialog or page is no longer shown. */
+  readonly isClosed: () => boolean;
   /** Pass it with each write, and to `WriteCancel`. */
   readonly sender: Sender;
 }
@@ -21,6 +23,7 @@ export function useAttempt(announce: (failure: unknown) => void, isOpen = () => 
   const error = shallowRef<unknown>(null);
   let gone = false;
   onScopeDispose(() => (gone = true), true);
+  const isClosed = () => gone || !isOpen();
 
   async function attempt(action: () => Promise<void>): Promise<void> {
     if (busy.value) return;
@@ -30,11 +33,32 @@ export function useAttempt(announce: (failure: unknown) => void, isOpen = () => 
       await action();
     } catch (failure) {
       error.value = failure;
-      if (gone || !isOpen()) announce(failure);
+      if (isClosed()) announce(failure);
     } finally {
       busy.value = false;
     }
   }
 
-  return { busy, error, attempt, sender: newSender() };
+  return { busy, error, attempt, isClosed, sender: newSender() };
+}
+
+/** Calls that are under way, each with an ID by which the user can cancel it. */
+export function cancellableCalls() {
+  const underWay = shallowReactive(new Map<string, AbortController>());
+
+  /** Null when the call was cancelled. A write that was already sent may still succeed. */
+  async function run<T>(id: string, call: (signal: AbortSignal) => Promise<T>): Promise<T | null> {
+    const abort = new AbortController();
+    underWay.set(id, abort);
+    try {
+      return await call(abort.signal);
+    } catch (error) {
+      if (abort.signal.aborted) return null;
+      throw error;
+    } finally {
+      if (underWay.get(id) === abort) underWay.delete(id);
+    }
+  }
+
+  return { run, has: (id: string) => underWay.has(id), cancel: (id: string) => underWay.get(id)?.abort() };
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { FolderSearch, RefreshCw } from '@lucide/vue';
+import { FolderSearch, RefreshCw, X } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { patternNames } from '@shared/contract/playground';
 import { computed } from 'vue';
@@ -37,6 +37,7 @@ const groups = computed(() => {
     choices: [{ pattern, prefix: null, convention: null }, ...all.filter((each) => each.pattern === pattern)],
   }));
 });
+const isBusy = computed(() => sites.known.search === 'busy');
 const status = computed(() => {
   const { search: state, found } = sites.known;
   return state === 'none' ? '' : t(`patterns.find.${state}`, {}, found.length);
@@ -95,10 +96,9 @@ const status = computed(() => {
         </p>
         <UiIconButton
           size="sm"
-          :icon="RefreshCw"
-          :label="t('patterns.find.again')"
-          :busy="sites.known.search === 'busy'"
-          @click="search"
+          :icon="isBusy ? X : RefreshCw"
+          :label="t(isBusy ? 'patterns.find.cancel' : 'patterns.find.again')"
+          @click="isBusy ? sites.cancelSearch(connection) : search()"
         />
       </div>
       <UiButton class="w-full" :icon="FolderSearch" @click="sites.isAsking = true">{{

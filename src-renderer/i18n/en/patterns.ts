@@ -21,7 +21,9 @@ export default {
   },
   find: {
     again: 'Search the cluster again',
+    cancel: 'Cancel the search',
     busy: 'Searching the cluster…',
+    cancelled: 'The search was cancelled',
     done: 'No other patterns found | {n} found in this cluster | {n} found in this cluster',
     partly: '{n} found; not all keys were checked',
     failed: 'The search failed',

@@ -4,6 +4,7 @@ import { computed, shallowReactive, watch } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
+import { cancellableCalls } from '../../../rpc/attempt';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatNumber } from '../../../words/format';
 import { type CreateInput, hasInput, isFormOf, useCreateForms } from './create-form';
@@ -56,28 +57,17 @@ export function useKeptDrafts() {
     else kept.delete(id);
   }
 
-  const saves = new Map<string, AbortController>();
+  const saves = cancellableCalls();
   /** Saves the edit of a key by `save`, whose signal aborts when the edit is discarded. The result is then null. */
-  async function saveDraft<T>(
+  const saveDraft = <T>(
     connection: ConnectionRef,
     key: Uint8Array,
     save: (discarded: AbortSignal) => Promise<T>,
-  ): Promise<T | null> {
-    const [id, abort] = [idOf(connection, key), new AbortController()];
-    saves.set(id, abort);
-    try {
-      return await save(abort.signal);
-    } catch (error) {
-      if (abort.signal.aborted) return null;
-      throw error;
-    } finally {
-      if (saves.get(id) === abort) saves.delete(id);
-    }
-  }
+  ) => saves.run(idOf(connection, key), save);
   const isSaving = (connection: ConnectionRef, key: Uint8Array) => saves.has(idOf(connection, key));
   /** Drops the edit of a key, and takes back its save, unless that was sent. */
   function discardDraft(connection: ConnectionRef, key: Uint8Array): void {
-    saves.get(idOf(connection, key))?.abort();
+    saves.cancel(idOf(connection, key));
     keepDraft(connection, key, null);
   }
   /** Drops an edit, whether of a key that exists, of a new one, or of a folder. */

@@ -1,11 +1,11 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { ChangeResult, ConfigChange, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
+import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
-import { computed, onScopeDispose, reactive, shallowReactive, shallowRef } from 'vue';
+import { computed, reactive, shallowReactive, shallowRef } from 'vue';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
-import { useAttempt } from '../../../rpc/attempt';
+import { cancellableCalls, useAttempt } from '../../../rpc/attempt';
 import { engine } from '../../../rpc/engine';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
@@ -25,13 +25,6 @@ interface Drafts {
   readonly drafts: readonly Draft[];
 }
 
-/** A change that is under way, which may wait for a leader. */
-interface Sending {
-  readonly abort: AbortController;
-  /** The names of the drafts in it. */
-  readonly names: readonly string[];
-}
-
 /** The edits of each configuration and its change under way, which stay while the user looks at something else. */
 const useDrafts = defineStore('patterns.drafts', () => {
   const all = shallowReactive(new Map<string, Drafts>());
@@ -43,14 +36,16 @@ const useDrafts = defineStore('patterns.drafts', () => {
         drafts.length > 0 && !prefix.startsWith(PLAYGROUND_PREFIX) && !current.isRemoved(connection),
     ),
   );
-  return { all, sending: shallowReactive(new Map<string, Sending>()) };
+  /** The names of the drafts in the latest save. */
+  const sentNames = new Map<string, readonly string[]>();
+  return { all, saves: cancellableCalls(), sentNames };
 });
 
 export type ConfigEditor = ReturnType<typeof useConfigEditor>;
 
 /** Edits a configuration. Values are escaped text, and null for no key. */
 export function useConfigEditor(connection: ConnectionRef, prefix: string, state: () => SiteState) {
-  const { all, sending } = useDrafts();
+  const { all, saves, sentNames } = useDrafts();
   const id = prefix + JSON.stringify(connection);
   const drafts = computed({
     get: () => all.get(id)?.drafts ?? [],
@@ -58,10 +53,8 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   });
   const entries = computed(() => new Map(state().entries.map((entry) => [entry.name, entry])));
   const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
-  const { error, attempt } = useAttempt(announceFailure);
-  const busy = computed(() => sending.has(id));
-  let isGone = false;
-  onScopeDispose(() => (isGone = true), true);
+  const { error, attempt, isClosed } = useAttempt(announceFailure);
+  const busy = computed(() => saves.has(id));
 
   const saved = (name: string) => entries.value.get(name)?.value ?? null;
   const draftOf = (name: string) => drafts.value.find((each) => each.name === name);
@@ -79,8 +72,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
 
   /** Drops one edit or all, and takes back the save that has it, unless that was sent. */
   function undo(name?: string): void {
-    const save = sending.get(id);
-    if (save?.names.some((each) => name === undefined || each === name)) save.abort.abort();
+    if (sentNames.get(id)?.some((each) => name === undefined || each === name)) saves.cancel(id);
     drop(name);
   }
 
@@ -95,23 +87,9 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     if (busy.value || draft.value !== saved(draft.name)) drafts.value = [...drafts.value, draft];
   }
 
-  /** Null when the change was taken back. */
-  async function change(input: ConfigChange, names: readonly string[]): Promise<ChangeResult | null> {
-    const abort = new AbortController();
-    sending.set(id, { abort, names });
-    try {
-      return await engine.patterns.change(input, { signal: abort.signal });
-    } catch (failure) {
-      if (abort.signal.aborted) return null;
-      throw failure;
-    } finally {
-      sending.delete(id);
-    }
-  }
-
   function refuse(why: NonNullable<typeof refusal.value>): void {
     refusal.value = why;
-    if (isGone)
+    if (isClosed())
       showToast({ tone: 'danger', title: shortened(prefix), text: t(`patterns.config.${why.kind}`) });
   }
 
@@ -128,7 +106,9 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
         edits.find((each): each is Draft => 'clusterId' in each && each.clusterId !== state().clusterId) ??
         state();
       const names = drafts.value.filter((draft) => edits.includes(draft)).map(({ name }) => name);
-      const result = await change({ connection, prefix, clusterId, edits: [...edits], canary }, names);
+      sentNames.set(id, names);
+      const change = { connection, prefix, clusterId, edits: [...edits], canary };
+      const result = await saves.run(id, (signal) => engine.patterns.change(change, { signal }));
       if (!result) return;
       if (result.kind !== 'saved') {
         refuse(result);

@@ -7,6 +7,7 @@ import { computed, ref, shallowReactive } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
 import { providePlaceParts } from '../../../navigation/place-parts';
+import { cancellableCalls } from '../../../rpc/attempt';
 import { engine } from '../../../rpc/engine';
 
 /** A site, or with no prefix the pattern's playground. */
@@ -20,7 +21,7 @@ interface Known {
   /** Those that the user has opened. They stay listed when their keys are gone. */
   readonly opened: readonly Site[];
   readonly found: readonly FoundSite[];
-  readonly search: 'none' | 'busy' | 'done' | 'partly' | 'failed';
+  readonly search: 'none' | 'busy' | 'done' | 'partly' | 'cancelled' | 'failed';
   readonly error: unknown;
 }
 
@@ -50,11 +51,20 @@ export const useSites = defineStore('patterns.sites', () => {
     update(to, { chosen, opened: prefix === null ? others : [...others, { pattern, prefix }] });
   }
 
+  const searches = cancellableCalls();
+  const cancelSearch = (to: ConnectionRef) => searches.cancel(nameOf(to));
   async function search(to: ConnectionRef): Promise<void> {
     if (of(to).search === 'busy') return;
     update(to, { search: 'busy', error: null });
     try {
-      const { sites, isWhole } = await engine.patterns.find({ connection: to });
+      const result = await searches.run(nameOf(to), (signal) =>
+        engine.patterns.find({ connection: to }, { signal }),
+      );
+      if (!result) {
+        update(to, { search: 'cancelled' });
+        return;
+      }
+      const { sites, isWhole } = result;
       update(to, {
         search: isWhole ? 'done' : 'partly',
         found: sites.filter(({ prefix }) => !prefix.startsWith(PLAYGROUND_PREFIX)),
@@ -77,5 +87,5 @@ export const useSites = defineStore('patterns.sites', () => {
   });
 
   /** `isAsking`: whether the dialog that opens a prefix is open. */
-  return { known, choose, search, isAsking: ref(false) };
+  return { known, choose, search, cancelSearch, isAsking: ref(false) };
 });

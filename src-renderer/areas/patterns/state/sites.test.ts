@@ -1,0 +1,27 @@
+import { createPinia, setActivePinia } from 'pinia';
+import { expect, it, vi } from 'vitest';
+import { useSites } from './sites';
+
+const { connection, find } = vi.hoisted(() => ({
+  connection: { kind: 'remote', id: 'r' } as const,
+  find: vi.fn<(input: unknown, options: { signal: AbortSignal }) => Promise<unknown>>(),
+}));
+vi.mock('../../../rpc/engine', () => ({ engine: { patterns: { find } } }));
+vi.mock('../../../connection/current', () => ({ useConnection: () => ({ ref: connection }) }));
+
+it('a search that is cancelled keeps what was found before, and is no failure', async () => {
+  setActivePinia(createPinia());
+  const sites = useSites();
+  const found = [{ pattern: 'config', prefix: '/config/', convention: 'name' }];
+  find.mockResolvedValueOnce({ sites: found, isWhole: true });
+  await sites.search(connection);
+
+  find.mockImplementationOnce(
+    (_, { signal }) =>
+      new Promise((_, reject) => signal.addEventListener('abort', () => reject(new Error('aborted')))),
+  );
+  const searching = sites.search(connection);
+  sites.cancelSearch(connection);
+  await searching;
+  expect(sites.known).toMatchObject({ search: 'cancelled', found, error: null });
+});
