@@ -3,6 +3,7 @@ import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';
 import { pause } from '../base/live';
+import { restAfter } from '../base/pace/backoff';
 import { sortedInSlices } from '../base/pace/slices';
 import type { ConnectionLeases } from './connection-leases';
 import { failureOf } from '../base/failure';
@@ -11,8 +12,6 @@ import { shownKey } from './tracked-lease';
 
 /** The minimum interval between two requests; longer for many keys. Milliseconds. */
 const AGAIN_MS = 2000;
-/** Requests, and sorting what they bring, take at most one part in this many of the time. */
-const SHARE = 10;
 
 /** The keys attached to a lease, in etcd's order, refreshed repeatedly. Empty when the lease is gone. */
 export class AttachedKeys implements ListSource<AttachedKey> {
@@ -59,7 +58,7 @@ export class AttachedKeys implements ListSource<AttachedKey> {
 
   async #keepUp(signal: AbortSignal): Promise<void> {
     for (let tookMs = 0; ;) {
-      await pause(Math.max(AGAIN_MS, countWait(this.#keys, 0) / 2, tookMs * SHARE), signal);
+      await pause(Math.max(AGAIN_MS, countWait(this.#keys, 0) / 2, restAfter(tookMs)), signal);
       if (signal.aborted) return;
       const askedAt = performance.now();
       try {

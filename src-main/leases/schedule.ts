@@ -1,3 +1,4 @@
+import { restAfter } from '../base/pace/backoff';
 import type { Expiry } from './expiry';
 
 /** How often a lease in sight is asked for, and so how soon a renewal by somebody else shows. Milliseconds. */
@@ -16,8 +17,6 @@ const KEYS_MS_EACH = 2;
 const KEY_BYTES_EACH_MS = 1000;
 /** A link of 10 kB a second that eight calls share. */
 const SLOWEST_MS_EACH_BYTE = 0.8;
-/** After a listing or a count of keys, the next one waits this many times as long as it took. */
-const SHARE = 10;
 /** How often to retry without the right to read the keys, since roles change. Milliseconds. */
 const DENIED_MS = 60_000;
 
@@ -62,7 +61,7 @@ export function countWait(keys: readonly Uint8Array[] | 'denied', tookMs: number
   const bytes = keys.reduce((sum, { length }) => sum + length, 0);
   // A small answer that took long has waited for an election, which says nothing about its cost.
   const costMs = Math.min(tookMs, bytes * SLOWEST_MS_EACH_BYTE);
-  return Math.max(KEYS_MS, keys.length * KEYS_MS_EACH, bytes / KEY_BYTES_EACH_MS, costMs * SHARE);
+  return Math.max(KEYS_MS, keys.length * KEYS_MS_EACH, bytes / KEY_BYTES_EACH_MS, restAfter(costMs));
 }
 
 /** How often leases are listed; more often while one is overdue. Milliseconds. */
@@ -74,7 +73,7 @@ const LIST_AGAIN_MS = 1000;
 /** How long to wait before the next listing; `tookMs` is the duration of the last one, null when it failed. */
 export function listWait(tookMs: number | null, overdue: boolean): number {
   if (tookMs === null) return LIST_AGAIN_MS;
-  return Math.max(overdue ? LIST_OVERDUE_MS : LIST_MS, tookMs * SHARE);
+  return Math.max(overdue ? LIST_OVERDUE_MS : LIST_MS, restAfter(tookMs));
 }
 
 /** Node's timers are limited to 31 bits of milliseconds. */

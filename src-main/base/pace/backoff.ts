@@ -16,6 +16,11 @@ export function refusedWait(refusals: number): number {
   return Math.min(REFUSED_MS * 2 ** refusals, LAST_REFUSED_MS);
 }
 
+/** How long to rest after repeated work that took so long, so that it uses less than a tenth of the link and the server. Milliseconds. */
+export function restAfter(tookMs: number): number {
+  return 10 * tookMs;
+}
+
 /**
  * How long to wait before something is tried again: not at all after the first failure, then 50 ms, and twice as
  * long after each further one, up to a second. Starts over when the last try lasted a second.

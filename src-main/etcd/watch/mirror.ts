@@ -6,7 +6,7 @@ import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
-import { Backoff, refusedWait } from '../../base/pace/backoff';
+import { Backoff, refusedWait, restAfter } from '../../base/pace/backoff';
 import { isTooLarge } from '../calls/key-pages';
 import { range } from '../calls/kv';
 import { keysFor } from '../calls/value-pages';
@@ -20,8 +20,8 @@ import { WatchSession } from './watch';
 /** What a mirror holds at most: keys, and their size with their values. */
 const MOST = { keys: 1000, kib: 1024 };
 const FIRST_PAGE = 16;
-/** After a range turns out too large, the next try waits this many times as long as the read took, up to 5 minutes. */
-const [SHARE, LONGEST_REST_MS] = [10, 5 * 60_000];
+/** The longest rest before a range that was too large is read again. Milliseconds. */
+const LONGEST_REST_MS = 5 * 60_000;
 /** Failures that another try will not mend soon. */
 const LASTING = new Set([
   'PREFIX_TOO_LARGE',
@@ -143,7 +143,7 @@ export class Mirror implements Disposable {
       }
       const code = this.failure?.code ?? '';
       const restMs =
-        code === 'PREFIX_TOO_LARGE' ? Math.min((performance.now() - startedAt) * SHARE, LONGEST_REST_MS) : 0;
+        code === 'PREFIX_TOO_LARGE' ? Math.min(restAfter(performance.now() - startedAt), LONGEST_REST_MS) : 0;
       await pause(LASTING.has(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next(), signal);
     }
   }
