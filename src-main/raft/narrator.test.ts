@@ -119,7 +119,7 @@ it.each<[what: string, scene: Scene, outlines: readonly string[]]>([
   [
     'a node that starts again and wins an old term has begun a new cluster',
     [[10, 'a', killed], [500, 'a', starts], ...wins(600, 'a', 'b', 2)],
-    ['election: a leaves, a returns, a notices, a new-cluster, a wins'],
+    ['election: a leaves, a returns, a notices, a reused-term, a wins'],
   ],
   [
     'a paused leader that is back before anybody wins keeps leading',

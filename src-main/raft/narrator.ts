@@ -203,7 +203,7 @@ export class Narrator {
     const isKnown = this.#reign?.node === node && this.#reign.term === term;
     const account = this.#vacancy ?? (isKnown ? this.#reign?.account : null) ?? this.#inHindsight(moment);
     account.retract(({ fact }) => fact.kind === 'leads');
-    if (this.#beginsAnew(moment, term)) account.tell(moment, { kind: 'new-cluster' });
+    if (this.#beginsAnew(moment, term)) account.tell(moment, { kind: 'reused-term' });
     const round = moment.what.kind === 'became' ? this.#roster.of(node).round : null;
     if (
       round?.began.what.kind === 'became' &&

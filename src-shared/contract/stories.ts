@@ -27,7 +27,7 @@ const fact = v.variant('kind', [
   v.object({ kind: v.literal('returns'), how: v.picklist(['starts', 'resumes', 'healed']), after }),
   v.object({ kind: v.literal('learner') }),
   /** It wins a term that the cluster had already reached, so it runs on other data. */
-  v.object({ kind: v.literal('new-cluster') }),
+  v.object({ kind: v.literal('reused-term') }),
   /** `after` is when it stood, `took` how long it waited for its votes. */
   v.object({ kind: v.literal('wins'), term, after, votes: count, voters: count, took: duration }),
   /** Its election was not seen, only the result. */

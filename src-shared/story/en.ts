@@ -54,7 +54,7 @@ export default {
       resumes: '{node} was resumed{after}.',
       healed: '{node} was reconnected{after}.',
     },
-    'new-cluster':
+    'reused-term':
       '{node} won a term that was already used. That happens when its data is replaced, such as by a restore or an undone recovery. Writes to the old data may be lost.',
     learner: '{node} is a learner, so it could neither vote nor win.',
     wins: '{node} stood for election in term {term}{after}, got {votes} of {voters} votes in {took}, and became the leader.',

@@ -18,7 +18,7 @@ export interface Wording {
 
 /** What a story is about, in a few words. */
 export function titleIn({ t }: Wording, { kind, about, leader, to, parts }: Story): string {
-  if (parts.some(({ fact }) => fact.kind === 'new-cluster')) return t('story.title.anew', { leader });
+  if (parts.some(({ fact }) => fact.kind === 'reused-term')) return t('story.title.anew', { leader });
   if (kind === 'cut-off') return t('story.title.cutOff', { about });
   if (kind === 'no-quorum') return t(to === null ? 'story.title.noQuorum' : 'story.title.quorumBack');
   if (leader === null) return t('story.title.vacant');
@@ -64,7 +64,7 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
     case 'hands-over':
     case 'steps-down':
     case 'learner':
-    case 'new-cluster':
+    case 'reused-term':
     case 'leads':
     case 'follows':
       return say(`story.fact.${fact.kind}`);
