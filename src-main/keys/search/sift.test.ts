@@ -31,6 +31,10 @@ it.each([
   );
 });
 
+it('shows nothing of a Secret in protobuf that could not be decoded', () => {
+  expect(snippetOf('k8s\0\n\f\n\x02v1\x12\x06Secret\x12\x7fnear hunter2', 'near')).toBe('masked');
+});
+
 it.each(['substring', 'prefix', 'glob', 'regex'] as const)('finds bytes that are no text by %s', (mode) => {
   expect(snippetOf(Buffer.of(0xff, 0), '\\xff\\x00', mode)).toBeDefined();
   expect(snippetOf(Buffer.of(0xfe, 0), '\\xff\\x00', mode)).toBeUndefined();
