@@ -80,11 +80,11 @@ const shown = computed(() => {
     <template v-else>
       <div class="flex w-full min-w-0 shrink-0 flex-col @min-[900px]:w-[350px] @min-[1100px]:w-[430px]">
         <p
-          class="flex items-center gap-1.5 text-xl font-semibold whitespace-nowrap"
+          class="flex items-center gap-1.5 text-xl font-semibold"
           :class="headline?.isAlarming ? 'text-danger' : ''"
         >
           <TriangleAlert v-if="headline?.isAlarming" class="size-4 shrink-0" aria-hidden="true" />
-          <span class="truncate">{{ headline?.text }}</span>
+          <span :class="{ truncate: workload.isUnderWay }">{{ headline?.text }}</span>
         </p>
         <p
           v-if="figures && figures.failed > 0"
