@@ -160,7 +160,7 @@ class Load {
       return {
         missing: null,
         wrong: null,
-        ...(isByOthers ? { isChangedByOthers: true } : { isUnexplained: true }),
+        undecided: isByOthers ? 'other-clients' : 'unknown-cause',
       };
     }
     const [missing, wrong] = [lacking?.length ?? null, contradictions?.length ?? null];

@@ -111,10 +111,11 @@ export const workloadCheck = v.object({
    * has room for.
    */
   wrong: v.nullable(count),
-  /** Another client changed or deleted the workload's keys, so nothing can be checked. */
-  isChangedByOthers: v.optional(v.boolean()),
-  /** Keys are missing or reads are wrong, and etcd's history cannot tell whether another client caused that. */
-  isUnexplained: v.optional(v.boolean()),
+  /**
+   * Why the check has no result. `other-clients`: they changed or deleted the workload's keys. `unknown-cause`: keys are missing or
+   * reads are wrong, and etcd's history cannot tell whether another client caused that.
+   */
+  undecided: v.optional(v.picklist(['other-clients', 'unknown-cause'])),
   audit: v.optional(audit),
 });
 export type WorkloadCheck = v.InferOutput<typeof workloadCheck>;

@@ -68,7 +68,7 @@ describe('a workload', () => {
   });
 
   it('blames nobody for changed keys when the history is gone', () => {
-    const check = { missing: null, wrong: null, isUnexplained: true };
+    const check = { missing: null, wrong: null, undecided: 'unknown-cause' as const };
     const phase = { kind: 'ended', why: { kind: 'stopped' }, check, removed: true } as const;
     expect(endText({ figures, phase })).toContain('Either etcd lost writes, or another client');
     expect(isBroken({ phase })).toBe(true);
@@ -86,7 +86,7 @@ describe('a workload', () => {
     [{ missing: 0, wrong: null }, 'No acknowledged write was lost.'],
     [{ missing: 1, wrong: 0 }, 'Acknowledged writes are lost: 1 key lacks its last one.'],
     [
-      { missing: null, wrong: null, isChangedByOthers: true },
+      { missing: null, wrong: null, undecided: 'other-clients' as const },
       'Whether acknowledged writes are lost is not known: another client changed or deleted its keys.',
     ],
     [

@@ -55,16 +55,12 @@ export function failuresHint({ failures, unknown }: WorkloadFigures): string {
 /** Whether etcd broke a promise, or may have. */
 export function isBroken({ phase }: Pick<WorkloadRun, 'phase'>): boolean {
   const check = phase.kind === 'ended' ? phase.check : null;
-  return check?.isUnexplained === true || (check?.missing ?? 0) > 0 || (check?.wrong ?? 0) > 0;
+  return check?.undecided === 'unknown-cause' || (check?.missing ?? 0) > 0 || (check?.wrong ?? 0) > 0;
 }
 
 /** Whether etcd kept its promises. */
-function checkSentences(
-  { missing, wrong, isChangedByOthers, isUnexplained }: WorkloadCheck,
-  why: WorkloadEnd,
-): readonly string[] {
-  if (isChangedByOthers) return [t('workload.ended.changedByOthers')];
-  if (isUnexplained) return [t('workload.ended.unexplained')];
+function checkSentences({ missing, wrong, undecided }: WorkloadCheck, why: WorkloadEnd): readonly string[] {
+  if (undecided) return [t(`workload.ended.${undecided}`)];
   const contradiction = wrong ? [t('workload.ended.wrong', { n: formatNumber(wrong) }, wrong)] : [];
   if (missing === null)
     return [

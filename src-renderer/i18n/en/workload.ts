@@ -42,9 +42,9 @@ export default {
     missing:
       'Acknowledged writes are lost: 1 key lacks its last one. | Acknowledged writes are lost: {n} keys lack their last one.',
     notRead: 'Whether acknowledged writes are lost is not known: the keys could not be read at the end.',
-    changedByOthers:
+    'other-clients':
       'Whether acknowledged writes are lost is not known: another client changed or deleted its keys.',
-    unexplained:
+    'unknown-cause':
       'Some keys differ from what the workload wrote. Either etcd lost writes, or another client changed the keys. Quorate cannot tell which, because etcd’s history is compacted or could not be read.',
     wrong:
       '1 acknowledged operation contradicts others, such as a read of an older value. | {n} acknowledged operations contradict others, such as reads of older values.',

@@ -189,7 +189,9 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     // Without its history, the key looks as if it had never been written.
     await compact(client, { revision: header?.revision ?? 0n });
     await workload.stop();
-    expect(await ended()).toMatchObject({ check: { missing: null, wrong: null, isUnexplained: true } });
+    expect(await ended()).toMatchObject({
+      check: { missing: null, wrong: null, undecided: 'unknown-cause' },
+    });
   });
 
   it('does not blame etcd when another client deletes its keys', async () => {
@@ -201,7 +203,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     const key = Buffer.from(WORKLOAD_PREFIX);
     await client.call(kvCalls.deleteRange, { key, rangeEnd: prefixEnd(key) });
     await workload.stop();
-    expect((await ended()).check).toEqual({ missing: null, wrong: null, isChangedByOthers: true });
+    expect((await ended()).check).toEqual({ missing: null, wrong: null, undecided: 'other-clients' });
   });
 
   it('does not blame etcd when another client writes to its keys', async () => {
@@ -215,7 +217,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
       (await readFile(run?.history ?? '', 'utf8').catch(() => '')).includes('mine'),
     );
     await workload.stop();
-    expect((await ended()).check).toEqual({ missing: null, wrong: null, isChangedByOthers: true });
+    expect((await ended()).check).toEqual({ missing: null, wrong: null, undecided: 'other-clients' });
   });
 
   it('is refused on a read-only connection, and for a member that it does not have', async () => {
