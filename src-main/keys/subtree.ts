@@ -2,15 +2,15 @@ import { prefixEnd } from '@shared/bytes';
 import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
 import type { EtcdctlCommand } from '../base/recorder';
 import { operation, quoted } from '../base/txn-text';
-import { deleteOperation, hasValue, putOperation, range, txn, unchangedSince } from '../etcd/calls/kv';
-import { keysFor } from '../etcd/calls/value-pages';
+import { deleteOperation, hasValue, putOperation, txn, unchangedSince } from '../etcd/calls/kv';
+import { readSmallRange } from '../etcd/calls/small-range';
 import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
 import { asKeyValue, meantFor } from './edits';
 import { some } from './folder';
 
-/** Keys in the first page, and the most in any page. Few, because each value may have megabytes. */
-const [FIRST_PAGE, PAGE] = [2n, 32];
+/** Pages are small, because each value may have megabytes. */
+const BOUNDS = { ...MAX_SUBTREE, pages: { first: 2, most: 32 } };
 
 /** The keys below a prefix at one revision; null as soon as they are beyond `MAX_SUBTREE`. KEY_EMPTY. */
 export async function readSubtree(
@@ -18,21 +18,13 @@ export async function readSubtree(
   prefix: Uint8Array,
   options: CallOptions,
 ): Promise<KeyValue[] | null> {
-  const request = { key: some(prefix), rangeEnd: prefixEnd(prefix), limit: FIRST_PAGE, revision: 0n };
-  const all: KeyValue[] = [];
-  for (let bytes = 0; ;) {
-    const { kvs, more, count, header } = await range(client, request, options);
-    for (const { key, value } of kvs) bytes += key.length + value.length;
-    if (bytes > MAX_SUBTREE.bytes || Math.max(Number(count), all.length + kvs.length) > MAX_SUBTREE.keys)
-      return null;
-    all.push(...kvs.map((kv) => asKeyValue(kv, header)));
-    const last = kvs.at(-1);
-    if (!more || !last) return all;
-    request.key = Buffer.concat([last.key, Buffer.of(0)]);
-    const fitting = keysFor(MAX_SUBTREE.bytes - bytes, Number(request.limit), { keys: all.length, bytes });
-    request.limit = BigInt(Math.min(fitting, PAGE));
-    request.revision ||= header?.revision ?? 0n;
-  }
+  const read = await readSmallRange(
+    client,
+    { key: some(prefix), rangeEnd: prefixEnd(prefix) },
+    BOUNDS,
+    options,
+  );
+  return read && read.kvs.map((kv) => asKeyValue(kv, read.header));
 }
 
 /**

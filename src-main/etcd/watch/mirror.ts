@@ -7,19 +7,16 @@ import { Listeners } from '../../base/listeners';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import { Backoff, refusedWait, restAfter } from '../../base/pace/backoff';
-import { isTooLarge } from '../calls/key-pages';
-import { range } from '../calls/kv';
-import { keysFor } from '../calls/value-pages';
+import { readSmallRange } from '../calls/small-range';
 import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
 import type { CallOptions } from '../links/channel';
 import type { EtcdClient } from '../links/client';
-import { nextKey } from '../ranges';
 import { WatchSession } from './watch';
 
 /** What a mirror holds at most: keys, and their size with their values. */
 const MOST = { keys: 1000, kib: 1024 };
-const FIRST_PAGE = 16;
+const BOUNDS = { keys: MOST.keys, bytes: MOST.kib * 1024, pages: { first: 16, most: MOST.keys } };
 /** The longest rest before a range that was too large is read again. Milliseconds. */
 const LONGEST_REST_MS = 5 * 60_000;
 /** Failures that another try will not mend soon. */
@@ -48,27 +45,10 @@ export async function readKeys(
   of: KeyRange & { readonly revision?: bigint },
   options?: CallOptions,
 ) {
-  const keys = new Map<string, KeyValue>();
-  let { key, revision = 0n } = of;
-  for (let bytes = 0, read = 0, limit = FIRST_PAGE; ;) {
-    const request = { ...of, key, revision, limit: BigInt(limit) };
-    const page = await range(client, request, options).catch((error: unknown) => {
-      if (request.limit === 1n || !isTooLarge(error)) throw error;
-    });
-    if (!page) {
-      limit = 1;
-      continue;
-    }
-    const { kvs, header, count, more } = page;
-    bytes = kvs.reduce((sum, kv) => sum + sizeOf(kv), bytes);
-    refuseTooMuch(read + Math.max(kvs.length, Number(count)), bytes);
-    read += kvs.length;
-    revision ||= header?.revision ?? 0n;
-    for (const kv of kvs) keys.set(toText(kv.key), copyOf(kv));
-    if (!more) return { keys, bytes, revision };
-    key = nextKey(kvs.at(-1)?.key ?? key);
-    limit = keysFor(MOST.kib * 1024 - bytes, limit, { keys: read, bytes });
-  }
+  const read = await readSmallRange(client, of, BOUNDS, options);
+  if (!read) throw new Failure('PREFIX_TOO_LARGE', MOST);
+  const { kvs, bytes, revision } = read;
+  return { keys: new Map(kvs.map((kv) => [toText(kv.key), copyOf(kv)])), bytes, revision };
 }
 
 /** PREFIX_TOO_LARGE when a mirror cannot hold so many keys, or keys and values of that size. */
@@ -218,7 +198,7 @@ export class Mirror implements Disposable {
 }
 
 function isTooMuch(keys: number, bytes: number): boolean {
-  return keys > MOST.keys || bytes > MOST.kib * 1024;
+  return keys > BOUNDS.keys || bytes > BOUNDS.bytes;
 }
 
 function sizeOf(kv: KeyValue | null | undefined): number {

@@ -1,0 +1,49 @@
+import type { KeyRange } from '@shared/contract/keys';
+import type { KeyValue } from '../gen/mvcc_pb';
+import type { CallOptions } from '../links/channel';
+import type { EtcdClient } from '../links/client';
+import { nextKey } from '../ranges';
+import { isTooLarge } from './key-pages';
+import { range } from './kv';
+import { keysFor } from './value-pages';
+
+export interface RangeBounds {
+  readonly keys: number;
+  /** Of all keys and values. */
+  readonly bytes: number;
+  /** Keys in the first page, and the most in any page. */
+  readonly pages: { readonly first: number; readonly most: number };
+}
+
+/**
+ * Reads all keys of a range with their values, at one revision: the newest, or `revision`. Null as soon as they are beyond
+ * `bounds`. The bytes are views on the answers: copy what you keep. Fails as `range` does.
+ */
+export async function readSmallRange(
+  client: EtcdClient,
+  of: KeyRange & { readonly revision?: bigint },
+  bounds: RangeBounds,
+  options?: CallOptions,
+) {
+  const all: KeyValue[] = [];
+  let { key, revision = 0n } = of;
+  for (let bytes = 0, limit = bounds.pages.first; ;) {
+    const request = { ...of, key, revision, limit: BigInt(limit) };
+    const page = await range(client, request, options).catch((error: unknown) => {
+      if (request.limit === 1n || !isTooLarge(error)) throw error;
+    });
+    if (!page) {
+      limit = 1;
+      continue;
+    }
+    const { kvs, header, count, more } = page;
+    bytes = kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, bytes);
+    if (bytes > bounds.bytes || all.length + Math.max(kvs.length, Number(count)) > bounds.keys) return null;
+    all.push(...kvs);
+    revision ||= header?.revision ?? 0n;
+    const last = kvs.at(-1);
+    if (!more || !last) return { kvs: all, bytes, revision, header };
+    key = nextKey(last.key);
+    limit = Math.min(keysFor(bounds.bytes - bytes, limit, { keys: all.length, bytes }), bounds.pages.most);
+  }
+}
