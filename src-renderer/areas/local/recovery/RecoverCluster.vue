@@ -53,7 +53,7 @@ const best = computed(() => {
   const hiding = running.filter(({ row }) => row && keepsStatus(row));
   if (hiding.length > 0) return only(hiding.filter(({ isCutOff }) => !isCutOff));
   const current = hadAuth.value ? running.filter(({ row }) => row?.failure === null) : candidates.value;
-  return furthest(current) ?? only(running) ?? only(candidates.value);
+  return furthest(current) ?? only(candidates.value);
 });
 const survivor = ref('');
 const failed = shallowRef<unknown>(null);

@@ -87,6 +87,14 @@ it.each([
   expect(dialog.get('button:disabled').text()).toBe('Recover');
 });
 
+it('does not suggest a node only because it was started', () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, { ...up, kind: 'starting' }]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers([]), sampleTrail) };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  expect(dialog.text()).toContain('Choose the one that ran last');
+});
+
 it('does not warn of authentication that was turned off after a node had stopped', () => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([killed, killed, up]);
