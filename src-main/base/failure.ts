@@ -1,4 +1,4 @@
-import type { FailureCode, FailureData, FailureValue } from '@shared/contract/base/failures';
+import type { FailureCode, FailureData, FailureValue, SingleFailure } from '@shared/contract/base/failures';
 
 /** An expected failure, with its code of the contract. Anything else that is thrown is a bug. */
 export class Failure<C extends FailureCode = FailureCode> extends Error {
@@ -54,4 +54,11 @@ export function errorText(error: unknown): string {
 export function failureOf(error: unknown): FailureValue {
   if (error instanceof Failure) return error.value;
   return { code: 'ETCD_ERROR', data: { endpoint: '', code: 'UNKNOWN', message: errorText(error) } };
+}
+
+/** The failures that a failure is made of, or the failure itself. */
+export function partsOf({ value }: Failure): readonly SingleFailure[] {
+  const isMadeOfOthers =
+    value.code === 'NO_ENDPOINT' || value.code === 'OUTCOME_UNKNOWN' || value.code === 'REPLACED_IN_PART';
+  return isMadeOfOthers ? value.data.because : [value];
 }

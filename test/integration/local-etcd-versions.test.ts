@@ -258,6 +258,22 @@ describe('a change of etcd', () => {
     },
   );
 
+  it.for([...of('stepwise').slice(-1), ...of('older').slice(-1)])(
+    'a snapshot of %s is refused by %s, and the refusal is about the file',
+    async ([, , from, to]) => {
+      const id = await made(from, 1);
+      await updatedTo(id, from.version);
+      const path = join(fixture.folder, 'saved.db');
+      await fixture.etcdctl(clusterOf(clusters, id), 'snapshot', 'save', path);
+      await clusters.stop(id);
+      const other = await clusters.create(plan(1, { name: 'other', etcdPath: binaryOf(to) }));
+      await expect(clusters.lookAtSnapshot(other, path)).rejects.toMatchObject({
+        code: 'SNAPSHOT_OF_OTHER_VERSION',
+        data: { path, written: from.version.replace(/\.\d+$/, ''), version: to.version },
+      });
+    },
+  );
+
   it.for(of('older'))(
     'from %s down to %s is refused until etcd took its data back',
     async ([, , from, to]) => {

@@ -1,4 +1,4 @@
-import { Failure } from '../../base/failure';
+import { Failure, partsOf } from '../../base/failure';
 import { pause } from '../../base/live';
 import { Backoff } from '../../base/pace/backoff';
 import { asFailure } from '../failures';
@@ -6,7 +6,6 @@ import { orCancelled } from '../signals';
 import type { EndpointLink } from './endpoint-link';
 import { guarded, type GuardOptions } from './guard';
 import type { HeldWrites } from './held-writes';
-import { partsOf } from './race';
 import type { Retries } from './retries';
 import { verdictOf } from './verdict';
 import { REFUSED_REST_MS } from './wire';

@@ -1,5 +1,4 @@
-import type { SingleFailure } from '@shared/contract/base/failures';
-import { Failure, isFailure } from '../../base/failure';
+import { Failure, isFailure, partsOf } from '../../base/failure';
 import type { EndpointLink } from './endpoint-link';
 
 /**
@@ -54,9 +53,4 @@ function together(failed: readonly (readonly [EndpointLink, Failure])[]): Failur
     endpoints: failed.map(([link]) => link.endpoint),
     because: failures.flatMap(partsOf),
   });
-}
-
-/** The failures that a failure is made of, or the failure itself. */
-export function partsOf({ value }: Failure): readonly SingleFailure[] {
-  return value.code === 'NO_ENDPOINT' || value.code === 'OUTCOME_UNKNOWN' ? value.data.because : [value];
 }

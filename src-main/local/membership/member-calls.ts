@@ -74,11 +74,8 @@ export class MemberCalls {
 
   /** Why the members are not connected although all nodes serve: the one that is missing is none of them. */
   #blamed(failure: Failure, members: readonly NamedMember[]): Failure {
-    const { nodes } = this.#cluster;
-    const other = members.find((member) => nodes.every((node) => !memberOf(node, [member])));
-    if (!isUnconnected(failure) || !other) return failure;
-    const data = { member: hexId(other.ID), url: other.peerUrls[0] ?? '' };
-    return new Failure('MEMBER_ELSEWHERE_AWAY', data, { cause: failure });
+    const other = members.find((member) => isElsewhere(member, this.#cluster.nodes));
+    return isUnconnected(failure) && other ? awayElsewhere(other, failure) : failure;
   }
 
   /** Whether a change of that node may work in a moment. The next try finds out what the failed one has changed. */
@@ -146,6 +143,16 @@ export function memberOf({ record }: LocalNode, members: readonly NamedMember[])
     members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
   const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
   return known ?? (record.joins ? undefined : members.find(({ name }) => name === record.name));
+}
+
+/** Whether a member is none of the nodes, because it was added by hand. */
+export function isElsewhere(member: NamedMember, nodes: readonly LocalNode[]): boolean {
+  return nodes.every((node) => !memberOf(node, [member]));
+}
+
+/** The failure that names such a member as the one that is not connected. */
+export function awayElsewhere({ ID, peerUrls }: NamedMember, cause?: Failure): Failure {
+  return new Failure('MEMBER_ELSEWHERE_AWAY', { member: hexId(ID), url: peerUrls[0] ?? '' }, { cause });
 }
 
 function isUnconnected({ code }: Failure): boolean {

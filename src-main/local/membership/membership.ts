@@ -3,7 +3,7 @@ import { MOST_NODES } from '@shared/contract/local';
 import { keepsStatus } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { compareMinors } from '@shared/etcd/versions';
-import { errorText, Failure, isFailure } from '../../base/failure';
+import { errorText, Failure, isFailure, partsOf } from '../../base/failure';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import type { EtcdctlCommand } from '../../base/recorder';
@@ -30,7 +30,7 @@ import type { NodeProcess } from '../process/node-process';
 import { checkPorts, consecutive, findPorts } from '../process/ports';
 import type { NodeRecord } from '../record/record';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
-import { AGAIN_MS, MemberCalls, memberOf } from './member-calls';
+import { AGAIN_MS, awayElsewhere, isElsewhere, MemberCalls, memberOf } from './member-calls';
 import { saveCommit, saveIndex } from './save-index';
 
 /** What it needs of its cluster. */
@@ -144,8 +144,8 @@ export class Membership {
   }
 
   /**
-   * Removes a node from the members, ends it, and deletes its data. Throws QUORUM_NEEDS_NODE, and as `join`; then nothing was
-   * deleted.
+   * Removes a node from the members, ends it, and deletes its data. Throws ONLY_VOTER, QUORUM_NEEDS_NODE, and as `join`; then
+   * nothing was deleted.
    */
   async remove(node: LocalNode): Promise<void> {
     const { drop } = this.#cluster;
@@ -157,8 +157,8 @@ export class Membership {
   }
 
   /**
-   * Removes a node from the members, and lets it join them again without data. Throws as `remove` and `join`: where that can be
-   * foreseen, before anything is deleted.
+   * Removes a node from the members, and lets it join them again without data. Throws as `remove` and `join` before anything
+   * is deleted, and REPLACED_IN_PART afterwards.
    */
   async replace(node: LocalNode): Promise<void> {
     const { forgetAnswers, refuseUnusableEtcd, start } = this.#cluster;
@@ -173,7 +173,15 @@ export class Membership {
       await erase(node.dataFolder);
       node.joinAnew(role);
       forgetAnswers(node);
-      await start(node);
+      await start(node).catch((error: unknown) => {
+        if (!isFailure(error)) throw error;
+        // By itself, the failure would read as if nothing had changed.
+        throw new Failure(
+          'REPLACED_IN_PART',
+          { node: node.name, because: [...partsOf(error)] },
+          { cause: error },
+        );
+      });
     });
   }
 
@@ -339,6 +347,9 @@ export class Membership {
     if (others.filter(({ isLearner }) => isLearner).length >= this.#cluster.mostLearners())
       throw new Failure('TOO_MANY_LEARNERS', { endpoint });
     const voters = others.filter(({ isLearner }) => !isLearner);
+    // A member gets its name when it first starts.
+    const away = voters.find((member) => member.name === '' && isElsewhere(member, this.#cluster.nodes));
+    if (away) throw awayElsewhere(away);
     if (node.serves && this.#cluster.nodes.some((each) => !each.serves && memberOf(each, voters)))
       throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
   }
@@ -348,6 +359,13 @@ export class Membership {
     node: LocalNode,
     check?: (members: readonly NamedMember[], endpoint: string) => void,
   ): Promise<void> {
+    const others = this.#cluster.nodes.filter((each) => each !== node);
+    if (
+      others.length > 0 &&
+      this.roleOf(node) === 'voter' &&
+      others.every((each) => this.roleOf(each) === 'learner')
+    )
+      throw new Failure('ONLY_VOTER', { node: node.name });
     await this.#members.change(node, async (channel, member, members) => {
       if (member) {
         this.#refuseNeeded(node, members);

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import type { SnapshotFile } from '@shared/contract/local';
-import { compareMinors } from '@shared/etcd/versions';
+import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import { databaseOf, goesDownTo, minorIn } from '../data/data-says';
 import { copy, erase, move } from '../data/folders';
@@ -107,7 +107,7 @@ export class Recovery {
 
   /**
    * Goes on with a snapshot file, or with the database of a data folder. All later writes are not in the cluster any more.
-   * Throws SNAPSHOT_IN_USE, SNAPSHOT_UNUSABLE, ETCD_DOWNGRADE or ETCD_STEPWISE, and SNAPSHOT_CHANGED when the file no longer
+   * Throws SNAPSHOT_IN_USE, SNAPSHOT_UNUSABLE, SNAPSHOT_OF_OTHER_VERSION, and SNAPSHOT_CHANGED when the file no longer
    * has the `fingerprint` that `look` gave. Then no node was stopped.
    */
   async fromSnapshot(file: string, fingerprint?: string): Promise<void> {
@@ -155,7 +155,10 @@ export class Recovery {
     if (isFolder) throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     const pid = await this.#cluster.writerOf(file);
     if (pid !== null) throw new Failure('SNAPSHOT_IN_USE', { path: file, pid });
-    this.#cluster.refuseData(minorIn(file));
+    const [written, { version }] = [minorIn(file), this.#cluster.record().etcd];
+    const { kind } = updateOf(written, version);
+    if (written !== null && (kind === 'older' || kind === 'stepwise'))
+      throw new Failure('SNAPSHOT_OF_OTHER_VERSION', { path: file, written, version });
     await refuseDamaged(file);
   }
 

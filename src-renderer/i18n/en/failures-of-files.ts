@@ -46,6 +46,10 @@ export default {
     because: 'etcd cannot restore {path}: {reason}.',
     next: 'Choose another file. The cluster was left as it was.',
   },
+  SNAPSHOT_OF_OTHER_VERSION: {
+    what: '{path} is a snapshot of etcd {written}, which this cluster’s etcd {version} cannot restore.',
+    next: 'Create a cluster with etcd {written} and restore the snapshot there. “Change etcd…” can then update that cluster, one minor version at a time.',
+  },
   SNAPSHOT_CHANGED: {
     what: '{path} has changed since it was read. Nothing was restored.',
     next: 'Read the file again, and check what it holds now.',

@@ -105,6 +105,14 @@ export default {
     what: '{node} has the data of the new cluster, but not all nodes could join it.',
     next: 'Press “Start stopped nodes” in the Cluster area. If a node still cannot join, Quorate says why.',
   },
+  REPLACED_IN_PART: {
+    what: '{node} was removed and its data was deleted, but it could not join again. {because}',
+    next: 'The other nodes still have all keys. Start {node} to try again. If it still cannot join, Quorate says what to do.',
+  },
+  ONLY_VOTER: {
+    what: '{node} is the only node with a vote, so it cannot leave the cluster.',
+    next: 'First choose “Promote to voting member” in a learner’s menu. If {node} is lost for good, choose “Recover from one node…” in the cluster’s menu.',
+  },
   QUORUM_NEEDS_NODE: {
     what: 'The cluster needs {node}: without it, only {left} of the {needed} voting members needed for a quorum would be up.',
     next: 'First start or resume the nodes that are down, and heal the links. Or remove one of those nodes instead.',

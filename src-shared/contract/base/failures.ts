@@ -90,6 +90,8 @@ const single = {
   RECOVERED_ALONE: v.object({ node: v.string() }),
   /** A recovery or a restore is done, but a node could not join, for example because the first node died. */
   RECOVERED_IN_PART: v.object({ node: v.string() }),
+  /** All other nodes are learners, so this one cannot leave. */
+  ONLY_VOTER: v.object({ node: v.string() }),
   /** Without the node, `left` voting members would be up, and `needed` have to be. */
   QUORUM_NEEDS_NODE: v.object({ node: v.string(), left: v.number(), needed: v.number() }),
   /** The system cannot do this (pausing a process on Windows). */
@@ -144,6 +146,8 @@ const single = {
   SNAPSHOT_UNUSABLE: v.object({ path: v.string(), reason: v.nullable(binaryReason) }),
   /** The file is no longer the one that the user confirmed. */
   SNAPSHOT_CHANGED: v.object({ path: v.string() }),
+  /** The file is from a newer etcd than the cluster's `version`, or from one that is more than a minor version older. */
+  SNAPSHOT_OF_OTHER_VERSION: v.object({ path: v.string(), written: v.string(), version: v.string() }),
   /** An etcd still writes to the file. */
   SNAPSHOT_IN_USE: v.object({ path: v.string(), pid: v.number() }),
   /** The binary is older than the oldest supported version. */
@@ -424,6 +428,8 @@ export const failures = {
    * `action` is the call's name, such as Put.
    */
   OUTCOME_UNKNOWN: v.object({ endpoint: v.string(), action: v.string(), because }),
+  /** A node has left its cluster and lost its data, but has not joined again. */
+  REPLACED_IN_PART: v.object({ node: v.string(), because }),
 } as const;
 
 export type FailureCode = keyof typeof failures;

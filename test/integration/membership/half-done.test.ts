@@ -82,6 +82,28 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     expect(nodeOf(clusters, id, 'n1').state.kind).toBe('up');
   });
 
+  it('deletes no node that a member which never started keeps from joining again', async () => {
+    await create(3);
+    const url = 'http://127.0.0.1:1';
+    // etcd takes in nobody before its members have been connected for 5 s.
+    await until('it is added', () =>
+      fixture.etcdctl(clusterOf(clusters, id), 'member', 'add', 'n9', `--peer-urls=${url}`).catch(() => null),
+    );
+    await expect(clusters.replaceNode(id, 'n3')).rejects.toMatchObject({
+      code: 'MEMBER_ELSEWHERE_AWAY',
+      data: { url },
+    });
+    expect(await listed()).toMatch(/, n3, .*, false$/m);
+  });
+
+  it('says that the only voter cannot leave', async () => {
+    await create(1);
+    await clusters.addNode(id, false);
+    await joined('n2');
+    await expect(clusters.removeNode(id, 'n1')).rejects.toMatchObject({ code: 'ONLY_VOTER' });
+    await expect(clusters.replaceNode(id, 'n1')).rejects.toMatchObject({ code: 'ONLY_VOTER' });
+  });
+
   it('replaces one node at a time, and deletes no running node while a voter is down', async () => {
     await create(4);
     const first = clusters.replaceNode(id, 'n1');

@@ -88,7 +88,10 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     await createWithStoppedLearner();
     const holder = createServer().listen(nodeOf(clusters, id, 'n2').clientPort, '127.0.0.1');
     onTestFinished(() => void holder.close());
-    await expect(clusters.replaceNode(id, 'n2')).rejects.toMatchObject({ code: 'NODE_PORT_TAKEN' });
+    await expect(clusters.replaceNode(id, 'n2')).rejects.toMatchObject({
+      code: 'REPLACED_IN_PART',
+      data: { node: 'n2', because: [{ code: 'NODE_PORT_TAKEN' }] },
+    });
     await move('n2');
     await clusters.startNode(id, 'n2');
     await nodeState(clusters, id, 'n2', 'up');

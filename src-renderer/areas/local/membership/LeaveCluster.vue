@@ -2,6 +2,7 @@
 import type { Cluster, ClusterNode } from '@shared/contract/local';
 import { computed, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
+import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
@@ -40,6 +41,7 @@ const said = computed(() =>
       },
 );
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
+const isDone = computed(() => failureOf(failed.value)?.code === 'REPLACED_IN_PART');
 
 async function confirm(): Promise<void> {
   failed.value = null;
@@ -61,8 +63,8 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>
     <template #footer>
-      <UiDialogCancel :sent="isBusy" @leave="open = false" />
-      <UiButton variant="danger" :busy="isBusy" @click="confirm">{{ said.submit }}</UiButton>
+      <UiDialogCancel :sent="isBusy" :ended="isDone" @leave="open = false" />
+      <UiButton v-if="!isDone" variant="danger" :busy="isBusy" @click="confirm">{{ said.submit }}</UiButton>
     </template>
   </UiDialog>
 </template>
