@@ -27,6 +27,8 @@ export class LogFile implements Disposable {
   readonly #cut = new AbortController();
   #backlog: Backlog | null;
   #info: FileInfo;
+  /** Includes a line that is not whole yet, which `info` leaves out. Bytes. */
+  #written = 0;
 
   /** Takes ownership of the file. Calls `changed` after each change of `info`. */
   constructor(watch: Followed, { path, handle, purpose, filter }: LogFileOptions, changed: () => void) {
@@ -83,26 +85,33 @@ export class LogFile implements Disposable {
   async #write(entries: Iterable<Entry>): Promise<void> {
     const breather = new Breather();
     let [text, events] = ['', 0];
+    const flush = async () => {
+      await this.#append(text, events);
+      [text, events] = ['', 0];
+      await breather.breathe();
+    };
     for (const entry of entries) {
-      if (breather.isDue) {
-        await this.#append(text, events);
-        [text, events] = ['', 0];
-        await breather.breathe();
-      }
+      if (breather.isDue) await flush();
       if (this.#matches?.(entry) === false) continue;
-      text += jsonLine(entry);
+      for (const piece of jsonLine(entry)) {
+        text += piece;
+        if (breather.isDue && !piece.endsWith('\n')) await flush();
+      }
       if (!entry.marker) events++;
     }
     await this.#append(text, events);
   }
 
+  /** `text` ends the lines of so many events, and may end in the middle of another. */
   async #append(text: string, events: number): Promise<void> {
     this.#cut.signal.throwIfAborted();
     if (text === '') return;
     const bytes = Buffer.from(text);
     await this.#handle.appendFile(bytes);
     await this.#refuseDeleted();
-    this.#set({ events: this.#info.events + events, bytes: this.#info.bytes + bytes.length });
+    const inLines = bytes.lastIndexOf('\n') + 1;
+    if (inLines > 0) this.#set({ events: this.#info.events + events, bytes: this.#written + inLines });
+    this.#written += bytes.length;
   }
 
   /** A file that was deleted or replaced takes writes and loses them. One that was only moved still has a link. */

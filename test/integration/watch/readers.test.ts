@@ -5,6 +5,7 @@ import { type AlertRule, keyChanges, noCondition } from '@shared/contract/watch-
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
+import { Breather } from '../../../src-main/base/pace/slices';
 import { processStart } from '../../../src-main/base/programs/process-start';
 import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -152,6 +153,28 @@ it('a full disk ends the file after its last good write, and the watch goes on',
   await write('full/3');
   await received(watch, 3);
   expect(eventsIn(file.path)).toMatchObject([{ key: 'full/1' }]);
+});
+
+it('a large event is written in slices, and a failure among them leaves whole lines', async () => {
+  const isDue = vi.spyOn(Breather.prototype, 'isDue', 'get').mockReturnValue(true);
+  onTestFinished(() => isDue.mockRestore());
+  const watch = await watchOn('large/');
+  let [writes, room] = [0, Infinity];
+  const full = Object.assign(new Error('full'), { code: 'ENOSPC' });
+  const file = await fileWith(() => (++writes > room ? Promise.reject(full) : Promise.resolve()));
+  await watch.files.start({ ...file, purpose: 'tee', filter });
+  const [text, bytes] = [`a${'😀\u0001"'.repeat(80_000)}`, Buffer.alloc(400_001, 0xfe)];
+  await write('large/a', text);
+  await write('large/a', bytes);
+  await until('both are written', () => watch.info.files[0]?.events === 2);
+  expect(writes).toBeGreaterThan(10);
+  room = writes + 2;
+  await write('large/b', text);
+  await until('it fails', () => watch.info.files[0]?.failure?.code === 'DISK_FULL');
+  expect(eventsIn(file.path)).toMatchObject([
+    { value: text },
+    { value: { base64: bytes.toString('base64') }, previous: text },
+  ]);
 });
 
 it.each(['deleted', 'replaced'])(
