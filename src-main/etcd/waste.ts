@@ -1,18 +1,19 @@
 import { connect, type Socket } from 'node:net';
 import * as tls from 'node:tls';
+import { restAfter } from '../base/pace/backoff';
 import type { Place } from './route';
 
 /** The error of a dial whose endpoint is avoided. */
 export const WASTEFUL = 'EWASTEFUL';
 
-/** How long an endpoint is avoided. Milliseconds. */
-const AVOIDED_MS = 60_000;
+/** How long an endpoint is avoided, and how long at most after a long block. Milliseconds. */
+const [AVOIDED_MS, LONGEST_AVOIDED_MS] = [60_000, 600_000];
 /** By `performance.now()`, for all connections of this thread: each of them would pay the same price again. */
 const avoidedUntil = new Map<string, number>();
-/** When the event loop was last blocked during a large handshake with an endpoint. */
-const blockedAt = new Map<string, number>();
+/** When the event loop was last blocked during a handshake with an endpoint, and until when another block counts as the second. */
+const blocks = new Map<string, { readonly at: number; readonly until: number }>();
 
-/** Whether an endpoint has wasted the engine's time in the last minute, and must not be dialled. */
+/** Whether an endpoint has wasted the engine's time lately, and must not be dialled. */
 export function isAvoided(endpoint: string): boolean {
   return performance.now() < (avoidedUntil.get(endpoint) ?? -Infinity);
 }
@@ -21,13 +22,15 @@ export function isAvoided(endpoint: string): boolean {
 const [FIRST_CREDIT, CREDIT_A_SECOND, MOST_CREDIT] = [2 ** 18, 2 ** 15, 2 ** 22];
 /** Few honest handshakes are larger. The cost of a crafted one grows with the square of its size, to 2 s at 100 kB. Bytes. */
 const SMALL_HANDSHAKE = 16 * 2 ** 10;
-/** How often the event loop is checked during a handshake, and the delay that counts as a block. Milliseconds. */
-const [BEAT_MS, BLOCK_MS] = [50, 150];
+/** How often the event loop is checked during a handshake. Milliseconds. */
+const BEAT_MS = 50;
+/** The delay that counts as a block. A small handshake must cause a longer one, because honest ones are small. Milliseconds. */
+const BLOCK_MS = { large: 150, small: 400 };
 
 /**
  * Notices a server that keeps the engine busy below gRPC, where no limit on answers applies, and has its endpoint avoided.
  * TLS and HTTP/2 are read in native code, so only their cost shows: bytes that bring no answer, which also end the
- * connection, and large handshakes that block the event loop twice, as a chain with thousands of name constraints does.
+ * connection, and handshakes that block the event loop twice, as a chain with crafted curves or name constraints does.
  */
 export class WasteMeter {
   readonly #endpoint: string;
@@ -35,6 +38,7 @@ export class WasteMeter {
   readonly #beat = setInterval(() => this.#checkBlock(), BEAT_MS).unref();
   readonly #dialledAt = performance.now();
   #beatAt = this.#dialledAt;
+  #cpuAtBeat = cpuMs();
   #isShakingHands = true;
   #credit = FIRST_CREDIT;
   #read = 0;
@@ -71,14 +75,16 @@ export class WasteMeter {
   }
 
   #checkBlock(): void {
-    const now = performance.now();
-    const isBlocked = now - this.#beatAt > BEAT_MS + BLOCK_MS && this.#socket.bytesRead > SMALL_HANDSHAKE;
-    this.#beatAt = now;
-    if (!isBlocked) return;
-    // An honest handshake can be large, too, and one block may have another cause, which all dials under way see.
-    const before = blockedAt.get(this.#endpoint) ?? -Infinity;
-    if (before < this.#dialledAt && now - before < 2 * AVOIDED_MS) this.#avoid();
-    blockedAt.set(this.#endpoint, now);
+    const [now, cpu, { bytesRead }] = [performance.now(), cpuMs(), this.#socket];
+    // A machine that sleeps or is busy with other programs delays the beat, too.
+    const blockMs = Math.min(now - this.#beatAt - BEAT_MS, cpu - this.#cpuAtBeat);
+    [this.#beatAt, this.#cpuAtBeat] = [now, cpu];
+    if (bytesRead === 0 || blockMs <= BLOCK_MS[bytesRead > SMALL_HANDSHAKE ? 'large' : 'small']) return;
+    const avoidedMs = Math.min(Math.max(AVOIDED_MS, restAfter(blockMs)), LONGEST_AVOIDED_MS);
+    // One block may have another cause, which all dials under way see.
+    const before = blocks.get(this.#endpoint);
+    if (before && before.at < this.#dialledAt && this.#dialledAt < before.until) this.#avoid(avoidedMs);
+    blocks.set(this.#endpoint, { at: now, until: now + 2 * avoidedMs });
   }
 
   #checkBytes(): void {
@@ -91,15 +97,22 @@ export class WasteMeter {
   }
 
   #end(): void {
-    this.#avoid();
+    this.#avoid(AVOIDED_MS);
     if (this.#socket.destroyed) return;
     // Without an error, a TLS handshake on this socket would wait for ever.
     this.#socket.on('error', () => undefined).destroy(new Error(WASTEFUL));
   }
 
-  #avoid(): void {
-    avoidedUntil.set(this.#endpoint, performance.now() + AVOIDED_MS);
+  #avoid(ms: number): void {
+    const until = Math.max(performance.now() + ms, avoidedUntil.get(this.#endpoint) ?? 0);
+    avoidedUntil.set(this.#endpoint, until);
   }
+}
+
+/** The processor time of this process so far. Milliseconds. */
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
 }
 
 /** Opens a TLS connection with a meter, for an exchange of a few kilobytes with an endpoint. */

@@ -5,6 +5,7 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
+import { hasExplicitCurve } from './curves';
 import { commonNames } from './peer-names';
 import { checkKey, usableKeyIn } from './private-key';
 
@@ -58,7 +59,7 @@ function readPem(
   check: (pem: string) => unknown,
   use: (pem: string) => SecureContextOptions,
 ): string {
-  const refuse = (reason: PemReason, cause: unknown) =>
+  const refuse = (reason: PemReason, cause?: unknown) =>
     new Failure('CERTIFICATE_UNREADABLE', { part, path, reason }, { cause });
   let pem: string;
   try {
@@ -66,6 +67,7 @@ function readPem(
   } catch (error) {
     throw refuse(fileProblem(error), error);
   }
+  if (hasExplicitCurve(pem)) throw refuse({ kind: 'explicit-curve' });
   try {
     check(pem);
   } catch (error) {

@@ -17,7 +17,7 @@ export default {
     'no-route-to-network': 'no route to the network',
     'host-not-found': 'host name not found',
     'host-not-found-now': 'host name not found right now',
-    wasteful: 'the server kept Quorate busy with useless data, so Quorate avoids it for a minute',
+    wasteful: 'the server kept Quorate busy with useless data, so Quorate avoids it for a minute or more',
     ended: 'the server ended the call',
     'not-within': 'no connection within {ms} ms',
     'not-running': 'not running',
@@ -113,6 +113,8 @@ export default {
     partly: 'not every certificate in it can be read',
     'no-key': 'it is not an RSA (up to 8,192 bits), ECDSA or Ed25519 private key in PEM form',
     'no-certificate': 'it is not a certificate in PEM form',
+    'explicit-curve':
+      'it is damaged, or has an elliptic curve with explicit parameters; etcd takes only named curves such as P-256',
     tls: 'TLS rejects it: {detail}',
     said: '{detail}',
   },

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
@@ -106,6 +107,32 @@ describe('a certificate chain that takes seconds to check', () => {
     await expect(status(channelTo(endpoint))).rejects.toMatchObject(WASTEFUL);
     expect(sockets).toHaveLength(2);
   });
+});
+
+it('a small handshake that blocks the engine is made only twice', async () => {
+  // The server shares the engine's event loop, and stands in for a crafted curve, whose cost depends on the OpenSSL version.
+  let handshakes = 0;
+  const server = createServer((socket) =>
+    socket.once('data', ([type]) => {
+      // A diagnosis also tries without TLS.
+      if (type !== HELLO_REQUESTS[0]) {
+        socket.destroy();
+        return;
+      }
+      handshakes++;
+      socket.write(HELLO_REQUESTS.subarray(0, 100));
+      setTimeout(() => {
+        const before = process.cpuUsage();
+        while (process.cpuUsage(before).user < 600_000) randomBytes(2 ** 16);
+        socket.destroy();
+      }, 100);
+    }),
+  );
+  const { endpoint } = await listen(server, 'https');
+  for (let count = 0; count < 4; count++)
+    await diagnose(endpoint, openSecurity(systemTls).attempt(), direct, 60_000);
+  await expect(status(channelTo(endpoint))).rejects.toMatchObject(WASTEFUL);
+  expect(handshakes).toBe(2);
 });
 
 it('no cipher is offered whose cost the server chooses', async () => {

@@ -1,0 +1,15 @@
+/** How the identifiers of X9.62's field types begin, 1.2.840.10045.1. Only a curve that is spelled out has one (RFC 3279, 2.3.5). */
+const FIELD_TYPE = Buffer.from('2a8648ce3d01', 'hex');
+
+/**
+ * Whether a PEM text has a key or certificate whose elliptic curve is given by its parameters instead of its name. Go, and so etcd,
+ * refuses those. OpenSSL must not see them: with crafted parameters, a certificate of 400 bytes takes 0.65 s to parse.
+ */
+export function hasExplicitCurve(pem: string): boolean {
+  // OpenSSL skips the rest of a line after a NUL, which could split the identifier here but not there.
+  const nul = pem.indexOf('\0');
+  if (nul >= 0 && pem.includes('-----END ', nul)) return true;
+  const base64 = pem.replaceAll(/[^A-Za-z\d+/]/g, '');
+  // The labels stay in the text, so a block may begin at any of four offsets.
+  return [0, 1, 2, 3].some((offset) => Buffer.from(base64.slice(offset), 'base64').includes(FIELD_TYPE));
+}
