@@ -78,7 +78,10 @@ const shown = computed(() => {
       >
     </template>
     <template v-else>
-      <div class="flex w-full min-w-0 shrink-0 flex-col @min-[900px]:w-[350px] @min-[1100px]:w-[430px]">
+      <div
+        class="flex w-full min-w-0 shrink-0 flex-col @min-[1100px]:w-[430px]"
+        :class="{ '@min-[900px]:w-[350px]': workload.isUnderWay }"
+      >
         <p
           class="flex items-center gap-1.5 text-xl font-semibold"
           :class="headline?.isAlarming ? 'text-danger' : ''"
