@@ -2,9 +2,11 @@
 import { FolderSearch, RefreshCw, X } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { patternNames } from '@shared/contract/playground';
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
+import { useConnection } from '../../connection/current';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
+import { useMembers } from '../../members/members';
 import { readAgainWhenServed } from '../../members/stopped';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
@@ -18,6 +20,17 @@ import { isSame, useSites } from './state/sites';
 const { connection } = defineProps<{ connection: ConnectionRef }>();
 const sites = useSites();
 const playgrounds = usePlaygrounds();
+
+const [current, members] = [useConnection(), useMembers()];
+watch(
+  [
+    () => current.remote?.endpoints.join() ?? '',
+    () => members.state?.rows.find(({ status, failure }) => status && !failure)?.status?.clusterId ?? null,
+  ],
+  ([endpoints, clusterId]) => sites.noteTarget(connection, { endpoints, clusterId }),
+  // After the list of another connection has replaced this one.
+  { immediate: true, flush: 'post' },
+);
 
 const search = () => sites.search(connection);
 if (sites.known.search === 'none' || sites.known.search === 'failed') void search();

@@ -113,6 +113,7 @@ export default {
     remove: 'Delete {name}',
     removed: 'Deleted when you save',
     theirs: 'Somebody else changed this meanwhile. It is now: {value}',
+    otherCluster: 'The cluster was restored or replaced meanwhile. The value is now: {value}',
     keepMine: 'Keep mine',
     newName: 'New setting',
     add: 'Add',

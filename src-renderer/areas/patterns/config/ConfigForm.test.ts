@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { nextTick } from 'vue';
+import { nextTick, shallowRef } from 'vue';
 import { sampleEntry, sampleSite } from '../site/site.fixture';
 import ConfigForm from './ConfigForm.vue';
 import { useConfigEditor } from './editor';
@@ -84,4 +84,15 @@ it('a value is decoded once, however often it is shown', () => {
   onTestFinished(() => decode.mockRestore());
   for (const other of ['1', '2']) formOf({ lines: 'one\\x0atwo', other });
   expect(decode).toHaveBeenCalledTimes(1);
+});
+
+it('an edit from before a restore does not blame somebody else', async () => {
+  setActivePinia(createPinia());
+  const state = shallowRef(sampleSite([sampleEntry({ name: 'a', value: '1' })]));
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state.value);
+  const form = mount(ConfigForm, { props: { editor, apps: [] } });
+  editor.set('a', '2');
+  state.value = { ...state.value, clusterId: 'other' };
+  await nextTick();
+  expect(form.text()).toContain('The cluster was restored or replaced meanwhile. The value is now: 1');
 });

@@ -126,7 +126,11 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
     <div :id="`${id}-notes`" class="col-span-2 col-start-2 text-sm break-words">
       <p v-for="{ detail } in problems" :key="detail" class="text-danger">{{ detail }}</p>
       <p v-if="draft && editor.isOvertaken(draft)" class="pt-1 text-warn">
-        {{ t('patterns.config.theirs', { value: editor.briefly(editor.saved(name)) }) }}
+        {{
+          t(editor.isOfOtherHistory(draft) ? 'patterns.config.otherCluster' : 'patterns.config.theirs', {
+            value: editor.briefly(editor.saved(name)),
+          })
+        }}
         <UiButton size="sm" @click="keepMine">{{ t('patterns.config.keepMine') }}</UiButton>
       </p>
       <p v-else-if="draft && draft.value !== null && !isOfType[type](text)" class="text-warn">

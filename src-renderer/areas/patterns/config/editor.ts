@@ -69,6 +69,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   /** After a restore the same mod revision can stand for another value, and etcd's guard would hold. */
   const isReplaced = ({ name, modRevision, read }: Draft) =>
     modRevision === editOf(name, null).modRevision && read !== saved(name);
+  const isOfOtherHistory = (draft: Draft) => draft.clusterId !== state().clusterId || isReplaced(draft);
 
   /** Drops one edit or all, and takes back the save that has it, unless that was sent. */
   function undo(name?: string): void {
@@ -159,10 +160,8 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     set: (name: string, value: string | null) => keep({ ...(draftOf(name) ?? editOf(name, value)), value }),
     /** Whether somebody else has changed the key since the edit began. */
     isOvertaken: (draft: Draft) =>
-      !busy.value &&
-      (draft.modRevision !== editOf(draft.name, null).modRevision ||
-        draft.clusterId !== state().clusterId ||
-        isReplaced(draft)),
+      !busy.value && (draft.modRevision !== editOf(draft.name, null).modRevision || isOfOtherHistory(draft)),
+    isOfOtherHistory,
     keepMine: ({ name, value }: Draft) => keep(editOf(name, value)),
     /** The edits that undo a change; null once one of its keys has another value. */
     reversalOf: ({ keys }: SiteChange) =>

@@ -25,3 +25,22 @@ it('a search that is cancelled keeps what was found before, and is no failure', 
   await searching;
   expect(sites.known).toMatchObject({ search: 'cancelled', found, error: null });
 });
+
+it.each([
+  ['other endpoints', { endpoints: 'b', clusterId: null }, []],
+  ['another cluster ID', { endpoints: 'a', clusterId: '2' }, []],
+  ['members that do not answer', { endpoints: 'a', clusterId: null }, ['/config/']],
+])('what was found after %s', async (_, target, prefixes) => {
+  setActivePinia(createPinia());
+  const sites = useSites();
+  sites.noteTarget(connection, { endpoints: 'a', clusterId: '1' });
+  find.mockReset().mockResolvedValue({ sites: [], isWhole: true });
+  find.mockResolvedValueOnce({
+    sites: [{ pattern: 'config', prefix: '/config/', convention: 'name' }],
+    isWhole: true,
+  });
+  await sites.search(connection);
+  sites.noteTarget(connection, target);
+  await expect.poll(() => sites.known.search).toBe('done');
+  expect(sites.known.found.map(({ prefix }) => prefix)).toEqual(prefixes);
+});

@@ -16,7 +16,15 @@ export interface Choice {
   readonly prefix: string | null;
 }
 
+/** What a connection leads to. Two clusters can have the same ID, and a restore changes only the ID. */
+interface Target {
+  readonly endpoints: string;
+  /** null while no member tells it. */
+  readonly clusterId: string | null;
+}
+
 interface Known {
+  readonly target: Target | null;
   readonly chosen: Choice;
   /** Those that the user has opened. They stay listed when their keys are gone. */
   readonly opened: readonly Site[];
@@ -26,6 +34,7 @@ interface Known {
 }
 
 const AT_FIRST: Known = {
+  target: null,
   chosen: { pattern: 'discovery', prefix: null },
   opened: [],
   found: [],
@@ -61,7 +70,7 @@ export const useSites = defineStore('patterns.sites', () => {
         engine.patterns.find({ connection: to }, { signal }),
       );
       if (!result) {
-        update(to, { search: 'cancelled' });
+        if (!searches.has(nameOf(to))) update(to, { search: 'cancelled' });
         return;
       }
       const { sites, isWhole } = result;
@@ -72,6 +81,17 @@ export const useSites = defineStore('patterns.sites', () => {
     } catch (error) {
       update(to, { search: 'failed', error });
     }
+  }
+
+  /** Forgets what was found and searches again when the connection leads to another cluster than before. */
+  function noteTarget(to: ConnectionRef, { endpoints, clusterId }: Target): void {
+    const { target: before } = of(to);
+    const isOtherId = Boolean(clusterId && before?.clusterId && clusterId !== before.clusterId);
+    if (before && (isOtherId || endpoints !== before.endpoints)) {
+      cancelSearch(to);
+      update(to, { target: { endpoints, clusterId }, found: [], search: 'none' });
+      void search(to);
+    } else update(to, { target: { endpoints, clusterId: clusterId ?? before?.clusterId ?? null } });
   }
 
   providePlaceParts('patterns', {
@@ -87,5 +107,5 @@ export const useSites = defineStore('patterns.sites', () => {
   });
 
   /** `isAsking`: whether the dialog that opens a prefix is open. */
-  return { known, choose, search, cancelSearch, isAsking: ref(false) };
+  return { known, choose, search, cancelSearch, noteTarget, isAsking: ref(false) };
 });
