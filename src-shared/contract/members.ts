@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { compareMinors } from '../etcd/versions';
 import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
@@ -92,6 +93,11 @@ export type Alarm = v.InferOutput<typeof alarm>;
 
 /** etcd's text for it, such as `memberID:10276657743932975437 alarm:NOSPACE `; from 3.7 on with one space or two. */
 const ALARM = /(?:memberID:(\d+)\s+|^)alarm:(NOSPACE|CORRUPT)/;
+
+/** Whether a downgrade is enabled, and the member does not run its target yet. */
+export function awaitsDowngrade({ version, downgrade }: MemberStatus): boolean {
+  return downgrade?.enabled === true && compareMinors(version, downgrade.target) > 0;
+}
 
 /** The member of an alarm when etcd cannot tell whose data is wrong, as when no majority agrees. Its text then has no ID. */
 export const NO_MEMBER = '0';

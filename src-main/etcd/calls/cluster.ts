@@ -10,6 +10,7 @@ export interface NamedMember {
   readonly ID: bigint;
   readonly name: string;
   readonly peerUrls: readonly string[];
+  readonly clientUrls: readonly string[];
   readonly isLearner: boolean;
 }
 
@@ -23,10 +24,11 @@ export async function memberList(
   options?: CallOptions,
 ): Promise<readonly NamedMember[]> {
   const answer = await channel.unary(Cluster.method.memberList, { linearizable: false }, options);
-  return answer.members.slice(0, MOST_MEMBERS).map(({ ID, name, peerURLs, isLearner }) => ({
+  return answer.members.slice(0, MOST_MEMBERS).map(({ ID, name, peerURLs, clientURLs, isLearner }) => ({
     ID,
     name: shown(name),
     peerUrls: peerURLs,
+    clientUrls: clientURLs,
     isLearner,
   }));
 }

@@ -19,6 +19,7 @@ const member = (ID: bigint, name: string, ...ports: readonly number[]) => ({
   ID,
   name,
   peerUrls: ports.map((port) => `http://127.0.0.1:${port}`),
+  clientUrls: [],
   isLearner: false,
 });
 

@@ -1,4 +1,4 @@
-import type { MemberRow } from '@shared/contract/members';
+import { awaitsDowngrade, type MemberRow } from '@shared/contract/members';
 import { compareMinors } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import type { EtcdctlCommand } from '../../base/recorder';
@@ -12,9 +12,7 @@ const statusesOf = (rows: readonly MemberRow[]) =>
 
 /** The target of a downgrade that a member does not run yet. */
 function pendingTarget(rows: readonly MemberRow[]): string | undefined {
-  return statusesOf(rows).find(
-    ({ version, downgrade }) => downgrade?.enabled && compareMinors(version, downgrade.target) > 0,
-  )?.downgrade?.target;
+  return statusesOf(rows).find(awaitsDowngrade)?.downgrade?.target;
 }
 
 /** Throws DOWNGRADE_ENABLED while a downgrade waits for the user to change the etcd. */

@@ -3,13 +3,13 @@ import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import { Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { memberList, type NamedMember } from '../../etcd/calls/cluster';
-import { hexId } from '../../etcd/ids';
 import { EtcdChannel } from '../../etcd/links/channel';
 import type { MemberObserver } from '../../members/observer';
 import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { clientUrl, peerUrl } from '../process/plan';
+import { awayElsewhere } from './elsewhere';
 
 /** What it needs of its cluster. */
 interface Called {
@@ -148,11 +148,6 @@ export function memberOf({ record }: LocalNode, members: readonly NamedMember[])
 /** Whether a member is none of the nodes, because it was added by hand. */
 export function isElsewhere(member: NamedMember, nodes: readonly LocalNode[]): boolean {
   return nodes.every((node) => !memberOf(node, [member]));
-}
-
-/** The failure that names such a member as the one that is not connected. */
-export function awayElsewhere({ ID, peerUrls }: NamedMember, cause?: Failure): Failure {
-  return new Failure('MEMBER_ELSEWHERE_AWAY', { member: hexId(ID), url: peerUrls[0] ?? '' }, { cause });
 }
 
 function isUnconnected({ code }: Failure): boolean {

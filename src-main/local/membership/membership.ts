@@ -30,7 +30,8 @@ import type { NodeProcess } from '../process/node-process';
 import { checkPorts, consecutive, findPorts } from '../process/ports';
 import type { NodeRecord } from '../record/record';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
-import { AGAIN_MS, awayElsewhere, isElsewhere, MemberCalls, memberOf } from './member-calls';
+import { awayElsewhere, healthOf } from './elsewhere';
+import { AGAIN_MS, isElsewhere, MemberCalls, memberOf } from './member-calls';
 import { saveCommit, saveIndex } from './save-index';
 
 /** What it needs of its cluster. */
@@ -165,8 +166,8 @@ export class Membership {
     let role = this.roleOf(node);
     await this.#alone(node.name, 'joining', async () => {
       await refuseUnusableEtcd();
-      await this.#leave(node, (members, endpoint) => {
-        this.#refuseNoWayBack(node, members, endpoint);
+      await this.#leave(node, async (members, endpoint) => {
+        await this.#refuseNoWayBack(node, members, endpoint);
         // It may have got its vote after its last answer.
         if (!node.record.joins && memberOf(node, members)?.isLearner === false) role = 'voter';
       });
@@ -341,14 +342,13 @@ export class Membership {
    * Throws when etcd would not take a node in again once it has left. A node that does not serve may leave while another voter is
    * down, or two lost nodes would keep each other from being replaced.
    */
-  #refuseNoWayBack(node: LocalNode, members: readonly NamedMember[], endpoint: string): void {
+  async #refuseNoWayBack(node: LocalNode, members: readonly NamedMember[], endpoint: string): Promise<void> {
     refuseDowngrade(this.#cluster.observer().state.value.rows);
     const others = members.filter((member) => member !== memberOf(node, members));
     if (others.filter(({ isLearner }) => isLearner).length >= this.#cluster.mostLearners())
       throw new Failure('TOO_MANY_LEARNERS', { endpoint });
     const voters = others.filter(({ isLearner }) => !isLearner);
-    // A member gets its name when it first starts.
-    const away = voters.find((member) => member.name === '' && isElsewhere(member, this.#cluster.nodes));
+    const [away] = await this.#elsewhere(voters, 'down');
     if (away) throw awayElsewhere(away);
     if (node.serves && this.#cluster.nodes.some((each) => !each.serves && memberOf(each, voters)))
       throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
@@ -357,7 +357,7 @@ export class Membership {
   /** Takes a node out of the members, if they list it and `check` does not throw, and ends it. */
   async #leave(
     node: LocalNode,
-    check?: (members: readonly NamedMember[], endpoint: string) => void,
+    check?: (members: readonly NamedMember[], endpoint: string) => Promise<void>,
   ): Promise<void> {
     const others = this.#cluster.nodes.filter((each) => each !== node);
     if (
@@ -368,8 +368,8 @@ export class Membership {
       throw new Failure('ONLY_VOTER', { node: node.name });
     await this.#members.change(node, async (channel, member, members) => {
       if (member) {
-        this.#refuseNeeded(node, members);
-        check?.(members, channel.endpoint);
+        await this.#refuseNeeded(node, members);
+        await check?.(members, channel.endpoint);
         await this.#handOver(member);
         await removeMember(channel, member.ID);
         this.#cluster.did({ words: ['member', 'remove'], args: [hexId(member.ID)] });
@@ -399,15 +399,23 @@ export class Membership {
     await this.#members.untilFollowing(serving, next);
   }
 
-  #refuseNeeded(node: LocalNode, members: readonly NamedMember[]): void {
+  async #refuseNeeded(node: LocalNode, members: readonly NamedMember[]): Promise<void> {
     const leaving = memberOf(node, members);
     const left = members.filter((member) => !member.isLearner && member !== leaving);
     const up = left.filter((member) =>
       this.#cluster.nodes.some((each) => each.serves && memberOf(each, [member])),
     );
+    up.push(...(await this.#elsewhere(left, 'up')));
     const needed = quorumOf(left.length);
     if (leaving?.isLearner !== true && up.length < needed)
       throw new Failure('QUORUM_NEEDS_NODE', { node: node.name, left: up.length, needed });
+  }
+
+  /** The members that were added by hand and are known to have that health. */
+  async #elsewhere(members: readonly NamedMember[], health: 'up' | 'down'): Promise<readonly NamedMember[]> {
+    const all = members.filter((member) => isElsewhere(member, this.#cluster.nodes));
+    const found = await Promise.all(all.map(healthOf));
+    return all.filter((_, index) => found[index] === health);
   }
 
   /** The role in its last answer. A joining node is a learner for now, so its intended role counts. */

@@ -4,7 +4,15 @@ import { createPinia, setActivePinia } from 'pinia';
 import { describe, expect, it, vi } from 'vitest';
 import { effectScope } from 'vue';
 import { viewNodes } from '../../members/nodes';
-import { asksForUser, killed, sampleCluster, sampleMembers, sampleRow, up } from '../../members/sample';
+import {
+  asksForUser,
+  killed,
+  sampleCluster,
+  sampleMembers,
+  sampleRow,
+  sampleStatus,
+  up,
+} from '../../members/sample';
 import { readAgainWhenServed } from '../../members/stopped';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
@@ -100,4 +108,16 @@ it('a cluster with hidden members and no leader can be recovered, although most 
 it('the failures that a new size survives are not promised while a member may be down', () => {
   expect(quorumWords(3, true).quorum).toMatch(/Survives 1 failure\. That assumes that all members are up/);
   expect(quorumWords(2, true).quorum).toBe('Quorum 2 of 2. Survives no failure.');
+});
+
+it('no node can take the lead from a member that runs outside Quorate', async () => {
+  const cluster = await shown([up, up, up]);
+  const { hindrance } = useNodeActions();
+  await flushPromises();
+  const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { leader: 'ff' }) }));
+  const state = { ...sampleMembers(rows), leader: { memberId: 'ff', name: 'hand', term: '7' } };
+  members.send(state);
+  await flushPromises();
+  const whyNot = viewNodes(cluster, state).map((view) => hindrance('lead', view));
+  expect(whyNot).toEqual(Array(3).fill('hand leads, and it runs outside Quorate'));
 });

@@ -97,6 +97,8 @@ export function useStoryLines(): (
             tone: 'text-ok',
             text: t(`local.${words}.held`, { ...quorum }, quorum.spare),
           };
+        if (quorum.untold > 0 && words === 'quorum')
+          return { icon: ShieldAlert, tone: 'text-warn', text: t('local.quorum.mayLose', { ...quorum }) };
         const key = quorum.voters === 1 ? 'local.quorum.single' : (`local.${words}.edge` as const);
         return { icon: ShieldAlert, tone: 'text-warn', text: t(key, { ...quorum }) };
       }

@@ -263,7 +263,7 @@ describe('the story of a cluster', () => {
     const lines = useStoryLines()({ kind: 'leads', leader: 'n1', term: '7' }, quorumState(4, 3, 1));
     expect(lines.map(({ text }) => text)).toEqual([
       'n1 leads (term 7)',
-      '3 of 4 up; one more failure loses quorum',
+      'At least 3 of 4 up; one more failure may lose quorum',
       '1 more member runs outside Quorate, or not at all',
     ]);
   });

@@ -2,6 +2,8 @@
 export default {
   stops: 'All nodes stop.',
   join: 'The others join as new members and copy its data. Each node’s old data is kept beside its new data.',
+  elsewhere:
+    '{n} member runs outside Quorate and will not be part of the new cluster. Stop it, or it goes on serving the old data. | {n} members run outside Quorate and will not be part of the new cluster. Stop them, or they go on serving the old data.',
   also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases.',
   safe: 'If the first node does not start, every node gets its data back.',
   progress: '{up} of {n} nodes are members and up',
@@ -32,6 +34,8 @@ export default {
       'Quorate does not know which node has the most entries. Choose the one that ran last and was not cut off.',
     hasAuth:
       'Authentication is on. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
+    isDowngrading:
+      'A downgrade is under way. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
     submitNone: 'Recover',
     begins: '{node} starts a new cluster with its data, as the only member.',
     lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its last 100 ms of writes may be missing, too.',

@@ -117,6 +117,7 @@ export default {
   quorum: {
     held: '{up} of {voters} up; survives {spare} more failure | {up} of {voters} up; survives {spare} more failures',
     edge: '{up} of {voters} up; one more failure loses quorum',
+    mayLose: 'At least {up} of {voters} up; one more failure may lose quorum',
     single: '{up} of {voters} up; survives no failure',
     lost: '{up} of {voters} up, {needed} needed: start or resume {missing} more node | {up} of {voters} up, {needed} needed: start or resume {missing} more nodes',
     tooFew: '{up} of {voters} up, {needed} needed: the nodes in Quorate are too few for a quorum',

@@ -1,10 +1,10 @@
 import { mkdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { defaultTuning } from '@shared/contract/local';
 import { compareMinors } from '@shared/etcd/versions';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
-import { etcdFolders, isLast } from '../../support/etcd/etcd';
+import { etcdFolders, isLast, planCluster } from '../../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
@@ -95,6 +95,44 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     });
     expect(await listed()).toMatch(/, n3, .*, false$/m);
   });
+
+  it('counts a member that was added by hand while it runs, and deletes no node once it has stopped', async () => {
+    await create(3);
+    const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
+    let hand = '';
+    const outside = await planCluster({
+      folder: etcd.folder,
+      size: 1,
+      flags: ({ peerPort }) => {
+        hand = `hand=http://127.0.0.1:${peerPort}`;
+        const ours = clusterOf(clusters, id).nodes.map(
+          ({ name, peerPort }) => `${name}=http://127.0.0.1:${peerPort}`,
+        );
+        return [
+          '--name=hand',
+          `--initial-cluster=${[...ours, hand].join()}`,
+          '--initial-cluster-state=existing',
+        ];
+      },
+    });
+    onTestFinished(() => outside.dispose());
+    await until('it is added', () =>
+      etcdctl('member', 'add', 'hand', hand.replace('hand', '--peer-urls')).catch(() => null),
+    );
+    outside.node('n1').start();
+    await outside.healthy();
+
+    await clusters.removeNode(id, 'n3');
+    // Of the two voters that are left then, one runs elsewhere.
+    await clusters.removeNode(id, 'n2');
+    await clusters.addNode(id, true);
+    await joined('n2');
+    await clusters.addNode(id, true);
+    await joined('n3');
+    await outside.node('n1').kill();
+    await expect(clusters.replaceNode(id, 'n3')).rejects.toMatchObject({ code: 'MEMBER_ELSEWHERE_AWAY' });
+    expect(await listed()).toMatch(/, n3, .*, false$/m);
+  }, 120_000);
 
   it('says that the only voter cannot leave', async () => {
     await create(1);

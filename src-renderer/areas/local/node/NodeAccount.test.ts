@@ -19,6 +19,7 @@ vi.mock('../state/clusters', () => ({ useClusters: () => clusters }));
 const shown: Pick<ReturnType<typeof useConnection>, 'readOnly'> = { readOnly: false };
 vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
 vi.mock('../../../navigation/dock', () => ({ useDock: () => ({}) }));
+vi.mock('../../../members/members', () => ({ useMembers: () => ({ state: null, trail: [] }) }));
 
 enableAutoUnmount(afterEach);
 

@@ -29,6 +29,7 @@ import { linksHindrance } from '../faults/hindrance';
 import { troubleText } from '../../../words/faults';
 import { FLAP } from '../faults/words';
 import { actionsFor } from './node-actions';
+import { useNodes } from './use-nodes';
 
 const nodeActions: readonly NodeAction[] = ['start', 'kill', 'resume', 'pause', 'stop', 'restart'];
 
@@ -41,6 +42,7 @@ export interface NodeActions extends Actions<NodeView> {
 export function useNodeActions(): NodeActions {
   const clusters = useClusters();
   const dock = useDock();
+  const { leader, named } = useNodes();
 
   const possible = ({ node }: NodeView) => actionsFor(node, engineInfo.value?.platform ?? 'linux');
   const canOpenFolders = () => engineInfo.value?.canOpenFolders ?? false;
@@ -128,6 +130,9 @@ export function useNodeActions(): NodeActions {
       hint: () => t('local.members.leadHint'),
       icon: Crown,
       applies: ({ role }) => role === 'follower',
+      // Only the leader can hand over.
+      hindrance: () =>
+        leader.value || !named.value ? null : t('local.header.leaderElsewhere', { leader: named.value.name }),
       run: ({ node }) => {
         if (clusters.current) void clusters.moveLeader(clusters.current.id, node.name);
       },

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
-import { keepsStatus } from '@shared/contract/members';
+import { awaitsDowngrade, keepsStatus } from '@shared/contract/members';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { isAlive, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
@@ -17,7 +17,16 @@ import { asBefore } from './as-before';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Brings a cluster without a majority back from one of its nodes, and explains first what that costs. */
-const { cluster, nodes } = defineProps<{ cluster: Cluster; nodes: readonly NodeView[] }>();
+const {
+  cluster,
+  nodes,
+  elsewhere = 0,
+} = defineProps<{
+  cluster: Cluster;
+  nodes: readonly NodeView[];
+  /** How many members are none of its nodes. */
+  elsewhere?: number;
+}>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
 
@@ -86,6 +95,10 @@ const options = asBefore(
     }),
   isBusy,
 );
+const isDowngrading = computed(() => {
+  const status = nodes.find(({ name }) => name === survivor.value)?.row?.status;
+  return status ? awaitsDowngrade(status) : false;
+});
 const isDone = computed(() => isRecovered(failed.value));
 
 async function confirm(): Promise<void> {
@@ -109,8 +122,12 @@ async function confirm(): Promise<void> {
         :cluster="cluster"
         :begins="t('local.recovery.node.begins', { node: survivor })"
         :lost="t('local.recovery.node.lost', { node: survivor })"
+        :elsewhere="elsewhere"
         :busy="isBusy"
-        ><p v-if="hasAuth && nodes.length > 1" class="text-warn">
+        ><p v-if="isDowngrading && nodes.length > 1" class="text-warn">
+          {{ t('local.recovery.node.isDowngrading') }}
+        </p>
+        <p v-if="hasAuth && nodes.length > 1" class="text-warn">
           {{ t('local.recovery.node.hasAuth') }}
         </p></RecoverySteps
       >
