@@ -5,7 +5,7 @@ import type { PemPart } from '@shared/contract/connections';
 import { writeAtomically } from '../base/files/atomic-file';
 import { fileFailure } from '../base/files/file-failure';
 import { refuseForeign } from '../base/files/own-folder';
-import { hasExplicitCurve } from '../etcd/tls/curves';
+import { hazardIn } from '../etcd/tls/curves';
 
 /**
  * The PEM files that a window handed in. A page does not learn where a dropped file is, so a copy is kept, readable by
@@ -79,7 +79,7 @@ export function partsOf(text: string): PemPart[] {
 
 /** The first certificate; null when there is none that can be read. */
 function certificateIn(text: string): X509Certificate | null {
-  if (hasExplicitCurve(text)) return null;
+  if (hazardIn(text)) return null;
   try {
     return new X509Certificate(text);
   } catch {

@@ -39,6 +39,7 @@ export class WasteMeter {
   readonly #dialledAt = performance.now();
   #beatAt = this.#dialledAt;
   #cpuAtBeat = cpuMs();
+  #readAtBeat = 0;
   #isShakingHands = true;
   #credit = FIRST_CREDIT;
   #read = 0;
@@ -78,8 +79,10 @@ export class WasteMeter {
     const [now, cpu, { bytesRead }] = [performance.now(), cpuMs(), this.#socket];
     // A machine that sleeps or is busy with other programs delays the beat, too.
     const blockMs = Math.min(now - this.#beatAt - BEAT_MS, cpu - this.#cpuAtBeat);
-    [this.#beatAt, this.#cpuAtBeat] = [now, cpu];
-    if (bytesRead === 0 || blockMs <= BLOCK_MS[bytesRead > SMALL_HANDSHAKE ? 'large' : 'small']) return;
+    // OpenSSL works on a handshake only when its bytes arrive.
+    const hasRead = bytesRead > this.#readAtBeat;
+    [this.#beatAt, this.#cpuAtBeat, this.#readAtBeat] = [now, cpu, bytesRead];
+    if (!hasRead || blockMs <= BLOCK_MS[bytesRead > SMALL_HANDSHAKE ? 'large' : 'small']) return;
     const avoidedMs = Math.min(Math.max(AVOIDED_MS, restAfter(blockMs)), LONGEST_AVOIDED_MS);
     // One block may have another cause, which all dials under way see.
     const before = blocks.get(this.#endpoint);

@@ -5,7 +5,7 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
-import { hasExplicitCurve } from './curves';
+import { hazardIn } from './curves';
 import { commonNames } from './peer-names';
 import { checkKey, usableKeyIn } from './private-key';
 
@@ -67,7 +67,8 @@ function readPem(
   } catch (error) {
     throw refuse(fileProblem(error), error);
   }
-  if (hasExplicitCurve(pem)) throw refuse({ kind: 'explicit-curve' });
+  const hazard = hazardIn(pem);
+  if (hazard) throw refuse({ kind: hazard });
   try {
     check(pem);
   } catch (error) {

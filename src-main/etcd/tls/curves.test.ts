@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
 import { readCertificates } from './certificates';
-import { hasExplicitCurve } from './curves';
+import { hazardIn } from './curves';
 
 const keyOf = (paramEncoding: 'named' | 'explicit') =>
   generateKeyPairSync('ec', { namedCurve: 'P-256', paramEncoding })
@@ -14,18 +14,25 @@ const keyOf = (paramEncoding: 'named' | 'explicit') =>
 const explicit = keyOf('explicit');
 
 it.each(['', 'a\n', 'ab\n', 'abc\n'])('finds an explicit curve after %j', (before) => {
-  expect(hasExplicitCurve(before + explicit)).toBe(true);
+  expect(hazardIn(before + explicit)).toBe('explicit-curve');
 });
 
 it('finds one whose lines have text that OpenSSL skips', () => {
-  expect(hasExplicitCurve(explicit.replaceAll(/^\w{2}|\w{4}(?=.*[^-]$)/gm, '$&\0junk\n'))).toBe(true);
+  expect(hazardIn(explicit.replaceAll(/^\w{2}|\w{4}(?=.*[^-]$)/gm, '$&\0junk\n'))).toBe('explicit-curve');
 });
 
 it('finds none in a named key that ends with a NUL, or in the public CAs', () => {
-  expect([`${keyOf('named')}\0`, rootCertificates.join('\n')].map(hasExplicitCurve)).toEqual([false, false]);
+  expect([`${keyOf('named')}\0`, rootCertificates.join('\n')].map(hazardIn)).toEqual([null, null]);
 });
 
-it('a file with one is refused', () => {
+it('takes an encrypted certificate for a hazard', () => {
+  const headers = 'Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\n';
+  expect(hazardIn(`-----BEGIN CERTIFICATE-----\n${headers}AAAA\n-----END CERTIFICATE-----`)).toBe(
+    'encrypted',
+  );
+});
+
+it('a file with an explicit curve is refused', () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-test-curve-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const ca = join(folder, 'ca.pem');

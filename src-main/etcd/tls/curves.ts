@@ -1,11 +1,17 @@
 /** How the identifiers of X9.62's field types begin, 1.2.840.10045.1. Only a curve that is spelled out has one (RFC 3279, 2.3.5). */
 const FIELD_TYPE = Buffer.from('2a8648ce3d01', 'hex');
 
+/** Why OpenSSL must not parse a PEM text; null when it may. It decrypts a certificate whose password is empty, which could hide a curve. */
+export function hazardIn(pem: string): 'explicit-curve' | 'encrypted' | null {
+  if (hasExplicitCurve(pem)) return 'explicit-curve';
+  return pem.includes('DEK-Info') ? 'encrypted' : null;
+}
+
 /**
  * Whether a PEM text has a key or certificate whose elliptic curve is given by its parameters instead of its name. Go, and so etcd,
  * refuses those. OpenSSL must not see them: with crafted parameters, a certificate of 400 bytes takes 0.65 s to parse.
  */
-export function hasExplicitCurve(pem: string): boolean {
+function hasExplicitCurve(pem: string): boolean {
   // OpenSSL skips the rest of a line after a NUL, which could split the identifier here but not there.
   const nul = pem.indexOf('\0');
   if (nul >= 0 && pem.includes('-----END ', nul)) return true;

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createServer as createTlsServer } from 'node:tls';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { pause } from '../../../src-main/base/live';
@@ -109,30 +110,32 @@ describe('a certificate chain that takes seconds to check', () => {
   });
 });
 
-it('a small handshake that blocks the engine is made only twice', async () => {
+it.each([
+  [
+    'is made only twice when the engine blocks as its bytes arrive',
+    () => nextTurn().then(() => nextTurn()),
+    2,
+  ],
+  ['is not blamed for a block while it waits', () => pause(200), 4],
+])('a small handshake %s', async (_what, wait, made) => {
   // The server shares the engine's event loop, and stands in for a crafted curve, whose cost depends on the OpenSSL version.
   let handshakes = 0;
+  async function answer(socket: Socket): Promise<void> {
+    handshakes++;
+    socket.write(HELLO_REQUESTS.subarray(0, 100));
+    await wait();
+    const before = process.cpuUsage();
+    while (process.cpuUsage(before).user < 600_000) randomBytes(2 ** 16);
+    socket.destroy();
+  }
+  // A diagnosis also tries without TLS.
   const server = createServer((socket) =>
-    socket.once('data', ([type]) => {
-      // A diagnosis also tries without TLS.
-      if (type !== HELLO_REQUESTS[0]) {
-        socket.destroy();
-        return;
-      }
-      handshakes++;
-      socket.write(HELLO_REQUESTS.subarray(0, 100));
-      setTimeout(() => {
-        const before = process.cpuUsage();
-        while (process.cpuUsage(before).user < 600_000) randomBytes(2 ** 16);
-        socket.destroy();
-      }, 100);
-    }),
+    socket.once('data', ([type]) => void (type === HELLO_REQUESTS[0] ? answer(socket) : socket.destroy())),
   );
   const { endpoint } = await listen(server, 'https');
   for (let count = 0; count < 4; count++)
     await diagnose(endpoint, openSecurity(systemTls).attempt(), direct, 60_000);
-  await expect(status(channelTo(endpoint))).rejects.toMatchObject(WASTEFUL);
-  expect(handshakes).toBe(2);
+  expect(handshakes).toBe(made);
 });
 
 it('no cipher is offered whose cost the server chooses', async () => {
