@@ -15,7 +15,10 @@ export function connectionsArea(
     save: os.save.handler(async ({ input }) => ({ id: await remotes.save(input.id, input.draft) })),
     remove: os.remove.handler(({ input }) => remotes.remove(input.id)),
     test: os.test.handler(({ input: { id, draft }, signal }) =>
-      untilDone(new EndpointTest(draft.endpoints, () => remotes.credentialsOf(id, draft), log), signal),
+      untilDone(
+        new EndpointTest(draft.endpoints, (security) => remotes.credentialsOf(id, draft, security), log),
+        signal,
+      ),
     ),
     keepPem: os.keepPem.handler(({ input: { name, text } }) => remotes.keepPem(name, text)),
   };

@@ -5,6 +5,7 @@ import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import { EtcdChannel } from '../etcd/links/channel';
 import type { Credentials } from '../etcd/links/credentials';
+import type { Security } from '../etcd/tls/security';
 import { asFailure } from '../etcd/failures';
 import { Cluster } from '../etcd/gen/cluster_pb';
 import { KV } from '../etcd/gen/kv_pb';
@@ -27,12 +28,15 @@ export class EndpointTest implements Disposable {
 
   /**
    * `credentials` is called for each endpoint, so that each checks the user itself and none waits for another that
-   * hangs. BAD_INPUT when an endpoint is invalid; also fails as `credentials` does.
+   * hangs. From the second on it gets the first one's certificates, which take a fifth of a second to prepare. BAD_INPUT when an endpoint is invalid; also fails as `credentials` does.
    */
-  constructor(endpoints: readonly string[], credentials: () => Credentials, log: Log) {
+  constructor(endpoints: readonly string[], credentials: (security?: Security) => Credentials, log: Log) {
     const reports = endpoints.map((endpoint) => ({ endpoint, outcome: { kind: 'asking' as const } }));
     this.#state = new LiveValue<ConnectionTest>({ reports, done: endpoints.length === 0 });
-    this.#channels = endpoints.map((endpoint) => new EtcdChannel(endpoint, credentials()));
+    let last: Credentials | undefined;
+    this.#channels = endpoints.map(
+      (endpoint) => new EtcdChannel(endpoint, (last = credentials(last?.security))),
+    );
     this.#channels.forEach((channel, at) => {
       void ask(channel, log).then((outcome) => this.#report(at, outcome));
     });

@@ -6,6 +6,7 @@ import type { Log } from '../base/log';
 import { EtcdClient } from '../etcd/links/client';
 import { type Credentials, openCredentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
+import { Traffic } from '../etcd/links/patience';
 import { ObservedMembers } from './observed-members';
 import type { ConnectionRecord } from './records';
 import type { ConnectionNow } from './remote-shell';
@@ -22,6 +23,7 @@ export class Remote implements Disposable {
   readonly #options: RemoteOptions;
   /** Shared by client and members: what one of them sees, the other knows. */
   readonly #lineage = new Lineage();
+  readonly #traffic = new Traffic();
   readonly #now: LiveValue<ConnectionNow>;
   #client: EtcdClient | null = null;
   #members: ObservedMembers | null = null;
@@ -96,7 +98,13 @@ export class Remote implements Disposable {
     const { user, tls, roundTripMs } = record;
     const password = () => this.#options.password(record);
     const identity = user === null ? null : { name: user, password };
-    return openCredentials({ user: identity, tls, roundTripMs, lineage: this.#lineage });
+    return openCredentials({
+      user: identity,
+      tls,
+      roundTripMs,
+      lineage: this.#lineage,
+      traffic: this.#traffic,
+    });
   }
 }
 

@@ -125,8 +125,8 @@ export class RemoteConnections implements Disposable {
     return { parts, path: parts.length > 0 ? this.#pemFiles.keep(name, text) : '' };
   }
 
-  /** The credentials of a draft. A password that the draft omits is the saved one of `id`. */
-  credentialsOf(id: string | null, draft: ConnectionDraft): Credentials {
+  /** The credentials of a draft. A password that the draft omits is the saved one of `id`. For `security` see `Identity`. */
+  credentialsOf(id: string | null, draft: ConnectionDraft, security?: Credentials['security']): Credentials {
     const { user, password, tls, roundTripMs } = withFullPaths(draft);
     const record = id === null ? null : this.#get(id).record;
     const kept = () => {
@@ -134,7 +134,7 @@ export class RemoteConnections implements Disposable {
       return Promise.reject(new Failure('PASSWORD_MISSING', { user: user ?? '' }));
     };
     const identity = user === null ? null : { name: user, password: password ?? kept };
-    return openCredentials({ user: identity, tls, roundTripMs });
+    return openCredentials({ user: identity, tls, security, roundTripMs });
   }
 
   dispose(): void {

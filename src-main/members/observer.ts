@@ -130,6 +130,7 @@ export class MemberObserver implements Disposable {
       clock: this.#clock,
       channelOptions: { ...this.#options.credentials, lineage: this.lineage },
       isLocal: this.#options.isLocal ?? false,
+      isAlone: () => this.#endpoints.length === 1,
       refreshMs: this.#options.intervalMs,
       hurriedMs: () => this.#hurriedMs(),
       changed: () => this.#publish(),

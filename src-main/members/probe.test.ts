@@ -12,6 +12,7 @@ function probeOf(get: () => Promise<string>): MemberProbe {
   return new MemberProbe('http://127.0.0.1:1', {
     clock: () => 0,
     channelOptions: { security: plainSecurity, tokens: { ...noTokens, at: () => ({ ...noTokens, get }) } },
+    isAlone: () => true,
     isLocal: false,
     refreshMs: () => 1000,
     hurriedMs: () => null,

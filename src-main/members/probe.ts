@@ -3,6 +3,9 @@ import { Backoff } from '../base/pace/backoff';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { EtcdChannel, type EtcdChannelOptions } from '../etcd/links/channel';
+import { asFailure } from '../etcd/failures';
+import { STRETCHED_MS } from '../etcd/links/patience';
+import { showsLife } from '../etcd/links/verdict';
 import { status } from '../etcd/calls/maintenance';
 import { hiddenAlarmAt } from './hidden-alarm';
 import type { Clock, LatestCall } from './pace';
@@ -20,6 +23,8 @@ export interface ProbeOwner {
   readonly channelOptions: EtcdChannelOptions;
   /** Whether the endpoint is a node of this machine, which plain HTTP reaches directly. */
   readonly isLocal: boolean;
+  /** Whether it is the only endpoint. */
+  isAlone(): boolean;
   refreshMs(): number;
   /** How soon to ask again because of what is known of other members; null when there is no hurry. */
   hurriedMs(): number | null;
@@ -154,15 +159,37 @@ export class MemberProbe implements Disposable {
     const { clock } = this.owner;
     const startedAt = clock();
     try {
-      const answer = await status(channel, { deadlineMs: channel.patience.answerMs(STATUS_DEADLINE_MS) });
-      const roundTripMs = clock() - startedAt;
-      return { kind: 'answered', status: memberStatus(answer), roundTripMs, at: new Date() };
+      return await this.#answerOf(channel);
     } catch (error) {
       const failure = failureOf(error);
       const alarm = this.owner.isLocal && keepsStatus({ failure }) ? await this.#hiddenAlarm() : undefined;
       return { kind: 'failed', failure, alarm };
     } finally {
       if (this.#channel === channel) this.#latest = { startedAt, endedAt: clock() };
+    }
+  }
+
+  /** On a narrow link, a status waits behind the connection's other calls. So it is asked again while their data moves. */
+  async #answerOf(channel: EtcdChannel): Promise<Outcome> {
+    const { clock, channelOptions, isLocal } = this.owner;
+    for (const until = clock() + STRETCHED_MS; ;) {
+      const [askedAt, deadlineMs] = [clock(), channel.patience.answerMs(STATUS_DEADLINE_MS)];
+      try {
+        const answer = await status(channel, { deadlineMs });
+        return {
+          kind: 'answered',
+          status: memberStatus(answer),
+          roundTripMs: clock() - askedAt,
+          at: new Date(),
+        };
+      } catch (error) {
+        // A call that fails at once has not waited behind anything.
+        const hasWaited = clock() - askedAt >= STATUS_DEADLINE_MS;
+        const silentMs = channelOptions.traffic?.silentMs(this.url) ?? Infinity;
+        const isBusy =
+          silentMs < Math.max(STATUS_DEADLINE_MS / 2, channel.patience.gapMs(this.owner.isAlone()));
+        if (isLocal || !hasWaited || !isBusy || showsLife(asFailure(error)) || clock() > until) throw error;
+      }
     }
   }
 

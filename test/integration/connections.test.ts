@@ -8,6 +8,7 @@ import type { ConnectionDraft, EndpointReport } from '@shared/contract/connectio
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
+import { type Credentials, openCredentials } from '../../src-main/etcd/links/credentials';
 import { EndpointTest } from '../../src-main/connections/endpoint-test';
 import { RemoteConnections } from '../../src-main/connections/remotes';
 import type { Event } from '../../src-main/etcd/gen/mvcc_pb';
@@ -60,6 +61,18 @@ async function tested(draft: ConnectionDraft, log = silentLog): Promise<Endpoint
   expect(reports.map(({ endpoint }) => endpoint)).toEqual(draft.endpoints);
   return reports.map(({ outcome }) => outcome);
 }
+
+it('a test prepares the certificates once for all its endpoints', () => {
+  const made: Credentials[] = [];
+  const credentials = (security?: Credentials['security']) => {
+    const next = openCredentials({ user: { name: 'a', password: 'b' }, tls: null, security });
+    made.push(next);
+    return next;
+  };
+  store.add(new EndpointTest(['http://127.0.0.1:1', 'http://127.0.0.1:2'], credentials, silentLog));
+  expect(new Set(made.map(({ security }) => security)).size).toBe(1);
+  expect(new Set(made.map(({ tokens }) => tokens)).size).toBe(2);
+});
 
 describe('three nodes elsewhere', () => {
   let cluster: TestCluster;

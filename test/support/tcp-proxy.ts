@@ -5,6 +5,8 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 export interface Slowness {
   readonly delayMs: number;
   readonly bytesPerSecond: number;
+  /** So many bytes arrive at once, as through a tunnel. */
+  readonly packetBytes?: number;
 }
 
 /** Stands between clients and one port, and can cut, hold or slow down the traffic. */
@@ -41,6 +43,11 @@ export class TcpProxy {
   cut(): void {
     this.#refuses = true;
     for (const pair of this.#pairs) for (const socket of pair) socket.destroy();
+  }
+
+  /** Keeps open connections and refuses new ones, until `heal`. */
+  refuseNew(): void {
+    this.#refuses = true;
   }
 
   /** Passes nothing on in either direction and reports nothing, like a hung machine, until `heal`. */
@@ -137,7 +144,7 @@ function passOn(from: Socket, to: Socket, slowness: () => Slowness | null, end: 
     const now = performance.now();
     underWay += data.length;
     if (underWay > UNDER_WAY) from.pause();
-    const size = Math.ceil(bytesPerSecond * PIECE_SECONDS);
+    const size = slow.packetBytes ?? Math.ceil(bytesPerSecond * PIECE_SECONDS);
     for (let at = 0; at < data.length; at += size) {
       const piece = data.subarray(at, at + size);
       pieces.push(piece);

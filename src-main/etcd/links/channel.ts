@@ -21,7 +21,7 @@ import { TRY_MS } from '../tls/diagnosis';
 import { plainSecurity, type Security } from '../tls/security';
 import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
-import { Patience } from './patience';
+import { Patience, type Traffic } from './patience';
 import { EtcdStream, type StreamListener } from './stream';
 import { type Authenticate, noTokens, SignIns, type Tokens } from './token';
 import { showsLife } from './verdict';
@@ -42,6 +42,8 @@ export interface EtcdChannelOptions {
   readonly roundTripMs?: number;
   /** Where answers tell about the cluster; shared by the channels to one cluster. */
   readonly lineage?: Lineage;
+  /** Is told of the data that moves; shared by the channels to one cluster. */
+  readonly traffic?: Traffic;
 }
 
 export interface CallOptions {
@@ -112,10 +114,17 @@ export class EtcdChannel implements Disposable {
       readOnly = false,
       roundTripMs = 0,
       lineage = new Lineage(),
+      traffic,
     }: EtcdChannelOptions = {},
   ) {
     this.patience = new Patience(roundTripMs);
-    this.#wire = new Wire(endpoint, { security, route, readOnly, dialMs: this.patience.measuringMs });
+    this.#wire = new Wire(endpoint, {
+      security,
+      route,
+      readOnly,
+      traffic,
+      dialMs: this.patience.measuringMs,
+    });
     this.#deadlineMs = deadlineMs;
     this.#security = security;
     this.#route = route;

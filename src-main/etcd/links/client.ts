@@ -341,7 +341,12 @@ export class EtcdClient implements Disposable {
 
   #link(endpoint: string): EndpointLink {
     const channel = new EtcdChannel(endpoint, { ...this.#credentials, lineage: this.lineage });
-    return new EndpointLink(channel, this.#clock, () => this.#publish());
+    return new EndpointLink(
+      channel,
+      this.#clock,
+      () => this.#publish(),
+      () => this.#links.length === 1,
+    );
   }
 
   #publish(): void {

@@ -1,7 +1,8 @@
 import { direct, type Route } from '../route';
-import { openSecurity, type TlsSettings } from '../tls/security';
+import { openSecurity, type Security, type TlsSettings } from '../tls/security';
 import type { EtcdChannelOptions } from './channel';
 import { Lineage } from './lineage';
+import { Traffic } from './patience';
 import { noTokens, type Password, UserTokens } from './token';
 
 /** Our identity to a cluster, and how we verify the cluster's. */
@@ -9,6 +10,8 @@ export interface Identity {
   readonly user: { readonly name: string; readonly password: Password } | null;
   /** For `https` endpoints; when null, the system's CAs and no certificate of our own. */
   readonly tls: TlsSettings | null;
+  /** The certificates of `tls`, if they were read already. */
+  readonly security?: Security | undefined;
   /** How to reach the endpoints; directly when omitted. */
   readonly route?: Route;
   /** Whether to refuse writes with READ_ONLY, before anything is sent; false when omitted. */
@@ -17,6 +20,8 @@ export interface Identity {
   readonly roundTripMs?: number;
   /** What is known of the cluster; nothing when omitted. */
   readonly lineage?: Lineage;
+  /** Where to note the data that moves, if other credentials use the same link. */
+  readonly traffic?: Traffic;
 }
 
 /** An identity and where it goes as plain data, which can be handed to another thread. The way there is the direct one. */
@@ -27,7 +32,7 @@ export interface Access extends Pick<Identity, 'tls' | 'roundTripMs'> {
 
 /** What all channels of a connection share. */
 export type Credentials = Required<Pick<EtcdChannelOptions, 'security' | 'tokens'>> &
-  Pick<EtcdChannelOptions, 'route' | 'readOnly' | 'roundTripMs' | 'lineage'>;
+  Pick<EtcdChannelOptions, 'route' | 'readOnly' | 'roundTripMs' | 'lineage' | 'traffic'>;
 
 /**
  * Prepares an identity for use and reads its certificates: CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH. The
@@ -36,12 +41,13 @@ export type Credentials = Required<Pick<EtcdChannelOptions, 'security' | 'tokens
 export function openCredentials({
   user,
   tls,
+  security = openSecurity(tls ?? undefined),
   route = direct,
   readOnly = false,
   roundTripMs = 0,
   lineage = new Lineage(),
+  traffic = new Traffic(),
 }: Identity): Credentials {
-  const security = openSecurity(tls ?? undefined);
   const tokens = user ? new UserTokens(user.name, user.password) : noTokens;
-  return { security, route, readOnly, roundTripMs, tokens, lineage };
+  return { security, route, readOnly, roundTripMs, tokens, lineage, traffic };
 }

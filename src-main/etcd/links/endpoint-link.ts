@@ -43,6 +43,7 @@ export class EndpointLink implements Disposable {
     readonly channel: EtcdChannel,
     clock: () => number,
     changed: () => void,
+    private readonly isAlone = () => false,
   ) {
     this.#clock = clock;
     this.#changed = changed;
@@ -62,6 +63,11 @@ export class EndpointLink implements Disposable {
 
   get patience(): Patience {
     return this.channel.patience;
+  }
+
+  /** See `Patience.gapMs`. */
+  get gapMs(): number {
+    return this.patience.gapMs(this.isAlone());
   }
 
   get health(): EndpointHealth {
@@ -134,7 +140,7 @@ export class EndpointLink implements Disposable {
 
   async #ask(): Promise<boolean> {
     try {
-      const { version, isLearner } = await this.call(statusOf);
+      const { version, isLearner } = await this.call((channel) => statusOf(channel, this.gapMs));
       this.#version = shown(version);
       this.#isLearner = isLearner;
       return true;
@@ -164,7 +170,7 @@ export class EndpointLink implements Disposable {
 }
 
 /** On a narrow link a probe waits behind the answer that is arriving, so it then gets a second try, which lasts as long as data arrives. */
-async function statusOf(channel: EtcdChannel) {
+async function statusOf(channel: EtcdChannel, gapMs: number) {
   const ask = (deadlineMs: number, stretches = false) =>
     channel.unary(Maintenance.method.status, {}, { ...probeOptions, deadlineMs, stretches });
   const limitMs = channel.patience.answerMs(PROBE_MS);
@@ -172,7 +178,8 @@ async function statusOf(channel: EtcdChannel) {
     return await ask(limitMs);
   } catch (error) {
     const isLate = isFailure(error) && error.code === 'DEADLINE_EXCEEDED';
-    if (!isLate || channel.silentMs > limitMs / 2) throw error;
-    return ask(channel.patience.measuringMs, true);
+    if (isLate && channel.silentMs <= limitMs / 2) return ask(channel.patience.measuringMs, true);
+    if (isLate && gapMs > limitMs) return ask(gapMs, true);
+    throw error;
   }
 }

@@ -53,6 +53,11 @@ async function gaveUp(link: EndpointLink, signal: AbortSignal, options: GuardOpt
     // On a narrow link the probe waits behind a request or an answer that is still on its way.
     if (state !== 'hangs' || link.channel.silentMs < limitMs) continue;
     const afterMs = Math.round(performance.now() - startedAt);
+    if (Math.min(link.channel.silentMs, afterMs) < link.gapMs) {
+      // Behind a load balancer, another connection may work.
+      void link.channel.measure();
+      continue;
+    }
     const failure = new Failure('DEADLINE_EXCEEDED', { endpoint: link.endpoint, afterMs });
     link.learn(failure);
     throw failure;

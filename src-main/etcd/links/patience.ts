@@ -4,6 +4,10 @@ const REMEMBERED = 8;
 const SLOWEST_MS = 3000;
 /** Round trips until a first answer: TCP, TLS (two in version 1.2), the settings of HTTP/2, and the call itself. */
 const TO_FIRST_ANSWER = 5;
+/** An SSH tunnel hands over whole packets of 32 kB, which take 3.3 s at 10 kB a second. Milliseconds. */
+const TUNNEL_GAP_MS = 4500;
+/** How long a call may wait behind data that keeps arriving. etcd's largest value by default, 1.5 MiB, takes 157 s at 10 kB a second. Milliseconds. */
+export const STRETCHED_MS = 180_000;
 
 /**
  * How long an endpoint may take before something is wrong. Limits for fast links grow with the round trip that was
@@ -45,8 +49,30 @@ export class Patience {
     return fastMs + TO_FIRST_ANSWER * this.roundTripMs;
   }
 
+  /**
+   * How long a silence proves nothing, because a tunnel may hold the data back. It is 0 for a local endpoint, and unless the endpoint
+   * `isAlone`: with others, it is better to ask one of them. Milliseconds.
+   */
+  gapMs(isAlone: boolean): number {
+    return isAlone && this.#assumedMs > 0 ? TUNNEL_GAP_MS : 0;
+  }
+
   /** The limit for a call that may have to be tried twice. */
   callMs(fastMs: number): number {
     return fastMs + 2 * TO_FIRST_ANSWER * this.roundTripMs;
+  }
+}
+
+/** When data last moved to or from each endpoint, on any of a connection's channels. On a narrow link they all share one queue. */
+export class Traffic {
+  readonly #movedAt = new Map<string, number>();
+
+  moved(endpoint: string): void {
+    this.#movedAt.set(endpoint, performance.now());
+  }
+
+  /** Milliseconds. */
+  silentMs(endpoint: string): number {
+    return performance.now() - (this.#movedAt.get(endpoint) ?? -Infinity);
   }
 }

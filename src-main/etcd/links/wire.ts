@@ -37,7 +37,7 @@ import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
 import { ENDPOINT, meterConnections } from './http2/metering';
 import { ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
-import type { Patience } from './patience';
+import { type Patience, STRETCHED_MS, type Traffic } from './patience';
 
 const { CONNECTING, READY, TRANSIENT_FAILURE } = connectivityState;
 joinSmallFrames();
@@ -47,9 +47,6 @@ limitDials();
 meterConnections();
 closeRefusedTunnels();
 
-/** How long a stretched call may take in all. etcd's largest value by default, 1.5 MiB, takes 157 s at 10 kB a second. Milliseconds. */
-const STRETCHED_MS = 180_000;
-
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
 export interface WireOptions {
   readonly security: Security;
@@ -57,6 +54,7 @@ export interface WireOptions {
   readonly readOnly: boolean;
   /** How long a dial may take. Milliseconds. */
   readonly dialMs: number;
+  readonly traffic?: Traffic | undefined;
 }
 
 /** Fields of a call besides its request. */
@@ -215,7 +213,7 @@ export class Wire implements Disposable {
   }
 
   #open(): Client {
-    const { dialMs, route, security } = this.#options;
+    const { dialMs, route, security, traffic } = this.#options;
     const way = wayTo(this.#dial, route);
     const tls = tlsTo(this.#dial, security);
     const options = {
@@ -225,6 +223,7 @@ export class Wire implements Disposable {
       [ON_DATA]: (bytes: number) => {
         this.#receivedAt = performance.now();
         this.#receivedBytes += bytes;
+        traffic?.moved(this.#endpoint);
       },
       [ON_SESSION]: (session: ClientHttp2Session) => this.#sessions.set(client, session),
       ...way.options,

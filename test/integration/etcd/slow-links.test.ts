@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
+import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, put, range } from '../../../src-main/etcd/calls/kv';
 import { grantLease, keepAliveOnce } from '../../../src-main/etcd/calls/lease';
@@ -150,6 +151,47 @@ it('a member whose answer is still arriving does not count as hung, though probe
     await proxy.dispose();
     await cluster.dispose();
   }
+});
+
+describe.concurrent('the only endpoint of a connection', () => {
+  async function behindProxy({ onTestFinished }: TestContext) {
+    const cluster = await startCluster({ size: 1 });
+    const proxy = await TcpProxy.open(cluster.node('n1').clientPort);
+    onTestFinished(() => proxy.dispose().then(() => cluster.dispose()));
+    return proxy;
+  }
+
+  it('does not count as hung between the packets of an SSH tunnel', async (test) => {
+    const proxy = await behindProxy(test);
+    const client = new EtcdClient({ endpoints: [proxy.url], credentials: credentials(), log: silentLog });
+    test.onTestFinished(() => client.dispose());
+    await put(client, { key: text('large'), value: new Uint8Array(60_000) });
+    proxy.slow({ delayMs: 0, bytesPerSecond: 10_000, packetBytes: 32_768 });
+    // In a tunnel, another connection would wait behind the same packets.
+    proxy.refuseNew();
+    const states: string[] = [];
+    client.health.onChange(() => states.push(...client.health.value.map(({ state }) => state)));
+    const { kvs } = await range(client, { key: text('large') });
+    expect(kvs[0]?.value).toHaveLength(60_000);
+    expect(states).not.toContain('fails');
+  });
+
+  it('is shown as up while its status waits behind other data, and as down once that stops', async (test) => {
+    const proxy = await behindProxy(test);
+    const shared = credentials();
+    const observer = new MemberObserver({ intervalMs: () => 1000, log: silentLog, credentials: shared });
+    test.onTestFinished(() => observer.dispose());
+    observer.setEndpoints([{ url: proxy.url, name: 'slow', running: true }]);
+    const row = () => observer.state.value.rows[0];
+    await until('it has answered', () => row()?.status);
+    proxy.hold();
+    for (let turn = 0; turn < 35; turn++) {
+      shared.traffic?.moved(proxy.url);
+      await pause(200);
+      expect(row()?.failure).toBeNull();
+    }
+    await until('it is down', () => row()?.failure);
+  });
 });
 
 describe.concurrent('a long value', () => {
