@@ -56,7 +56,7 @@ export interface CallOptions {
   /** Milliseconds; the channel's default when omitted. Every call has a deadline. */
   readonly deadlineMs?: number;
   /**
-   * Lets a call go on past its deadline while its connection keeps bringing data, for 3 minutes at most, so that a long answer can
+   * Lets a call go on past its deadline while its connection keeps carrying data, for 3 minutes at most, so that a long answer can
    * cross a narrow link. A client's calls do so by default, unless they name a deadline.
    */
   readonly stretches?: boolean;
@@ -255,6 +255,11 @@ export class EtcdChannel implements Disposable {
   /** See `Wire.silentMs`. */
   get silentMs(): number {
     return this.#wire.silentMs;
+  }
+
+  /** See `Wire.whenIdle`. */
+  whenIdle(periodMs: number, listener: () => void): Disposable {
+    return this.#wire.whenIdle(periodMs, listener);
   }
 
   /** Cancels all calls and closes the connection. */

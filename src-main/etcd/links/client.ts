@@ -206,15 +206,27 @@ export class EtcdClient implements Disposable {
   async exchange<I extends DescMessage, O extends DescMessage>(
     method: DescMethodBiDiStreaming<I, O>,
     request: MessageInitShape<I>,
-    { signal, deadlineMs = this.#deadlineMs(), subject = {}, clusterId = 0n }: ExchangeOptions = {},
+    {
+      signal,
+      deadlineMs,
+      stretches = deadlineMs === undefined,
+      subject = {},
+      clusterId = 0n,
+    }: ExchangeOptions = {},
   ): Promise<MessageShape<O>> {
     this.#admit(method, null);
+    deadlineMs ??= this.#deadlineMs();
     const task = { action: method.name, read: mayRepeat(method), deadlineMs, signal };
     return attempts(this.#attempting, task, (link, attempt, leftMs) =>
       link.call(async (channel) => {
         if (this.lineage.isOther(clusterId))
           throw new Failure('OTHER_CLUSTER', { endpoint: link.endpoint, action: method.name });
-        return exchange(channel, method, request, { signal: attempt, deadlineMs: leftMs, subject });
+        return exchange(channel, method, request, {
+          signal: attempt,
+          deadlineMs: leftMs,
+          stretches,
+          subject,
+        });
       }),
     );
   }

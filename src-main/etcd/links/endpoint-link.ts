@@ -117,6 +117,8 @@ export class EndpointLink implements Disposable {
     if (failure.code === 'CANCELLED' || failure.code === 'READ_ONLY') return;
     // Whoever gave up on an answer may have a shorter limit than the call itself.
     if (failure.code === 'DEADLINE_EXCEEDED') void this.channel.measure();
+    // The call has waited behind other data, which a failing endpoint's watches would have to fetch again.
+    if (failure.code === 'DEADLINE_EXCEEDED' && this.channel.silentMs < this.gapMs) return;
     if (showsLife(failure)) this.#answered();
     else this.#failed(failure.value);
     // Such a member is probed before it gets another write, so that the write stays held and can be cancelled.

@@ -8,6 +8,7 @@ import { Failure, isFailure } from '../../base/failure';
 import { asFailure, isTokenStale } from '../failures';
 import type { Subject } from '../subject';
 import type { CallOptions, EtcdChannel } from './channel';
+import { STRETCHED_MS } from './patience';
 
 export interface ExchangeOptions extends CallOptions {
   /** What the call is about, for the text of a failure. */
@@ -35,13 +36,14 @@ async function once<I extends DescMessage, O extends DescMessage>(
   channel: EtcdChannel,
   method: DescMethodBiDiStreaming<I, O>,
   request: MessageInitShape<I>,
-  { signal, deadlineMs, subject = {} }: ExchangeOptions & { readonly deadlineMs: number },
+  { signal, deadlineMs, stretches = false, subject = {} }: ExchangeOptions & { readonly deadlineMs: number },
 ): Promise<MessageShape<O>> {
   const { endpoint } = channel;
   const [answer, settle] = settled<MessageShape<O>>();
   const cancel = () => settle(new Failure('CANCELLED', { action: method.name }));
   const late = () => settle(new Failure('DEADLINE_EXCEEDED', { endpoint, afterMs: Math.round(deadlineMs) }));
-  const timer = setTimeout(late, deadlineMs);
+  const timer = setTimeout(late, stretches ? Math.max(deadlineMs, STRETCHED_MS) : deadlineMs);
+  const waiting = stretches ? channel.whenIdle(deadlineMs, late) : null;
   signal?.addEventListener('abort', cancel);
   if (signal?.aborted) cancel();
   const opening = channel.stream(
@@ -54,6 +56,7 @@ async function once<I extends DescMessage, O extends DescMessage>(
     return await answer;
   } finally {
     clearTimeout(timer);
+    void waiting?.dispose();
     signal?.removeEventListener('abort', cancel);
     opening.then((stream) => stream.dispose()).catch(() => undefined);
   }

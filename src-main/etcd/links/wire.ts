@@ -89,7 +89,7 @@ export class Wire implements Disposable {
   #failure: ServiceError | null = null;
   #failedAt = -Infinity;
   #receivedAt = -Infinity;
-  #receivedBytes = 0;
+  #movedBytes = 0;
   #restMs = 0;
   #closed = false;
 
@@ -104,6 +104,11 @@ export class Wire implements Disposable {
   /** The time since a part of any answer arrived, or a long request was on its way. Milliseconds. */
   get silentMs(): number {
     return performance.now() - this.#receivedAt;
+  }
+
+  /** Calls `listener` after the first period of `periodMs` in which next to no data has moved, for any call. */
+  whenIdle(periodMs: number, listener: () => void): Disposable {
+    return whenIdle(() => this.#movedBytes, periodMs, listener);
   }
 
   /** Fails with READ_ONLY unless the call may be sent. `request` is null for a client stream. */
@@ -141,7 +146,7 @@ export class Wire implements Disposable {
       call.cancel();
     };
     // The bytes of all calls count, because on a narrow link an answer also waits behind the others.
-    const waiting = isStretched ? whenIdle(() => this.#receivedBytes, deadlineMs, giveUp) : null;
+    const waiting = isStretched ? this.whenIdle(deadlineMs, giveUp) : null;
     return call;
   }
 
@@ -222,7 +227,7 @@ export class Wire implements Disposable {
       [DIAL_MS]: dialMs,
       [ON_DATA]: (bytes: number) => {
         this.#receivedAt = performance.now();
-        this.#receivedBytes += bytes;
+        this.#movedBytes += bytes;
         traffic?.moved(this.#endpoint);
       },
       [ON_SESSION]: (session: ClientHttp2Session) => this.#sessions.set(client, session),

@@ -176,6 +176,21 @@ describe.concurrent('the only endpoint of a connection', () => {
     expect(states).not.toContain('fails');
   });
 
+  it('does not fail because a call that may not wait is late behind a long answer', async (test) => {
+    const proxy = await behindProxy(test);
+    const client = new EtcdClient({ endpoints: [proxy.url], credentials: credentials(), log: silentLog });
+    test.onTestFinished(() => client.dispose());
+    await put(client, { key: text('large'), value: new Uint8Array(60_000) });
+    proxy.slow({ delayMs: 0, bytesPerSecond: 10_000 });
+    const reading = range(client, { key: text('large') });
+    await pause(500);
+    await expect(range(client, { key: text('small') }, { deadlineMs: 1000 })).rejects.toMatchObject({
+      code: 'DEADLINE_EXCEEDED',
+    });
+    expect(client.health.value).toMatchObject([{ state: 'answers' }]);
+    await reading;
+  });
+
   it('is shown as up while its status waits behind other data, and as down once that stops', async (test) => {
     const proxy = await behindProxy(test);
     const shared = credentials();
@@ -232,6 +247,24 @@ describe.concurrent('a long value', () => {
       proxy.slow({ delayMs: 20, bytesPerSecond: 11_000 });
       const { header } = await put(client, { key, value: new Uint8Array(187_000) });
       expect(header?.revision).toBe(3n);
+    }));
+
+  it('lets a small write wait behind it', () =>
+    over(async (client, proxy) => {
+      proxy.slow({ delayMs: 20, bytesPerSecond: 9000 });
+      const writing = put(client, { key, value: new Uint8Array(64_000) });
+      await pause(300);
+      await Promise.all([put(client, { key: text('small') }), writing]);
+      expect((await range(client, { key: text('small') })).count).toBe(1n);
+    }));
+
+  it('lets the renewal of a lease wait behind it', () =>
+    over(async (client, proxy) => {
+      const { id } = await grantLease(client, { ttl: 60, id: 0n });
+      proxy.slow({ delayMs: 0, bytesPerSecond: 7000 });
+      const reading = range(client, { key });
+      await pause(300);
+      expect((await Promise.all([keepAliveOnce(client, id), reading]))[0]).toBe(60);
     }));
 
   it('is not waited for until its deadline when the member hangs', () =>

@@ -5,7 +5,7 @@ import { refuseRenegotiation } from '../../tls/renegotiation';
 import { copySmallPieces, dropUnreadHeaders } from './received';
 import { whileUploading } from './uploads';
 
-/** The option of a channel that holds a function to call with the size of each part of an answer, and with 0 while a long request is on its way. */
+/** The option of a channel that holds a function to call with the size of each part of an answer, and of a long request that is on its way. */
 export const ON_DATA = 'quorate.on_data';
 /** The option of a channel that holds a function to call with each of its sessions. */
 export const ON_SESSION = 'quorate.on_session';
@@ -32,14 +32,14 @@ export function prepareSessions(): void {
     const [, , options] = to;
     if (ON_SESSION in options) (options[ON_SESSION] as (session: ClientHttp2Session) => void)(session);
     const answerPing = pingAnswerer(session);
-    const moved = (data?: Buffer) => {
+    const moved = (bytes: number) => {
       answerPing();
-      if (ON_DATA in options) (options[ON_DATA] as (bytes: number) => void)(data?.length ?? 0);
+      if (ON_DATA in options) (options[ON_DATA] as (bytes: number) => void)(bytes);
     };
     onStream(session, (stream) => {
       dropUnreadHeaders(stream);
       copySmallPieces(stream);
-      stream.on('data', widenWindow).on('data', moved);
+      stream.on('data', widenWindow).on('data', ({ length }: Buffer) => moved(length));
       whileUploading(session, stream, moved);
     });
     return transport;

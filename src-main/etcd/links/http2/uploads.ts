@@ -15,13 +15,13 @@ export function uploadMs(bytes: number): number {
 }
 
 /**
- * Calls `listener` several times a second while a long request may still be on its way. Probes and pings wait behind it, so the
+ * Calls `listener` several times a second while a long request may still be on its way, with the bytes that a narrow link carries meanwhile. Probes and pings wait behind it, so the
  * server's silence proves nothing until the sent bytes have had time to arrive.
  */
 export function whileUploading(
   session: ClientHttp2Session,
   stream: ClientHttp2Stream,
-  listener: () => void,
+  listener: (bytes: number) => void,
 ): void {
   const write = stream.write.bind(stream);
   stream.write = (message: Uint8Array, ...rest: never[]) => {
@@ -30,7 +30,11 @@ export function whileUploading(
   };
 }
 
-function follow(session: ClientHttp2Session, stream: ClientHttp2Stream, listener: () => void): void {
+function follow(
+  session: ClientHttp2Session,
+  stream: ClientHttp2Stream,
+  listener: (bytes: number) => void,
+): void {
   const [startedAt, before] = [performance.now(), session.socket.bytesWritten];
   let [left, until] = [-STEP, Infinity];
   const timer = setInterval(() => {
@@ -40,7 +44,7 @@ function follow(session: ClientHttp2Session, stream: ClientHttp2Stream, listener
       left = written;
       until = Math.min(startedAt + (1000 * written) / NARROW, now + BUFFERED_MS);
     }
-    if (now < until) listener();
+    if (now < until) listener((NARROW * LOOK_MS) / 1000);
   }, LOOK_MS);
   const stop = () => clearInterval(timer);
   stream.once('response', stop).once('close', stop);
