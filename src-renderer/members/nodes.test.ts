@@ -105,6 +105,18 @@ describe('the nodes of a cluster', () => {
     expect(quorumOfNodes(nodes, members)).toMatchObject({ kind: 'held', up: 2, spare: 0 });
   });
 
+  it('are not taken for a member that has the name of one of them', () => {
+    const untold = (n3: NodeState, voters: string[]) => {
+      const members = { ...sampleMembers(), voters };
+      return quorumOfNodes(viewNodes(sampleCluster([up, up, n3]), members), members).untold;
+    };
+    const reason = { trouble: 'removed-from-cluster', detail: '' } as const;
+    expect(
+      untold({ kind: 'exited', how: 'itself', at: killed.at, code: 0, reason, tail: [] }, ['n1', 'n2', 'n3']),
+    ).toBe(1);
+    expect(untold(up, ['n1', 'n2', 'n3', 'n3'])).toBe(1);
+  });
+
   it('count a leader that runs elsewhere as up', () => {
     const leader = { memberId: 'd', name: 'n4', term: '8' };
     const quorum = (states: readonly NodeState[], voters: string[]) => {

@@ -117,13 +117,19 @@ export function quorumOfNodes(
   // Nodes that are still to join are no members yet, also where nobody lists those.
   const names = members?.voters ?? voting.filter(({ node }) => node.joins === null).map(({ name }) => name);
   const voters = Math.max(names.length, up);
-  const others = names.filter((name) => nodes.every((node) => node.name !== name)).length;
+  // A member that was added by hand can have the name of a node, also of one that was removed.
+  const others =
+    names.length - nodes.filter(({ name, node }) => names.includes(name) && !isRemoved(node.state)).length;
   const leader = leaderNamed(nodes, members);
   const assumed = members?.rows.some(keepsStatus) && ({ isAssumed: true } as const);
   if (!leader) return { ...quorumState(voters, up, others, all), ...assumed };
   const leading = ownNode(nodes, leader) ? 0 : 1;
   const helping = Math.min(others, Math.max(leading, quorumOf(voters) - up));
   return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
+}
+
+function isRemoved(state: NodeState): boolean {
+  return state.kind === 'exited' && state.reason?.trouble === 'removed-from-cluster';
 }
 
 /** Whether the others cannot reach a node, so that it elects no leader with them. */

@@ -24,9 +24,9 @@ const member = (ID: bigint, name: string, ...ports: readonly number[]) => ({
 });
 
 it('a member that was added and never started joins those that the list has', () => {
-  const list = [member(1n, 'n1', 10), member(255n, '', 40), member(3n, '', 30), member(4n, 'far', 50, 51)];
+  const list = [member(1n, 'n1', 10), member(255n, '', 40), member(3n, '', 30), member(4n, 'n3', 50, 51)];
   expect(initialCluster(list, n3, nodes)).toBe(
-    'n1=http://127.0.0.1:10,ff=http://127.0.0.1:40,n3=http://127.0.0.1:30,far=http://127.0.0.1:50,far=http://127.0.0.1:51',
+    'n1=http://127.0.0.1:10,ff=http://127.0.0.1:40,n3=http://127.0.0.1:30,4=http://127.0.0.1:50,4=http://127.0.0.1:51',
   );
 });
 

@@ -137,12 +137,22 @@ export class MemberCalls {
   }
 }
 
-/** They may not know its new port yet. One that is still to join has no name among them, but another member could have the same. */
-export function memberOf({ record }: LocalNode, members: readonly NamedMember[]): NamedMember | undefined {
+/** The members may not know a node's new peer port yet. Its name proves nothing: a member that was added by hand can have the same. */
+export function memberOf(
+  { record }: Pick<LocalNode, 'record'>,
+  members: readonly NamedMember[],
+): NamedMember | undefined {
   const at = (peerPort: number) =>
     members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
   const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
-  return known ?? (record.joins ? undefined : members.find(({ name }) => name === record.name));
+  return (
+    known ??
+    (record.joins
+      ? undefined
+      : members.find(
+          ({ name, clientUrls }) => name === record.name && clientUrls.includes(clientUrl(record)),
+        ))
+  );
 }
 
 /** Whether a member is none of the nodes, because it was added by hand. */

@@ -101,7 +101,9 @@ export class Membership {
     // The user may have chosen these ports to keep etcd's default port free.
     const lowest = Math.min(...nodes.map(({ record }) => record.clientPort));
     const port = await findPorts(lowest, { count: 2, reserved: reserved() });
-    const name = unusedName(nodes);
+    // When nobody lists the members, the join fails and says why.
+    const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
+    const name = unusedName([...nodes, ...members]);
     await this.#alone(name, 'joining', async () => {
       await refuseUnusableEtcd();
       const node = await insert({
@@ -425,9 +427,9 @@ export class Membership {
   }
 }
 
-/** The first of n1, n2 and so on that no node has. */
-function unusedName(nodes: readonly LocalNode[]): string {
+/** The first of n1, n2 and so on that no node or member has. */
+function unusedName(taken: readonly { readonly name: string }[]): string {
   let index = 0;
-  while (nodes.some(({ name }) => name === nodeName(index))) index++;
+  while (taken.some(({ name }) => name === nodeName(index))) index++;
   return nodeName(index);
 }

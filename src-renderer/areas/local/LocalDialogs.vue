@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
-import { useMembers } from '../../members/members';
 import { isLearner } from '../../members/role';
 import { registerLocalCommands } from './commands';
 import ChangeEtcd from './create/ChangeEtcd.vue';
@@ -25,7 +24,6 @@ registerLocalCommands();
 
 const asked = computed(() => clusters.clusters.find(({ id }) => id === clusters.asking?.cluster) ?? null);
 const { cluster: shown, nodes, quorum } = useNodes();
-const members = useMembers();
 const voters = computed(() =>
   shown.value?.id === asked.value?.id ? quorum.value.voters : (asked.value?.nodes.length ?? 0),
 );
@@ -44,11 +42,6 @@ const revision = computed(() => {
   return shown.value?.id === asked.value?.id
     ? (known.sort((a, b) => Number(BigInt(b) - BigInt(a)))[0] ?? null)
     : null;
-});
-/** How many voters that have run are none of the nodes. */
-const elsewhere = computed(() => {
-  const names = shown.value?.id === asked.value?.id ? (members.state?.voters ?? []) : [];
-  return names.filter((name) => name !== '' && nodes.value.every((node) => node.name !== name)).length;
 });
 const leaving = ['replaceNode', 'removeNode'] as const;
 const isOpen = (about: Question['about']) => ({
@@ -86,14 +79,8 @@ const isOpen = (about: Question['about']) => ({
       v-bind="isOpen('recover')"
       :cluster="asked"
       :nodes="shown?.id === asked.id ? nodes : []"
-      :elsewhere="elsewhere"
     />
-    <RestoreSnapshot
-      v-bind="isOpen('restore')"
-      :cluster="asked"
-      :revision="revision"
-      :elsewhere="elsewhere"
-    />
+    <RestoreSnapshot v-bind="isOpen('restore')" :cluster="asked" :revision="revision" />
     <template v-if="ofNode">
       <NodeData v-bind="isOpen('nodeData')" :cluster="asked" :node="ofNode" />
       <MoveNode v-bind="isOpen('moveNode')" :cluster="asked" :node="ofNode" />

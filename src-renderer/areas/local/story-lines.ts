@@ -87,7 +87,11 @@ export function useStoryLines(): (
         const text =
           quorum.voters - quorum.untold < quorum.needed
             ? t('local.quorum.tooFew', { ...quorum })
-            : t(`local.${words}.lost`, { ...quorum }, quorum.missing);
+            : t(
+                quorum.untold > 0 && !isApart ? 'local.quorum.mayLack' : `local.${words}.lost`,
+                { ...quorum },
+                quorum.missing,
+              );
         return { icon: ShieldX, tone: 'text-danger', text };
       }
       case 'held': {

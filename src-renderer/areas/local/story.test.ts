@@ -271,7 +271,7 @@ describe('the story of a cluster', () => {
   it('proposes to start a node only when that can bring a quorum', () => {
     const standing = (voters: number) =>
       useStoryLines()({ kind: 'no-leader', cause: null }, quorumState(voters, 1, 1))[1]?.text;
-    expect(standing(3)).toBe('1 of 3 up, 2 needed: start or resume 1 more node');
+    expect(standing(3)).toBe('At least 1 of 3 up, 2 needed: start or resume 1 more node');
     expect(standing(2)).toBe('1 of 2 up, 2 needed: the nodes in Quorate are too few for a quorum');
   });
 

@@ -1,9 +1,8 @@
 /** The ways back for a cluster that has lost too many nodes. */
 export default {
-  stops: 'All nodes stop.',
+  stops:
+    'All nodes stop. If you added a member with etcdctl, stop it yourself: it is left out, and would go on serving old data.',
   join: 'The others join as new members and copy its data. Each node’s old data is kept beside its new data.',
-  elsewhere:
-    '{n} member runs outside Quorate and will not be part of the new cluster. Stop it, or it goes on serving the old data. | {n} members run outside Quorate and will not be part of the new cluster. Stop them, or they go on serving the old data.',
   also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases.',
   safe: 'If the first node does not start, every node gets its data back.',
   progress: '{up} of {n} nodes are members and up',

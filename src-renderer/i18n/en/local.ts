@@ -120,6 +120,8 @@ export default {
     mayLose: 'At least {up} of {voters} up; one more failure may lose quorum',
     single: '{up} of {voters} up; survives no failure',
     lost: '{up} of {voters} up, {needed} needed: start or resume {missing} more node | {up} of {voters} up, {needed} needed: start or resume {missing} more nodes',
+    mayLack:
+      'At least {up} of {voters} up, {needed} needed: start or resume {missing} more node | At least {up} of {voters} up, {needed} needed: start or resume up to {missing} more nodes',
     tooFew: '{up} of {voters} up, {needed} needed: the nodes in Quorate are too few for a quorum',
     none: 'No voting member is up',
     leaderless: '{up} of {voters} up, enough to elect a leader once they reach each other in time',

@@ -104,12 +104,12 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
       folder: etcd.folder,
       size: 1,
       flags: ({ peerPort }) => {
-        hand = `hand=http://127.0.0.1:${peerPort}`;
+        hand = `n4=http://127.0.0.1:${peerPort}`;
         const ours = clusterOf(clusters, id).nodes.map(
           ({ name, peerPort }) => `${name}=http://127.0.0.1:${peerPort}`,
         );
         return [
-          '--name=hand',
+          '--name=n4',
           `--initial-cluster=${[...ours, hand].join()}`,
           '--initial-cluster-state=existing',
         ];
@@ -117,11 +117,14 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     });
     onTestFinished(() => outside.dispose());
     await until('it is added', () =>
-      etcdctl('member', 'add', 'hand', hand.replace('hand', '--peer-urls')).catch(() => null),
+      etcdctl('member', 'add', 'n4', hand.replace('n4', '--peer-urls')).catch(() => null),
     );
     outside.node('n1').start();
     await outside.healthy();
 
+    expect(await clusters.addNode(id, true)).toBe('n5');
+    await joined('n5');
+    await clusters.removeNode(id, 'n5');
     await clusters.removeNode(id, 'n3');
     // Of the two voters that are left then, one runs elsewhere.
     await clusters.removeNode(id, 'n2');

@@ -9,6 +9,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import { actionIcons } from './action-look';
 import { accountOf } from './node-text';
 import { isJoining, isLeaderlessByCut, type NodeView } from '../../../members/nodes';
+import { useMembers } from '../../../members/members';
 import { roleHintOf } from '../../../members/role';
 import { formatClock } from '../../../words/format';
 import { cutOffBy } from '../faults/words';
@@ -20,7 +21,10 @@ const { view } = defineProps<{ view: NodeView }>();
 const clusters = useClusters();
 const { possible, run, menu } = useNodeActions();
 
-const size = computed(() => clusters.current?.nodes.length ?? 0);
+const members = useMembers();
+const size = computed(() =>
+  Math.max(clusters.current?.nodes.length ?? 0, members.state?.voters?.length ?? 0),
+);
 const roleHint = computed(() => roleHintOf(view.role, size.value));
 /** How far a node is that joined just now. */
 const votesSoon = computed(() => {

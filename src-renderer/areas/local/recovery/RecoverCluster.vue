@@ -17,16 +17,7 @@ import { asBefore } from './as-before';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Brings a cluster without a majority back from one of its nodes, and explains first what that costs. */
-const {
-  cluster,
-  nodes,
-  elsewhere = 0,
-} = defineProps<{
-  cluster: Cluster;
-  nodes: readonly NodeView[];
-  /** How many members are none of its nodes. */
-  elsewhere?: number;
-}>();
+const { cluster, nodes } = defineProps<{ cluster: Cluster; nodes: readonly NodeView[] }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
 
@@ -122,7 +113,6 @@ async function confirm(): Promise<void> {
         :cluster="cluster"
         :begins="t('local.recovery.node.begins', { node: survivor })"
         :lost="t('local.recovery.node.lost', { node: survivor })"
-        :elsewhere="elsewhere"
         :busy="isBusy"
         ><p v-if="isDowngrading && nodes.length > 1" class="text-warn">
           {{ t('local.recovery.node.isDowngrading') }}

@@ -5,14 +5,12 @@ import { t } from '../../../i18n/text';
 import UiProgress from '../../../ui/UiProgress.vue';
 
 /** What it costs to bring a cluster back, what is about to happen, and how far that is. Slot: what else it costs. */
-const { cluster, begins, lost, elsewhere, busy } = defineProps<{
+const { cluster, begins, lost, busy } = defineProps<{
   cluster: Cluster;
   /** With what the new cluster begins. */
   begins: string;
   /** Which writes are lost. */
   lost: string;
-  /** How many members are none of its nodes. */
-  elsewhere: number;
   busy: boolean;
 }>();
 const up = computed(
@@ -25,7 +23,6 @@ const progress = computed(() =>
 
 <template>
   <p class="text-warn">{{ lost }}</p>
-  <p v-if="elsewhere > 0" class="text-warn">{{ t('local.recovery.elsewhere', {}, elsewhere) }}</p>
   <slot />
   <ol class="flex list-decimal flex-col gap-1 pl-5">
     <li>{{ t('local.recovery.stops') }}</li>

@@ -16,16 +16,10 @@ import { asBefore } from './as-before';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Begins a cluster anew with the data of a snapshot file, and tells first what is in it and what is lost. */
-const {
-  cluster,
-  revision,
-  elsewhere = 0,
-} = defineProps<{
+const { cluster, revision } = defineProps<{
   cluster: Cluster;
   /** The last revision that the cluster is known to have had; null for none. */
   revision: string | null;
-  /** How many members are none of its nodes. */
-  elsewhere?: number;
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
@@ -100,7 +94,6 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
         <p class="font-medium">{{ words.holds }}</p>
         <p v-if="words.needs">{{ words.needs }}</p>
         <RecoverySteps
-          :elsewhere="elsewhere"
           :cluster="cluster"
           :begins="t('local.recovery.snapshot.begins')"
           :lost="words.lost"

@@ -95,14 +95,14 @@ it('does not suggest a node only because it was started', () => {
   expect(dialog.text()).toContain('Choose the one that ran last');
 });
 
-it('warns of a member that runs elsewhere, and of a downgrade that keeps the others from joining', () => {
+it('warns of members that were added by hand, and of a downgrade that keeps the others from joining', () => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([killed, killed, up]);
   const status = sampleStatus(2, { version: '3.6.16', downgrade: { enabled: true, target: '3.5.0' } });
   const nodes = viewNodes(cluster, sampleMembers([sampleRow(2, { status })]), sampleTrail);
-  const props = { open: true, cluster, nodes, elsewhere: 1 };
+  const props = { open: true, cluster, nodes };
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
-  expect(text).toContain('1 member runs outside Quorate and will not be part of the new cluster');
+  expect(text).toContain('If you added a member with etcdctl, stop it yourself');
   expect(text).toContain('A downgrade is under way');
 });
 

@@ -16,7 +16,7 @@ export interface Choice {
   readonly prefix: string | null;
 }
 
-/** What a connection leads to. Two clusters can have the same ID, and a restore changes only the ID. */
+/** What a connection leads to. Two clusters can have the same ID, and a restored one the same endpoints. */
 interface Target {
   readonly endpoints: string;
   /** null while no member tells it. */
