@@ -28,7 +28,8 @@ export class EndpointTest implements Disposable {
 
   /**
    * `credentials` is called for each endpoint, so that each checks the user itself and none waits for another that
-   * hangs. From the second on it gets the first one's certificates, which take a fifth of a second to prepare. BAD_INPUT when an endpoint is invalid; also fails as `credentials` does.
+   * hangs. Later calls get the certificates of the first, because preparing them blocks the engine for 0.2 s.
+   * BAD_INPUT when an endpoint is invalid; also fails as `credentials` does.
    */
   constructor(endpoints: readonly string[], credentials: (security?: Security) => Credentials, log: Log) {
     const reports = endpoints.map((endpoint) => ({ endpoint, outcome: { kind: 'asking' as const } }));

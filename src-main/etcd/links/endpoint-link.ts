@@ -117,7 +117,7 @@ export class EndpointLink implements Disposable {
     if (failure.code === 'CANCELLED' || failure.code === 'READ_ONLY') return;
     // Whoever gave up on an answer may have a shorter limit than the call itself.
     if (failure.code === 'DEADLINE_EXCEEDED') void this.channel.measure();
-    // The call has waited behind other data, which a failing endpoint's watches would have to fetch again.
+    // The call only waited behind other data. Marking the endpoint as failing would end its watches.
     if (failure.code === 'DEADLINE_EXCEEDED' && this.channel.silentMs < this.gapMs) return;
     if (showsLife(failure)) this.#answered();
     else this.#failed(failure.value);

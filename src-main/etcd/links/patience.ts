@@ -50,8 +50,8 @@ export class Patience {
   }
 
   /**
-   * How long a silence proves nothing, because a tunnel may hold the data back. It is 0 for a local endpoint, and unless the endpoint
-   * `isAlone`: with others, it is better to ask one of them. Milliseconds.
+   * How long a silence proves nothing, because a tunnel may hold the data back. Only a remote endpoint that `isAlone` gets this
+   * time; when there are others, it is better to ask one of them. Milliseconds.
    */
   gapMs(isAlone: boolean): number {
     return isAlone && this.#assumedMs > 0 ? TUNNEL_GAP_MS : 0;

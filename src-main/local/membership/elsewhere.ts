@@ -7,7 +7,7 @@ import { showsLife } from '../../etcd/links/verdict';
 
 /* Members of a local cluster that were added by hand. Quorate does not run them, and asks them only before it changes the members. */
 
-/** The members wait for the change meanwhile. Milliseconds. */
+/** Short, because the user waits for the change. Milliseconds. */
 const ANSWERS_WITHIN_MS = 2000;
 
 /** Asks a member at its first client URL. `unknown` when that proves nothing: it may be slow, or want a certificate. */

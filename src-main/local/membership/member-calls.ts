@@ -137,7 +137,7 @@ export class MemberCalls {
   }
 }
 
-/** The members may not know a node's new peer port yet. Its name proves nothing: a member that was added by hand can have the same. */
+/** The members may not know a node's new peer port yet. Its name alone proves nothing: a member that was added by hand can have the same. */
 export function memberOf(
   { record }: Pick<LocalNode, 'record'>,
   members: readonly NamedMember[],
@@ -145,13 +145,9 @@ export function memberOf(
   const at = (peerPort: number) =>
     members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
   const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
-  return (
-    known ??
-    (record.joins
-      ? undefined
-      : members.find(
-          ({ name, clientUrls }) => name === record.name && clientUrls.includes(clientUrl(record)),
-        ))
+  if (known || record.joins) return known;
+  return members.find(
+    ({ name, clientUrls }) => name === record.name && clientUrls.includes(clientUrl(record)),
   );
 }
 

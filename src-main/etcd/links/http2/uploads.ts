@@ -15,8 +15,8 @@ export function uploadMs(bytes: number): number {
 }
 
 /**
- * Calls `listener` several times a second while a long request may still be on its way, with the bytes that a narrow link carries meanwhile. Probes and pings wait behind it, so the
- * server's silence proves nothing until the sent bytes have had time to arrive.
+ * Calls `listener` several times a second while a long request may still be on its way, with the bytes that a narrow link carries
+ * meanwhile. Probes and pings wait behind it, so the server's silence proves nothing until the sent bytes have had time to arrive.
  */
 export function whileUploading(
   session: ClientHttp2Session,
