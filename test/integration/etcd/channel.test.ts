@@ -42,8 +42,8 @@ describe.each(etcdFolders())('a channel to etcd $version', ({ folder, version })
     expect(answer.version).toBe(version);
     expect(answer.leader).toBe(answer.header?.memberId);
     const members = await memberList(channel);
-    const peerUrls = [cluster.node('n1').peerUrl];
-    expect(members).toEqual([{ ID: answer.leader, name: 'n1', peerUrls, isLearner: false }]);
+    const [peerUrls, clientUrls] = [[cluster.node('n1').peerUrl], [cluster.node('n1').clientUrl]];
+    expect(members).toEqual([{ ID: answer.leader, name: 'n1', peerUrls, clientUrls, isLearner: false }]);
   });
 
   it('brings the alarms that are raised', async () => {
