@@ -80,6 +80,7 @@ export function useStoryLines(): (
 
   function standing(quorum: Quorum, isApart: boolean): StoryLine {
     const words = isApart ? 'apart' : 'quorum';
+    const isLowerBound = quorum.untold > 0 && !isApart;
     switch (quorum.kind) {
       case 'none-up':
         return { icon: ShieldX, tone: 'text-ink-faint', text: t('local.quorum.none') };
@@ -87,11 +88,7 @@ export function useStoryLines(): (
         const text =
           quorum.voters - quorum.untold < quorum.needed
             ? t('local.quorum.tooFew', { ...quorum })
-            : t(
-                quorum.untold > 0 && !isApart ? 'local.quorum.mayLack' : `local.${words}.lost`,
-                { ...quorum },
-                quorum.missing,
-              );
+            : t(isLowerBound ? 'local.quorum.mayLack' : `local.${words}.lost`, { ...quorum }, quorum.missing);
         return { icon: ShieldX, tone: 'text-danger', text };
       }
       case 'held': {
@@ -101,7 +98,7 @@ export function useStoryLines(): (
             tone: 'text-ok',
             text: t(`local.${words}.held`, { ...quorum }, quorum.spare),
           };
-        if (quorum.untold > 0 && words === 'quorum')
+        if (isLowerBound)
           return { icon: ShieldAlert, tone: 'text-warn', text: t('local.quorum.mayLose', { ...quorum }) };
         const key = quorum.voters === 1 ? 'local.quorum.single' : (`local.${words}.edge` as const);
         return { icon: ShieldAlert, tone: 'text-warn', text: t(key, { ...quorum }) };
