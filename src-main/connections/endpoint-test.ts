@@ -34,9 +34,9 @@ export class EndpointTest implements Disposable {
   constructor(endpoints: readonly string[], credentials: (security?: Security) => Credentials, log: Log) {
     const reports = endpoints.map((endpoint) => ({ endpoint, outcome: { kind: 'asking' as const } }));
     this.#state = new LiveValue<ConnectionTest>({ reports, done: endpoints.length === 0 });
-    let last: Credentials | undefined;
+    const first = credentials();
     this.#channels = endpoints.map(
-      (endpoint) => new EtcdChannel(endpoint, (last = credentials(last?.security))),
+      (endpoint, at) => new EtcdChannel(endpoint, at === 0 ? first : credentials(first.security)),
     );
     this.#channels.forEach((channel, at) => {
       void ask(channel, log).then((outcome) => this.#report(at, outcome));
