@@ -117,7 +117,7 @@ export function quorumOfNodes(
   // Nodes that are still to join are no members yet, also where nobody lists those.
   const names = members?.voters ?? voting.filter(({ node }) => node.joins === null).map(({ name }) => name);
   const voters = Math.max(names.length, up);
-  // A member that was added by hand can have the name of a node, also of one that was removed.
+  // A member that was added by hand can have the same name as a node, even a removed one.
   const others =
     names.length - nodes.filter(({ name, node }) => names.includes(name) && !isRemoved(node.state)).length;
   const leader = leaderNamed(nodes, members);

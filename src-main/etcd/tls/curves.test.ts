@@ -25,7 +25,7 @@ it('finds none in a named key that ends with a NUL, or in the public CAs', () =>
   expect([`${keyOf('named')}\0`, rootCertificates.join('\n')].map(hazardIn)).toEqual([null, null]);
 });
 
-it('takes an encrypted certificate for a hazard', () => {
+it('treats an encrypted certificate as a hazard', () => {
   const headers = 'Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\n';
   expect(hazardIn(`-----BEGIN CERTIFICATE-----\n${headers}AAAA\n-----END CERTIFICATE-----`)).toBe(
     'encrypted',

@@ -64,7 +64,7 @@ export function initialCluster(
   if (!members.some((member) => member.name === '' && nodeOf(member) === node)) return null;
   return members
     .flatMap((member) => {
-      // etcd takes entries of one name for one member, and a member that was added by hand can have any name.
+      // etcd treats entries with the same name as one member, and a member that was added by hand can have any name.
       const name = nodeOf(member)?.name ?? hexId(member.ID);
       return member.peerUrls.map((url) => `${name}=${url}`);
     })

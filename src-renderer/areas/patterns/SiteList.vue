@@ -28,7 +28,7 @@ watch(
     () => members.state?.rows.find(({ status, failure }) => status && !failure)?.status?.clusterId ?? null,
   ],
   ([endpoints, clusterId]) => sites.noteTarget(connection, { endpoints, clusterId }),
-  // After the list of another connection has replaced this one.
+  // A switch of connections unmounts this list first, so it never notes the other connection's cluster.
   { immediate: true, flush: 'post' },
 );
 

@@ -1,7 +1,7 @@
 /** The ways back for a cluster that has lost too many nodes. */
 export default {
   stops:
-    'All nodes stop. If you added a member with etcdctl, stop it yourself: it is left out, and would go on serving old data.',
+    'All nodes stop. If you added a member with etcdctl, stop it yourself: it will not be in the new cluster, and would keep serving old data.',
   join: 'The others join as new members and copy its data. Each node’s old data is kept beside its new data.',
   also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases.',
   safe: 'If the first node does not start, every node gets its data back.',

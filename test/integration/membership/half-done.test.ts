@@ -82,7 +82,7 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     expect(nodeOf(clusters, id, 'n1').state.kind).toBe('up');
   });
 
-  it('deletes no node that a member which never started keeps from joining again', async () => {
+  it('deletes nothing when a member that never started would block the rejoin', async () => {
     await create(3);
     const url = 'http://127.0.0.1:1';
     // etcd takes in nobody before its members have been connected for 5 s.

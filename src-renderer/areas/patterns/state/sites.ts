@@ -16,10 +16,10 @@ export interface Choice {
   readonly prefix: string | null;
 }
 
-/** What a connection leads to. Two clusters can have the same ID, and a restored one the same endpoints. */
+/** What a connection leads to. It takes both: two clusters can share an ID, and a restored cluster keeps its endpoints. */
 interface Target {
   readonly endpoints: string;
-  /** null while no member tells it. */
+  /** null until a member reports it. */
   readonly clusterId: string | null;
 }
 
