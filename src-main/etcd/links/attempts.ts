@@ -27,6 +27,8 @@ const LEADERLESS_PAUSE_MS = 500;
 const LEARNERS_MOST = 5;
 /** A channel whose dial was refused repeats that error for a while; after this time it dials again. Milliseconds. */
 const REDIAL_MS = REFUSED_REST_MS + 60;
+/** How a probe fails when no endpoint answers. */
+const NO_ANSWER: ReadonlySet<string> = new Set(['ENDPOINT_UNREACHABLE', 'DEADLINE_EXCEEDED', 'NO_ENDPOINT']);
 
 /** A call in progress: its purpose and its limits. */
 export interface Task {
@@ -112,7 +114,7 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
 
 /**
  * Picks an endpoint and waits out an election: NO_LEADER when none takes place. When no endpoint answers it looks
- * twice, so as not to miss a member that was just restarted.
+ * twice, so as not to miss a member that was just restarted, or that stood still for a moment.
  */
 async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | null): Promise<Picked> {
   const freshMs = task.read ? Infinity : FRESH_MS;
@@ -127,7 +129,7 @@ async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | nu
       return { link: await orCancelled(picking, task.signal, task.action), held: false };
     } catch (error) {
       const failure = asFailure(error);
-      const unreachable = failure.code === 'ENDPOINT_UNREACHABLE' || failure.code === 'NO_ENDPOINT';
+      const unreachable = NO_ANSWER.has(failure.code);
       if (failure.code !== 'NO_LEADER' && (!unreachable || looked)) throw failure;
       if (failure.code === 'NO_LEADER' && isHeld)
         return { link: await heldUntilLed(client, task), held: true };

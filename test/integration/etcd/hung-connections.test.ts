@@ -2,12 +2,13 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { status } from '../../../src-main/etcd/calls/maintenance';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
-import { LyingServer } from '../../support/etcd/lying-server';
+import { answering, encoded, honestStatus, LyingServer } from '../../support/etcd/lying-server';
 import { startProxy } from '../../support/etcd/proxies';
 import { until } from '../../support/until';
 
@@ -67,4 +68,17 @@ it('a member that is only busy keeps its connection, and its calls', async () =>
   const calls = [500, 3000].map((deadlineMs) => status(channel, { deadlineMs }));
   for (const call of calls) await expect(call).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
   expect(server.connections).toBe(1);
+});
+
+it('a call goes on when the only endpoint misses one probe', async () => {
+  let probes = 0;
+  const server = await LyingServer.start([
+    [Maintenance.method.status, (reply, request) => ++probes > 1 && honestStatus(reply, request)],
+    [KV.method.put, answering(encoded(KV.method.put.output, { header: { clusterId: 1n, revision: 6n } }))],
+  ]);
+  onTestFinished(() => server.stop());
+  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+  onTestFinished(() => client.dispose());
+  await put(client, { key, value: key });
+  expect(server.calls.get('Put')).toBe(1);
 });
