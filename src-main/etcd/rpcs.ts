@@ -13,7 +13,7 @@ import {
   Maintenance,
 } from './gen/maintenance_pb';
 import { Watch } from './gen/watch_pb';
-import { ANSWER_MIB, SMALL_ANSWER_MIB } from './limits';
+import { ANSWER_MIB, SMALL_ANSWER_MIB, STATUS_MIB } from './limits';
 
 /** The path of an RPC on the wire, such as `/etcdserverpb.KV/Range`. */
 export function rpcPath({ parent, name }: DescMethod): string {
@@ -83,6 +83,7 @@ const large: ReadonlySet<string> = new Set(
 
 /** The largest answer that is accepted to an RPC, by its path. */
 export function mostAnswerMib(path: string): number {
+  if (path === rpcPath(Maintenance.method.status)) return STATUS_MIB;
   return large.has(path) ? ANSWER_MIB : SMALL_ANSWER_MIB;
 }
 

@@ -3,7 +3,8 @@ import { create, fromBinary, isMessage, ScalarType } from '@bufbuild/protobuf';
 import { BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { Damaged, Fields } from '../fields';
 import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
-import { MOST_FIELDS, MOST_OTHER_FIELDS, MOST_TEXT_MIB } from '../limits';
+import { StatusResponseSchema } from '../gen/maintenance_pb';
+import { MOST_FIELDS, MOST_OTHER_FIELDS, MOST_STATUS_FIELDS, MOST_TEXT_MIB } from '../limits';
 
 /** `request` is null for a client stream. */
 type Decode = (bytes: Uint8Array, request: Message | null) => Message;
@@ -88,7 +89,8 @@ export function answerOf<O extends DescMessage>(
  * would block the event loop and fill the memory: a kilobyte that is compressed well can hold a million of them.
  */
 export function decoded<O extends DescMessage>(schema: O, bytes: Uint8Array): MessageShape<O> {
-  count(schema, new Fields(bytes, 0, bytes.length), { fields: 0, text: 0 });
+  const fields = schema.typeName === StatusResponseSchema.typeName ? MOST_STATUS_FIELDS : MOST_FIELDS;
+  count(schema, new Fields(bytes, 0, bytes.length), { fields, text: MOST_TEXT_MIB * 2 ** 20 });
   return fromBinary(schema, bytes, { readUnknownFields: false });
 }
 
@@ -106,22 +108,22 @@ export function decodedHeader(bytes: Uint8Array): ResponseHeader {
   return header;
 }
 
-/** What was counted so far: fields, and bytes of text. */
-interface Counted {
+/** What an answer may still have: fields, and bytes of text. */
+interface Room {
   fields: number;
   text: number;
 }
 
-/** Adds what a message has to what was counted before. */
-function count(schema: DescMessage, fields: Fields, counted: Counted): void {
+/** Takes what a message has from the room that is left. */
+function count(schema: DescMessage, fields: Fields, left: Room): void {
   const { messages, texts } = partsOf(schema);
   while (fields.next()) {
-    if (++counted.fields > MOST_FIELDS) throw new Damaged('too-many-fields');
+    if (--left.fields < 0) throw new Damaged('too-many-fields');
     if (!fields.hasLength) continue;
-    if (texts.has(fields.no)) counted.text += fields.end - fields.start;
-    if (counted.text > MOST_TEXT_MIB * 2 ** 20) throw new Damaged('too-much-text');
+    if (texts.has(fields.no)) left.text -= fields.end - fields.start;
+    if (left.text < 0) throw new Damaged('too-much-text');
     const message = messages.get(fields.no);
-    if (message) count(message, fields.inside(), counted);
+    if (message) count(message, fields.inside(), left);
   }
 }
 

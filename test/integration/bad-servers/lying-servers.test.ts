@@ -294,9 +294,9 @@ describe('a server that lies', () => {
   });
 
   it('with endless texts and lists in its status has the windows told the beginning of each', async () => {
-    const endless = 'é'.repeat(1_000_000);
+    const endless = 'é'.repeat(100_000);
     const header = { memberId: 1n, clusterId: 1n, revision: 5n };
-    const errors = [endless, ...Array<string>(100_000).fill('memberID:1 alarm:NOSPACE ')];
+    const errors = [endless, ...Array<string>(900).fill('memberID:1 alarm:NOSPACE ')];
     const texts = { version: `3.6.${endless}`, storageVersion: endless, errors };
     const downgradeInfo = { enabled: true, targetVersion: endless };
     const { output } = Maintenance.method.status;
@@ -320,6 +320,18 @@ describe('a server that lies', () => {
     expect(rows[0]?.status?.version).toMatch(/^3\.6\.é+…$/);
     expect(rows[0]?.status?.errors).toContain('memberID:1 alarm:NOSPACE ');
     expect(JSON.stringify(observer.state.value).length).toBeLessThan(20_000);
+  });
+
+  it.each([
+    ['too-many-fields', Array<string>(100_000).fill('')],
+    ['too-large', ['x'.repeat(2 ** 20)]],
+  ])('with a status that is too costly to poll is refused: %s', async (kind, errors) => {
+    const { status } = Maintenance.method;
+    const { client } = await connect([status, answering(encoded(status.output, { leader: 1n, errors }))]);
+    await expect(client.call(status, {})).rejects.toMatchObject({
+      code: 'ANSWER_UNREADABLE',
+      data: { reason: { kind } },
+    });
   });
 
   it('that cancels a watch with an endless reason has the beginning of it told', async () => {
