@@ -8,7 +8,7 @@ import {
   type RemovePrefixResult,
   type RemoveResult,
 } from '@shared/contract/keys';
-import { Failure } from '../base/failure';
+import { Failure, isFailure } from '../base/failure';
 import { kvCalls } from '../etcd/calls/kv-answers';
 import type { CallOptions } from '../etcd/links/channel';
 import { VALUE_DEADLINE } from '../etcd/limits';
@@ -30,7 +30,7 @@ import {
   txn,
   unchangedSince,
 } from '../etcd/calls/kv';
-import { txnSince } from '../etcd/calls/txn-since';
+import { txnSince, wentBack } from '../etcd/calls/txn-since';
 import { namingOldest } from '../etcd/watch/oldest-revision';
 import { shownValue } from '../base/large-parts';
 import type { Log } from '../base/log';
@@ -152,14 +152,14 @@ export async function remove(
 
 /**
  * Counts the keys of a folder, and returns the revision of the count. One call for each of its ranges, all at one
- * revision. The server walks the keys but sends none.
+ * revision: `at`, or the present one. The server walks the keys but sends none.
  */
 export async function countPrefix(
   client: EtcdClient,
   folder: KeyFolder,
-  options: CallOptions = {},
+  { at = 0n, ...options }: CallOptions & { readonly at?: bigint } = {},
 ): Promise<Counted> {
-  let [total, revision] = [0n, 0n];
+  let [total, revision] = [0n, at];
   let cluster = {};
   for (const keys of rangesOf(folder)) {
     const request = { ...keys, revision, countOnly: true };
@@ -172,9 +172,33 @@ export async function countPrefix(
 }
 
 /**
+ * Fails unless the folder had the confirmed number of keys at the confirmed revision: the keys of a restored snapshot are old, so
+ * no guard on revisions sees them. When that revision is compacted, the folder must not have more keys now. Costs one or two counts,
+ * which wait for a leader as the deletion would. COUNT_OUTDATED, WENT_BACK, OTHER_CLUSTER.
+ */
+export async function checkCount(
+  client: EtcdClient,
+  folder: KeyFolder,
+  confirmed: Counted,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const options = { heldAs: 'Txn', ...(signal && { signal }), ...meantFor(confirmed) };
+  const countAt = async (at: bigint) => (await countPrefix(client, folder, { ...options, at })).count;
+  const holds = await countAt(BigInt(confirmed.revision)).then(
+    (count) => count === confirmed.count,
+    async (error: unknown) => {
+      if (isFailure(error) && error.code === 'REVISION_COMPACTED')
+        return (await countAt(0n)) <= confirmed.count;
+      throw wentBack(error, BigInt(confirmed.revision));
+    },
+  );
+  if (!holds) throw new Failure('COUNT_OUTDATED', {});
+}
+
+/**
  * Deletes exactly the keys of a folder, in one transaction, unless keys were created among them since
- * `confirmed` was counted: etcd checks that. For `MAX_CHECKED_KEYS` keys at most; see `removeInBatches` for more. Fails with
- * OTHER_CLUSTER and WENT_BACK where the count says nothing.
+ * `confirmed` was counted: etcd checks that. For `MAX_CHECKED_KEYS` keys at most; see `removeInBatches` for more. Fails as
+ * `checkCount` does where the count says nothing.
  */
 export async function removePrefix(
   client: EtcdClient,
@@ -184,6 +208,7 @@ export async function removePrefix(
 ): Promise<RemovePrefixResult> {
   const ranges = rangesOf(folder);
   const [{ key } = { key: folder.prefix }] = ranges;
+  await checkCount(client, folder, confirmed, options.unsent);
   const answer = await txnSince(
     client,
     { key, revision: BigInt(confirmed.revision) },

@@ -7,7 +7,7 @@ import { nextKey } from '../etcd/ranges';
 import { fewerThan, isTooLarge, LEAST_PAGE, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
-import { countPrefix, createdUpTo, deletedBy, meantFor, PREFIX_DEADLINE_MS } from './edits';
+import { checkCount, countPrefix, createdUpTo, deletedBy, meantFor, PREFIX_DEADLINE_MS } from './edits';
 import { rangesOf } from './folder';
 
 /**
@@ -43,7 +43,7 @@ export interface RemovalReport {
  * Deletes the keys of a folder in batches, one transaction each. With scope `existing`, etcd checks in each
  * transaction that no key in it was created after the confirmed revision; newer keys are kept. With `all`, each batch
  * deletes what is there at that moment. Returns how many keys it deleted, and how many are in the folder afterwards. Fails
- * with OTHER_CLUSTER and WENT_BACK, before the next batch, when the cluster is not the one that it was, and with
+ * as `checkCount` does at first, with OTHER_CLUSTER and WENT_BACK, before the next batch, when the cluster is not the one that it was, and with
  * ANSWER_UNREADABLE when its keys never end.
  *
  * After the signal it ends before the next batch: a batch that was sent is waited for, so that the count stays right.
@@ -103,6 +103,7 @@ export async function removeInBatches(
     }
   }
 
+  await checkCount(client, folder, confirmed, signal);
   for (const keys of rangesOf(folder)) await removeWithin(keys, BATCH);
   const { count: left } = await countPrefix(client, folder, { signal });
   return { deleted: count, left };

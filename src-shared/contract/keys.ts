@@ -373,8 +373,8 @@ export const keys = {
   countPrefix: procedure.input(v.object({ connection: connectionRef, ...keyFolder.entries })).output(counted),
   /**
    * Deletes exactly the keys of a folder, in one transaction, unless keys were created among them since the
-   * count. For `MAX_CHECKED_KEYS` keys at most. OTHER_CLUSTER and WENT_BACK, and nothing is deleted, when the cluster is not
-   * the one, or not in the history, in which they were counted.
+   * count. For `MAX_CHECKED_KEYS` keys at most. OTHER_CLUSTER, WENT_BACK or COUNT_OUTDATED, and nothing is deleted, when the
+   * cluster is not the one, or not in the history, in which they were counted.
    */
   removePrefix: procedure
     .input(

@@ -30,14 +30,18 @@ export async function txnSince(
   try {
     return await txn(client, { ...request, success: [...request.success, reached] }, options);
   } catch (error) {
-    if (!isFailure(error)) throw error;
-    if (error.code === 'REVISION_FUTURE')
-      throw new Failure('WENT_BACK', { revision: String(revision) }, { cause: error });
-    if (error.code !== 'REVISION_COMPACTED' || turns <= 1) throw error;
+    if (!isFailure(error) || error.code !== 'REVISION_COMPACTED' || turns <= 1)
+      throw wentBack(error, revision);
     // What is compacted was reached, so any later revision does as well.
     const { header } = await range(client, { key, keysOnly: true }, options);
     const now = header?.revision ?? 0n;
     const later = { key, revision: now > revision ? now : revision };
     return txnSince(client, later, request, options, turns - 1);
   }
+}
+
+/** WENT_BACK when a read at a revision that was once reached failed because that is still to come; else `error`. */
+export function wentBack(error: unknown, revision: bigint): unknown {
+  if (!isFailure(error) || error.code !== 'REVISION_FUTURE') return error;
+  return new Failure('WENT_BACK', { revision: String(revision) }, { cause: error });
 }

@@ -380,6 +380,10 @@ export default {
     what: 'The cluster went back to a state before revision {revision}, such as that of a snapshot. Nothing was changed in it.',
     next: 'Look at what it has now, then decide again.',
   },
+  COUNT_OUTDATED: {
+    what: 'The folder has changed since its keys were counted, perhaps by a restore. Nothing was deleted.',
+    next: 'Count again, then decide.',
+  },
   NOT_SENT: {
     what: 'Cancelled: {action}. Nothing was sent.',
     next: 'You can start it again at any time.',

@@ -404,6 +404,8 @@ const single = {
    * was changed.
    */
   WENT_BACK: v.object({ revision: v.string() }),
+  /** A folder does not have the keys that the user confirmed, as after a restore. */
+  COUNT_OUTDATED: v.object({}),
   /** The user took back a write that was held, before any of it was sent. `action` is the call's name, such as Put. */
   NOT_SENT: v.object({ action: v.string() }),
   /** The caller cancelled. `action` is a call of etcd, or a word of the engine's own, such as download. */

@@ -372,6 +372,17 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
       await expect(removeInBatches(client, { ...counted, scope }, unwatched())).rejects.toMatchObject(
         wentBack,
       );
+
+    // The other history passes the revision of the count, and is then compacted, as after a restore that raises revisions.
+    for (let n = 0; n < 12; n++) await put(client, { key: bytes('other'), value: bytes('') });
+    for (const compacted of [0n, BigInt(counted.confirmed.revision) + 1n]) {
+      if (compacted > 0n) await compact(client, { revision: compacted });
+      for (const remove of [
+        () => edits.removePrefix(client, counted, counted.confirmed),
+        () => removeInBatches(client, { ...counted, scope: 'existing' }, unwatched()),
+      ])
+        await expect(remove()).rejects.toMatchObject({ code: 'COUNT_OUTDATED' });
+    }
     expect((await edits.countPrefix(client, counted)).count).toBe(2);
   });
 
