@@ -2,6 +2,7 @@ import { closeSync, constants, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import type * as NodePtyModule from '@lydell/node-pty';
 import { errorText, Failure } from '../base/failure';
+import { inheritable } from '../base/programs/inherited';
 import type { Pty, PtyEvents, PtyStart, Size, SpawnPty } from './pty';
 import { PtyInput } from './pty-input';
 
@@ -48,13 +49,17 @@ class NodePty implements Pty {
   constructor(pty: NodePtyModule.IPty, events: PtyEvents) {
     this.#pty = pty;
     this.#otherEnd = openOtherEnd(pty);
-    this.#input = inputOf(pty);
+    const descriptor = descriptorOf(pty);
+    this.#input =
+      descriptor === null ? null : new PtyInput(Reflect.get(pty, '_socket') as Socket, descriptor);
+    if (descriptor !== null) inheritable.set(this, descriptor);
     pty.onData((data: string | Uint8Array) =>
       events.data(typeof data === 'string' ? Buffer.from(data) : data),
     );
     pty.onExit(({ exitCode, signal }) => {
       this.#ended = true;
       this.#look(false);
+      inheritable.delete(this);
       if (this.#otherEnd !== null) closeSync(this.#otherEnd);
       events.end({ code: exitCode, signal: signal ?? 0 });
     });
@@ -113,9 +118,9 @@ function openOtherEnd(pty: NodePtyModule.IPty): number | null {
   }
 }
 
-function inputOf(pty: NodePtyModule.IPty): PtyInput | null {
-  if (process.platform === 'win32' || !('fd' in pty) || typeof pty.fd !== 'number') return null;
-  return new PtyInput(Reflect.get(pty, '_socket') as Socket, pty.fd);
+/** Our end of the terminal; null on Windows. */
+function descriptorOf(pty: NodePtyModule.IPty): number | null {
+  return process.platform !== 'win32' && 'fd' in pty && typeof pty.fd === 'number' ? pty.fd : null;
 }
 
 function exists(pid: number): boolean {

@@ -1,7 +1,7 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, readlink, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import type { ConnectionShell } from '../../src-main/connections/remote-shell';
 import { loadNodePty } from '../../src-main/terminal/node-pty';
@@ -10,6 +10,7 @@ import { Terminals } from '../../src-main/terminal/terminals';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';
 import { enableAuth } from '../support/etcd/secured';
+import { allNodes, LocalFixture, plan } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
 import { until } from '../support/until';
@@ -55,6 +56,21 @@ async function pidOf(screen: TerminalScreen): Promise<number> {
 }
 
 describe('a shell on a real terminal', () => {
+  it('is not held open by a node that starts meanwhile, so it ends with the app', async () => {
+    await pidOf(await open());
+    const [etcd] = etcdFolders();
+    if (!etcd) throw new Error('No etcd');
+    const fixture = await LocalFixture.make(etcd);
+    onTestFinished(() => fixture.dispose());
+    const clusters = await fixture.open();
+    await allNodes(clusters, await clusters.create(plan(1)), 'up');
+    const [node] = await fixture.processes();
+    const descriptors = `/proc/${node?.pid}/fd`;
+    const names = await readdir(descriptors);
+    const files = await Promise.all(names.map((name) => readlink(join(descriptors, name)).catch(() => '')));
+    expect(files.filter((file) => file.endsWith('ptmx'))).toEqual([]);
+  });
+
   it('takes what its program does not read yet, while everything else goes on', async () => {
     const screen = await open();
     const gate = join(folder, 'gate');

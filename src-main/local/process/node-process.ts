@@ -1,5 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
+import { stdioApart } from '../../base/programs/inherited';
 import { systemErrorCode } from '../../base/failure';
 import type { Command, NodeIdentity, ProcessEntry } from './process-entry';
 import { isNodeProcess, letsPagesIn, otherProgram } from './process-entry';
@@ -72,7 +73,8 @@ export class NodeProcess {
       env: plan.environment,
       detached: true,
       windowsHide: true,
-      stdio: ['ignore', plan.logDescriptor, plan.logDescriptor],
+      // A node that held a terminal open would keep its shell alive after a crash of the app.
+      stdio: stdioApart(plan.logDescriptor),
     });
     const { pid } = child;
     if (pid === undefined) return new Promise((resolve) => child.once('error', resolve));
