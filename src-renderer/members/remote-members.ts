@@ -67,7 +67,7 @@ export type RemoteCondition =
       readonly told: boolean;
     };
 
-/** What says that a member is there, and refuses the user. */
+/** What a sign-in can mend. A missing password does not tell whether any member is there. */
 export const ofUser: ReadonlySet<FailureValue['code']> = new Set([
   'AUTH_REQUIRED',
   'AUTH_FAILED',

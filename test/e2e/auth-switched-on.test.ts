@@ -55,7 +55,7 @@ describe('authentication that is switched on under an open connection', () => {
     const refused = main.getByText('requires a user and a password').first();
     await openArea(page, 'Leases');
     if (asksForUser(version)) await refused.waitFor({ timeout: 15_000 });
-    if (asksForUser(version)) await bar.getByText('user not accepted').waitFor();
+    if (asksForUser(version)) await bar.getByText('sign-in needed').waitFor();
     for (const area of ['Leases', 'Keys', 'Watch', 'Cluster']) {
       await openArea(page, area);
       await page.waitForTimeout(1500);

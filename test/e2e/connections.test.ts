@@ -203,8 +203,8 @@ describe('a connection made in the window', () => {
     await connections.type({ Name: 'guarded', Endpoints: endpoint, User: 'root', Password: 'wrong' });
     await connections.saveAndConnect();
     const main = app.page.getByRole('main', { name: 'Cluster' });
-    await main.getByRole('status').getByText('The cluster does not accept the user').waitFor();
-    await app.page.getByRole('contentinfo').getByText('user not accepted').waitFor();
+    await main.getByRole('status').getByText('You need to sign in').waitFor();
+    await app.page.getByRole('contentinfo').getByText('sign-in needed').waitFor();
     expect(await app.page.locator('body').innerText()).not.toMatch(/no leader|no endpoint answers/i);
     await keys.open();
     await app.page.getByText('The keys could not be read. The name or the password').waitFor();

@@ -6,7 +6,7 @@ import { t } from '../../i18n/text';
 
 /** Shown when no endpoint of a connection answers, or none accepts its user: each with its reason. Slot: what the user can do. */
 const { endpoints, signIn } = defineProps<{
-  /** Whether a user or a password is all that is missing. */
+  /** Whether a user or a password is missing or was refused. */
   signIn: boolean;
   endpoints: readonly { readonly endpoint: string; readonly failure: FailureValue }[];
 }>();

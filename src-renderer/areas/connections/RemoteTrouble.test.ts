@@ -70,7 +70,7 @@ const story = (state: MembersState) =>
 test('a refused user is no outage: the button that helps signs in', async () => {
   const state = failing({ code: 'AUTH_FAILED', data: { endpoint: 'http://a:1', user: 'ann' } });
   const { press, buttons } = show(state);
-  expect(story(state)).toBe('The cluster does not accept the user');
+  expect(story(state)).toBe('You need to sign in');
   expect(buttons[0]).toBe('Sign in…');
   await press('Sign in…');
   expect(remotes.asking).toEqual({ about: 'signIn', id: 'r1' });

@@ -98,7 +98,7 @@ test('an alarm is named, and nothing is green', () => {
 test('a refused user is told as that, and nothing of the cluster is claimed', () => {
   const failure = { code: 'AUTH_FAILED', data: { endpoint: 'http://a:1', user: 'ann' } } as const;
   const bar = show({ ...sampleMembers(rowsWith({ failure })), leader: null });
-  expect(bar.text()).toContain('user not accepted');
+  expect(bar.text()).toContain('sign-in needed');
   expect(bar.text()).not.toMatch(/up|leader|term|rev/);
 });
 
