@@ -25,7 +25,7 @@ export function sampleNode(index: number, state: NodeState = up): ClusterNode {
     folder: `/data/clusters/demo/${name}`,
     logFile: `/data/clusters/demo/${name}.log`,
     state,
-    openToPages: false,
+    openToPages: null,
     isLinked: 'pid' in state,
     joins: null,
     isLearner: false,

@@ -136,10 +136,11 @@ export const clusterNode = v.object({
   logFile: v.string(),
   state: nodeState,
   /**
-   * Whether every web page in a browser of this machine can read and write through it: it runs since an earlier app
-   * started it with etcd's defaults. A restart closes it.
+   * Why web pages in a browser of this machine can write through it; null when they cannot. `gateway`: an earlier app started
+   * it with etcd's defaults. `direct-links`: its etcd listens at its peer port. `no-socket`: its etcd listens at another port,
+   * because it cannot have a socket.
    */
-  openToPages: v.boolean(),
+  openToPages: v.nullable(v.picklist(['gateway', 'direct-links', 'no-socket'])),
   /** Whether it has a process, and its links to the other nodes go through the app. */
   isLinked: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */

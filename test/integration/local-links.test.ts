@@ -45,7 +45,9 @@ describe('the links of a local cluster', () => {
       code: 'LINKS_DIRECT',
     });
     await expect(clusters.dropLink(id, ['n1', 'n2'])).rejects.toMatchObject({ code: 'LINKS_DIRECT' });
+    expect(nodeOf(clusters, id, 'n1').openToPages).toBe('direct-links');
     await clusters.setKeepRunning(id, false);
+    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
     await clusters.disturb(id, { kind: 'cut-off', node: 'n1' });
     await clusters.heal(id, null);
   });

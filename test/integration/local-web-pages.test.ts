@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { openBrowser } from '../support/app/served-app';
@@ -106,7 +106,7 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
       health: 'true',
     });
     expect(await (await fetch(`${clientUrl}/metrics`)).text()).toContain('etcd_server_has_leader 1');
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBe(false);
+    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
   });
 
   it.each([1, 5])('lets no page reach the peer port of any of %i nodes', async (size) => {
@@ -144,7 +144,7 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     expect(await get(id, 'page')).toBe('page\npage\n');
     expect(await fromPage(`${clientUrl}/v3/kv/range`, { method: 'POST', body: PUT })).toBe('unreadable');
     expect(await rebound(clientPort, '/v3/kv/range', PUT)).toBe(421);
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBe(false);
+    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
   });
 
   it('that an earlier app started says that pages can use it, until its restart', async () => {
@@ -169,14 +169,27 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     clusters = await fixture.open();
     await nodeState(clusters, id, 'n1', 'up');
     expect(pidOf(nodeOf(clusters, id, 'n1'))).toBe(child.pid);
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBe(true);
+    expect(nodeOf(clusters, id, 'n1').openToPages).toBe('gateway');
     await fromPage(`${clientUrl}/v3/kv/put`, { method: 'POST', body: PUT, mode: 'no-cors' });
     expect(await get(id, 'page')).toBe('page\npage\n');
 
     await clusters.restartNode(id, 'n1');
     await nodeState(clusters, id, 'n1', 'up');
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBe(false);
+    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
     expect(await fromPage(`${clientUrl}/health`)).toBe('unreadable');
     await clusters.setKeepRunning(id, false);
   });
+});
+
+it('a node whose folder is too deep for a socket says that pages can reach it', async () => {
+  const [etcd] = etcdFolders();
+  if (!etcd) throw new Error('No etcd');
+  const fixture = await LocalFixture.make(etcd, 'deep'.repeat(20));
+  onTestFinished(() => fixture.dispose());
+  const clusters = await fixture.open();
+  const id = await clusters.create(plan(1));
+  await allNodes(clusters, id, 'up');
+  expect(nodeOf(clusters, id, 'n1').openToPages).toBe('no-socket');
+  await clusters.stop(id);
+  expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
 });

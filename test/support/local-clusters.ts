@@ -34,8 +34,9 @@ export class LocalFixture {
     readonly etcd: EtcdFolder,
   ) {}
 
-  static async make(etcd: EtcdFolder): Promise<LocalFixture> {
-    const folder = await realpath(await mkdtemp(join(tmpdir(), 'quorate-test-local-')));
+  /** `name` becomes part of the folder's name. */
+  static async make(etcd: EtcdFolder, name = 'local'): Promise<LocalFixture> {
+    const folder = await realpath(await mkdtemp(join(tmpdir(), `quorate-test-${name}-`)));
     await moveFirstPort();
     return new LocalFixture(folder, etcd);
   }

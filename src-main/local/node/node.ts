@@ -9,6 +9,7 @@ import { pause } from '../../base/live';
 import { fileFailure } from '../../base/files/file-failure';
 import { refuseForeign } from '../../base/files/own-folder';
 import { missingData } from '../data/missing-data';
+import { openingOf } from './opening';
 import { DataPresence, isDeleted } from './data-presence';
 import { type Health, nextHealth } from './health';
 import type { OpenLog } from './log-file';
@@ -119,7 +120,7 @@ export class LocalNode {
       folder: this.folder,
       logFile: this.logFile,
       state: isDataGone ? { ...state, isDataGone } : state,
-      openToPages: this.#process?.openToPages ?? false,
+      openToPages: this.#process && openingOf(this.#process, this.#record),
       isLinked: this.isLinked,
       joins: this.#record.joins ?? null,
       isLearner: this.#record.isLearner ?? false,

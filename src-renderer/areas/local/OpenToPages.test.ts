@@ -1,4 +1,4 @@
-import type { Cluster } from '@shared/contract/local';
+import type { Cluster, ClusterNode } from '@shared/contract/local';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { StorePart } from '../../connection/store-part.fixture';
@@ -19,11 +19,11 @@ const show = (current: Cluster | null) => {
   clusters.current = current;
   return mount(OpenToPages);
 };
-const openOf = (...open: readonly boolean[]) => {
+const openOf = (...open: readonly ClusterNode['openToPages'][]) => {
   const cluster = sampleCluster();
   return {
     ...cluster,
-    nodes: cluster.nodes.map((node, index) => ({ ...node, openToPages: open[index] ?? false })),
+    nodes: cluster.nodes.map((node, index) => ({ ...node, openToPages: open[index] ?? null })),
   };
 };
 
@@ -35,9 +35,29 @@ it('says nothing of a cluster that no page can use, nor without a cluster', () =
 });
 
 it('names a cluster that pages can use, and restarts the nodes that let them in', async () => {
-  const wrapper = show(openOf(true, false, true));
+  const wrapper = show(openOf('gateway', null, 'gateway'));
   expect(wrapper.get('[role="status"]').text()).toContain('Any web page you open can read and write demo');
   expect(wrapper.get('button').text()).toBe('Restart 2 nodes, one by one');
   await wrapper.get('button').trigger('click');
   expect(restartNodes).toHaveBeenCalledWith('c1', ['n1', 'n3']);
+});
+
+it('offers to close the peer ports that a cluster no longer needs', async () => {
+  const cluster = openOf('direct-links', 'direct-links', null);
+  const kept = { ...cluster, keepRunning: true };
+  expect(show(kept).text()).toBe('');
+  expect(show({ ...kept, nodes: kept.nodes.slice(0, 1) }).text()).toContain('One node still has');
+
+  const wrapper = show(cluster);
+  expect(wrapper.text()).toContain('A malicious web page can write keys to demo');
+  await wrapper.get('button').trigger('click');
+  expect(restartNodes).toHaveBeenCalledWith('c1', ['n1', 'n2']);
+});
+
+it('tells of nodes without a socket until that is dismissed', async () => {
+  const wrapper = show(openOf('no-socket'));
+  expect(wrapper.text()).toContain('ports that etcd cannot protect');
+  await wrapper.get('button').trigger('click');
+  expect(wrapper.text()).toBe('');
+  expect(show(openOf('no-socket')).text()).toBe('');
 });

@@ -40,6 +40,12 @@ export default {
   openToPages: {
     title: 'Any web page you open can read and write {name}',
     text: 'An earlier Quorate started its nodes with etcd’s defaults, which let every page of a browser on this machine use etcd’s HTTP gateway. A restart closes it; data, etcdctl and other clients stay as they are.',
+    peerTitle: 'A malicious web page can write keys to {name}',
+    directLinks:
+      'One node still has the open peer port that “Keep running” needed. A restart closes it; while another node is down, that can interrupt writes. | {n} nodes still have the open peer ports that “Keep running” needed. A restart closes them; while another node is down, that can interrupt writes.',
+    noSocket:
+      'Its nodes listen for each other on ports that etcd cannot protect. Quorate uses private sockets instead, but not on Windows, or when the path of its data folder is longer than about 75 characters. Stop local clusters when you do not need them.',
+    dismiss: 'Got it',
   },
 
   stillLinked: {
@@ -75,9 +81,9 @@ export default {
     openFolder: 'Open folder',
     keepRunning: 'Keep running when Quorate closes',
     keepHint:
-      'Its nodes then reach each other without Quorate: you cannot cut their links, and a malicious web page can write to their peer ports',
+      'Its nodes then reach each other without Quorate: you cannot cut their links, and a malicious web page can write keys through their peer ports',
     keepRestarts:
-      'Restarts the nodes one by one, if all are up. You then cannot cut their links, and a malicious web page can write to their peer ports.',
+      'Restarts the nodes one by one, if all are up. You then cannot cut their links, and a malicious web page can write keys through their peer ports.',
     delete: 'Delete…',
   },
 

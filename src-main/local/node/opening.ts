@@ -1,0 +1,10 @@
+import type { ClusterNode } from '@shared/contract/local';
+import type { NodeProcess } from '../process/node-process';
+import type { NodeRecord } from '../record/record';
+
+/** Why web pages can write through a running node. etcd guards no port where it listens for the other nodes. */
+export function openingOf(process: NodeProcess, { listensAt }: NodeRecord): ClusterNode['openToPages'] {
+  if (process.openToPages) return 'gateway';
+  if (listensAt === 'socket') return null;
+  return listensAt === undefined ? 'direct-links' : 'no-socket';
+}
