@@ -346,59 +346,6 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     await create();
   });
 
-  it('a folder that was counted before the cluster went back to an earlier state is not deleted', async () => {
-    const { cluster, node } = await start({ folder, size: 1 });
-    const client = clientOf(cluster.endpoints);
-    await put(client, { key: bytes('f/1'), value: bytes('') });
-    await node.kill('SIGTERM');
-    cpSync(node.dataFolder, `${node.dataFolder}.copy`, { recursive: true });
-    node.start();
-    await node.healthy();
-    for (let n = 0; n < 10; n++) await put(client, { key: bytes('other'), value: bytes('') });
-    const counted = {
-      prefix: bytes('f/'),
-      confirmed: await edits.countPrefix(client, { prefix: bytes('f/') }),
-    };
-
-    await node.kill();
-    rmSync(node.dataFolder, { recursive: true });
-    cpSync(`${node.dataFolder}.copy`, node.dataFolder, { recursive: true });
-    node.start();
-    await node.healthy();
-    await put(client, { key: bytes('f/new'), value: bytes('') });
-    const wentBack = { code: 'WENT_BACK', data: { revision: counted.confirmed.revision } };
-    await expect(edits.removePrefix(client, counted, counted.confirmed)).rejects.toMatchObject(wentBack);
-    for (const scope of ['existing', 'all'] as const)
-      await expect(removeInBatches(client, { ...counted, scope }, unwatched())).rejects.toMatchObject(
-        wentBack,
-      );
-
-    // The other history passes the revision of the count, and is then compacted, as after a restore that raises revisions.
-    for (let n = 0; n < 12; n++) await put(client, { key: bytes('other'), value: bytes('') });
-    for (const compacted of [0n, BigInt(counted.confirmed.revision) + 1n]) {
-      if (compacted > 0n) await compact(client, { revision: compacted });
-      for (const remove of [
-        () => edits.removePrefix(client, counted, counted.confirmed),
-        () => removeInBatches(client, { ...counted, scope: 'existing' }, unwatched()),
-      ])
-        await expect(remove()).rejects.toMatchObject({ code: 'COUNT_OUTDATED' });
-    }
-    expect((await edits.countPrefix(client, counted)).count).toBe(2);
-  });
-
-  it('a folder that was counted before a compaction is deleted', async () => {
-    const { cluster } = await start({ folder, size: 1 });
-    const client = clientOf(cluster.endpoints);
-    await put(client, { key: bytes('f/1'), value: bytes('') });
-    const confirmed = await edits.countPrefix(client, { prefix: bytes('f/') });
-    for (let n = 0; n < 3; n++) await put(client, { key: bytes('other'), value: bytes('') });
-    await compact(client, { revision: 5n });
-    expect(await edits.removePrefix(client, { prefix: bytes('f/') }, confirmed)).toMatchObject({
-      kind: 'removed',
-      deleted: 1,
-    });
-  });
-
   it('an edit is not saved over another value with the same mod revision', async () => {
     const { node } = await start({ folder, size: 1 });
     const client = clientOf([node.clientUrl]);

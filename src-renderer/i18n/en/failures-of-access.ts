@@ -1,0 +1,68 @@
+/** Failures of certificates, users and permissions. */
+export default {
+  TLS_MISMATCH: {
+    what: '{endpoint} does not speak TLS.',
+    speaksTls: '{endpoint} speaks TLS.',
+    next: 'Write the address with http:// instead of https://.',
+    nextTls: 'Write the address with https:// instead of http://.',
+  },
+  CERTIFICATE_OTHER_NAME: {
+    what: 'The certificate of {endpoint} is not for “{asked}”; it is for {names}.',
+    next: 'Connect by a name it is for, or enter that name as the server name.',
+  },
+  CERTIFICATE_EXPIRED: {
+    what: 'The certificate of {endpoint} has expired.',
+    notYet: 'The certificate of {endpoint} is not valid yet.',
+    next: 'Renew it on the server. If it is valid, check this machine’s clock.',
+  },
+  CERTIFICATE_UNTRUSTED: {
+    what: 'The certificate of {endpoint} is not signed by a CA that this connection trusts: {detail}.',
+    next: 'Choose the CA certificate that signed it.',
+  },
+  CERTIFICATE_UNREADABLE: {
+    ca: 'The CA certificate file cannot be used: {path}: {reason}.',
+    certificate: 'The client certificate file cannot be used: {path}: {reason}.',
+    key: 'The private key file cannot be used: {path}: {reason}.',
+    next: 'Choose a PEM file that you can read.',
+  },
+  CERTIFICATE_KEY_MISMATCH: {
+    what: 'The private key {key} does not belong to the certificate {certificate}.',
+    next: 'Choose the key that was made with the certificate.',
+  },
+  CLIENT_CERTIFICATE_REQUIRED: {
+    what: '{endpoint} requires a client certificate.',
+    next: 'Choose a client certificate and its key.',
+  },
+  CLIENT_CERTIFICATE_REFUSED: {
+    what: '{endpoint} refused the client certificate: {detail}.',
+    next: 'Choose one that the cluster’s CA signed for client use and that is valid now.',
+  },
+  AUTH_FAILED: {
+    what: 'The name or the password of user “{user}” is wrong.',
+    next: 'Correct them and try again.',
+  },
+  PASSWORD_MISSING: {
+    what: 'The password of user “{user}” is no longer available.',
+    next: 'Enter it again in the connection’s settings.',
+  },
+  AUTH_REQUIRED: {
+    what: '{endpoint} requires a user and a password.',
+    next: 'Enter them in the settings of a connection to this cluster.',
+  },
+  CERTIFICATE_USER_UNKNOWN: {
+    what: '{endpoint}: the certificate signs you in as “{user}”, who is no user here.',
+    next: 'Enter a user and a password in the connection’s settings, choose another certificate, or ask for a user “{user}”.',
+  },
+  PERMISSION_DENIED: {
+    what: 'User “{user}” is not allowed to {action}.',
+    nobody: 'The certificate’s user is not allowed to {action}.',
+    status:
+      'It answers but does not show this user its status: from 3.5.28 on, etcd 3.5 shows it only to the role “root”.',
+    nextStatus: 'Keys, watches and leases work as far as the user’s roles allow.',
+    next: 'Ask for a role that allows it, or connect as another user.',
+    nextNone:
+      'The user’s roles grant nothing on it. Ask for a role that allows it, or connect as another user.',
+    nextParts:
+      'Of this, the user’s roles grant only {permitted}. Ask for a role that allows the rest, or connect as another user.',
+  },
+};
