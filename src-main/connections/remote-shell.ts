@@ -21,6 +21,8 @@ export interface ConnectionShell {
   readonly etcdctl: string | null;
   /** How long etcdctl waits to connect, and for an answer; absent when its defaults are enough. Milliseconds. */
   readonly timeoutMs?: number;
+  /** The user in `env`, and the only endpoints that may get the password; absent without a user. */
+  readonly signsIn?: { readonly user: string; readonly endpoints: readonly string[] };
   /** What the user should know about it. */
   readonly notes: readonly EtcdctlNote[];
   /** What its prompt shows: the connection and its colour's number in `connectionColours`. */
@@ -67,7 +69,14 @@ export function remoteShell(
     colour: connectionColours.indexOf(colour),
   };
   const notes = [...versionNotes(etcdctl, version), ...(secure ? nameNotes(tls) : [])];
-  return { env, etcdctl: etcdctl?.path ?? null, notes, prompt, ...timeoutFor(roundTripMs, rows) };
+  return {
+    env,
+    etcdctl: etcdctl?.path ?? null,
+    notes,
+    prompt,
+    ...(user !== null && { signsIn: { user, endpoints } }),
+    ...timeoutFor(roundTripMs, rows),
+  };
 }
 
 /** etcdctl has 2 s to connect and sign in, which takes up to five round trips. Milliseconds. */

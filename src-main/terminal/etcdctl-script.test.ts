@@ -12,8 +12,10 @@ beforeEach(() => {
   writeFileSync(etcdctl, '#!/bin/sh\nenv | grep "^ETCDCTL_" | sort | tr "\\n" " "\nprintf "<%s>" "$@"\n');
   writeFileSync(join(folder, 'script'), etcdctlScript(etcdctl, null));
   writeFileSync(join(folder, 'live'), etcdctlScript(etcdctl, { file: file(), atStart: 'a' }));
-  writeFileSync(join(folder, 'slow'), etcdctlScript(etcdctl, null, 15_000));
-  for (const name of ['etcdctl', 'script', 'live', 'slow']) chmodSync(join(folder, name), 0o700);
+  writeFileSync(join(folder, 'slow'), etcdctlScript(etcdctl, null, { timeoutMs: 15_000 }));
+  const signsIn = { user: 'root', endpoints: ['https://a:1', 'https://[::1]:2'] };
+  writeFileSync(join(folder, 'secret'), etcdctlScript(etcdctl, null, { signsIn }));
+  for (const name of ['etcdctl', 'script', 'live', 'slow', 'secret']) chmodSync(join(folder, name), 0o700);
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
@@ -76,6 +78,25 @@ describe('the etcdctl of a terminal', () => {
   ])('with %j and %j waits longer on a slow link, unless the user says how long', (args, own, out) => {
     const given = { PATH: env.PATH, ...own };
     expect(spawnSync(join(folder, 'slow'), args, { env: given, encoding: 'utf8' }).stdout).toBe(out);
+  });
+
+  it.each([
+    [true, ['get'], {}],
+    [true, ['--endpoints=https://[::1]:2/,a:1', 'get'], {}],
+    [true, ['--endpoints', 'a:1', 'put', '--', '--endpoints=b'], {}],
+    [true, ['get'], { ETCDCTL_ENDPOINTS: 'b', ETCDCTL_USER: 'my own' }],
+    [false, ['--endpoints=http://a:1', 'get'], {}],
+    [false, ['get', '--endpoints', 'b:1'], {}],
+    [false, ['--endpoints=b:1', '--endpoints=a:1'], {}],
+    [false, ['--endpoints=*'], {}],
+    [false, ['-d', 'example.com'], {}],
+    [false, ['get'], { ETCDCTL_ENDPOINTS: 'a:1,b:1' }],
+    [false, ['get'], { ETCDCTL_ENDPOINTS: '' }],
+  ])('passes the password on (%s) with %j and %j', (passes, args, own) => {
+    const given = { ...env, ETCDCTL_ENDPOINTS: 'https://a:1', ...own };
+    const { stdout, stderr } = spawnSync(join(folder, 'secret'), args, { env: given, encoding: 'utf8' });
+    expect(stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
+    expect(stderr).toMatch(passes ? /^$/ : /^Quorate sends the password only/);
   });
 
   it('asks the endpoints in its file, unless others are set or the file is gone', () => {

@@ -1,3 +1,4 @@
+import type { ConnectionShell } from '../connections/remote-shell';
 import type { LiveEndpoints } from './live-endpoints';
 
 type AskedFile = Pick<LiveEndpoints, 'file' | 'atStart'>;
@@ -33,13 +34,17 @@ const flags: readonly (readonly [long: string, short?: string])[] = [
  * in our terminal the variables of the connection are always set; so the script removes the variable of each flag
  * that is given, for this call alone. With another user the connection's password goes, too. With `live`, it asks the
  * endpoints in that file at each call, unless the user chose others. With `timeoutMs`, etcdctl waits that long, unless
- * the user says how long. The script itself holds no secret.
+ * the user says how long. With `signsIn`, no other endpoint gets the password. The script itself holds no secret.
  */
-export function etcdctlScript(etcdctl: string, live: AskedFile | null, timeoutMs?: number): string {
+export function etcdctlScript(
+  etcdctl: string,
+  live: AskedFile | null,
+  { timeoutMs, signsIn }: Pick<ConnectionShell, 'timeoutMs' | 'signsIn'> = {},
+): string {
   const branches = flags.map(([long, short]) => `  ${patterns(long, short)}) unset ${variables(long)} ;;`);
   // What follows `--` belongs to a command that etcdctl starts, or is a key.
   return `#!/bin/sh
-${live ? fromFile(live) : ''}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
+${signsIn ? keepingPassword(signsIn) : ''}${live ? fromFile(live) : ''}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
 for quorate_word do
   case $quorate_word in
   --) break ;;
@@ -48,6 +53,39 @@ ${branches.join('\n')}
 done
 unset quorate_word
 ${forSnapshot(etcdctl)}exec ${quote(etcdctl)} "$@"
+`;
+}
+
+/** Anybody may listen at another address, and `http://` would send the password in the clear. An address without a scheme keeps the connection's TLS. */
+function keepingPassword({ user, endpoints }: NonNullable<ConnectionShell['signsIn']>): string {
+  const own = endpoints.flatMap((endpoint) => [endpoint, endpoint.replace(/^https?:\/\//, '')]);
+  return `# The password of the connection goes only to its own endpoints.
+quorate_keeps_password() (
+  asked= last= elsewhere=\${ETCDCTL_DISCOVERY_SRV-}
+  for word do
+    [ "$last" != --endpoints ] || asked=$asked\${asked:+,}$word
+    case $word in
+    --) break ;;
+    ${patterns('user')} | ${patterns('password')}) exit 0 ;;
+    ${patterns('discovery-srv', 'd')}) elsewhere=yes ;;
+    --endpoints=*) asked=$asked\${asked:+,}\${word#*=} ;;
+    esac
+    last=$word
+  done
+  set -f
+  IFS=,
+  for endpoint in \${asked:-\${ETCDCTL_ENDPOINTS:-127.0.0.1:2379}}; do
+    case \${endpoint%/} in
+    ${own.map(quote).join(' | ')}) ;;
+    *) elsewhere=yes ;;
+    esac
+  done
+  [ -z "$elsewhere" ]
+)
+if [ -n "\${ETCDCTL_PASSWORD-}" ] && [ "\${ETCDCTL_USER-}" = ${quote(user)} ] && ! quorate_keeps_password "$@"; then
+  echo 'Quorate sends the password only to the endpoints of this connection. Use --user to sign in elsewhere.' >&2
+  unset ETCDCTL_USER ETCDCTL_PASSWORD
+fi
 `;
 }
 
@@ -103,7 +141,7 @@ function quote(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-function patterns(long: string, short: string | undefined): string {
+function patterns(long: string, short?: string): string {
   const both = `--${long} | --${long}=*`;
   return short === undefined ? both : `${both} | -${short}*`;
 }

@@ -15,14 +15,14 @@ import type { LiveEndpoints } from './live-endpoints';
  */
 export async function linkPrograms(
   bin: string,
-  { etcdctl, timeoutMs }: Pick<ConnectionShell, 'etcdctl' | 'timeoutMs'>,
+  { etcdctl, ...shell }: Pick<ConnectionShell, 'etcdctl' | 'timeoutMs' | 'signsIn'>,
   live: LiveEndpoints | null,
   platform: NodeJS.Platform = process.platform,
 ): Promise<string> {
   if (etcdctl !== null && platform === 'win32') return dirname(etcdctl);
   await mkdir(bin, { recursive: true, mode: PRIVATE_FOLDER });
   if (etcdctl === null) return bin;
-  await writeFile(join(bin, 'etcdctl'), etcdctlScript(etcdctl, live, timeoutMs), { mode: 0o700 });
+  await writeFile(join(bin, 'etcdctl'), etcdctlScript(etcdctl, live, shell), { mode: 0o700 });
   const etcdutl = join(dirname(etcdctl), 'etcdutl');
   if (await runs(etcdutl)) await symlink(etcdutl, join(bin, 'etcdutl'));
   return bin;
