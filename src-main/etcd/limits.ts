@@ -32,7 +32,7 @@ export const MOST_FIELDS = 200_000;
  */
 export const MOST_TEXT_MIB = 16;
 
-/** Fields of an answer that is read by hand, at most, besides those that are read one by one, such as keys. */
+/** Fields of one message, at most, besides the items of its lists, such as keys. */
 export const MOST_OTHER_FIELDS = 100;
 
 /** What all keys of a cluster that are kept may take up, without their values. Ten million of 45 bytes take a quarter. */

@@ -1,9 +1,11 @@
+import { setMaxListeners } from 'node:events';
 import { bytesEqual } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { Failure } from '../../base/failure';
 import type { EtcdClient } from '../links/client';
 import { MOST_GRANTS_KIB, MOST_TOLD_RANGES_KIB } from '../limits';
 import { type Grants, kibOf, mergeRanges, permittedIn } from '../ranges';
+import { linkedAbort } from '../signals';
 import { rolePermissions } from './roles';
 import { userRoles } from './users';
 
@@ -21,8 +23,7 @@ const MAX_PARTS = 100;
  * too large ones.
  */
 export async function grantsOf(client: EtcdClient, user: string, signal?: AbortSignal): Promise<Grants> {
-  const options = signal ? { signal } : {};
-  const roles = await userRoles(client, user, options);
+  const roles = await userRoles(client, user, signal && { signal });
   const count = roles.length;
   const tooMany = (of: 'roles' | 'permissions' | 'size', found: number, limit: number) =>
     new Failure('TOO_MANY_GRANTS', { user, of, count: found, limit });
@@ -30,20 +31,30 @@ export async function grantsOf(client: EtcdClient, user: string, signal?: AbortS
   let [permissions, kib] = [0, 0];
   const read: KeyRange[] = [];
   const write: KeyRange[] = [];
-  for (let from = 0; from < count; from += ROLES_AT_ONCE) {
-    const some = roles.slice(from, from + ROLES_AT_ONCE);
-    const answers = await Promise.all(some.map((role) => rolePermissions(client, role, options)));
-    signal?.throwIfAborted();
-    permissions += answers.reduce((sum, { length }) => sum + length, 0);
+  // The first answer that is over a limit ends the other calls, whose answers could be as large.
+  const asking = linkedAbort(signal);
+  setMaxListeners(0, asking.signal);
+  async function add(role: string): Promise<void> {
+    const granted = await rolePermissions(client, role, { signal: asking.signal });
+    permissions += granted.length;
     if (permissions > MAX_PERMISSIONS) throw tooMany('permissions', permissions, MAX_PERMISSIONS);
-    kib += answers.reduce((sum, each) => sum + kibOf(each), 0);
+    kib += kibOf(granted);
     if (kib > MOST_GRANTS_KIB) throw tooMany('size', kib, MOST_GRANTS_KIB);
-    for (const { access, key, rangeEnd } of answers.flat()) {
+    for (const { access, key, rangeEnd } of granted) {
       // A Buffer's own `slice` would not copy.
       const range = { key: new Uint8Array(key), rangeEnd: new Uint8Array(rangeEnd) };
       if (access !== 'write') read.push(range);
       if (access !== 'read') write.push(range);
     }
+  }
+  try {
+    for (let from = 0; from < count; from += ROLES_AT_ONCE) {
+      await Promise.all(roles.slice(from, from + ROLES_AT_ONCE).map(add));
+      signal?.throwIfAborted();
+    }
+  } finally {
+    asking.abort();
+    void asking.dispose();
   }
   return { read: mergeRanges(read), write: mergeRanges(write) };
 }

@@ -5,7 +5,7 @@ import { MemberListResponseSchema } from '../gen/cluster_pb';
 import { ResponseHeaderSchema } from '../gen/header_pb';
 import { TxnResponseSchema } from '../gen/kv_pb';
 import { StatusResponseSchema } from '../gen/maintenance_pb';
-import { MOST_FIELDS, MOST_TEXT_MIB } from '../limits';
+import { MOST_FIELDS, MOST_OTHER_FIELDS, MOST_TEXT_MIB } from '../limits';
 import { decoded, decodedHeader } from './answer';
 
 describe('an answer that is decoded to messages', () => {
@@ -33,6 +33,13 @@ describe('an answer that is decoded to messages', () => {
       .toString('latin1')
       .repeat(MOST_FIELDS + 1);
     expect(() => decoded(schema, Buffer.from(many, 'latin1'))).toThrow(
+      expect.objectContaining({ damage: 'too-many-fields' }),
+    );
+  });
+
+  it('may not repeat a field that is no list again and again', () => {
+    const headers = Buffer.from('0a00'.repeat(MOST_OTHER_FIELDS + 1), 'hex');
+    expect(() => decoded(MemberListResponseSchema, headers)).toThrow(
       expect.objectContaining({ damage: 'too-many-fields' }),
     );
   });

@@ -116,9 +116,11 @@ interface Room {
 
 /** Takes what a message has from the room that is left. */
 function count(schema: DescMessage, fields: Fields, left: Room): void {
-  const { messages, texts } = partsOf(schema);
+  const { messages, texts, lists } = partsOf(schema);
+  let others = 0;
   while (fields.next()) {
-    if (--left.fields < 0) throw new Damaged('too-many-fields');
+    if (!lists.has(fields.no)) others++;
+    if (--left.fields < 0 || others > MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
     if (!fields.hasLength) continue;
     if (texts.has(fields.no)) left.text -= fields.end - fields.start;
     if (left.text < 0) throw new Damaged('too-much-text');
@@ -127,10 +129,11 @@ function count(schema: DescMessage, fields: Fields, left: Room): void {
   }
 }
 
-/** The messages and the texts that a message can have, by their field's number. */
+/** The messages, the texts and the lists that a message can have, by their field's number. */
 interface Parts {
   readonly messages: ReadonlyMap<number, DescMessage>;
   readonly texts: ReadonlySet<number>;
+  readonly lists: ReadonlySet<number>;
 }
 
 const known = new WeakMap<DescMessage, Parts>();
@@ -140,6 +143,7 @@ function partsOf(schema: DescMessage): Parts {
     messages: new Map(
       schema.fields.flatMap(({ number, message }) => (message ? [[number, message] as const] : [])),
     ),
+    lists: new Set(schema.fields.filter(({ fieldKind }) => fieldKind === 'list').map(({ number }) => number)),
     texts: new Set(
       schema.fields.flatMap(({ number, scalar }) => (scalar === ScalarType.STRING ? [number] : [])),
     ),

@@ -9,18 +9,13 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { toBinary } from '@bufbuild/protobuf';
-import type {
-  ClientDuplexStream,
-  ClientOptions,
-  ClientReadableStream,
-  ClientUnaryCall,
-  ServiceError,
-} from '@grpc/grpc-js';
+import type { ClientDuplexStream, ClientOptions, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
 import { Client, connectivityState, credentials, Metadata, status } from '@grpc/grpc-js';
 import { asBuffer } from '../../base/memory/buffer';
 import { Backoff } from '../../base/pace/backoff';
+import { inTurn } from '../../base/pace/turns';
 import { whenIdle } from '../../base/pace/when-idle';
-import { Failure } from '../../base/failure';
+import { errorText, Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { type DialTarget, dialTarget } from '../endpoint';
@@ -69,6 +64,9 @@ export interface CallFields {
  */
 export const REFUSED_REST_MS = 200;
 
+/** A longer answer waits for its turn to be decoded: it can have so many fields that it takes milliseconds. Bytes. */
+const AT_ONCE = 8192;
+
 /**
  * The gRPC connection to one endpoint. Only this class dials endpoints for calls, and only it sends calls. Dials
  * at the first call, and at the next one after a lost connection or a dial that failed; nobody who calls, no dial. After
@@ -116,7 +114,10 @@ export class Wire implements Disposable {
     admit(this.#options.readOnly, method, request);
   }
 
-  /** For `stretches` see `CallOptions`. `late` is called when the time has run out, whichever error `done` then gets. */
+  /**
+   * For `stretches` see `CallOptions`. `late` is called when the time has run out, whichever error `done` then gets. `done` gets
+   * neither an error nor an answer when the call is cancelled while its answer waits to be decoded.
+   */
   unary<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     request: MessageShape<I>,
@@ -127,27 +128,47 @@ export class Wire implements Disposable {
       ...fields
     }: CallFields & { readonly deadlineMs: number; readonly stretches: boolean; readonly late?: () => void },
     done: (error: ServiceError | null, answer?: MessageShape<O>) => void,
-  ): ClientUnaryCall {
+  ): { cancel(): void } {
     const { path, encode, decode } = this.#admitted(method, request);
     const client = this.#ready;
     // A call that waits for a dial keeps gRPC's deadline, whose error says whether the call was ever sent.
     const isStretched = stretches && client.getChannel().getConnectivityState(false) === READY;
     const deadline = Date.now() + (isStretched ? Math.max(deadlineMs, STRETCHED_MS) : deadlineMs);
-    let isLate = false;
-    const told = (error: ServiceError | null, answer?: MessageShape<O>) => {
+    let [isLate, isCancelled] = [false, false];
+    const take = (bytes: Buffer) => {
+      const answer = tried(decode, bytes);
+      if (answer instanceof Error) done(answer);
+      else done(null, answer);
+    };
+    const told = (error: ServiceError | null, bytes?: Buffer) => {
       void waiting?.dispose();
       if (error && (isLate || ranOutOfTime(error))) late?.();
       if (error && isLate) done(Object.assign(error, { code: status.DEADLINE_EXCEEDED }));
-      else done(error && this.#reasonOf(error), answer);
+      else if (error || !bytes) done(error && this.#reasonOf(error));
+      else if (bytes.length <= AT_ONCE) take(bytes);
+      else inTurn(() => (isCancelled ? done(null) : take(bytes)));
     };
-    const call = client.makeUnaryRequest(path, encode, decode, request, metadata(fields), { deadline }, told);
+    const call = client.makeUnaryRequest(
+      path,
+      encode,
+      (bytes) => bytes,
+      request,
+      metadata(fields),
+      { deadline },
+      told,
+    );
     const giveUp = () => {
       isLate = true;
       call.cancel();
     };
     // The bytes of all calls count, because on a narrow link an answer also waits behind the others.
     const waiting = isStretched ? this.whenIdle(deadlineMs, giveUp) : null;
-    return call;
+    return {
+      cancel() {
+        isCancelled = true;
+        call.cancel();
+      },
+    };
   }
 
   /** Reads ahead by at most 16 answers; then the member waits for the caller. */
@@ -284,6 +305,16 @@ export class Wire implements Disposable {
 /** The guard of read-only connections. Fails with READ_ONLY. */
 export function admit(readOnly: boolean, method: DescMethod, request: Message | null): void {
   if (readOnly && writes(method, request)) throw new Failure('READ_ONLY', { action: method.name });
+}
+
+/** The answer, or the error that gRPC gives when it cannot decode one. */
+function tried<T>(decode: (bytes: Buffer) => T, bytes: Buffer): T | ServiceError {
+  try {
+    return decode(bytes);
+  } catch (error) {
+    const details = `Response message parsing error: ${errorText(error)}`;
+    return Object.assign(new Error(details), { code: status.INTERNAL, details, metadata: new Metadata() });
+  }
 }
 
 function wayTo(dial: DialTarget, route: Route): { target: string; options: ClientOptions } {

@@ -66,7 +66,7 @@ describe('a server that lies about a user', () => {
     expect(await keysFail(client)).toMatchObject({
       failure: {
         code: 'TOO_MANY_GRANTS',
-        data: { user: 'ann', of: 'permissions', count: 20_000, limit: 10_000 },
+        data: { user: 'ann', of: 'permissions', count: 11_000, limit: 10_000 },
       },
     });
     expect(server.calls.get('RoleGet')).toBe(20);
