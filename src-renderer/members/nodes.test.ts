@@ -1,6 +1,6 @@
 import type { NodeState } from '@shared/contract/local';
 import { describe, expect, it } from 'vitest';
-import { leaderNamed, leaderOf, quorumOfNodes, stateWord, viewNodes } from './nodes';
+import { isRemoved, leaderNamed, leaderOf, quorumOfNodes, stateWord, viewNodes } from './nodes';
 import {
   asksForUser,
   killed,
@@ -31,6 +31,19 @@ describe('the nodes of a cluster', () => {
     ]);
     expect(leaderOf(nodes)?.node.name).toBe('n1');
     expect(quorumOfNodes(nodes, null)).toMatchObject({ kind: 'held', spare: 1 });
+  });
+
+  it.each([
+    [true, killed, { voters: ['n1', 'n2'] }],
+    [false, killed, { voters: ['n1', 'n2', 'n3'] }],
+    [false, killed, { voters: ['n1', 'n2', ''] }],
+    [false, killed, { voters: ['n1', 'n2'], leader: null }],
+    [false, killed, { voters: null }],
+    [false, up, { voters: ['n1', 'n2'] }],
+  ])('count as removed (%s) when they are down and the others do not list them: %#', (expected, n3, told) => {
+    const members = { ...sampleMembers(), ...told };
+    const { nodes } = sampleCluster([up, up, n3]);
+    expect(nodes.map((node) => isRemoved(node, members))).toEqual([false, false, expected]);
   });
 
   it('say how far a node that is gone is behind the leader', () => {

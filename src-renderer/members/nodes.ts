@@ -51,7 +51,7 @@ export function viewNodes(
       row,
       role,
       term: answers ? (latest?.raftTerm ?? (role === 'leader' ? (leader?.term ?? null) : null)) : null,
-      behind: leader ? lag(row, leading, answers, trail) : null,
+      behind: leader && !isRemoved(node, members) ? lag(row, leading, answers, trail) : null,
       isCutOff: isAlive(node) && isCutOff(cluster, node.name, members?.voters ?? null),
     };
   });
@@ -119,7 +119,7 @@ export function quorumOfNodes(
   const voters = Math.max(names.length, up);
   // A member that was added by hand can have the same name as a node, even a removed one.
   const others =
-    names.length - nodes.filter(({ name, node }) => names.includes(name) && !isRemoved(node.state)).length;
+    names.length - nodes.filter(({ name, node }) => names.includes(name) && !isRemoved(node, members)).length;
   const leader = leaderNamed(nodes, members);
   const assumed = members?.rows.some(keepsStatus) && ({ isAssumed: true } as const);
   if (!leader) return { ...quorumState(voters, up, others, all), ...assumed };
@@ -128,8 +128,14 @@ export function quorumOfNodes(
   return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
 }
 
-function isRemoved(state: NodeState): boolean {
-  return state.kind === 'exited' && state.reason?.trouble === 'removed-from-cluster';
+/** Whether a node was removed from the members behind Quorate's back: it said so when it ended, or it is down and the others do not list it. */
+export function isRemoved(node: ClusterNode, members: MembersState | null): boolean {
+  const { name, state, busy, isLearner, joins } = node;
+  if (state.kind === 'exited' && state.reason?.trouble === 'removed-from-cluster') return true;
+  if (isAlive(node) || busy || isLearner || joins !== null || !members?.leader || !members.voters)
+    return false;
+  // A member that never started has no name yet.
+  return !members.voters.includes(name) && !members.voters.includes('');
 }
 
 /** Whether the others cannot reach a node, so that it elects no leader with them. */

@@ -78,6 +78,13 @@ export function accountOf(state: NodeState, size: number, joins: 'now' | 'later'
   }
 }
 
+/** The account of a node that is no member any more, so that a start cannot bring it back. */
+export function asRemoved(account: NodeAccount): NodeAccount {
+  const trouble = 'removed-from-cluster';
+  if (account.trouble?.kind === trouble) return account;
+  return { ...account, next: null, trouble: troubleOf({ trouble, detail: '' }, 0) };
+}
+
 function troubleOf({ trouble, detail }: { trouble: Trouble; detail: string }, size: number) {
   const next = (size === 1 ? alone[trouble] : undefined) ?? (`local.trouble.${trouble}.next` as const);
   // etcd's text has the member's ID in decimal. The alarm's banner has its name.
