@@ -46,9 +46,9 @@ export class Fields {
   end: number;
   /** Whether the field has a length: bytes, text, or a message. */
   hasLength = false;
+  isVarint = false;
   readonly #bytes: Uint8Array;
   readonly #limit: number;
-  #isVarint = false;
 
   constructor(bytes: Uint8Array, start: number, limit: number) {
     this.#bytes = bytes;
@@ -65,7 +65,7 @@ export class Fields {
     if (this.no === 0) throw new Damaged('field-number');
     this.value = 0;
     this.hasLength = type === LENGTH_DELIMITED;
-    this.#isVarint = type === VARINT;
+    this.isVarint = type === VARINT;
     this.start = this.end;
     if (type === VARINT) this.value = this.#varint();
     else if (type === LENGTH_DELIMITED) this.#skip(this.#varint());
@@ -89,7 +89,7 @@ export class Fields {
 
   /** The value of a varint field as a signed number of 64 bits. */
   get int64(): bigint {
-    if (!this.#isVarint) throw new Damaged('field-type');
+    if (!this.isVarint) throw new Damaged('field-type');
     if (this.end - this.start <= EXACT_BYTES) return bigintOf(this.value);
     let value = 0n;
     for (let at = this.end - 1; at >= this.start; at--)
@@ -99,7 +99,7 @@ export class Fields {
 
   /** The value of a varint field that is true or false. */
   get flag(): boolean {
-    if (!this.#isVarint) throw new Damaged('field-type');
+    if (!this.isVarint) throw new Damaged('field-type');
     return this.value !== 0;
   }
 

@@ -44,6 +44,17 @@ describe('an answer that is decoded to messages', () => {
     );
   });
 
+  it.each([
+    ['a number with a length', '22024200'],
+    ['a number of eight bytes', '210142004200420000'],
+    ['a text that is a number', '1000'],
+    ['a tag that the decoder would cut to 32 bits', 'a2808080100142'],
+  ])('cannot hide fields from the count in %s', (_, hex) => {
+    expect(() => decoded(StatusResponseSchema, Buffer.from(hex, 'hex'))).toThrow(
+      expect.objectContaining({ damage: 'field-type' }),
+    );
+  });
+
   it('with too much text is refused before it is decoded', () => {
     const member = { name: 'x'.repeat(2 ** 20) };
     const members = Array<typeof member>(MOST_TEXT_MIB).fill(member);

@@ -1,4 +1,4 @@
-import type { DescMessage, Message, MessageShape } from '@bufbuild/protobuf';
+import type { DescField, DescMessage, Message, MessageShape } from '@bufbuild/protobuf';
 import { create, fromBinary, isMessage, ScalarType } from '@bufbuild/protobuf';
 import { BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { Damaged, Fields } from '../fields';
@@ -114,40 +114,36 @@ interface Room {
   text: number;
 }
 
-/** Takes what a message has from the room that is left. */
+/** Protobuf has no higher field number, and the decoder would take such a number for a lower one. */
+const LAST_FIELD = 2 ** 29 - 1;
+
+/**
+ * Takes what a message has from the room that is left. The decoder goes by the schema and ignores wire types, so a field of another
+ * type is refused: it could hide any number of fields from this count.
+ */
 function count(schema: DescMessage, fields: Fields, left: Room): void {
-  const { messages, texts, lists } = partsOf(schema);
+  const known = fieldsOf(schema);
   let others = 0;
   while (fields.next()) {
-    if (!lists.has(fields.no)) others++;
+    if (fields.no > LAST_FIELD) throw new Damaged('field-type');
+    const field = known.get(fields.no);
+    if (field?.fieldKind !== 'list') others++;
     if (--left.fields < 0 || others > MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
-    if (!fields.hasLength) continue;
-    if (texts.has(fields.no)) left.text -= fields.end - fields.start;
+    if (!field) continue;
+    // All numbers in etcd's answers are single varints.
+    const hasLength =
+      field.message ?? (field.scalar === ScalarType.STRING || field.scalar === ScalarType.BYTES);
+    if (!(hasLength ? fields.hasLength : fields.isVarint)) throw new Damaged('field-type');
+    if (field.scalar === ScalarType.STRING) left.text -= fields.end - fields.start;
     if (left.text < 0) throw new Damaged('too-much-text');
-    const message = messages.get(fields.no);
-    if (message) count(message, fields.inside(), left);
+    if (field.message) count(field.message, fields.inside(), left);
   }
 }
 
-/** The messages, the texts and the lists that a message can have, by their field's number. */
-interface Parts {
-  readonly messages: ReadonlyMap<number, DescMessage>;
-  readonly texts: ReadonlySet<number>;
-  readonly lists: ReadonlySet<number>;
-}
+const byNumber = new WeakMap<DescMessage, ReadonlyMap<number, DescField>>();
 
-const known = new WeakMap<DescMessage, Parts>();
-
-function partsOf(schema: DescMessage): Parts {
-  const found = known.get(schema) ?? {
-    messages: new Map(
-      schema.fields.flatMap(({ number, message }) => (message ? [[number, message] as const] : [])),
-    ),
-    lists: new Set(schema.fields.filter(({ fieldKind }) => fieldKind === 'list').map(({ number }) => number)),
-    texts: new Set(
-      schema.fields.flatMap(({ number, scalar }) => (scalar === ScalarType.STRING ? [number] : [])),
-    ),
-  };
-  known.set(schema, found);
+function fieldsOf(schema: DescMessage): ReadonlyMap<number, DescField> {
+  const found = byNumber.get(schema) ?? new Map(schema.fields.map((field) => [field.number, field]));
+  byNumber.set(schema, found);
   return found;
 }

@@ -78,7 +78,7 @@ export default {
     'cut-off': 'it is cut off',
     'number-too-long': 'a number in it has too many bytes',
     'field-number': 'a field in it has the number 0',
-    'field-type': 'a field in it has an unknown type',
+    'field-type': 'a field in it has a wrong type',
     'no-message': 'a message in it is a number',
     'no-key': 'a key-value in it has no key',
     'no-id': 'a lease in it has no ID',
