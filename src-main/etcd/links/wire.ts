@@ -146,7 +146,7 @@ export class Wire implements Disposable {
       if (error && isLate) done(Object.assign(error, { code: status.DEADLINE_EXCEEDED }));
       else if (error || !bytes) done(error && this.#reasonOf(error));
       else if (bytes.length <= AT_ONCE) take(bytes);
-      else inTurn(() => (isCancelled ? done(null) : take(bytes)));
+      else inTurn(this, () => (isCancelled ? done(null) : take(bytes)));
     };
     const call = client.makeUnaryRequest(
       path,
