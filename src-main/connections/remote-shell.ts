@@ -21,8 +21,8 @@ export interface ConnectionShell {
   readonly etcdctl: string | null;
   /** How long etcdctl waits to connect, and for an answer; absent when its defaults are enough. Milliseconds. */
   readonly timeoutMs?: number;
-  /** The user in `env`, and the only endpoints that may get the password; absent without a user. */
-  readonly signsIn?: { readonly user: string; readonly endpoints: readonly string[] };
+  /** The only endpoints that may get the password in `env`; absent without a user. */
+  readonly signsInAt?: readonly string[];
   /** What the user should know about it. */
   readonly notes: readonly EtcdctlNote[];
   /** What its prompt shows: the connection and its colour's number in `connectionColours`. */
@@ -74,7 +74,7 @@ export function remoteShell(
     etcdctl: etcdctl?.path ?? null,
     notes,
     prompt,
-    ...(user !== null && { signsIn: { user, endpoints } }),
+    ...(user !== null && { signsInAt: endpoints }),
     ...timeoutFor(roundTripMs, rows),
   };
 }

@@ -13,8 +13,8 @@ beforeEach(() => {
   writeFileSync(join(folder, 'script'), etcdctlScript(etcdctl, null));
   writeFileSync(join(folder, 'live'), etcdctlScript(etcdctl, { file: file(), atStart: 'a' }));
   writeFileSync(join(folder, 'slow'), etcdctlScript(etcdctl, null, { timeoutMs: 15_000 }));
-  const signsIn = { user: 'root', endpoints: ['https://a:1', 'https://[::1]:2'] };
-  writeFileSync(join(folder, 'secret'), etcdctlScript(etcdctl, null, { signsIn }));
+  const signsInAt = ['https://a:1', 'https://[::1]:2'];
+  writeFileSync(join(folder, 'secret'), etcdctlScript(etcdctl, null, { signsInAt }));
   for (const name of ['etcdctl', 'script', 'live', 'slow', 'secret']) chmodSync(join(folder, name), 0o700);
 });
 afterEach(() => rmSync(folder, { recursive: true }));
@@ -84,7 +84,7 @@ describe('the etcdctl of a terminal', () => {
     [true, ['get'], {}],
     [true, ['--endpoints=https://[::1]:2/,a:1', 'get'], {}],
     [true, ['--endpoints', 'a:1', 'put', '--', '--endpoints=b'], {}],
-    [true, ['get'], { ETCDCTL_ENDPOINTS: 'b', ETCDCTL_USER: 'my own' }],
+    [false, ['get'], { ETCDCTL_ENDPOINTS: 'b', ETCDCTL_USER: 'another' }],
     [false, ['--endpoints=http://a:1', 'get'], {}],
     [false, ['get', '--endpoints', 'b:1'], {}],
     [false, ['--endpoints=b:1', '--endpoints=a:1'], {}],

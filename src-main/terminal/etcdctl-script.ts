@@ -34,17 +34,17 @@ const flags: readonly (readonly [long: string, short?: string])[] = [
  * in our terminal the variables of the connection are always set; so the script removes the variable of each flag
  * that is given, for this call alone. With another user the connection's password goes, too. With `live`, it asks the
  * endpoints in that file at each call, unless the user chose others. With `timeoutMs`, etcdctl waits that long, unless
- * the user says how long. With `signsIn`, no other endpoint gets the password. The script itself holds no secret.
+ * the user says how long. With `signsInAt`, no other endpoint gets the password. The script itself holds no secret.
  */
 export function etcdctlScript(
   etcdctl: string,
   live: AskedFile | null,
-  { timeoutMs, signsIn }: Pick<ConnectionShell, 'timeoutMs' | 'signsIn'> = {},
+  { timeoutMs, signsInAt }: Pick<ConnectionShell, 'timeoutMs' | 'signsInAt'> = {},
 ): string {
   const branches = flags.map(([long, short]) => `  ${patterns(long, short)}) unset ${variables(long)} ;;`);
   // What follows `--` belongs to a command that etcdctl starts, or is a key.
   return `#!/bin/sh
-${signsIn ? keepingPassword(signsIn) : ''}${live ? fromFile(live) : ''}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
+${signsInAt ? keepingPassword(signsInAt) : ''}${live ? fromFile(live) : ''}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
 for quorate_word do
   case $quorate_word in
   --) break ;;
@@ -57,7 +57,7 @@ ${forSnapshot(etcdctl)}exec ${quote(etcdctl)} "$@"
 }
 
 /** Anybody may listen at another address, and `http://` would send the password in the clear. An address without a scheme keeps the connection's TLS. */
-function keepingPassword({ user, endpoints }: NonNullable<ConnectionShell['signsIn']>): string {
+function keepingPassword(endpoints: readonly string[]): string {
   const own = endpoints.flatMap((endpoint) => [endpoint, endpoint.replace(/^https?:\/\//, '')]);
   return `# The password of the connection goes only to its own endpoints.
 quorate_keeps_password() (
@@ -82,7 +82,7 @@ quorate_keeps_password() (
   done
   [ -z "$elsewhere" ]
 )
-if [ -n "\${ETCDCTL_PASSWORD-}" ] && [ "\${ETCDCTL_USER-}" = ${quote(user)} ] && ! quorate_keeps_password "$@"; then
+if [ -n "\${ETCDCTL_PASSWORD-}" ] && ! quorate_keeps_password "$@"; then
   echo 'Quorate sends the password only to the endpoints of this connection. Use --user to sign in elsewhere.' >&2
   unset ETCDCTL_USER ETCDCTL_PASSWORD
 fi

@@ -15,7 +15,7 @@ import type { LiveEndpoints } from './live-endpoints';
  */
 export async function linkPrograms(
   bin: string,
-  { etcdctl, ...shell }: Pick<ConnectionShell, 'etcdctl' | 'timeoutMs' | 'signsIn'>,
+  { etcdctl, ...shell }: Pick<ConnectionShell, 'etcdctl' | 'timeoutMs' | 'signsInAt'>,
   live: LiveEndpoints | null,
   platform: NodeJS.Platform = process.platform,
 ): Promise<string> {
