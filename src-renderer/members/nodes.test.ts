@@ -37,7 +37,9 @@ describe('the nodes of a cluster', () => {
     [true, killed, { voters: ['n1', 'n2'] }],
     [false, killed, { voters: ['n1', 'n2', 'n3'] }],
     [false, killed, { voters: ['n1', 'n2', ''] }],
-    [false, killed, { voters: ['n1', 'n2'], leader: null }],
+    [true, killed, { voters: ['n1', 'n2'], leader: null }],
+    [true, { ...up, kind: 'paused' } as const, { voters: ['n1', 'n2'] }],
+    [false, killed, { voters: ['n1', 'n2'], rows: [sampleRow(0, unreachable)] }],
     [false, killed, { voters: null }],
     [false, up, { voters: ['n1', 'n2'] }],
   ])('count as removed (%s) when they are down and the others do not list them: %#', (expected, n3, told) => {

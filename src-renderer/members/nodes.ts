@@ -128,12 +128,14 @@ export function quorumOfNodes(
   return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
 }
 
-/** Whether a node was removed from the members behind Quorate's back: it said so when it ended, or it is down and the others do not list it. */
+/** Whether a node was removed from the members behind Quorate's back: it said so when it ended, or it is down or paused and the others do not list it. */
 export function isRemoved(node: ClusterNode, members: MembersState | null): boolean {
   const { name, state, busy, isLearner, joins } = node;
   if (state.kind === 'exited' && state.reason?.trouble === 'removed-from-cluster') return true;
-  if (isAlive(node) || busy || isLearner || joins !== null || !members?.leader || !members.voters)
-    return false;
+  const runs = isAlive(node) && state.kind !== 'paused';
+  if (runs || busy || isLearner || joins !== null || !members?.voters) return false;
+  // The list stays up to date only while a member answers.
+  if (!members.rows.some(({ status, failure }) => status && !failure)) return false;
   // A member that never started has no name yet.
   return !members.voters.includes(name) && !members.voters.includes('');
 }
