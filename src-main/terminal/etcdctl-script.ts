@@ -1,3 +1,4 @@
+import { texts } from '../base/texts';
 import type { ConnectionShell } from '../connections/remote-shell';
 import type { LiveEndpoints } from './live-endpoints';
 
@@ -83,7 +84,7 @@ quorate_keeps_password() (
   [ -z "$elsewhere" ]
 )
 if [ -n "\${ETCDCTL_PASSWORD-}" ] && ! quorate_keeps_password "$@"; then
-  echo 'Quorate sends the password only to the endpoints of this connection. Use --user to sign in elsewhere.' >&2
+  echo ${quote(texts.passwordKept)} >&2
   unset ETCDCTL_USER ETCDCTL_PASSWORD
 fi
 `;

@@ -45,6 +45,9 @@ export const en = {
     documentation: 'etcd Documentation',
   },
 
+  passwordKept:
+    'Quorate sends the password only to the endpoints of this connection. Use --user to sign in elsewhere.',
+
   crashed: {
     message: 'This window has crashed.',
     detail: (reason: string, code: number) =>
