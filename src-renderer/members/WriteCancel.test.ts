@@ -43,7 +43,9 @@ test('a dialog takes back only its own held write, and says what closing does to
   expect(wrapper.get('button').text()).toBe('Close');
 
   await hold({ ...others, own: sender.context.sender });
-  expect(wrapper.text()).toContain('Waiting for a leader: nothing was sent yet.');
+  expect(wrapper.text()).toContain(
+    'Waiting for a leader: nothing was sent yet. If you close this, it keeps waiting.',
+  );
   await wrapper.get('button').trigger('click');
   expect(fakeEngine.members.cancelHeld).toHaveBeenCalledExactlyOnceWith({ connection, ids: ['own'] });
   expect(wrapper.emitted('leave')).toHaveLength(1);

@@ -7,7 +7,7 @@ export default {
   /** Beside the button that closes a dialog whose action is under way. */
   sent: 'Already sent: closing does not stop it.',
   /** Beside the button that takes it back. */
-  held: 'Waiting for a leader: nothing was sent yet.',
+  held: 'Waiting for a leader: nothing was sent yet. If you close this, it keeps waiting.',
   notification: 'Notification',
   copyDetails: 'Copy details',
   copied: 'Copied',

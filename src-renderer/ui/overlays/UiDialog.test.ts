@@ -5,7 +5,6 @@ import UiButton from '../buttons/UiButton.vue';
 import UiCodeEditor from '../UiCodeEditor.vue';
 import { dialogInPlace, isLocked } from './real-dialog.fixture';
 import UiDialog from './UiDialog.vue';
-import UiDialogCancel from './UiDialogCancel.vue';
 
 enableAutoUnmount(afterEach);
 
@@ -76,21 +75,4 @@ test('a field gets the focus when it is refused just after the dialog has unlock
   isRefused.value = true;
   await vi.waitUntil(() => document.activeElement instanceof HTMLInputElement);
   expect(document.activeElement?.id).toBe('port');
-});
-
-test('Escape takes back an action that is held, and closes the dialog otherwise', async () => {
-  const [held, onTakeBack] = [ref(true), vi.fn()];
-  const dialog = mount(UiDialog, {
-    attachTo: document.body,
-    props: { open: true, title: 'Title' },
-    slots: { footer: () => h(UiDialogCancel, { sent: true, held: held.value, onTakeBack }) },
-  });
-  const escape = async () => {
-    await flushPromises();
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
-    return [onTakeBack.mock.calls.length, dialog.emitted('update:open')];
-  };
-  expect(await escape()).toEqual([1, undefined]);
-  held.value = false;
-  expect(await escape()).toEqual([1, [[false]]]);
 });

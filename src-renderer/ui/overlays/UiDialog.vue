@@ -13,7 +13,6 @@ import { useSlots, useTemplateRef } from 'vue';
 import { t } from '../../i18n/text';
 import { buttonClass } from '../buttons/button-style';
 import { provideDialogLock } from '../buttons/dialog-lock';
-import { provideDialogClose } from './dialog-close';
 
 /**
  * A modal dialog: moves the focus to its first control, traps it, closes with Escape, and returns the focus.
@@ -33,10 +32,6 @@ const open = defineModel<boolean>('open', { required: true });
 const slots = useSlots();
 const fields = useTemplateRef<HTMLElement>('fields');
 const isLocked = provideDialogLock(() => fields.value?.closest<HTMLElement>('[role=dialog]'));
-const isHandled = provideDialogClose();
-function ask(opens: boolean): void {
-  if (opens || !isHandled()) open.value = opens;
-}
 
 const widths = {
   sm: 'max-w-[400px]',
@@ -49,7 +44,7 @@ const described = () => (description === undefined ? { 'aria-describedby': undef
 </script>
 
 <template>
-  <DialogRoot :open="open" @update:open="ask">
+  <DialogRoot v-model:open="open">
     <DialogPortal>
       <DialogOverlay class="fixed inset-0 z-50 animate-[fade-in_120ms] bg-shade" />
       <DialogContent

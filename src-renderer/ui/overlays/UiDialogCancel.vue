@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { t } from '../../i18n/text';
 import UiButton from '../buttons/UiButton.vue';
-import { beforeDialogCloses } from './dialog-close';
 
 /**
  * The button that leaves a dialog without doing anything. Once the action was sent, leaving does not take it back: the button
- * then says "Close", and a sentence beside it says so. While the action is held, the button takes it back, and so does Escape.
+ * then says "Close", and a sentence beside it says so. While the action is held, the button takes it back.
  */
 const { sent, held, ended } = defineProps<{
   /** Whether the action is under way. */
@@ -16,10 +15,6 @@ const { sent, held, ended } = defineProps<{
   ended?: boolean | undefined;
 }>();
 const emit = defineEmits<{ leave: []; takeBack: [] }>();
-beforeDialogCloses(() => {
-  if (sent && held) emit('takeBack');
-  return sent && held;
-});
 </script>
 
 <template>
