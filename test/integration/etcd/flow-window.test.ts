@@ -21,7 +21,10 @@ async function windowAfterAnswer(stepMs: number): Promise<number | undefined> {
   server.on('stream', (stream) => {
     const message = Buffer.alloc(5 + 8e6);
     message.writeUInt32BE(8e6, 1);
-    stream.on('error', () => undefined).respond({ 'content-type': 'application/grpc' });
+    stream
+      .on('error', () => undefined)
+      .respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true });
+    stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' }));
     stream.end(message);
   });
   await once(server, 'listening');
