@@ -1,7 +1,8 @@
 import { cpSync, rmSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { compact, put } from '../../../src-main/etcd/calls/kv';
+import { compact, deleteOperation, put } from '../../../src-main/etcd/calls/kv';
+import { txnSince } from '../../../src-main/etcd/calls/txn-since';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import * as edits from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
@@ -47,6 +48,10 @@ describe.each(etcdFolders())('in etcd $version,', ({ folder }) => {
       await expect(removeInBatches(client, { ...counted, scope }, unwatched())).rejects.toMatchObject(
         wentBack,
       );
+    // A restore can also come between the count's check and the transaction.
+    const since = { key: bytes('f/1'), revision: BigInt(counted.confirmed.revision) };
+    const deletion = { compare: [], success: [deleteOperation({ key: since.key })] };
+    await expect(txnSince(client, since, deletion)).rejects.toMatchObject(wentBack);
 
     // The other history passes the revision of the count, and is then compacted, as after a restore that raises revisions.
     for (let n = 0; n < 12; n++) await put(client, { key: bytes('other'), value: bytes('') });
