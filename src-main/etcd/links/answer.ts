@@ -130,14 +130,17 @@ function count(schema: DescMessage, fields: Fields, left: Room): void {
     if (field?.fieldKind !== 'list') others++;
     if (--left.fields < 0 || others > MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
     if (!field) continue;
-    // All numbers in etcd's answers are single varints.
-    const hasLength =
-      field.message ?? (field.scalar === ScalarType.STRING || field.scalar === ScalarType.BYTES);
-    if (!(hasLength ? fields.hasLength : fields.isVarint)) throw new Damaged('field-type');
+    if (!hasWireTypeOf(field, fields)) throw new Damaged('field-type');
     if (field.scalar === ScalarType.STRING) left.text -= fields.end - fields.start;
     if (left.text < 0) throw new Damaged('too-much-text');
     if (field.message) count(field.message, fields.inside(), left);
   }
+}
+
+/** All numbers in etcd's answers are single varints. */
+function hasWireTypeOf({ message, scalar }: DescField, found: Fields): boolean {
+  const isNumber = !message && scalar !== ScalarType.STRING && scalar !== ScalarType.BYTES;
+  return isNumber ? found.isVarint : found.hasLength;
 }
 
 const byNumber = new WeakMap<DescMessage, ReadonlyMap<number, DescField>>();
