@@ -16,7 +16,7 @@ export const LEAST_PART_KIB = 128;
 /** The same as `ANSWER_MIB` for calls that are answered with a few figures and names. */
 export const SMALL_ANSWER_MIB = 16;
 
-/** The size and the fields of a status, at most. Each endpoint is asked for it up to 40 times a second; etcd's has about 20 fields. */
+/** Limits for a status. Each endpoint is asked for it up to 40 times a second; etcd's has about 20 fields. */
 export const STATUS_MIB = 1;
 export const MOST_STATUS_FIELDS = 1000;
 

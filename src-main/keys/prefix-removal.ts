@@ -42,9 +42,9 @@ export interface RemovalReport {
 /**
  * Deletes the keys of a folder in batches, one transaction each. With scope `existing`, etcd checks in each
  * transaction that no key in it was created after the confirmed revision; newer keys are kept. With `all`, each batch
- * deletes what is there at that moment. Returns how many keys it deleted, and how many are in the folder afterwards. Fails
- * as `checkCount` does at first, with OTHER_CLUSTER and WENT_BACK, before the next batch, when the cluster is not the one that it was, and with
- * ANSWER_UNREADABLE when its keys never end.
+ * deletes what is there at that moment. Returns how many keys it deleted, and how many are in the folder afterwards. Starts
+ * with `checkCount`, and fails as that does. Later it fails with OTHER_CLUSTER or WENT_BACK, before the next batch, when the cluster
+ * was replaced, and with ANSWER_UNREADABLE when its keys never end.
  *
  * After the signal it ends before the next batch: a batch that was sent is waited for, so that the count stays right.
  */

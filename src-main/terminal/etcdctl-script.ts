@@ -35,7 +35,8 @@ const flags: readonly (readonly [long: string, short?: string])[] = [
  * in our terminal the variables of the connection are always set; so the script removes the variable of each flag
  * that is given, for this call alone. With another user the connection's password goes, too. With `live`, it asks the
  * endpoints in that file at each call, unless the user chose others. With `timeoutMs`, etcdctl waits that long, unless
- * the user says how long. With `signsInAt`, no other endpoint gets the password. The script itself holds no secret.
+ * the user says how long. With `signsInAt`, the password is dropped when the user names another endpoint; `--cluster` is not
+ * covered. The script itself holds no secret.
  */
 export function etcdctlScript(
   etcdctl: string,

@@ -4,7 +4,7 @@
  */
 export const inheritable = new Map<object, number>();
 
-/** `stdio` for a child that may outlive the app: it gets `output` as its standard output and error, and in place of each of those. */
+/** `stdio` for a child that may outlive the app: `output` is its stdout and stderr, and replaces every inheritable descriptor. */
 export function stdioApart(output: number): ('ignore' | number)[] {
   const covered = [1, 2, ...inheritable.values()];
   const length = Math.max(...covered) + 1;

@@ -40,7 +40,7 @@ export async function txnSince(
   }
 }
 
-/** WENT_BACK when a read at a revision that was once reached failed because that is still to come; else `error`. */
+/** Turns REVISION_FUTURE into WENT_BACK, for a revision that the cluster had already reached. Returns other errors unchanged. */
 export function wentBack(error: unknown, revision: bigint): unknown {
   if (!isFailure(error) || error.code !== 'REVISION_FUTURE') return error;
   return new Failure('WENT_BACK', { revision: String(revision) }, { cause: error });

@@ -37,7 +37,7 @@ describe('an answer that is decoded to messages', () => {
     );
   });
 
-  it('may not repeat a field that is no list again and again', () => {
+  it('is refused when it keeps repeating a field that is not a list', () => {
     const headers = Buffer.from('0a00'.repeat(MOST_OTHER_FIELDS + 1), 'hex');
     expect(() => decoded(MemberListResponseSchema, headers)).toThrow(
       expect.objectContaining({ damage: 'too-many-fields' }),

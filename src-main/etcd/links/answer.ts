@@ -108,17 +108,17 @@ export function decodedHeader(bytes: Uint8Array): ResponseHeader {
   return header;
 }
 
-/** What an answer may still have: fields, and bytes of text. */
+/** How many more fields and bytes of text an answer may have. */
 interface Room {
   fields: number;
   text: number;
 }
 
-/** Protobuf has no higher field number, and the decoder would take such a number for a lower one. */
+/** Protobuf's highest field number. The decoder would truncate a higher one. */
 const LAST_FIELD = 2 ** 29 - 1;
 
 /**
- * Takes what a message has from the room that is left. The decoder goes by the schema and ignores wire types, so a field of another
+ * Subtracts a message's fields and text from `left`. The decoder goes by the schema and ignores wire types, so a field of another
  * type is refused: it could hide any number of fields from this count.
  */
 function count(schema: DescMessage, fields: Fields, left: Room): void {

@@ -114,7 +114,7 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
 
 /**
  * Picks an endpoint and waits out an election: NO_LEADER when none takes place. When no endpoint answers it looks
- * twice, so as not to miss a member that was just restarted, or that stood still for a moment.
+ * twice, so as not to miss a member that was just restarted, or that stalled for a moment.
  */
 async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | null): Promise<Picked> {
   const freshMs = task.read ? Infinity : FRESH_MS;

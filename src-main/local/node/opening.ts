@@ -2,7 +2,7 @@ import type { ClusterNode } from '@shared/contract/local';
 import type { NodeProcess } from '../process/node-process';
 import type { NodeRecord } from '../record/record';
 
-/** Why web pages can write through a running node. etcd guards no port where it listens for the other nodes. */
+/** Why web pages can write through a running node. etcd does not protect its peer port. */
 export function openingOf(process: NodeProcess, { listensAt }: NodeRecord): ClusterNode['openToPages'] {
   if (process.openToPages) return 'gateway';
   if (listensAt === 'socket') return null;

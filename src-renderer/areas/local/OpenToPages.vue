@@ -8,7 +8,7 @@ import RestartNotice from './faults/RestartNotice.vue';
 import { needsDirectLinks } from './faults/still-linked';
 import { useClusters } from './state/clusters';
 
-/** Tells that web pages can write to the shown cluster, unless the user has chosen that with "Keep running". */
+/** Warns that web pages can write to the shown cluster, unless the user has chosen that with "Keep running". */
 const clusters = useClusters();
 const name = computed(() => clusters.current?.name ?? '');
 const openBy = (why: ClusterNode['openToPages']) =>
@@ -21,7 +21,7 @@ const stillDirect = computed(() => {
   return openBy('direct-links');
 });
 
-/** No restart helps here, and the cause is the same for all clusters, so it is told once. */
+/** No restart helps here, and the cause is the same for all clusters, so the notice can be dismissed for good. */
 const STORED = 'quorate.local.noSocket';
 const isDismissed = ref(localStorage.getItem(STORED) !== null);
 function dismiss(): void {

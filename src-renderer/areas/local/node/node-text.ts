@@ -78,7 +78,7 @@ export function accountOf(state: NodeState, size: number, joins: 'now' | 'later'
   }
 }
 
-/** The account of a node that is no member any more, so that a start cannot bring it back. */
+/** The account of a node that is no longer a member: starting it cannot bring it back. */
 export function asRemoved(account: NodeAccount): NodeAccount {
   const trouble = 'removed-from-cluster';
   if (account.trouble?.kind === trouble) return account;

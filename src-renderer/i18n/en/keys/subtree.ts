@@ -23,7 +23,7 @@ export default {
   kept: 'Your edit of {prefix} is not saved',
   keptText: 'It is kept with the unsaved edits, below the tree of keys.',
   secrets: 'This folder holds private keys or passwords, and the editor shows them.',
-  stored: 'As it was read',
+  stored: 'Before your changes',
   edited: 'With your changes',
   discard: 'Discard edits',
   review: 'Review changes',
