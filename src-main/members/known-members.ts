@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { errorText, Failure } from '../base/failure';
 import type { Log } from '../base/log';
 import type { EtcdChannel } from '../etcd/links/channel';
-import { memberList } from '../etcd/calls/cluster';
+import { memberList, type NamedMember } from '../etcd/calls/cluster';
 import { hexId } from '../etcd/ids';
 import { MOST_MEMBERS } from '../etcd/limits';
 import type { Clock } from './pace';
@@ -47,10 +47,13 @@ export class KnownMembers {
 
   /**
    * Asks the member behind `channel` for the list, unless it was asked for just now. Never fails. `learners` are the IDs of
-   * those that have answered before: a list says nothing about one that joins later.
+   * those that have answered before: a list says nothing about one that joins later. Returns the list; null when it got none.
    */
-  async learn(channel: EtcdChannel, learners: readonly string[] = []): Promise<void> {
-    if (this.clock() < this.#notBefore) return;
+  async learn(
+    channel: EtcdChannel,
+    learners: readonly string[] = [],
+  ): Promise<readonly NamedMember[] | null> {
+    if (this.clock() < this.#notBefore) return null;
     this.#notBefore = this.clock() + AGAIN_MS;
     try {
       const listed = await memberList(channel);
@@ -65,13 +68,15 @@ export class KnownMembers {
       if (voters.length > 0 && !isDeepStrictEqual(voters, this.#voters)) this.#voters = voters;
       this.#failing = false;
       this.changed();
+      return members;
     } catch (error) {
-      if (this.#failing || (error instanceof Failure && error.code === 'CANCELLED')) return;
+      if (this.#failing || (error instanceof Failure && error.code === 'CANCELLED')) return null;
       this.#failing = true;
       this.log.warn('the member list could not be read', {
         endpoint: channel.endpoint,
         reason: errorText(error),
       });
+      return null;
     }
   }
 }

@@ -4,6 +4,7 @@ import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import { LiveValue } from '../base/live';
 import type { Log } from '../base/log';
+import type { NamedMember } from '../etcd/calls/cluster';
 import type { EtcdChannel } from '../etcd/links/channel';
 import type { Credentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
@@ -26,6 +27,8 @@ export interface MemberObserverOptions {
   readonly leaderByLog?: () => Leader;
   /** Whether the members are nodes of this app, whose `/health` tells alarms that they hide from a caller without a user. */
   readonly isLocal?: boolean;
+  /** Called with each member list from a member that knows a leader. Any other member may have missed changes. */
+  readonly listed?: (members: readonly NamedMember[]) => void;
   /** For tests. */
   readonly clock?: Clock;
 }
@@ -169,7 +172,9 @@ export class MemberObserver implements Disposable {
     const learners = [...this.#probes.values()].flatMap(({ row }) =>
       row.status?.isLearner ? row.status.memberId : [],
     );
-    void this.#list.learn(channel, learners);
+    void this.#list.learn(channel, learners).then((members) => {
+      if (members && status.leader !== null) this.#options.listed?.(members);
+    });
   }
 
   /** Adds to the rows what the member list tells. */

@@ -1,6 +1,6 @@
-import type { NodeState } from '@shared/contract/local';
+import type { ClusterNode, NodeState } from '@shared/contract/local';
 import { describe, expect, it } from 'vitest';
-import { isRemoved, leaderNamed, leaderOf, quorumOfNodes, stateWord, viewNodes } from './nodes';
+import { leaderNamed, leaderOf, quorumOfNodes, stateWord, viewNodes } from './nodes';
 import {
   asksForUser,
   killed,
@@ -31,21 +31,6 @@ describe('the nodes of a cluster', () => {
     ]);
     expect(leaderOf(nodes)?.node.name).toBe('n1');
     expect(quorumOfNodes(nodes, null)).toMatchObject({ kind: 'held', spare: 1 });
-  });
-
-  it.each([
-    [true, killed, { voters: ['n1', 'n2'] }],
-    [false, killed, { voters: ['n1', 'n2', 'n3'] }],
-    [false, killed, { voters: ['n1', 'n2', ''] }],
-    [true, killed, { voters: ['n1', 'n2'], leader: null }],
-    [true, { ...up, kind: 'paused' } as const, { voters: ['n1', 'n2'] }],
-    [false, killed, { voters: ['n1', 'n2'], rows: [sampleRow(0, unreachable)] }],
-    [false, killed, { voters: null }],
-    [false, up, { voters: ['n1', 'n2'] }],
-  ])('count as removed (%s) when they are down and the others do not list them: %#', (expected, n3, told) => {
-    const members = { ...sampleMembers(), ...told };
-    const { nodes } = sampleCluster([up, up, n3]);
-    expect(nodes.map((node) => isRemoved(node, members))).toEqual([false, false, expected]);
   });
 
   it('say how far a node that is gone is behind the leader', () => {
@@ -121,15 +106,13 @@ describe('the nodes of a cluster', () => {
   });
 
   it('are not taken for a member that has the name of one of them', () => {
-    const untold = (n3: NodeState, voters: string[]) => {
+    const untold = (n3: ClusterNode, voters: string[]) => {
       const members = { ...sampleMembers(), voters };
-      return quorumOfNodes(viewNodes(sampleCluster([up, up, n3]), members), members).untold;
+      const nodes = [sampleNode(0, up), sampleNode(1, up), n3];
+      return quorumOfNodes(viewNodes({ ...sampleCluster(), nodes }, members), members).untold;
     };
-    const reason = { trouble: 'removed-from-cluster', detail: '' } as const;
-    expect(
-      untold({ kind: 'exited', how: 'itself', at: killed.at, code: 0, reason, tail: [] }, ['n1', 'n2', 'n3']),
-    ).toBe(1);
-    expect(untold(up, ['n1', 'n2', 'n3', 'n3'])).toBe(1);
+    expect(untold({ ...sampleNode(2, killed), isRemoved: true }, ['n1', 'n2', 'n3'])).toBe(1);
+    expect(untold(sampleNode(2, up), ['n1', 'n2', 'n3', 'n3'])).toBe(1);
   });
 
   it('count a leader that runs elsewhere as up', () => {

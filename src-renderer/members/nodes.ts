@@ -51,7 +51,7 @@ export function viewNodes(
       row,
       role,
       term: answers ? (latest?.raftTerm ?? (role === 'leader' ? (leader?.term ?? null) : null)) : null,
-      behind: leader && !isRemoved(node, members) ? lag(row, leading, answers, trail) : null,
+      behind: leader && !node.isRemoved ? lag(row, leading, answers, trail) : null,
       isCutOff: isAlive(node) && isCutOff(cluster, node.name, members?.voters ?? null),
     };
   });
@@ -105,7 +105,7 @@ export function quorumOfNodes(
   members: MembersState | null,
   faults: Cluster['faults'] = [],
 ): Quorum {
-  const voting = nodes.filter((view) => !isLearner(view));
+  const voting = nodes.filter((view) => !isLearner(view) && !view.node.isRemoved);
   const could = voting.filter(
     ({ role, node }) => serves(role) || role === 'untold' || (role === 'candidate' && !isShutOut(node.state)),
   );
@@ -119,25 +119,13 @@ export function quorumOfNodes(
   const voters = Math.max(names.length, up);
   // A member that was added by hand can have the same name as a node, even a removed one.
   const others =
-    names.length - nodes.filter(({ name, node }) => names.includes(name) && !isRemoved(node, members)).length;
+    names.length - nodes.filter(({ name, node }) => names.includes(name) && !node.isRemoved).length;
   const leader = leaderNamed(nodes, members);
   const assumed = members?.rows.some(keepsStatus) && ({ isAssumed: true } as const);
   if (!leader) return { ...quorumState(voters, up, others, all), ...assumed };
   const leading = ownNode(nodes, leader) ? 0 : 1;
   const helping = Math.min(others, Math.max(leading, quorumOf(voters) - up));
   return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
-}
-
-/** Whether a node was removed from the members behind Quorate's back: it said so when it ended, or it is down or paused and the others do not list it. */
-export function isRemoved(node: ClusterNode, members: MembersState | null): boolean {
-  const { name, state, busy, isLearner, joins } = node;
-  if (state.kind === 'exited' && state.reason?.trouble === 'removed-from-cluster') return true;
-  const runs = isAlive(node) && state.kind !== 'paused';
-  if (runs || busy || isLearner || joins !== null || !members?.voters) return false;
-  // The list stays up to date only while a member answers.
-  if (!members.rows.some(({ status, failure }) => status && !failure)) return false;
-  // A member that never started has no name yet.
-  return !members.voters.includes(name) && !members.voters.includes('');
 }
 
 /** Whether the others cannot reach a node, so that it elects no leader with them. */

@@ -26,6 +26,7 @@ export function sampleNode(index: number, state: NodeState = up): ClusterNode {
     logFile: `/data/clusters/demo/${name}.log`,
     state,
     openToPages: null,
+    isRemoved: false,
     isLinked: 'pid' in state,
     joins: null,
     isLearner: false,

@@ -147,6 +147,8 @@ export const clusterNode = v.object({
   joins: v.nullable(v.picklist(['voter', 'learner'])),
   /** Whether it last answered as a learner, also in an earlier run of the app. */
   isLearner: v.boolean(),
+  /** Whether its member was removed outside Quorate: it said so when it ended, or the others do not list it. */
+  isRemoved: v.boolean(),
   /** When the copy of its data was made that it can be started with; null without one. */
   copiedAt: v.nullable(at),
   /** Whether an action on it is under way. */

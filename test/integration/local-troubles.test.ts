@@ -181,6 +181,7 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
     );
     const state = await nodeState(clusters, id, removed, 'exited');
     expect(state.reason?.trouble, state.tail.join('\n')).toBe('removed-from-cluster');
+    expect(nodeOf(clusters, id, removed).isRemoved).toBe(true);
     const lost = await until('the story tells of it', () => clusterOf(clusters, id).leaderChange?.lost);
     expect(lost.how).toBe('unknown');
   });

@@ -7,9 +7,11 @@ import { errorText } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { DisposableStore } from '../../base/lifecycle';
 import type { Log } from '../../base/log';
+import type { NamedMember } from '../../etcd/calls/cluster';
 import { NodeLog } from '../../logs/node-log';
 import { MemberObserver } from '../../members/observer';
 import type { ObservedEndpoint } from '../../members/row';
+import { memberOf } from '../membership/member-calls';
 import { folderHolder } from '../process/folder-holder';
 import type { Loss, Passing } from './leader-story';
 import { LeaderStory } from './leader-story';
@@ -64,7 +66,13 @@ export class ClusterWatch implements Disposable {
     this.begin(new Date());
     const leaderByLog = () => this.#story.leader();
     this.observer = this.#store.add(
-      new MemberObserver({ intervalMs: options.refreshMs, leaderByLog, isLocal: true, log: options.log }),
+      new MemberObserver({
+        intervalMs: options.refreshMs,
+        leaderByLog,
+        listed: (members) => this.#listed(members),
+        isLocal: true,
+        log: options.log,
+      }),
     );
     this.#store.defer(() => clearTimeout(this.#afterElection));
     this.nodesChanged();
@@ -149,9 +157,10 @@ export class ClusterWatch implements Disposable {
     this.observer.setEndpoints(endpoints);
   }
 
-  /** Forgets what these nodes answered last. */
+  /** Forgets what these nodes answered last, and which nodes the member list lacked. */
   forgetAnswers(nodes: readonly LocalNode[]): void {
     if (this.#store.disposed) return;
+    for (const node of this.#nodes) node.noteUnlisted(false);
     this.observer.setEndpoints(
       this.#endpoints.filter(({ name }) => nodes.every((node) => node.name !== name)),
     );
@@ -179,6 +188,10 @@ export class ClusterWatch implements Disposable {
 
   dispose(): Promise<void> {
     return this.#store.dispose();
+  }
+
+  #listed(members: readonly NamedMember[]): void {
+    for (const node of this.#nodes) node.noteUnlisted(!node.record.joins && !memberOf(node, members));
   }
 
   /** Handles a line of a node's log. Lines of earlier runs arrive, too, and say nothing about this run. */

@@ -57,6 +57,7 @@ export class LocalNode {
   readonly #events: NodeEvents;
   readonly #startMs: number;
   #record: NodeRecord;
+  #isUnlisted = false;
   #process: NodeProcess | null = null;
   #health: Health = { kind: 'starting', since: '', reason: null, failure: null };
   /** By the monotonic clock, which nobody sets back. Milliseconds. */
@@ -112,6 +113,7 @@ export class LocalNode {
     const state = this.#state();
     const isAtRest = !('pid' in state) && !busy && !isAside;
     const isDataGone = isAtRest && hasData && isDeleted(this.dataFolder);
+    const saidRemoved = state.kind === 'exited' && state.reason?.trouble === 'removed-from-cluster';
     return {
       name: this.name,
       clientPort,
@@ -124,6 +126,7 @@ export class LocalNode {
       isLinked: this.isLinked,
       joins: this.#record.joins ?? null,
       isLearner: this.#record.isLearner ?? false,
+      isRemoved: !busy && !isAside && !this.serves && (this.#isUnlisted || saidRemoved),
       copiedAt: this.#record.copiedAt ?? null,
       busy,
     };
@@ -269,6 +272,13 @@ export class LocalNode {
     if (health === this.#health) return;
     this.#health = health;
     if (this.serves && this.#noteData()) this.#events.recordChanged();
+    this.#events.changed();
+  }
+
+  /** Notes whether the cluster's member list lacks it. */
+  noteUnlisted(isUnlisted: boolean): void {
+    if (isUnlisted === this.#isUnlisted) return;
+    this.#isUnlisted = isUnlisted;
     this.#events.changed();
   }
 

@@ -23,7 +23,7 @@ const clusters = useClusters();
 registerLocalCommands();
 
 const asked = computed(() => clusters.clusters.find(({ id }) => id === clusters.asking?.cluster) ?? null);
-const { cluster: shown, nodes, quorum, isRemoved } = useNodes();
+const { cluster: shown, nodes, quorum } = useNodes();
 const voters = computed(() =>
   shown.value?.id === asked.value?.id ? quorum.value.voters : (asked.value?.nodes.length ?? 0),
 );
@@ -33,9 +33,7 @@ const ofNode = computed(() => {
 });
 const votes = computed(
   () =>
-    !nodes.value.some(
-      (view) => view.name === ofNode.value?.name && (isLearner(view) || isRemoved(view.node)),
-    ),
+    !nodes.value.some((view) => view.name === ofNode.value?.name && (isLearner(view) || view.node.isRemoved)),
 );
 /** Whether a voter is not known to be up. */
 const isShort = computed(() => quorum.value.kind === 'none-up' || quorum.value.up < quorum.value.voters);

@@ -47,7 +47,7 @@ export const menuOfCluster: readonly string[] = [
 
 /** The nodes of a cluster that are not running, and could be. */
 export function stoppedNodes({ nodes }: Cluster): readonly string[] {
-  return nodes.filter((node) => !isAlive(node) && !node.busy).map(({ name }) => name);
+  return nodes.filter((node) => !isAlive(node) && !node.busy && !node.isRemoved).map(({ name }) => name);
 }
 
 export function pausedNodes({ nodes }: Cluster): Cluster['nodes'] {
@@ -60,7 +60,7 @@ const hasNodesToJoin = ({ nodes }: Cluster) => nodes.some((node) => node.joins !
 /** The actions on a local cluster as a whole. */
 export function useClusterActions(): Actions<Cluster> {
   const clusters = useClusters();
-  const { leader, named, quorum, isRemoved } = useNodes();
+  const { leader, named, quorum } = useNodes();
   /** Where the voters are only assumed, it takes a leader to prove a quorum. */
   const hasQuorum = () => quorum.value.kind === 'held' && (!quorum.value.isAssumed || named.value !== null);
   const node = useNodeActions();
@@ -143,7 +143,7 @@ export function useClusterActions(): Actions<Cluster> {
       hindrance: (cluster) => {
         if (!isRunning(cluster)) return t('local.header.notRunning');
         if (cluster.nodes.length >= MOST_NODES) return t('local.members.most', { n: MOST_NODES });
-        const members = cluster.nodes.filter((each) => !isRemoved(each));
+        const members = cluster.nodes.filter((each) => !each.isRemoved);
         const down = members.filter((each) => !isAlive(each)).map(({ name }) => name);
         if (down.length > 0) return t('local.members.down', { nodes: formatList(down) }, down.length);
         const unwell = members.filter(({ state }) => !isServing(state)).map(({ name }) => name);

@@ -86,10 +86,9 @@ it('without a leader the members stay as they are, and nobody is told to start a
 });
 
 it('a node that is no member any more does not keep another from being added', async () => {
-  const reason = { trouble: 'removed-from-cluster', detail: '' } as const;
-  const removed: NodeState = { kind: 'exited', how: 'itself', code: 0, at: up.since, reason, tail: [] };
-  const cluster = await shown([up, removed, up]);
-  expect(useClusterActions().hindrance('addNode', cluster)).toBeNull();
+  const cluster = await shown([up, killed, up]);
+  const nodes = cluster.nodes.map((node) => ({ ...node, isRemoved: node.name === 'n2' }));
+  expect(useClusterActions().hindrance('addNode', { ...cluster, nodes })).toBeNull();
 });
 
 it('a cluster with hidden members and no leader can be recovered, although most of its nodes run', async () => {

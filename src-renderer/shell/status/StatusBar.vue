@@ -6,7 +6,7 @@ import { t } from '../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
 import { formatBytes, formatMs, formatNumber, formatQuota } from '../../words/format';
 import { useMembers } from '../../members/members';
-import { isRemoved, leaderNamed, viewNodes } from '../../members/nodes';
+import { leaderNamed, viewNodes } from '../../members/nodes';
 import { useConnection } from '../../connection/current';
 import { conditionOf, viewRemoteMembers } from '../../members/remote-members';
 import JobsStatus from '../../jobs/JobsStatus.vue';
@@ -22,8 +22,7 @@ const summary = computed(() => {
   if (cluster) {
     const { state } = members;
     const leader = leaderNamed(viewNodes(cluster, state), state);
-    const nodes = cluster.nodes.filter((node) => !isRemoved(node, state));
-    return summarise(expectedOf({ ...cluster, nodes }), state && { ...state, leader });
+    return summarise(expectedOf(cluster), state && { ...state, leader });
   }
   if (!connection.remote) return null;
   // For a remote cluster, the endpoints show how many members it has; only newer servers report their quota.

@@ -34,6 +34,7 @@ function cluster(
       folder: '/data/c1/n',
       logFile: '/data/c1/n.log',
       openToPages: null,
+      isRemoved: false,
       isLinked: false,
       joins: null,
       isLearner: false,

@@ -36,7 +36,7 @@ export interface Expected {
 
 /** The expected figures of a local cluster. */
 export function expectedOf({ nodes, tuning }: Cluster): Expected {
-  return { total: nodes.length, quota: tuning.quotaBytes || DEFAULT_QUOTA };
+  return { total: nodes.filter((node) => !node.isRemoved).length, quota: tuning.quotaBytes || DEFAULT_QUOTA };
 }
 
 /** Sums up the latest answers of the members that respond. A member counts as up when it answered the latest call, unless the cluster does not list it. */

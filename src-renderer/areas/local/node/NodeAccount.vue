@@ -8,7 +8,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { actionIcons } from './action-look';
 import { accountOf, asRemoved } from './node-text';
-import { isJoining, isLeaderlessByCut, isRemoved, type NodeView } from '../../../members/nodes';
+import { isJoining, isLeaderlessByCut, type NodeView } from '../../../members/nodes';
 import { useMembers } from '../../../members/members';
 import { roleHintOf } from '../../../members/role';
 import { formatClock } from '../../../words/format';
@@ -35,7 +35,7 @@ const votesSoon = computed(() => {
 const account = computed(() => {
   const { node } = view;
   const told = accountOf(node.state, size.value, node.joins && (isJoining(node) ? 'now' : 'later'));
-  return isRemoved(node, members.state) ? asRemoved(told) : told;
+  return node.isRemoved ? asRemoved(told) : told;
 });
 /** What cut it off has a banner of its own, which says why there is no leader. */
 const isExplained = computed(() => isLeaderlessByCut(view));

@@ -1,9 +1,8 @@
 import { computed, type ComputedRef } from 'vue';
-import type { Cluster, ClusterNode } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
 import { useClusters } from '../state/clusters';
 import { useMembers } from '../../../members/members';
 import {
-  isRemoved,
   leaderNamed,
   leaderOf,
   needsLook,
@@ -24,8 +23,6 @@ export interface ShownNodes {
   readonly quorum: ComputedRef<Quorum>;
   /** The node whose details are open: the chosen one, else the leader, else one in trouble, else the first. */
   readonly chosen: ComputedRef<NodeView | null>;
-  /** See `isRemoved`, for a node of this cluster. */
-  readonly isRemoved: (node: ClusterNode) => boolean;
 }
 
 /** The nodes of the current cluster, combined from both stores. */
@@ -45,13 +42,5 @@ export function useNodes(): ShownNodes {
   );
   const named = computed(() => leaderNamed(nodes.value, members.state));
   const quorum = computed(() => quorumOfNodes(nodes.value, members.state, cluster.value?.faults));
-  return {
-    cluster,
-    nodes,
-    leader,
-    named,
-    quorum,
-    chosen,
-    isRemoved: (node) => isRemoved(node, members.state),
-  };
+  return { cluster, nodes, leader, named, quorum, chosen };
 }
