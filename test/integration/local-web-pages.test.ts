@@ -5,9 +5,10 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
+import * as peerSocket from '../../src-main/local/process/peer-socket';
 import { openBrowser } from '../support/app/served-app';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { etcdFolders } from '../support/etcd/etcd';
@@ -181,15 +182,27 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
   });
 });
 
-it('a node whose folder is too deep for a socket says that pages can reach it', async () => {
-  const [etcd] = etcdFolders();
-  if (!etcd) throw new Error('No etcd');
-  const fixture = await LocalFixture.make(etcd, 'deep'.repeat(20));
-  onTestFinished(() => fixture.dispose());
-  const clusters = await fixture.open();
-  const id = await clusters.create(plan(1));
-  await allNodes(clusters, id, 'up');
-  expect(nodeOf(clusters, id, 'n1').openToPages).toBe('no-socket');
-  await clusters.stop(id);
-  expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
-});
+it.each([
+  { platform: 'linux', openToPages: null, ports: 1 },
+  { platform: 'darwin', openToPages: 'no-socket', ports: 2 },
+] as const)(
+  'nodes in a deep folder reach each other, and say whether pages can reach them, by the rule for $platform',
+  async ({ platform, openToPages, ports }) => {
+    const [etcd] = etcdFolders();
+    if (!etcd) throw new Error('No etcd');
+    const { takesPeerSocket } = peerSocket;
+    const rule = vi
+      .spyOn(peerSocket, 'takesPeerSocket')
+      .mockImplementation((folder) => takesPeerSocket(folder, platform));
+    onTestFinished(() => rule.mockRestore());
+    const fixture = await LocalFixture.make(etcd, 'deep'.repeat(30));
+    onTestFinished(() => fixture.dispose());
+    const clusters = await fixture.open();
+    const id = await clusters.create(plan(2));
+    await allNodes(clusters, id, 'up');
+    expect(nodeOf(clusters, id, 'n1').openToPages).toBe(openToPages);
+    expect(listeningPorts(pidOf(nodeOf(clusters, id, 'n1')))).toHaveLength(ports);
+    await clusters.stop(id);
+    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
+  },
+);

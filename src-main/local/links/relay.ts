@@ -1,4 +1,5 @@
 import { connect, type Socket } from 'node:net';
+import { dialPeerSocket } from '../process/peer-socket';
 import { Lane } from './lane';
 import { borrowBuffer, intoOneBuffer, readIntoOneBuffer, returnBuffers } from './one-buffer';
 import type { LinkRule, Place } from './protocol';
@@ -44,11 +45,10 @@ export class Relay {
     const [forRequests, forAnswers] = [borrowBuffer(), borrowBuffer()];
     const inbound = readIntoOneBuffer(accepted, forRequests, (bytes) => this.#take(bytes));
     const onread = intoOneBuffer(forAnswers, (bytes) => this.#answers.send(bytes));
-    const outbound = connect(
+    const outbound =
       typeof listens === 'string'
-        ? { path: listens, onread }
-        : { port: listens, host: '127.0.0.1', noDelay: true, onread },
-    );
+        ? dialPeerSocket(listens, onread)
+        : connect({ port: listens, host: '127.0.0.1', noDelay: true, onread });
     returnBuffers([forRequests, forAnswers], [inbound, outbound]);
     inbound.setNoDelay(true);
     this.#inbound = inbound;
