@@ -27,7 +27,7 @@ import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import type { NodeProcess } from '../process/node-process';
-import { checkPorts, consecutive, findPorts } from '../process/ports';
+import { checkPorts, consecutive, findPortsNear } from '../process/ports';
 import type { NodeRecord } from '../record/record';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { awayElsewhere, healthOf } from './elsewhere';
@@ -100,7 +100,7 @@ export class Membership {
       });
     // The user may have chosen these ports to keep etcd's default port free.
     const lowest = Math.min(...nodes.map(({ record }) => record.clientPort));
-    const port = await findPorts(lowest, { count: 2, reserved: reserved() });
+    const port = await findPortsNear(lowest, { count: 2, reserved: reserved() });
     // When nobody lists the members, the join fails and says why.
     const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
     const name = unusedName([...nodes, ...members]);

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { describe, expect, it } from 'vitest';
-import { checkPorts, consecutive, findPorts, firstPort, portIsFree } from './ports';
+import { checkPorts, consecutive, findPorts, findPortsNear, firstPort, portIsFree } from './ports';
 
 const freeBut =
   (...taken: number[]) =>
@@ -28,6 +28,12 @@ describe('free ports', () => {
       code: 'NO_FREE_PORTS',
       data: { first: 32_767, count: 2 },
     });
+  });
+
+  it('are found near high ports that the user chose, and elsewhere when none is left there', async () => {
+    const question = { count: 2, reserved: none, isFree: freeBut(33_000, 65_534) };
+    expect(await findPortsNear(33_000, question)).toBe(33_001);
+    expect(await findPortsNear(65_534, question)).toBe(firstPort());
   });
 
   it('begin where etcd itself does, unless told', () => {

@@ -24,15 +24,15 @@ export function firstPort(environment: NodeJS.ProcessEnv = process.env): number 
 }
 
 /**
- * Finds the lowest `count` consecutive free ports from `first` on, and returns the first of them. Throws
+ * Finds the lowest `count` consecutive free ports from `first` to `last`, and returns the first of them. Throws
  * NO_FREE_PORTS.
  */
 export async function findPorts(
   first: number,
-  { count, reserved, isFree = portIsFree }: PortQuestion,
+  { count, reserved, isFree = portIsFree, last = LAST_PORT }: PortQuestion & { readonly last?: number },
 ): Promise<number> {
   let start = first;
-  while (start + count - 1 <= LAST_PORT) {
+  while (start + count - 1 <= last) {
     const run = consecutive(start, count);
     const ours = run.findLast((port) => reserved.has(port));
     if (ours !== undefined) {
@@ -44,6 +44,11 @@ export async function findPorts(
     start = taken + 1;
   }
   throw new Failure('NO_FREE_PORTS', { first, count });
+}
+
+/** As `findPorts`, near a port that the user may have chosen: above it if there is room, also in the ephemeral range. */
+export function findPortsNear(chosen: number, question: PortQuestion): Promise<number> {
+  return findPorts(chosen, { ...question, last: 65_535 }).catch(() => findPorts(firstPort(), question));
 }
 
 /** Throws PORT_TAKEN for the first port in use, with the name of our cluster that has it, if any. */
