@@ -1,6 +1,6 @@
 import type { Expectation, Target } from '@shared/contract/drill-script';
 import type { Cluster, ClusterNode } from '@shared/contract/local';
-import { type Alarm, alarmIn, type MembersState } from '@shared/contract/members';
+import { type Alarm, raisedAlarms, type MembersState } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { Failure, isFailure } from '../base/failure';
 import { pause } from '../base/live';
@@ -52,8 +52,7 @@ export class Subject {
   }
 
   get alarms(): readonly Alarm[] {
-    const errors = new Set(this.#members.rows.flatMap(({ status }) => status?.errors ?? []));
-    return [...errors].flatMap((error) => alarmIn(error) ?? []);
+    return raisedAlarms(this.#members.rows.flatMap(({ status }) => status ?? []));
   }
 
   get #members(): MembersState {

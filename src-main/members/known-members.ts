@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { MembersState } from '@shared/contract/members';
 import { errorText, Failure } from '../base/failure';
 import type { Log } from '../base/log';
 import type { EtcdChannel } from '../etcd/links/channel';
@@ -14,6 +15,7 @@ const AGAIN_MS = 2000;
 export class KnownMembers {
   readonly #names = new Map<string, string>();
   #voters: string[] | null = null;
+  #learners: MembersState['learners'];
   #unlisted: ReadonlySet<string> = new Set();
   #isProxied = false;
   #notBefore = -Infinity;
@@ -33,6 +35,11 @@ export class KnownMembers {
   /** The names of those that vote, the same object until they change; null until a member has told them. */
   get voters(): string[] | null {
     return this.#voters;
+  }
+
+  /** As `voters`, for the learners; undefined while there are none. */
+  get learners(): MembersState['learners'] {
+    return this.#learners;
   }
 
   /** The IDs of the learners that the latest list lacks. */
@@ -64,8 +71,7 @@ export class KnownMembers {
       if (this.#names.size > MOST_MEMBERS) this.#names.clear();
       // A member that never started has no name.
       for (const { ID, name } of members) if (name !== '') this.#names.set(hexId(ID), name);
-      const voters = members.filter(({ isLearner }) => !isLearner).map(({ name }) => name);
-      if (voters.length > 0 && !isDeepStrictEqual(voters, this.#voters)) this.#voters = voters;
+      this.#noteRoles(members);
       this.#failing = false;
       this.changed();
       return members;
@@ -78,6 +84,17 @@ export class KnownMembers {
       });
       return null;
     }
+  }
+
+  #noteRoles(members: readonly NamedMember[]): void {
+    const voters = members.filter(({ isLearner }) => !isLearner).map(({ name }) => name);
+    if (voters.length === 0) return;
+    const learners = members.flatMap(({ ID, name, isLearner }) =>
+      isLearner ? { memberId: hexId(ID), name } : [],
+    );
+    if (!isDeepStrictEqual(voters, this.#voters)) this.#voters = voters;
+    if (!isDeepStrictEqual(learners, this.#learners))
+      this.#learners = learners.length > 0 ? learners : undefined;
   }
 }
 

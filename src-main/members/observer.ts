@@ -217,9 +217,11 @@ export class MemberObserver implements Disposable {
     this.#watchLeader(rows, leader);
     // Members that ask for a user do not list each other any more, and may be those of a restored cluster.
     const voters = clusters === null && !rows.some(keepsStatus) ? this.#list.voters : null;
-    const isSame = leader === value.leader && clusters === value.clusters && voters === value.voters;
+    const learners = voters ? this.#list.learners : undefined;
+    const isSameList = voters === value.voters && learners === value.learners;
+    const isSame = leader === value.leader && clusters === value.clusters && isSameList;
     if (isSame && isProxied === value.isProxied && sameItems(rows, value.rows)) return;
-    this.#state.value = { rows, leader, clusters, voters, isProxied };
+    this.#state.value = { rows, leader, clusters, voters, ...(learners && { learners }), isProxied };
   }
 
   /** A leader that is lost or stops answering will have a successor: polls all fast until it is there. */

@@ -1,4 +1,4 @@
-import { type Alarm, alarmIn, type MemberRow, type MembersState, NO_MEMBER } from '@shared/contract/members';
+import { type Alarm, alarmIn, type MembersState, NO_MEMBER, raisedAlarms } from '@shared/contract/members';
 import { t } from '../i18n/text';
 import { shortened } from '../words/format';
 
@@ -10,11 +10,11 @@ export interface NamedAlarm {
 
 /** The alarms that members which answer tell of, each once. */
 export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
-  const rows = state?.rows ?? [];
-  const errors = rows.flatMap(({ status, failure }) => (status && failure === null ? status.errors : []));
-  const alarms = errors.flatMap((error) => alarmIn(error) ?? []);
-  const once = new Map(alarms.map((alarm) => [`${alarm.kind} ${alarm.memberId}`, alarm]));
-  return [...once.values()].map((alarm) => ({ alarm, name: nameOf(alarm, rows, state?.voters ?? null) }));
+  if (!state) return [];
+  const statuses = state.rows.flatMap(({ status, failure, isUnlisted }) =>
+    status && !failure && !isUnlisted ? status : [],
+  );
+  return raisedAlarms(statuses).map((alarm) => ({ alarm, name: nameOf(alarm, state) }));
 }
 
 /** The alarms that members report while they hide their status, each kind once. */
@@ -22,15 +22,13 @@ export function hiddenAlarmsOf(state: MembersState | null): readonly Alarm['kind
   return [...new Set(state?.rows.flatMap(({ hiddenAlarm }) => hiddenAlarm ?? []))];
 }
 
-/** An alarm outlives its member: it stays after a removal, and comes back with a snapshot. Only voters run out of space. */
-function nameOf(
-  { memberId, kind }: Alarm,
-  rows: readonly MemberRow[],
-  voters: MembersState['voters'],
-): string {
+/** An alarm outlives its member: it stays after a removal, and comes back with a snapshot. */
+function nameOf({ memberId, kind }: Alarm, { rows, voters, learners }: MembersState): string {
   const known = rows.filter(({ status }) => status !== null);
-  const own = known.find(({ status }) => status?.memberId === memberId);
-  if (own) return own.name;
+  const own =
+    known.find(({ status }) => status?.memberId === memberId) ??
+    learners?.find((learner) => learner.memberId === memberId);
+  if (own) return own.name || memberId;
   const knowsAll = voters?.every((voter) => known.some(({ name }) => name === voter)) === true;
   return kind === 'nospace' && knowsAll ? t('members.alarm.former', { member: memberId }) : memberId;
 }

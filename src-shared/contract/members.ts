@@ -109,6 +109,18 @@ export function alarmIn(error: string): Alarm | null {
   return { memberId: BigInt(memberId).toString(16), kind: kind === 'NOSPACE' ? 'nospace' : 'corrupt' };
 }
 
+/** The alarms that are raised, each once. Alarms go through Raft, so a member that is behind may still report one that has ended. */
+export function raisedAlarms(statuses: readonly MemberStatus[]): readonly Alarm[] {
+  const isBehind = ({ clusterId, raftAppliedIndex: own }: MemberStatus) =>
+    own !== null &&
+    statuses.some(
+      (other) => other.clusterId === clusterId && BigInt(other.raftAppliedIndex ?? 0) > BigInt(own),
+    );
+  const errors = statuses.flatMap((status) => (isBehind(status) ? [] : status.errors));
+  const alarms = errors.flatMap((error) => alarmIn(error) ?? []);
+  return [...new Map(alarms.map((each) => [`${each.kind} ${each.memberId}`, each])).values()];
+}
+
 export const membersState = v.object({
   rows: v.array(memberRow),
   /**
@@ -124,6 +136,8 @@ export const membersState = v.object({
    * never started. null until a member has told it.
    */
   voters: v.nullable(v.array(v.string())),
+  /** The learners of the same list; absent when it has none. */
+  learners: v.optional(v.array(v.object({ memberId: hexId, name: v.string() }))),
   /** Whether the latest member list came from etcd's gRPC proxy, which passes each call to any member. */
   isProxied: v.boolean(),
 });

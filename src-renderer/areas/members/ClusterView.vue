@@ -18,7 +18,7 @@ import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
-import AlarmBanner from './AlarmBanner.vue';
+import AlarmBanner from './alarm/AlarmBanner.vue';
 import ClusterHeader from './ClusterHeader.vue';
 import MemberDetail from './MemberDetail.vue';
 import MemberRing from './MemberRing.vue';

@@ -23,6 +23,8 @@ export default {
     size: '{size} allocated, {inUse} in use.',
     unreachedStep:
       'Defragment {members} as well, or the alarm may come back. Quorate can only defragment members that it reaches.',
+    learnerStep:
+      'Promote and defragment {members}, or remove {members} from the cluster. etcd cannot defragment a running learner, and a full one raises the alarm again.',
     unlistedStep:
       'Defragment each member at its own address, or the alarm may come back. This connection does not list the members, and a proxy passes the request to only one of them.',
     disarmStep:

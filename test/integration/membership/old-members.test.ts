@@ -69,6 +69,7 @@ it.each(etcdFolders().filter(isLast))(
     };
     await clusters.addNode(id, false);
     await until('n4 has joined', () => nodeOf(clusters, id, 'n4').joins === null);
+    await expect.poll(() => clusters.observer(id).state.value.learners).toMatchObject([{ name: 'n4' }]);
     await clusters.killNode(id, 'n4');
     await clusters.pauseNode(id, 'n3');
 

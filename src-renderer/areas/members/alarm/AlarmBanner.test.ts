@@ -1,17 +1,20 @@
+import type { MemberRow } from '@shared/contract/members';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { shallowReactive } from 'vue';
-import type { useConnection } from '../../connection/current';
-import type { StorePart } from '../../connection/store-part.fixture';
-import { memberIds, sampleMembers, sampleRow, sampleStatus } from '../../members/sample';
-import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import type { useConnection } from '../../../connection/current';
+import type { StorePart } from '../../../connection/store-part.fixture';
+import { memberIds, sampleMembers, sampleRow, sampleStatus } from '../../../members/sample';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import AlarmBanner from './AlarmBanner.vue';
 
-vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 const ref = { kind: 'local', cluster: 'c1' } as const;
 const connection: StorePart<typeof useConnection, 'ref'> = shallowReactive({ ref });
-vi.mock('../../connection/current', () => ({ useConnection: () => connection }));
+vi.mock('../../../connection/current', () => ({ useConnection: () => connection }));
+const members = shallowReactive({ state: sampleMembers() });
+vi.mock('../../../members/members', () => ({ useMembers: () => members }));
 enableAutoUnmount(afterEach);
 
 const MB = 1_000_000;
@@ -25,7 +28,8 @@ function stateWith(...errors: string[]) {
 
 function show(...errors: string[]) {
   setActivePinia(createPinia());
-  return mount(AlarmBanner, { props: { state: stateWith(...errors) } });
+  members.state = stateWith(...errors);
+  return mount(AlarmBanner, { props: { state: members.state } });
 }
 
 test('without an alarm there is no banner', () => {
@@ -101,20 +105,55 @@ test('behind a proxy, which lists no members, the steps say that every member ne
   expect(wrapper.text()).not.toContain('its own address');
 });
 
-test('a step stays done while no member answers, and until the alarm has ended', async () => {
+test('a step stays done while another area is shown or no member answers, and until the alarm has ended', async () => {
   const wrapper = show(raised('NOSPACE'));
   const state = stateWith(raised('NOSPACE'));
   fakeEngine.members.compact.mockResolvedValue({ revision: '9' });
   await wrapper.get('button').trigger('click');
   await flushPromises();
   const failure = { code: 'NO_LEADER', data: { endpoint: '' } } as const;
-  await wrapper.setProps({ state: sampleMembers([sampleRow(0, { failure })]) });
-  await wrapper.setProps({ state });
-  expect(wrapper.text()).toContain('Done');
-  await wrapper.setProps({ state: sampleMembers([sampleRow(0)]) });
-  await wrapper.setProps({ state });
-  expect(wrapper.text()).not.toContain('Done');
+  wrapper.unmount();
+  const textAfter = async (row: MemberRow) => {
+    members.state = sampleMembers([row]);
+    await flushPromises();
+    members.state = state;
+    return mount(AlarmBanner, { props: { state } }).text();
+  };
+  expect(await textAfter(sampleRow(0, { failure }))).toContain('Done');
+  expect(await textAfter(sampleRow(0))).not.toContain('Done');
 });
+
+test('an alarm has ended when only a member that is behind still reports it', async () => {
+  const wrapper = show();
+  const textAt = async (raftAppliedIndex: string) => {
+    const status = sampleStatus(1, { errors: [raised('NOSPACE')], raftAppliedIndex });
+    await wrapper.setProps({ state: sampleMembers([sampleRow(0), sampleRow(1, { status })]) });
+    return wrapper.text();
+  };
+  expect(await textAt('999')).toBe('');
+  expect(await textAt('1205')).toContain('refuses writes');
+});
+
+test.each([1, 2])(
+  'a full learner has its name and a step without a button, with %i endpoints',
+  async (count) => {
+    const wrapper = show();
+    const rows = Array.from({ length: count }, (_, index) =>
+      sampleRow(index, {
+        status: sampleStatus(index, { errors: [raised('NOSPACE')], isLearner: index === 1 }),
+      }),
+    );
+    const learners = [{ memberId: memberIds[1], name: 'n2' }];
+    await wrapper.setProps({ state: { ...sampleMembers(rows), voters: ['n1'], learners } });
+    expect(wrapper.text()).toContain('The database of n2 has');
+    expect(wrapper.text()).toContain('Promote and defragment n2');
+    expect(wrapper.findAll('button').map((each) => each.text())).toEqual([
+      'Compact',
+      'Defragment',
+      'Disarm alarms',
+    ]);
+  },
+);
 
 test('data that differs is told as such, with the way to repair it', () => {
   const wrapper = show(raised('CORRUPT'));
@@ -143,7 +182,7 @@ test('the steps for a full database do not disarm the alarm of data that differs
   expect(last.find('button').exists()).toBe(false);
   expect(last.text()).toContain('Deal with the CORRUPT alarm above first');
   await wrapper.setProps({ state: stateWith(raised('NOSPACE')) });
-  expect(last.get('button').text()).toBe('Disarm alarms');
+  expect(wrapper.get('li:last-child button').text()).toBe('Disarm alarms');
 });
 
 test('once the member that differed is replaced, only disarming is left', async () => {

@@ -1,18 +1,19 @@
 <script setup lang="ts">
-import { CircleCheck, CircleDashed } from '@lucide/vue';
 import { type MembersState, NO_MEMBER } from '@shared/contract/members';
-import { computed, reactive, watch } from 'vue';
-import { useUnderWay } from '../../actions/under-way';
-import { useConnection } from '../../connection/current';
-import { formatList } from '../../i18n/list';
-import { t } from '../../i18n/text';
-import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
-import { bytesText } from '../../members/figures';
-import { engine } from '../../rpc/engine';
-import UiBanner from '../../ui/UiBanner.vue';
-import UiButton from '../../ui/buttons/UiButton.vue';
-import { showToast } from '../../ui/overlays/toast';
-import { formatBytes, formatQuota, shortened } from '../../words/format';
+import { computed } from 'vue';
+import { useUnderWay } from '../../../actions/under-way';
+import { useConnection } from '../../../connection/current';
+import { formatList } from '../../../i18n/list';
+import { t } from '../../../i18n/text';
+import { alarmsOf, hiddenAlarmsOf } from '../../../members/alarms';
+import { bytesText } from '../../../members/figures';
+import { engine } from '../../../rpc/engine';
+import UiBanner from '../../../ui/UiBanner.vue';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import { showToast } from '../../../ui/overlays/toast';
+import { formatBytes, formatQuota, shortened } from '../../../words/format';
+import AlarmStep from './AlarmStep.vue';
+import { useTakenSteps } from './taken-steps';
 
 /** The alarms of a cluster: which members raised them, what to do in which order, and what of that is done already. */
 const { state } = defineProps<{ state: MembersState | null }>();
@@ -35,14 +36,12 @@ const members = computed(() =>
   ),
 );
 
-/** Steps that were taken here since the alarm was raised. */
-const taken = reactive(new Set<string>());
-/** Only a member that answers can show that the alarm has ended; during its defragmentation it does not answer. */
-const hasEnded = computed(() => members.value.length > 0 && noSpace.value.length === 0);
-watch(
-  () => `${JSON.stringify(connection.ref)} ${hasEnded.value}`,
-  () => taken.clear(),
+const voters = computed(() => members.value.filter(({ isLearner }) => !isLearner));
+/** Includes those that no endpoint leads to. One that never started has no name, and no database. */
+const learners = computed(() =>
+  (state?.learners ?? members.value.filter(({ isLearner }) => isLearner)).filter(({ name }) => name !== ''),
 );
+const { taken } = useTakenSteps();
 
 /** The voters that do not answer, or that no endpoint leads to. */
 const unreached = computed(() =>
@@ -50,11 +49,13 @@ const unreached = computed(() =>
     .filter((voter) => voter !== '' && members.value.every(({ name }) => name !== voter))
     .map((name) => ({ name })),
 );
-/** Whether all voters answer, and none of them is a member whose data differs. */
+/** Whether all voters answer, and no voter or learner is a member whose data differs. */
 const hasLeft = computed(
   () =>
     state?.voters?.every((voter) => members.value.some(({ name }) => name === voter)) === true &&
-    corrupt.value.every(({ alarm }) => members.value.every(({ memberId }) => memberId !== alarm.memberId)),
+    corrupt.value.every(({ alarm }) =>
+      [...members.value, ...learners.value].every(({ memberId }) => memberId !== alarm.memberId),
+    ),
 );
 const corruptWords = computed(() =>
   corrupt.value.some(({ alarm }) => alarm.memberId === NO_MEMBER)
@@ -117,67 +118,37 @@ function disarm(): void {
       :text="t('members.alarm.noSpaceText')"
     >
       <ol class="mt-1.5 flex flex-col gap-1.5">
-        <li class="flex flex-wrap items-center gap-2">
-          <component
-            :is="taken.has('compact') ? CircleCheck : CircleDashed"
-            class="size-4 shrink-0"
-            :class="taken.has('compact') ? 'text-ok' : 'text-ink-faint'"
-            aria-hidden="true"
-          />
-          <span class="min-w-0 flex-1"
-            >{{ t('members.alarm.compactStep') }} <span class="text-ink-muted">{{ space }}</span></span
-          >
-          <span v-if="taken.has('compact')" class="sr-only">{{ t('members.alarm.taken') }}</span>
+        <AlarmStep :text="t('members.alarm.compactStep')" :detail="space" :is-taken="taken.has('compact')">
           <UiButton size="sm" :busy="busy('compact')" @click="compact">
             {{ t('members.alarm.compact') }}
           </UiButton>
-        </li>
-        <li v-for="each in members" :key="each.endpoint" class="flex flex-wrap items-center gap-2">
-          <component
-            :is="taken.has(`defragment ${each.endpoint}`) ? CircleCheck : CircleDashed"
-            class="size-4 shrink-0"
-            :class="taken.has(`defragment ${each.endpoint}`) ? 'text-ok' : 'text-ink-faint'"
-            aria-hidden="true"
-          />
-          <span class="min-w-0 flex-1"
-            >{{ t('members.alarm.defragmentStep', { member: each.name }) }}
-            <span class="text-ink-muted">{{
-              t('members.alarm.size', {
-                size: bytesText(each.dbSize),
-                inUse: bytesText(each.dbSizeInUse),
-              })
-            }}</span></span
-          >
-          <span v-if="taken.has(`defragment ${each.endpoint}`)" class="sr-only">{{
-            t('members.alarm.taken')
-          }}</span>
-          <UiButton size="sm" :busy="busy(`defragment ${each.endpoint}`)" @click="defragment(each.endpoint)">
+        </AlarmStep>
+        <AlarmStep
+          v-for="{ endpoint, name, dbSize, dbSizeInUse } in voters"
+          :key="endpoint"
+          :text="t('members.alarm.defragmentStep', { member: name })"
+          :detail="t('members.alarm.size', { size: bytesText(dbSize), inUse: bytesText(dbSizeInUse) })"
+          :is-taken="taken.has(`defragment ${endpoint}`)"
+        >
+          <UiButton size="sm" :busy="busy(`defragment ${endpoint}`)" @click="defragment(endpoint)">
             {{ t('members.alarm.defragment') }}
           </UiButton>
-        </li>
-        <li v-if="unreached.length > 0 || !state?.voters" class="flex flex-wrap items-center gap-2">
-          <CircleDashed class="size-4 shrink-0 text-ink-faint" aria-hidden="true" />
-          <span class="min-w-0 flex-1">{{
-            state?.voters
-              ? t('members.alarm.unreachedStep', { members: namesOf(unreached) })
-              : t('members.alarm.unlistedStep')
-          }}</span>
-        </li>
-        <li class="flex flex-wrap items-center gap-2">
-          <CircleDashed class="size-4 shrink-0 text-ink-faint" aria-hidden="true" />
-          <span class="min-w-0 flex-1">{{
-            t(corrupt.length > 0 ? 'members.alarm.corruptFirst' : 'members.alarm.disarmStep')
-          }}</span>
-          <UiButton
-            v-if="corrupt.length === 0"
-            size="sm"
-            variant="primary"
-            :busy="busy('disarm')"
-            @click="disarm"
-          >
+        </AlarmStep>
+        <AlarmStep v-if="!state?.voters" :text="t('members.alarm.unlistedStep')" />
+        <AlarmStep
+          v-else-if="unreached.length > 0"
+          :text="t('members.alarm.unreachedStep', { members: namesOf(unreached) })"
+        />
+        <AlarmStep
+          v-if="learners.length > 0"
+          :text="t('members.alarm.learnerStep', { members: namesOf(learners) })"
+        />
+        <AlarmStep v-if="corrupt.length > 0" :text="t('members.alarm.corruptFirst')" />
+        <AlarmStep v-else :text="t('members.alarm.disarmStep')">
+          <UiButton size="sm" variant="primary" :busy="busy('disarm')" @click="disarm">
             {{ t('members.alarm.disarm') }}
           </UiButton>
-        </li>
+        </AlarmStep>
       </ol>
     </UiBanner>
   </div>

@@ -1,0 +1,22 @@
+import { defineStore } from 'pinia';
+import { computed, reactive, watch } from 'vue';
+import { useConnection } from '../../../connection/current';
+import { alarmsOf } from '../../../members/alarms';
+import { useMembers } from '../../../members/members';
+
+/**
+ * The steps that were taken since NOSPACE was raised. They stay while another area is shown. They go when another connection
+ * is chosen, because the alarm could then end and come back unseen.
+ */
+export const useTakenSteps = defineStore('members.takenSteps', () => {
+  const [connection, members] = [useConnection(), useMembers()];
+  const taken = reactive(new Set<string>());
+  /** Only a member that answers can show that the alarm has ended; during its defragmentation it does not answer. */
+  const hasEnded = computed(
+    () =>
+      members.state?.rows.some(({ status, failure }) => status && !failure) === true &&
+      alarmsOf(members.state).every(({ alarm }) => alarm.kind !== 'nospace'),
+  );
+  watch([() => JSON.stringify(connection.ref), hasEnded], () => taken.clear());
+  return { taken };
+});
