@@ -114,6 +114,7 @@ export default {
     removed: 'Deleted when you save',
     theirs: 'Somebody else changed this meanwhile. It is now: {value}',
     otherCluster: 'The cluster was restored or replaced meanwhile. The value is now: {value}',
+    losesLease: 'It had a lease. Saving your value creates it again without one.',
     keepMine: 'Keep mine',
     newName: 'New setting',
     add: 'Add',

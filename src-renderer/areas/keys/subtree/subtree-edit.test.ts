@@ -39,3 +39,21 @@ it('a folder is refused when its YAML joins more invisible characters in a line 
   expect(edit.notice.value).toContain('Edit its keys one by one');
   expect(edit.text.value).toBe('');
 });
+
+it.each([
+  ['1f', true],
+  [null, false],
+])(
+  'a conflict over a deleted key with the lease %s warns that it comes back without one: %s',
+  async (lease, warns) => {
+    readSubtree.mockResolvedValueOnce(folder({ a: 'old' }).map((key) => ({ ...key, lease })));
+    readSubtree.mockResolvedValueOnce([]);
+    writeSubtree.mockResolvedValue({ saved: false });
+    const edit = useSubtreeEdit({ kind: 'local', cluster: 'c' }, bytes('f/'), '/');
+    await edit.restart();
+    edit.text.value = 'a: mine\n';
+    edit.startReview();
+    if (edit.review.value) await edit.save(edit.review.value, { context: {} });
+    expect(edit.notice.value?.includes('without a lease')).toBe(warns);
+  },
+);

@@ -102,7 +102,10 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     if (now) {
       review.value = reviewOf(now, withChanges(now.texts, changes), delimiter);
       text.value = review.value.yaml;
-      notice.value = t('subtree.conflict');
+      const n = [...changes].filter(
+        ([path, value]) => value !== null && keys.get(path)?.lease && !now.keys.has(path),
+      ).length;
+      notice.value = n > 0 ? t('subtree.conflictLeased', { n }, n) : t('subtree.conflict');
     }
     return saved;
   }

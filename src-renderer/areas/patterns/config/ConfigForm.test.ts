@@ -96,3 +96,15 @@ it('an edit from before a restore does not blame somebody else', async () => {
   await nextTick();
   expect(form.text()).toContain('The cluster was restored or replaced meanwhile. The value is now: 1');
 });
+
+it('an edit of a leased key that is gone says that the key comes back without a lease', () => {
+  setActivePinia(createPinia());
+  const state = shallowRef(
+    sampleSite([sampleEntry({ name: 'a', lease: '1f' }), sampleEntry({ name: 'b', lease: null })]),
+  );
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state.value);
+  for (const name of ['a', 'b']) editor.set(name, 'mine');
+  state.value = sampleSite([]);
+  const rows = mount(ConfigForm, { props: { editor, apps: [] } }).findAll('li');
+  expect(rows.map((row) => row.text().includes('It had a lease'))).toEqual([true, false]);
+});

@@ -131,6 +131,7 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
             value: editor.briefly(editor.saved(name)),
           })
         }}
+        {{ editor.losesLease(draft) ? t('patterns.config.losesLease') : '' }}
         <UiButton size="sm" @click="keepMine">{{ t('patterns.config.keepMine') }}</UiButton>
       </p>
       <p v-else-if="draft && draft.value !== null && !isOfType[type](text)" class="text-warn">

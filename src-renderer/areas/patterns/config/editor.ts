@@ -16,8 +16,8 @@ import { hasSecret, readingOf } from './reading';
 /** A longer value needs a real editor. Characters. */
 export const LONGEST_VALUE = 20_000;
 
-/** An edit, the cluster that its key was read from, and the value that it had there. */
-type Draft = Edit & { readonly clusterId: string; readonly read: string | null };
+/** An edit, the cluster that its key was read from, the value that it had there, and whether it had a lease. */
+type Draft = Edit & { readonly clusterId: string; readonly read: string | null; readonly hadLease?: boolean };
 
 interface Drafts {
   readonly connection: ConnectionRef;
@@ -65,6 +65,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     modRevision: entries.value.get(name)?.modRevision ?? '0',
     clusterId: state().clusterId,
     read: saved(name),
+    ...(entries.value.get(name)?.lease && { hadLease: true }),
   });
   /** After a restore the same mod revision can stand for another value, and etcd's guard would hold. */
   const isReplaced = ({ name, modRevision, read }: Draft) =>
@@ -162,6 +163,9 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     isOvertaken: (draft: Draft) =>
       !busy.value && (draft.modRevision !== editOf(draft.name, null).modRevision || isOfOtherHistory(draft)),
     isOfOtherHistory,
+    /** Whether keeping the edit would bring back a leased key as a permanent one. */
+    losesLease: ({ name, value, hadLease = false }: Draft) =>
+      hadLease && value !== null && saved(name) === null,
     keepMine: ({ name, value }: Draft) => keep(editOf(name, value)),
     /** The edits that undo a change; null once one of its keys has another value. */
     reversalOf: ({ keys }: SiteChange) =>

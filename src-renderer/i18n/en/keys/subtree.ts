@@ -20,6 +20,8 @@ export default {
   counts: '{created} to create, {changed} to change, {deleted} to delete, in one transaction.',
   conflict:
     'Nothing was saved, because keys changed meanwhile. Your edit is now compared with what they hold.',
+  conflictLeased:
+    'Nothing was saved, because keys changed meanwhile. A leased key is gone, and saving creates it again without a lease. | Nothing was saved, because keys changed meanwhile. {n} leased keys are gone, and saving creates them again without a lease.',
   kept: 'Your edit of {prefix} is not saved',
   keptText: 'It is kept with the unsaved edits, below the tree of keys.',
   secrets: 'This folder holds private keys or passwords, and the editor shows them.',
