@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
 import { threadsWith } from './threads.fixture';
 import { Values } from './values';
@@ -41,4 +42,18 @@ it('the tickets of the latest texts work once', async () => {
   expect(await values.decodeSent(oldest)).toBeNull();
   expect(await values.decodeSent(kept)).toMatchObject({ steps: ['base64'] });
   expect(await values.decodeSent(kept)).toBeNull();
+});
+
+it('values that inflate are decoded a few at a time, and other lists get their turn', async () => {
+  const values = new Values({ threads: null, messageOf: () => null });
+  onTestFinished(() => values.dispose());
+  const [plain, bomb] = [pairOf(Buffer.from('a b')), pairOf(gzipSync(Buffer.alloc(9e6, 'x ')))];
+  const pairs = [plain, bomb, bomb, plain, bomb];
+  const contents = await values.contents(connection, pairs);
+  expect(contents.map((content) => content?.length)).toEqual([3, 9e6, 9e6, 3]);
+
+  const long = values.previews(connection, [bomb, bomb, bomb]);
+  const short = values.previews(connection, [pairOf(gzipSync('x'))]);
+  expect(await Promise.race([long, short])).toHaveLength(1);
+  expect(await long).toHaveLength(3);
 });

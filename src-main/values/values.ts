@@ -31,6 +31,16 @@ interface Asked extends Pair {
   readonly steps: readonly FormatName[];
 }
 
+/** How the values of a list are read. */
+interface Reading<T> {
+  readonly plain: (value: Buffer) => T;
+  /** Answers for the first values of a batch, at least one. */
+  readonly inThread: (batch: readonly Subject[]) => Promise<T[]>;
+  readonly tooComplex: (subject: Subject) => T;
+  /** The bytes that an answer of the thread holds, if they can be many. */
+  readonly sizeOf?: (answer: T) => number;
+}
+
 export interface ValuesOptions {
   /** The folder of the built threads; null for tests. */
   readonly threads: string | null;
@@ -39,7 +49,7 @@ export interface ValuesOptions {
 
 /** A larger value is looked at in a thread even if it is plain text. Bytes. */
 const SMALL = 16 * 1024;
-/** The values of one task: each may decode to `MAX_DECODED`. */
+/** The values of one task, at most. */
 const BATCH = 16;
 /** The texts that are kept for their tickets. */
 const MOST_SENT = 16;
@@ -119,36 +129,28 @@ export class Values {
 
   /**
    * What each value surely decodes to, or the value itself; null for one that is too complex. Secrets are not masked.
-   * VALUE_TOO_COMPLEX beyond 256 MiB in all.
+   * Stops early once it has decoded `MAX_DECODED` bytes, so ask again for the rest.
    */
   contents(
     connection: ConnectionRef,
     pairs: readonly Pair[],
     signal?: AbortSignal,
   ): Promise<(Uint8Array | null)[]> {
-    let size = 0;
-    const decoded = async (batch: readonly Subject[]) => {
-      const contents = await apart(
-        batch,
-        (some) => this.#lists.run('contents', some, signal),
-        () => null,
-      );
-      for (const content of contents) size += content?.length ?? 0;
-      if (size > BATCH * MAX_DECODED) throw new Failure('VALUE_TOO_COMPLEX', {});
-      return contents;
-    };
-    return this.#each<Uint8Array | null>(connection, pairs, (value) => value, decoded);
+    return this.#each<Uint8Array | null>(connection, pairs, {
+      plain: (value) => value,
+      inThread: (batch) => this.#lists.run('contents', batch, signal),
+      tooComplex: () => null,
+      sizeOf: (content) => content?.length ?? 0,
+    });
   }
 
   /** What a list shows of each value. */
   previews(connection: ConnectionRef, pairs: readonly Pair[], signal?: AbortSignal): Promise<ValuePreview[]> {
-    const inHex = ({ value }: Subject) => ({ steps: [], fact: null, line: hexLine(asBuffer(value)) });
-    return this.#each(
-      connection,
-      pairs,
-      (value) => previewOf(value, [], objectInJson(value)),
-      (batch) => apart(batch, (some) => this.#lists.run('previews', some, signal), inHex),
-    );
+    return this.#each(connection, pairs, {
+      plain: (value) => previewOf(value, [], objectInJson(value)),
+      inThread: (batch) => this.#lists.run('previews', batch, signal),
+      tooComplex: ({ value }) => ({ steps: [], fact: null, line: hexLine(asBuffer(value)) }),
+    });
   }
 
   /** The JSON fields of each decoded value, see `fieldsAt`. */
@@ -158,36 +160,29 @@ export class Values {
     paths: readonly string[],
     signal?: AbortSignal,
   ): Promise<(string | null)[][]> {
-    const read = (subjects: readonly Subject[]) => this.#lists.run('fields', { subjects, paths }, signal);
-    return this.#each(connection, pairs, fieldsAt(paths), (batch) =>
-      apart(batch, read, () => paths.map(() => null)),
-    );
+    return this.#each(connection, pairs, {
+      plain: fieldsAt(paths),
+      inThread: (subjects) => this.#lists.run('fields', { subjects, paths }, signal),
+      tooComplex: () => paths.map(() => null),
+    });
   }
 
-  async #each<T>(
-    connection: ConnectionRef,
-    pairs: readonly Pair[],
-    ofPlain: (value: Buffer) => T,
-    ofOthers: (batch: readonly Subject[]) => Promise<T[]>,
-  ): Promise<T[]> {
+  async #each<T>(connection: ConnectionRef, pairs: readonly Pair[], reading: Reading<T>): Promise<T[]> {
     const results = new Array<T>(pairs.length);
     const breather = new Breather();
     const others: (Subject & { readonly at: number })[] = [];
     for (const [at, pair] of pairs.entries()) {
       const [value, message] = [asBuffer(pair.value), this.#messageOf(connection, pair.key)];
       const isPlain = !message && value.length <= SMALL && isUtf8(value) && isPlainText(value.toString());
-      if (isPlain) results[at] = ofPlain(value);
+      if (isPlain) results[at] = reading.plain(value);
       // A view would take its whole page to the thread.
       else others.push({ at, message, value: new Uint8Array(value) });
       if (breather.isDue) await breather.breathe();
     }
-    for (let from = 0; from < others.length; from += BATCH) {
-      const batch = others.slice(from, from + BATCH);
-      const answers = await ofOthers(batch);
-      for (const [index, { at }] of batch.entries())
-        if (answers[index] !== undefined) results[at] = answers[index];
-    }
-    return results;
+    const answers = await inBatches(others, reading);
+    for (const [index, { at }] of others.entries())
+      if (answers[index] !== undefined) results[at] = answers[index];
+    return results.slice(0, others[answers.length]?.at);
   }
 
   #subject<A extends Asked>(asked: A): A & Subject {
@@ -199,19 +194,26 @@ export class Values {
   }
 }
 
-/** Runs a batch. When it is too complex, each value is tried alone, and `instead` answers for those that fail again. */
-async function apart<T, U>(
-  batch: readonly Subject[],
-  run: (batch: readonly Subject[]) => Promise<T[]>,
-  instead: (subject: Subject) => U,
-): Promise<(T | U)[]> {
-  try {
-    return await run(batch);
-  } catch (error) {
-    if (!isFailure(error) || error.code !== 'VALUE_TOO_COMPLEX') throw error;
+/** Reads values in the thread until their answers hold `MAX_DECODED` bytes. When a batch is too complex, each of its values is tried alone. */
+async function inBatches<T>(
+  subjects: readonly Subject[],
+  { inThread, tooComplex, sizeOf }: Reading<T>,
+): Promise<T[]> {
+  const answers: T[] = [];
+  let [bytes, aloneUntil] = [0, 0];
+  while (answers.length < subjects.length && bytes < MAX_DECODED) {
+    const from = answers.length;
+    const batch = subjects.slice(from, from + (from < aloneUntil ? 1 : BATCH));
+    try {
+      for (const answer of await inThread(batch)) {
+        answers.push(answer);
+        bytes += sizeOf?.(answer) ?? 0;
+      }
+    } catch (error) {
+      if (!isFailure(error) || error.code !== 'VALUE_TOO_COMPLEX') throw error;
+      if (batch.length > 1) aloneUntil = from + batch.length;
+      else answers.push(...batch.map(tooComplex));
+    }
   }
-  if (batch.length === 1) return batch.map(instead);
-  const answers: (T | U)[] = [];
-  for (const subject of batch) answers.push(...(await apart([subject], run, instead)));
   return answers;
 }

@@ -1,6 +1,5 @@
 import { isUtf8 } from 'node:buffer';
 import { emptyQuery, searchBounds, type SearchHit, type SearchQuery } from '@shared/contract/search';
-import { isFailure } from '../../base/failure';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/links/client';
@@ -11,7 +10,7 @@ import { type Batch, type Sifted } from './sift';
 /** Where the values come from. */
 export interface ValueSource {
   readonly client: EtcdClient;
-  /** What each value decodes to; null for one that is too complex. */
+  /** What the first values decode to, at least one of them; null for one that is too complex. */
   readonly contents: (kvs: readonly KeyValue[], signal: AbortSignal) => Promise<(Uint8Array | null)[]>;
 }
 
@@ -30,43 +29,45 @@ export async function* inValues(
 ): AsyncGenerator<Finding, void, void> {
   const { query, ranges, index, signal } = searching;
   for await (const { kvs: all, revision } of scan(client, ranges, { signal, index })) {
-    const kvs = all.filter((kv) => kv.modRevision > after && passes(kv, query));
-    const keys = await matchesIn(
-      searching,
-      'keys',
-      query.target === 'values' ? [] : kvs.map(({ key }) => key),
-    );
-    let undecoded = 0;
-    const decode = async (some: readonly KeyValue[]) => {
-      const decoded = await contents(some, signal);
-      undecoded += decoded.filter((content) => !content).length;
-      return some.map(({ value }, at) => decoded[at] ?? value);
-    };
-    const values = await snippetsOf(searching, decode, query.target === 'keys' ? [] : kvs);
-    const hits = kvs.flatMap((kv, at): SearchHit[] => {
-      const [inKey, inValue] = [keys.get(at)?.found ?? null, values[at] ?? null];
-      return inKey || inValue ? [{ ...hitOf(kv.key, inKey), inValue, stored: storedOf(kv) }] : [];
-    });
-    yield { hits, searched: all.length, undecoded, revision };
+    const left = all.filter((kv) => kv.modRevision > after && passes(kv, query));
+    let skipped = all.length - left.length;
+    do {
+      const decoded = query.target === 'keys' ? null : await contents(left, signal);
+      const kvs = left.splice(0, decoded?.length ?? left.length);
+      const undecoded = decoded?.filter((content) => !content).length ?? 0;
+      yield {
+        hits: await hitsIn(searching, kvs, decoded),
+        searched: skipped + kvs.length,
+        undecoded,
+        revision,
+      };
+      skipped = 0;
+    } while (left.length > 0);
   }
+}
+
+/** `decoded` is null when only the names are searched. */
+async function hitsIn(
+  searching: Searching,
+  kvs: readonly KeyValue[],
+  decoded: readonly (Uint8Array | null)[] | null,
+): Promise<SearchHit[]> {
+  const names = searching.query.target === 'values' ? [] : kvs.map(({ key }) => key);
+  const keys = await matchesIn(searching, 'keys', names);
+  const contents = decoded && kvs.map(({ value }, at) => decoded[at] ?? value);
+  const values = contents ? await snippetsOf(searching, kvs, contents) : [];
+  return kvs.flatMap((kv, at) => {
+    const [inKey, inValue] = [keys.get(at)?.found ?? null, values[at] ?? null];
+    return inKey || inValue ? [{ ...hitOf(kv.key, inKey), inValue, stored: storedOf(kv) }] : [];
+  });
 }
 
 /** What matches in each value: in its decoded form, or else in the stored text of a token or of base64. */
 async function snippetsOf(
   searching: Searching,
-  contents: (kvs: readonly KeyValue[]) => Promise<Uint8Array[]>,
   kvs: readonly KeyValue[],
+  decoded: readonly Uint8Array[],
 ): Promise<SearchHit['inValue'][]> {
-  if (kvs.length === 0) return [];
-  const decoded = await contents(kvs).catch((error: unknown) => {
-    if (kvs.length > 1 && isFailure(error) && error.code === 'VALUE_TOO_COMPLEX') return null;
-    throw error;
-  });
-  // Together they inflate to too much.
-  if (!decoded) {
-    const first = await snippetsOf(searching, contents, kvs.slice(0, kvs.length >> 1));
-    return [...first, ...(await snippetsOf(searching, contents, kvs.slice(first.length)))];
-  }
   const inDecoded = await matchesIn(searching, 'values', decoded);
   const snippets = kvs.map((_, at) => inDecoded.get(at)?.snippet ?? null);
   const texts = kvs.flatMap(({ value }, at) => {

@@ -3,6 +3,7 @@ import {
   type Encoded,
   type FormatName,
   formatName,
+  MAX_DECODED,
   MAX_UNASKED,
   type Obstacle,
   type ValuePreview,
@@ -74,10 +75,26 @@ function encode(subject: Stepped & { readonly content: Uint8Array }): Encoded | 
   return wrap(asBuffer(subject.content), unwrapped, subject);
 }
 
-function preview(subject: Subject): ValuePreview {
-  const unwrapped = found(subject);
+function preview(unwrapped: Unwrapped, subject: Subject): ValuePreview {
   const steps = unwrapped.steps.map(({ name }) => name);
   return previewOf(unwrapped.content, steps, factOf(unwrapped, subject));
+}
+
+/** How long one list may keep the thread before others get their turn. Milliseconds. */
+const TURN_MS = 200;
+
+/** Reads the first subjects, at least one, until the turn is over or they have decoded to `MAX_DECODED` bytes. */
+function firstOf<T>(subjects: readonly Subject[], read: (unwrapped: Unwrapped, subject: Subject) => T): T[] {
+  const until = performance.now() + TURN_MS;
+  const results: T[] = [];
+  let bytes = 0;
+  for (const subject of subjects) {
+    const unwrapped = found(subject);
+    results.push(read(unwrapped, subject));
+    bytes += unwrapped.content.length;
+    if (bytes >= MAX_DECODED || performance.now() >= until) break;
+  }
+  return results;
 }
 
 /** What the thread of the values does. Each takes and returns plain data. */
@@ -87,10 +104,10 @@ export const tasks = {
   encode,
   check,
   compile,
-  previews: (subjects: readonly Subject[]) => subjects.map(preview),
+  previews: (subjects: readonly Subject[]) => firstOf(subjects, preview),
   fields: ({ subjects, paths }: { subjects: readonly Subject[]; paths: readonly string[] }) =>
-    subjects.map((each) => fieldsAt(paths)(found(each).content)),
-  contents: (subjects: readonly Subject[]): Uint8Array[] => subjects.map((each) => found(each).content),
+    firstOf(subjects, ({ content }) => fieldsAt(paths)(content)),
+  contents: (subjects: readonly Subject[]): Uint8Array[] => firstOf(subjects, ({ content }) => content),
 };
 
 export type TaskName = keyof typeof tasks;

@@ -2,7 +2,6 @@ import { gzipSync } from 'node:zlib';
 import { searchModes, type SearchQuery, searchTargets } from '@shared/contract/search';
 import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { Failure } from '../../../src-main/base/failure';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog as log } from '../../../src-main/base/log';
 import { compact, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
@@ -189,7 +188,10 @@ describe.each(etcdFolders())('a search in etcd $version', ({ folder }) => {
   it('decodes a page in parts when it inflates to too much', async () => {
     const search = async () => (await outcomeOf(engine.start({ text: 'ab', target: 'values' }))).keys;
     const whole = await search();
-    vi.spyOn(engine.values, 'contents').mockRejectedValueOnce(new Failure('VALUE_TOO_COMPLEX', {}));
+    const contents = engine.values.contents.bind(engine.values);
+    vi.spyOn(engine.values, 'contents').mockImplementationOnce((connection, pairs) =>
+      contents(connection, pairs.slice(0, 1)),
+    );
     expect(await search()).toEqual(whole);
   });
 
