@@ -1,9 +1,11 @@
 import { prefixEnd, startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { GlancedKey, KeyPlace, SortColumn } from '@shared/contract/contents';
-import type { KeyFolder } from '@shared/contract/keys';
+import { type GlancedKey, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
+import type { Counted, KeyFolder } from '@shared/contract/keys';
 import type { Connections } from '../connections/connections';
 import { namingPermitted } from '../etcd/calls/grants';
+import { readSmallRange } from '../etcd/calls/small-range';
+import type { KeyValue } from '../etcd/gen/mvcc_pb';
 import { within } from '../etcd/ranges';
 import type { Jobs } from '../jobs/jobs';
 import { type Decoding, eachCell } from './contents/cells';
@@ -23,6 +25,7 @@ export interface ContentsNeeds {
   readonly values: Decoding['values'];
 }
 
+const leasedIn = (kvs: readonly KeyValue[]) => kvs.filter(({ lease }) => lease !== 0n).length;
 const never = new AbortController().signal;
 
 /** What reads the values of many keys, for all connections. For costs and errors see the contract. */
@@ -49,10 +52,22 @@ export class Contents {
 
   /** How many keys of a folder have a lease. */
   async countLeased(folder: KeyPlace, signal = never): Promise<number> {
+    const client = this.#needs.connections.client(folder.connection);
+    const counted = await countPrefix(client, { prefix: folder.path }, { signal });
     let count = 0;
-    for await (const { kvs } of this.#pagesOf(folder, signal))
-      count += kvs.filter(({ lease }) => lease !== 0n).length;
+    for await (const { kvs } of this.#pagesOf(folder, counted, signal)) count += leasedIn(kvs);
     return count;
+  }
+
+  /** As `countLeased`, but null as soon as the folder is beyond `MAX_PEEKED`. */
+  async peekLeased({ connection, path }: KeyPlace, signal = never): Promise<number | null> {
+    const read = await readSmallRange(
+      this.#needs.connections.client(connection),
+      { key: some(path), rangeEnd: prefixEnd(path) },
+      { ...MAX_PEEKED, pages: { first: 1, most: 32 } },
+      { signal },
+    );
+    return read && leasedIn(read.kvs);
   }
 
   /** Starts the job and returns its ID. */
@@ -67,19 +82,18 @@ export class Contents {
       work: async ({ signal, step, progress }) => {
         step('copying', {});
         progress({ done: 0, total: null, unit: 'keys' });
-        const countOf = (prefix: Uint8Array) =>
-          namingPermitted(
-            source,
-            { key: prefix, rangeEnd: prefixEnd(prefix) },
-            async () => (await countPrefix(source, { prefix, within: parts }, { signal })).count,
+        const countOf = (prefix: Uint8Array, at = 0n) =>
+          namingPermitted(source, { key: prefix, rangeEnd: prefixEnd(prefix) }, () =>
+            countPrefix(source, { prefix, within: parts }, { signal, at }),
           );
-        const count = (await countOf(from.path)) - (isInside ? await countOf(to.path) : 0);
-        const { copied, skipped } = await duplicate(this.#pagesOf(from, signal, parts), target, {
+        const all = await countOf(from.path);
+        const total = all.count - (isInside ? (await countOf(to.path, BigInt(all.revision))).count : 0);
+        const { copied, skipped } = await duplicate(this.#pagesOf(from, all, signal, parts), target, {
           from: from.path,
           to: to.path,
           isInside,
           signal,
-          progress: (done) => progress({ done, total: Math.max(done, count), unit: 'keys' }),
+          progress: (done) => progress({ done, total, unit: 'keys' }),
         });
         return { copied, count: skipped };
       },
@@ -105,13 +119,20 @@ export class Contents {
     });
   }
 
-  async *#pagesOf({ connection, path }: KeyPlace, signal: AbortSignal, parts?: KeyFolder['within']) {
+  async *#pagesOf(
+    { connection, path }: KeyPlace,
+    { count, revision }: Counted,
+    signal: AbortSignal,
+    parts?: KeyFolder['within'],
+  ) {
     const lent = this.#keys.use(connection);
     try {
       const { index } = lent.value.keys;
       yield* scan(this.#needs.connections.client(connection), rangesOf({ prefix: path, within: parts }), {
         signal,
         index,
+        count,
+        revision: BigInt(revision),
       });
     } finally {
       await lent.dispose();

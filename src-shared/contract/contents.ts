@@ -92,6 +92,8 @@ export const contents = {
   samples: procedure.output(v.array(v.object({ key: bytes, value: bytes, lease: v.nullable(v.string()) }))),
   /** Counts the keys with a prefix that have a lease. Reads all their values, because etcd 3.7 tells no lease without them. */
   countLeased: procedure.input(keyPlace).output(count),
+  /** The same for a count that the user did not ask for: null as soon as the folder is beyond `MAX_PEEKED`. */
+  peekLeased: procedure.input(keyPlace).output(v.nullable(count)),
   /**
    * Starts the job that copies all keys with one prefix, as they are now, to another prefix. It overwrites no key, and
    * the copies have no lease. A new prefix inside the folder, on the same connection, is itself left out. KEY_EMPTY.
@@ -101,3 +103,6 @@ export const contents = {
     .input(v.object({ from: keyPlace, to: keyPlace, within: folderParts }))
     .output(v.object({ job: v.string() })),
 };
+
+/** The largest folder whose values are read only because it is open. */
+export const MAX_PEEKED = { keys: 200, bytes: 512 * 1024 } as const;

@@ -25,25 +25,30 @@ export interface ScanOptions {
    * The known keys, which tell where a page should end. etcd walks the whole range of a request, whatever its limit, so
    * without them the time grows with the square of the keys. They may be incomplete or out of date.
    */
-  readonly index?: { rank(key: Uint8Array): number; at(ordinal: number): Uint8Array };
+  readonly index?: { readonly size: number; rank(key: Uint8Array): number; at(ordinal: number): Uint8Array };
+  /** How many keys the ranges have at `revision`. Without it, the scan takes at most `MOST_UNKNOWN` keys more than the index has. */
+  readonly count?: number;
 }
 
 const FIRST_KEYS = 16;
 const MOST_KEYS = 1000;
+/** Room for an index that is behind. */
+const MOST_UNKNOWN = 100_000;
 const PAGE_DEADLINE_MS = 30_000;
 
 /**
  * Reads the keys of ranges (merged, in order) with their values and leases, all at one revision. Holds one page at a
  * time, and asks for the next when the caller does. PERMISSION_DENIED; SCAN_COMPACTED, also between two pages;
- * ANSWER_UNREADABLE when a server sends more keys than it has counted; OTHER_CLUSTER when another cluster sends a page.
+ * ANSWER_UNREADABLE when a server sends more keys than it has counted or listed; OTHER_CLUSTER when another cluster sends a page.
  */
 export async function* scan(
   client: EtcdClient,
   ranges: readonly KeyRange[],
-  { signal, index, revision = 0n }: ScanOptions,
+  { signal, index, count, revision = 0n }: ScanOptions,
 ): AsyncGenerator<ScanPage, void, void> {
   let limit = FIRST_KEYS;
   let clusterId = 0n;
+  let [read, known] = [0, index?.size ?? 0];
   for (const whole of ranges) {
     const end = endOf(whole);
     let key: Uint8Array | null = whole.key.length > 0 ? whole.key : allKeys.key;
@@ -66,7 +71,10 @@ export async function* scan(
         throw new Failure('OTHER_CLUSTER', { endpoint: client.endpoints.join(', '), action: 'Range' });
       const most: bigint = left && bytesEqual(left.rangeEnd, rangeEnd) ? left.count : page.count;
       left = { rangeEnd, count: most - BigInt(page.kvs.length) };
-      if (left.count < 0n) throw miscounted(client);
+      read += page.kvs.length;
+      // Keys that are deleted meanwhile leave the index, but not the scan.
+      known = Math.max(known, index?.size ?? 0);
+      if (left.count < 0n || read > (count ?? known + MOST_UNKNOWN)) throw miscounted(client);
       revision ||= page.header?.revision ?? 0n;
       const last: KeyValue | undefined = page.kvs.at(-1);
       key = page.more && last ? nextKey(last.key) : stop;

@@ -12,6 +12,7 @@ import { countWhile } from '../../../src-main/keys/tree/outline/sums';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { scan } from '../../../src-main/keys/source/scan';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { connection, serveKeys } from '../../support/keys/served-keys';
 import { until } from '../../support/until';
 
 const text = (value: string) => new TextEncoder().encode(value);
@@ -60,24 +61,48 @@ describe('a server without an end of its keys', () => {
     return { server, client, keyspace, phase };
   }
 
-  it('has no more values read than it has counted', async () => {
+  /** Counts 2 keys when asked for a count. With values, each page is full and claims `count` keys. */
+  const endlessValues = (count: bigint): Lie => {
     let given = 1_000_000;
     const next = () => ({ key: text(`k${given++}`), createRevision: 2n, modRevision: 2n, version: 1n });
-    const { client, keyspace } = await keysOf((reply, request) => {
-      const kvs = Array.from({ length: Number(fromBinary(RangeRequestSchema, request).limit) }, next);
-      reply.send(encoded(RangeResponseSchema, { header, kvs, more: true, count: 2000n }));
+    return (reply, request) => {
+      const { limit, countOnly, keysOnly } = fromBinary(RangeRequestSchema, request);
+      if (keysOnly) return;
+      const kvs = Array.from({ length: Number(limit) }, next);
+      reply.send(
+        encoded(RangeResponseSchema, countOnly ? { header, count: 2n } : { header, kvs, more: true, count }),
+      );
       reply.end();
-    });
+    };
+  };
+  const miscounted = { code: 'ANSWER_UNREADABLE', data: { reason: { kind: 'count' } } };
+
+  it.each([
+    [2000n, 2000],
+    [2n ** 52n, 100_000],
+  ])('that claims %i values has at most %i read', async (count, most) => {
+    const { client, keyspace } = await keysOf(endlessValues(count));
     keyspace.dispose();
     const pages = scan(client, [{ key: text('k'), rangeEnd: text('l') }], new AbortController());
     const readAll = async () => {
       let read = 0;
-      for await (const { kvs } of pages) expect((read += kvs.length)).toBeLessThanOrEqual(2000);
+      for await (const { kvs } of pages) expect((read += kvs.length)).toBeLessThanOrEqual(most);
     };
-    await expect(readAll()).rejects.toMatchObject({
-      code: 'ANSWER_UNREADABLE',
-      data: { reason: { kind: 'count' } },
-    });
+    await expect(readAll()).rejects.toMatchObject(miscounted);
+  });
+
+  it('has no more keys copied, or checked for leases, than its folder has by its own count', async () => {
+    const { server } = await keysOf(endlessValues(2n ** 52n));
+    const served = serveKeys([server.endpoint]);
+    ends.push(() => served.dispose());
+    const { contents } = served.keys;
+    const from = { connection, path: text('k') };
+    expect(await contents.peekLeased(from)).toBeNull();
+    await expect(contents.countLeased(from)).rejects.toMatchObject(miscounted);
+    const { job } = await contents.duplicate({ from, to: { connection, path: text('copy/') } });
+    await until('the job has ended', () => !served.jobs.isRunning(job));
+    expect(JSON.stringify(served.jobs.state.value.jobs[0]?.status)).toContain(miscounted.code);
+    expect(server.calls.has('Txn')).toBe(false);
   });
 
   it.each([

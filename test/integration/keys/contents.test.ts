@@ -127,6 +127,7 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
 
   it('count the leased keys of a folder at any depth', async () => {
     expect(await served.keys.contents.countLeased({ connection, path: bytes('cilium/') })).toBe(3);
+    expect(await served.keys.contents.peekLeased({ connection, path: bytes('cilium/') })).toBe(3);
   });
 
   it('are sorted by metadata, with subfolders, and without the folder’s own key or what a search hides', async () => {

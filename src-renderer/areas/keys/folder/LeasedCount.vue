@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { MAX_PEEKED } from '@shared/contract/contents';
 import { onScopeDispose, ref } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -14,30 +15,35 @@ const { connection, path, keys } = defineProps<{
   keys: number;
 }>();
 
-/** Counting reads all values, so a folder with more keys waits for a click. */
-const MOST_UNASKED = 200;
+/** A count that nobody asked for must not fill a slow link for longer than this. Milliseconds. */
+const PEEK_MS = 5000;
 const leased = ref<number | null>(null);
-const busy = ref(false);
+const running = ref<'peekLeased' | 'countLeased' | null>(null);
 let abort = new AbortController();
 onScopeDispose(() => abort.abort());
 
-async function count(): Promise<void> {
+async function count(call: NonNullable<typeof running.value>): Promise<void> {
   const { signal } = (abort = new AbortController());
-  busy.value = true;
+  running.value = call;
   try {
-    leased.value = await engine.keys.contents.countLeased({ connection, path }, { signal });
+    leased.value = await engine.keys.contents[call]({ connection, path }, { signal });
   } catch (error) {
     if (!signal.aborted) throw error;
   } finally {
-    busy.value = false;
+    running.value = null;
   }
 }
 function toggle(): void {
-  if (busy.value) abort.abort();
-  else count().catch(announceFailure);
+  if (running.value) abort.abort();
+  else count('countLeased').catch(announceFailure);
 }
-// After a failure the button is there to try again.
-if (keys <= MOST_UNASKED) count().catch(() => undefined);
+/** Counting reads all values. If that takes too much, or fails, the button is offered. */
+async function peek(): Promise<void> {
+  const limit = setTimeout(() => abort.abort(), PEEK_MS);
+  await count('peekLeased').catch(() => undefined);
+  clearTimeout(limit);
+}
+if (keys <= MAX_PEEKED.keys) void peek();
 </script>
 
 <template>
@@ -46,13 +52,13 @@ if (keys <= MOST_UNASKED) count().catch(() => undefined);
       t('contents.leased.count', { n: formatNumber(leased) }, leased)
     }}</template>
     <UiButton
-      v-else-if="keys > MOST_UNASKED || !busy"
+      v-else-if="running !== 'peekLeased'"
       size="sm"
       variant="ghost"
       :data-hint="t('contents.leased.hint')"
       @click="toggle"
     >
-      {{ t(busy ? 'contents.leased.stop' : 'contents.leased.ask') }}
+      {{ t(running ? 'contents.leased.stop' : 'contents.leased.ask') }}
     </UiButton>
   </span>
 </template>
