@@ -99,6 +99,21 @@ describe('the etcdctl of a terminal', () => {
     expect(stderr).toMatch(passes ? /^$/ : /^Quorate sends the password only/);
   });
 
+  it.each([
+    [true, `echo '"PeerURL" : "http://b:2" "ClientURL" : "https://b:1"'`],
+    [false, `echo '"ClientURL" : "https://a:1" "ClientURL" : "http://b:1"'`],
+    [false, 'exit 1'],
+  ])('passes the password on (%s) with --cluster when the member list is: %s', (passes, list) => {
+    appendFileSync(join(folder, 'etcdctl'), `[ "$1" != member ] || ${list}\n`);
+    const given = { ...env, ETCDCTL_ENDPOINTS: 'https://a:1' };
+    const { stdout } = spawnSync(join(folder, 'secret'), ['defrag', '--cluster'], {
+      env: given,
+      encoding: 'utf8',
+    });
+    expect(stdout).toContain('<defrag><--cluster>');
+    expect(stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
+  });
+
   it('asks the endpoints in its file, unless others are set or the file is gone', () => {
     const asks = (endpoints: string | undefined, ...args: readonly string[]) => {
       const given = { PATH: env.PATH, ...(endpoints !== undefined && { ETCDCTL_ENDPOINTS: endpoints }) };

@@ -35,8 +35,8 @@ const flags: readonly (readonly [long: string, short?: string])[] = [
  * in our terminal the variables of the connection are always set; so the script removes the variable of each flag
  * that is given, for this call alone. With another user the connection's password goes, too. With `live`, it asks the
  * endpoints in that file at each call, unless the user chose others. With `timeoutMs`, etcdctl waits that long, unless
- * the user says how long. With `signsInAt`, the password is dropped when the user names another endpoint; `--cluster` is not
- * covered. The script itself holds no secret.
+ * the user says how long. With `signsInAt`, the password is dropped when the user names another endpoint, or when
+ * `--cluster` would send it without the connection's TLS. The script itself holds no secret.
  */
 export function etcdctlScript(
   etcdctl: string,
@@ -46,7 +46,7 @@ export function etcdctlScript(
   const branches = flags.map(([long, short]) => `  ${patterns(long, short)}) unset ${variables(long)} ;;`);
   // What follows `--` belongs to a command that etcdctl starts, or is a key.
   return `#!/bin/sh
-${signsInAt ? keepingPassword(signsInAt) : ''}${live ? fromFile(live) : ''}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
+${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}${signsInAt ? keepingPassword(etcdctl, signsInAt) : ''}${live ? fromFile(live) : ''}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
 for quorate_word do
   case $quorate_word in
   --) break ;;
@@ -59,17 +59,19 @@ ${forSnapshot(etcdctl)}exec ${quote(etcdctl)} "$@"
 }
 
 /** Anybody may listen at another address, and `http://` would send the password in the clear. An address without a scheme keeps the connection's TLS. */
-function keepingPassword(endpoints: readonly string[]): string {
+function keepingPassword(etcdctl: string, endpoints: readonly string[]): string {
   const own = endpoints.flatMap((endpoint) => [endpoint, endpoint.replace(/^https?:\/\//, '')]);
+  const hasTls = endpoints.every((endpoint) => endpoint.startsWith('https://'));
   return `# The password of the connection goes only to its own endpoints.
 quorate_keeps_password() (
-  asked= last= elsewhere=\${ETCDCTL_DISCOVERY_SRV-}
+  asked= last= everywhere= elsewhere=\${ETCDCTL_DISCOVERY_SRV-}
   for word do
     [ "$last" != --endpoints ] || asked=$asked\${asked:+,}$word
     case $word in
     --) break ;;
     ${patterns('user')} | ${patterns('password')}) exit 0 ;;
     ${patterns('discovery-srv', 'd')}) elsewhere=yes ;;
+    ${patterns('cluster')}) everywhere=yes ;;
     --endpoints=*) asked=$asked\${asked:+,}\${word#*=} ;;
     esac
     last=$word
@@ -82,12 +84,23 @@ quorate_keeps_password() (
     *) elsewhere=yes ;;
     esac
   done
-  [ -z "$elsewhere" ]
-)
+  [ -z "$elsewhere" ] || exit 1
+${hasTls ? keepingTls(etcdctl) : ''})
 if [ -n "\${ETCDCTL_PASSWORD-}" ] && ! quorate_keeps_password "$@"; then
   echo ${quote(texts.passwordKept)} >&2
   unset ETCDCTL_USER ETCDCTL_PASSWORD
 fi
+`;
+}
+
+/** With `--cluster`, etcdctl also signs in at the addresses that the members advertise. */
+function keepingTls(etcdctl: string): string {
+  return `# The password of the connection does not travel without TLS.
+  [ -n "$everywhere" ] || exit 0
+  [ -z "$asked" ] || export ETCDCTL_ENDPOINTS="$asked"
+  unset ETCDCTL_WRITE_OUT
+  members=$(${quote(etcdctl)} \${quorate_timeout-} member list --write-out=fields </dev/null) || exit 1
+  case $members in *'"ClientURL" : "http://'*) exit 1 ;; esac
 `;
 }
 
