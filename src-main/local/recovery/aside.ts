@@ -30,7 +30,8 @@ export async function takeBack(node: LocalNode, since: string): Promise<void> {
   const aside = asideOf(node, since);
   if (!existsSync(aside)) return;
   await erase(node.dataFolder);
-  await move(aside, node.dataFolder);
+  await forgetEmpty(node, since);
+  if (existsSync(aside)) await move(aside, node.dataFolder);
 }
 
 /** Removes what lies aside where that is nothing. */

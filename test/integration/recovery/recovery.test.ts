@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
@@ -102,7 +102,10 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
     const [file = ''] = (await readdir(log)).filter((name) => name.endsWith('.wal'));
     const whole = await readFile(join(log, file));
     await writeFile(join(log, file), whole.fill('x', 0, 4096));
+    await rename(dataOf('n3'), `${dataOf('n3')}.away`);
     await expect(clusters.recoverFrom(id, 'n2')).rejects.toMatchObject({ code: 'RECOVERY_UNDONE' });
+    expect(nodeOf(clusters, id, 'n3').state).toMatchObject({ isDataGone: true });
+    await rename(`${dataOf('n3')}.away`, dataOf('n3'));
     expect((await readFile(join(log, file))).equals(whole)).toBe(true);
     expect(existsSync(`${dataOf('n2')}.new`)).toBe(false);
     await clusters.startNode(id, 'n1');
