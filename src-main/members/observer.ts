@@ -27,8 +27,8 @@ export interface MemberObserverOptions {
   readonly leaderByLog?: () => Leader;
   /** Whether the members are nodes of this app, whose `/health` tells alarms that they hide from a caller without a user. */
   readonly isLocal?: boolean;
-  /** Called with each member list from a member that knows a leader. Any other member may have missed changes. */
-  readonly listed?: (members: readonly NamedMember[]) => void;
+  /** Called with each member list. One from a member without a leader may lack the latest changes. */
+  readonly listed?: (members: readonly NamedMember[], hasLeader: boolean) => void;
   /** For tests. */
   readonly clock?: Clock;
 }
@@ -173,7 +173,7 @@ export class MemberObserver implements Disposable {
       row.status?.isLearner ? row.status.memberId : [],
     );
     void this.#list.learn(channel, learners).then((members) => {
-      if (members && status.leader !== null) this.#options.listed?.(members);
+      if (members) this.#options.listed?.(members, status.leader !== null);
     });
   }
 

@@ -6,7 +6,7 @@ import type { Named, TextsIn, Words } from '../i18n/text';
 import { lag, leadingRow, type LeaderTrail } from './leader-trail';
 import { quorumOf } from '@shared/etcd/quorum';
 import { quorumState, type Quorum } from './quorum';
-import { isLearner, roleOf, rowOf, serves, type Leader, type NodeRole } from './role';
+import { isVoter, roleOf, rowOf, serves, type Leader, type NodeRole } from './role';
 
 /** A member as the ring shows it, whether its process is ours or runs elsewhere. */
 export interface MemberView {
@@ -60,7 +60,7 @@ export function viewNodes(
 function isCutOff({ faults, nodes }: Cluster, name: string, voters: readonly string[] | null): boolean {
   const all = faults.map(({ fault }) => fault);
   const isCut = (from: string, to: string) => worstTrouble(all, from, to)?.kind === 'cut';
-  const names = voters ?? nodes.filter((node) => !node.isLearner).map((node) => node.name);
+  const names = voters ?? nodes.filter((node) => isVoter({ node, row: null })).map((node) => node.name);
   const reached = names.filter((other) => other === name || (!isCut(name, other) && !isCut(other, name)));
   return reached.length < quorumOf(names.length);
 }
@@ -105,7 +105,7 @@ export function quorumOfNodes(
   members: MembersState | null,
   faults: Cluster['faults'] = [],
 ): Quorum {
-  const voting = nodes.filter((view) => !isLearner(view) && !view.node.isRemoved);
+  const voting = nodes.filter(isVoter);
   const could = voting.filter(
     ({ role, node }) => serves(role) || role === 'untold' || (role === 'candidate' && !isShutOut(node.state)),
   );
@@ -147,6 +147,7 @@ export function stateWord(node: ClusterNode): Words {
   });
   if (isJoining(node)) return word('joining');
   if (isDataGone(state)) return word('dataGone');
+  if (node.isRemoved && !isAlive(node)) return word('removed');
   if (state.kind === 'crashed')
     return state.byUs ? word('killed') : word('crashed', { signal: state.signal });
   if (state.kind === 'exited' && state.code !== null) return word('exitedCode', { code: state.code });

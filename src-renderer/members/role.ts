@@ -67,6 +67,11 @@ export function isLearner({
   return row?.status?.isLearner ?? node.isLearner;
 }
 
+/** Whether a node has a vote, up or not. */
+export function isVoter(view: Parameters<typeof isLearner>[0]): boolean {
+  return !isLearner(view) && !view.node.isRemoved;
+}
+
 /** The role of a node that serves and keeps its status to itself: its log tells whether it knows the leader. */
 function roleByLog(node: ClusterNode, row: MemberRow, leader: Leader): NodeRole {
   if (node.name === leader?.name) return 'leader';

@@ -1,4 +1,4 @@
-import type { Cluster } from '@shared/contract/local';
+import { type Cluster, withoutRemoved } from '@shared/contract/local';
 import { keepsStatus, type MembersState } from '@shared/contract/members';
 import type { TourStep } from '@shared/contract/settings';
 import { isAlive, isRunning } from '../connection/running';
@@ -29,11 +29,12 @@ export const tourCommands: Readonly<Record<Tip, readonly string[]>> = {
 /** The step after what was seen; the same one while the user has not done it. */
 export function stepAfter(step: TourStep, { cluster, members, area, seen }: Scene): TourStep {
   if (!cluster || !isRunning(cluster)) return step;
-  const isWhole = cluster.nodes.every(isAlive);
+  const nodes = withoutRemoved(cluster.nodes);
+  const isWhole = nodes.every(isAlive);
   switch (step) {
     case 'kill':
       // A single node has nobody to take over.
-      if (cluster.nodes.length < 3) return 'put';
+      if (nodes.length < 3) return 'put';
       return isWhole ? step : 'start';
     case 'start':
       return isWhole ? 'put' : step;
@@ -57,7 +58,9 @@ export function tipFor(step: TourStep, { cluster, members, seen }: Scene): Tip |
   if (cluster.faults.length > 0) return 'heal';
   if (!members?.leader || members.rows.some(keepsStatus)) return null;
   if (step === 'lease' && seen.has('leases')) return 'drill';
-  return step !== 'kill' || cluster.nodes.every(({ state }) => state.kind === 'up') ? step : null;
+  return step !== 'kill' || withoutRemoved(cluster.nodes).every(({ state }) => state.kind === 'up')
+    ? step
+    : null;
 }
 
 /** Whether the bar keeps its room without a tip, so that the ring stays in its place during an election. */

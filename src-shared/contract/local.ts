@@ -127,6 +127,14 @@ export function isServing(state: NodeState): boolean {
   return state.reason.trouble === 'alarm-nospace' || state.reason.trouble === 'alarm-corrupt';
 }
 
+/** The nodes that belong to the cluster. When all of them were removed, returns all, because nothing else can stand for it. */
+export function withoutRemoved<N extends { readonly isRemoved?: boolean | undefined }>(
+  nodes: readonly N[],
+): readonly N[] {
+  const members = nodes.filter(({ isRemoved }) => !isRemoved);
+  return members.length > 0 ? members : nodes;
+}
+
 export const clusterNode = v.object({
   name: v.string(),
   clientPort: v.number(),

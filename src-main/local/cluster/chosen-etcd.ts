@@ -1,3 +1,4 @@
+import { withoutRemoved } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';
@@ -36,7 +37,7 @@ export class ChosenEtcd {
   lookAtData(): void {
     const { nodes, note, record } = this.#cluster;
     if (nodes.some(({ lives }) => lives)) return;
-    const says = dataSays(nodes.map(({ dataFolder }) => dataFolder));
+    const says = dataSays(withoutRemoved(nodes).map(({ dataFolder }) => dataFolder));
     note(withData(record(), says));
     this.#written = writtenBy(record(), says);
   }
@@ -98,7 +99,7 @@ export class ChosenEtcd {
     refuseFor(written, version);
     if (written === null || compareMinors(version, written) <= 0 || nodes.some(({ lives }) => lives)) return;
     // A node that skips a version can end up with other members than the rest.
-    for (const { dataFolder } of nodes) {
+    for (const { dataFolder } of withoutRemoved(nodes)) {
       const older = minorIn(databaseOf(dataFolder));
       if (older !== null && updateOf(older, version).kind === 'stepwise')
         throw new Failure('ETCD_UPDATE_UNFINISHED', { version, written, older });

@@ -11,7 +11,6 @@ import type { NamedMember } from '../../etcd/calls/cluster';
 import { NodeLog } from '../../logs/node-log';
 import { MemberObserver } from '../../members/observer';
 import type { ObservedEndpoint } from '../../members/row';
-import { memberOf } from '../membership/member-calls';
 import { folderHolder } from '../process/folder-holder';
 import type { Loss, Passing } from './leader-story';
 import { LeaderStory } from './leader-story';
@@ -38,6 +37,8 @@ export interface ClusterWatchOptions {
   readonly changed: () => void;
   /** Called with what the members that serve last answered, at each answer. */
   readonly served: (statuses: readonly MemberStatus[]) => void;
+  /** See `MemberObserverOptions`. */
+  readonly listed: (members: readonly NamedMember[], hasLeader: boolean) => void;
 }
 
 /** Log lines that show that a member begins to serve, so its status is worth asking at once. 3.4 to 3.7. */
@@ -69,7 +70,7 @@ export class ClusterWatch implements Disposable {
       new MemberObserver({
         intervalMs: options.refreshMs,
         leaderByLog,
-        listed: (members) => this.#listed(members),
+        listed: options.listed,
         isLocal: true,
         log: options.log,
       }),
@@ -129,6 +130,7 @@ export class ClusterWatch implements Disposable {
 
   /** Whether its member votes, as far as it has told. */
   votes(node: LocalNode): boolean {
+    if (node.isRemoved) return false;
     const { rows } = this.observer.state.value;
     return rows.find(({ endpoint }) => endpoint === clientUrl(node.record))?.status?.isLearner !== true;
   }
@@ -157,10 +159,9 @@ export class ClusterWatch implements Disposable {
     this.observer.setEndpoints(endpoints);
   }
 
-  /** Forgets what these nodes answered last, and which nodes the member list lacked. */
+  /** Forgets what these nodes answered last. */
   forgetAnswers(nodes: readonly LocalNode[]): void {
     if (this.#store.disposed) return;
-    for (const node of this.#nodes) node.noteUnlisted(false);
     this.observer.setEndpoints(
       this.#endpoints.filter(({ name }) => nodes.every((node) => node.name !== name)),
     );
@@ -188,10 +189,6 @@ export class ClusterWatch implements Disposable {
 
   dispose(): Promise<void> {
     return this.#store.dispose();
-  }
-
-  #listed(members: readonly NamedMember[]): void {
-    for (const node of this.#nodes) node.noteUnlisted(!node.record.joins && !memberOf(node, members));
   }
 
   /** Handles a line of a node's log. Lines of earlier runs arrive, too, and say nothing about this run. */

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Cluster } from '@shared/contract/local';
+import { type Cluster, withoutRemoved } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
@@ -15,10 +15,12 @@ import { mustLive, refuseOnWindows } from './refusals';
 import { DataFaults } from '../membership/data-faults';
 import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
+import { saysRemoved } from '../node/node-fate';
 import { writerOf } from '../process/folder-holder';
 import type { ProcessEntry } from '../process/process-entry';
 import { startAll } from '../membership/join-in-turn';
 import { Membership } from '../membership/membership';
+import { noteListed } from '../membership/removed';
 import { Recovery } from '../recovery/recovery';
 import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
@@ -130,6 +132,10 @@ export class LocalCluster implements Disposable {
       shutOut: (node) => this.links.failureOf(node),
       changed: () => this.#publish(),
       served: (statuses) => this.#served(statuses),
+      listed: (members, hasLeader) => {
+        // The first node of a recovery lists only itself, and the old data may still be put back.
+        if (!this.recovery.isUnfinished) noteListed(this.nodes, members, hasLeader);
+      },
     });
     this.#state = new LiveValue(this.#snapshot());
   }
@@ -191,11 +197,13 @@ export class LocalCluster implements Disposable {
   }
 
   /**
-   * Starts the nodes that have no process; returns once those that are to join the others are members. Throws a failure if any
+   * Starts the members that have no process; returns once those that are to join the others are members. Throws a failure if any
    * node could not be started.
    */
   async start(): Promise<void> {
-    await this.#busy.onCluster('starting', () => startAll(this.nodes, (nodes) => this.#start(nodes)));
+    await this.#busy.onCluster('starting', () =>
+      startAll(withoutRemoved(this.nodes), (nodes) => this.#start(nodes)),
+    );
   }
 
   /** Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. Throws NODE_NOT_ENDED when one survives. */
@@ -447,7 +455,7 @@ export class LocalCluster implements Disposable {
 
   #nodeEnded(name: string, fate: NodeFate): void {
     // A member that was removed ends by itself, which is no crash.
-    const hasFailed = fate.kind === 'exited' && fate.reason.trouble !== 'removed-from-cluster';
+    const hasFailed = fate.kind === 'exited' && !saysRemoved(fate);
     if (hasFailed || (fate.kind === 'crashed' && !fate.byUs))
       this.watch.lose(this.node(name), 'crashed', fate.at);
     this.links.closeSoon(this.node(name));

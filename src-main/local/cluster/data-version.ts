@@ -1,3 +1,4 @@
+import { withoutRemoved } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
 import { flagsFor } from '@shared/etcd/flags';
 import { compareMinors, minorOf, updateOf } from '@shared/etcd/versions';
@@ -50,7 +51,8 @@ export function servedVersion(
   // No other etcd is known to have had it: a new cluster has the lowest version for its first seconds.
   if (dataVersion === undefined) return undefined;
   const difference = compareMinors(newest, dataVersion);
-  const wentDown = storage.length >= nodes.length && statuses.some(({ downgrade }) => downgrade?.enabled);
+  const wentDown =
+    storage.length >= withoutRemoved(nodes).length && statuses.some(({ downgrade }) => downgrade?.enabled);
   if (difference === 0 || (difference < 0 && !wentDown)) return dataVersion;
   const found = minorOf(newest);
   return found ? `${found.major}.${found.minor}` : dataVersion;

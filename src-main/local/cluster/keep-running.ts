@@ -1,3 +1,4 @@
+import { withoutRemoved } from '@shared/contract/local';
 import type { LocalNode } from '../node/node';
 import { allServe, untilServing } from '../node/until-serving';
 import type { Busy } from './busy';
@@ -46,8 +47,8 @@ export class KeepRunning {
   /** Restarts the nodes whose links are of the other kind, one after the other, as long as all of them serve. */
   async relink(): Promise<void> {
     const { nodes, restart } = this.#cluster;
-    for (const node of nodes) {
-      if (!(await allServe(nodes)) || this.#isClosing) return;
+    for (const node of withoutRemoved(nodes)) {
+      if (!(await allServe(withoutRemoved(nodes))) || this.#isClosing) return;
       if (node.isLinked !== this.hasDirectLinks) continue;
       await restart(node);
       await untilServing(node);

@@ -3,6 +3,7 @@ import type { NamedMember } from '../../etcd/calls/cluster';
 import { EtcdChannel } from '../../etcd/links/channel';
 import { hexId } from '../../etcd/ids';
 import { Failure, isFailure } from '../../base/failure';
+import { runs } from '../node/until-serving';
 import { isNew, refuseWithoutData } from '../node/without-data';
 import { missingData } from '../data/missing-data';
 import type { LocalNode } from '../node/node';
@@ -14,7 +15,7 @@ const LIST_MS = 2000;
 /**
  * What a node without data joins when it starts: the members of the running cluster, as `--initial-cluster`, where they
  * list it as added and not started. Null for a node that has its data, or that never had any: it begins with the others.
- * Asks each other node of `all` that serves, and only when the node has no data. Throws NODE_DATA_GONE for a node that had
+ * Asks the other nodes of `all`, and only when the node has no data. Throws NODE_DATA_GONE for a node that had
  * data: etcd would start it empty, and several such nodes would build a second history of the same cluster. For the same reason
  * throws NODE_NOT_JOINED for one that is to join the others while none of them lists it.
  */
@@ -23,7 +24,10 @@ export async function joinedCluster(node: LocalNode, all: readonly LocalNode[]):
   if (path === null) return null;
   const others = all.filter((each) => each !== node);
   if (isNew(node)) {
-    const lists = await Promise.all(others.filter(({ serves }) => serves).map(listOf));
+    const serving = others.filter(({ serves }) => serves);
+    // A voter that was added by hand may be what the others lack for a quorum.
+    const asked = serving.length > 0 || node.lives || node.record.joins ? serving : others.filter(runs);
+    const lists = await Promise.all(asked.map(listOf));
     const joined = lists.map((list) => initialCluster(list, node, all)).find((each) => each !== null);
     if (joined !== undefined) return joined;
   }

@@ -1,3 +1,4 @@
+import { withoutRemoved } from '@shared/contract/local';
 import { reachOf } from '@shared/contract/links';
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import { Failure, isFailure } from '../../base/failure';
@@ -80,7 +81,7 @@ export class MemberCalls {
 
   /** Whether a change of that node may work in a moment. The next try finds out what the failed one has changed. */
   mayPass(failure: Failure, node: LocalNode): boolean {
-    const others = this.#cluster.nodes.filter((each) => each !== node);
+    const others = withoutRemoved(this.#cluster.nodes).filter((each) => each !== node);
     // One that is still to join is no member that has to be connected.
     if (isUnconnected(failure)) return others.every(({ serves, record }) => serves || record.joins);
     const { value } = failure;

@@ -1,5 +1,5 @@
 import type { FailureData } from '@shared/contract/base/failures';
-import { MOST_NODES } from '@shared/contract/local';
+import { MOST_NODES, withoutRemoved } from '@shared/contract/local';
 import { keepsStatus } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { compareMinors } from '@shared/etcd/versions';
@@ -361,9 +361,11 @@ export class Membership {
     node: LocalNode,
     check?: (members: readonly NamedMember[], endpoint: string) => Promise<void>,
   ): Promise<void> {
-    const others = this.#cluster.nodes.filter((each) => each !== node);
+    const others = withoutRemoved(this.#cluster.nodes).filter((each) => each !== node);
+    const wasRemoved = node.isRemoved;
     if (
-      others.length > 0 &&
+      this.#cluster.nodes.length > 1 &&
+      !wasRemoved &&
       this.roleOf(node) === 'voter' &&
       others.every((each) => this.roleOf(each) === 'learner')
     )
@@ -375,7 +377,7 @@ export class Membership {
         await this.#handOver(member);
         await removeMember(channel, member.ID);
         this.#cluster.did({ words: ['member', 'remove'], args: [hexId(member.ID)] });
-      }
+      } else if (wasRemoved) await check?.(members, channel.endpoint);
       this.#retireCopies();
       await saveCommit(channel);
     });

@@ -100,3 +100,8 @@ function diskIsFull(folder: string): boolean {
     return false;
   }
 }
+
+/** Whether a node ended because its member was removed. */
+export function saysRemoved(fate: NodeFate): boolean {
+  return fate.kind === 'exited' && fate.reason.trouble === 'removed-from-cluster';
+}

@@ -15,7 +15,7 @@ import { type Health, nextHealth } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
 import type { Ended, Intent } from './node-fate';
-import { endedAs, fateOf, lackedPort } from './node-fate';
+import { endedAs, fateOf, lackedPort, saysRemoved } from './node-fate';
 import type { ProcessEnd } from '../process/node-process';
 import { NodeProcess } from '../process/node-process';
 import { clientUrl } from '../process/plan';
@@ -57,7 +57,6 @@ export class LocalNode {
   readonly #events: NodeEvents;
   readonly #startMs: number;
   #record: NodeRecord;
-  #isUnlisted = false;
   #process: NodeProcess | null = null;
   #health: Health = { kind: 'starting', since: '', reason: null, failure: null };
   /** By the monotonic clock, which nobody sets back. Milliseconds. */
@@ -98,6 +97,11 @@ export class LocalNode {
     return isServing(this.#state());
   }
 
+  /** Whether it is no member any more; see the record. */
+  get isRemoved(): boolean {
+    return this.#record.isRemoved === true && !this.serves;
+  }
+
   /** Whether it runs with links that go through the app. */
   get isLinked(): boolean {
     return this.lives && this.#record.listensAt !== undefined;
@@ -113,7 +117,6 @@ export class LocalNode {
     const state = this.#state();
     const isAtRest = !('pid' in state) && !busy && !isAside;
     const isDataGone = isAtRest && hasData && isDeleted(this.dataFolder);
-    const saidRemoved = state.kind === 'exited' && state.reason?.trouble === 'removed-from-cluster';
     return {
       name: this.name,
       clientPort,
@@ -126,7 +129,7 @@ export class LocalNode {
       isLinked: this.isLinked,
       joins: this.#record.joins ?? null,
       isLearner: this.#record.isLearner ?? false,
-      isRemoved: !busy && !isAside && !this.serves && (this.#isUnlisted || saidRemoved),
+      isRemoved: this.isRemoved && !busy && !isAside,
       copiedAt: this.#record.copiedAt ?? null,
       busy,
     };
@@ -217,7 +220,13 @@ export class LocalNode {
 
   /** Its data is gone, so it joins the others as a new node. */
   joinAnew(role: NodeRecord['joins']): void {
-    this.#record = { ...this.#record, hasData: undefined, movedFrom: undefined, fate: { kind: 'stopped' } };
+    this.#record = {
+      ...this.#record,
+      hasData: undefined,
+      isRemoved: undefined,
+      movedFrom: undefined,
+      fate: { kind: 'stopped' },
+    };
     this.#ended = { kind: 'stopped' };
     this.joinAs(role ?? null);
   }
@@ -271,14 +280,17 @@ export class LocalNode {
     });
     if (health === this.#health) return;
     this.#health = health;
+    if (this.serves) this.noteRemoved(false);
     if (this.serves && this.#noteData()) this.#events.recordChanged();
     this.#events.changed();
   }
 
-  /** Notes whether the cluster's member list lacks it. */
-  noteUnlisted(isUnlisted: boolean): void {
-    if (isUnlisted === this.#isUnlisted) return;
-    this.#isUnlisted = isUnlisted;
+  /** Notes whether its member was removed outside Quorate. A node that is still to join has none. */
+  noteRemoved(isRemoved: boolean): void {
+    if (this.#record.joins || isRemoved === (this.#record.isRemoved ?? false)) return;
+    this.#record = { ...this.#record, isRemoved: isRemoved || undefined };
+    if (!isRemoved && saysRemoved(this.#record.fate)) this.#keep({ kind: 'stopped' });
+    this.#events.recordChanged();
     this.#events.changed();
   }
 
@@ -426,6 +438,7 @@ export class LocalNode {
     const fate = fateOf(this.#intent, end, new Date().toISOString(), this.#run());
     this.#keep(fate);
     this.#events.ended(fate);
+    if (saysRemoved(fate)) this.noteRemoved(true);
     this.#events.changed();
   }
 

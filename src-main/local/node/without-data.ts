@@ -1,3 +1,4 @@
+import { withoutRemoved } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
 import { isUnused, missingData } from '../data/missing-data';
 import type { LocalNode } from './node';
@@ -14,10 +15,12 @@ export function isNew({ dataFolder, record }: LocalNode): boolean {
 export function refuseWithoutData(node: LocalNode, all: readonly LocalNode[]): void {
   const path = missingData(node.dataFolder);
   if (path === null) return;
-  const having = all.filter(({ dataFolder }) => missingData(dataFolder) === null).length;
+  const hasData = ({ dataFolder }: LocalNode) => missingData(dataFolder) === null;
+  const members = withoutRemoved(all);
+  const hasQuorum = members.filter(hasData).length > members.length / 2;
   throw new Failure('NODE_DATA_GONE', {
     node: node.name,
     path,
-    others: having === 0 ? 'none' : having > all.length / 2 ? 'quorum' : 'few',
+    others: hasQuorum ? 'quorum' : all.some(hasData) ? 'few' : 'none',
   });
 }

@@ -65,6 +65,8 @@ const nodeRecord = v.object({
   joins: v.optional(v.picklist(['voter', 'learner'])),
   /** Set while its last answer was that of a learner: a node that is down cannot be asked. */
   isLearner: v.optional(v.literal(true)),
+  /** Set once its member was removed outside Quorate, until it is added again. */
+  isRemoved: v.optional(v.literal(true)),
   /** It got other ports, and the members still look for it at this peer port. Missing once they were told. */
   movedFrom: v.optional(port),
   /** When the copy of its data was made that lies beside it; missing without one. */

@@ -74,9 +74,9 @@ export class Recovery {
       const tool = new SnapshotTool(record().etcd);
       await this.#begin(node, async (aside) => {
         await copy(asideOf(node, aside), node.dataFolder);
-        // Its latest writes may stand in its log alone, which etcd adds to the database when it starts. A learner cannot
-        // start alone, because etcd panics without a voter.
-        if (!node.record.isLearner) {
+        // Its latest writes may stand in its log alone, which etcd adds to the database when it starts. A learner or a removed
+        // member cannot start alone, because etcd panics without a voter.
+        if (!node.record.isLearner && !node.isRemoved) {
           await startAlone(node);
           await served(node);
           await stop();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
-import { isLearner } from '../../members/role';
+import { isVoter } from '../../members/role';
 import { registerLocalCommands } from './commands';
 import ChangeEtcd from './create/ChangeEtcd.vue';
 import { useClusters, type Question } from './state/clusters';
@@ -31,10 +31,7 @@ const ofNode = computed(() => {
   const { asking } = clusters;
   return asking && 'node' in asking ? asked.value?.nodes.find(({ name }) => name === asking.node) : null;
 });
-const votes = computed(
-  () =>
-    !nodes.value.some((view) => view.name === ofNode.value?.name && (isLearner(view) || view.node.isRemoved)),
-);
+const votes = computed(() => !nodes.value.some((view) => view.name === ofNode.value?.name && !isVoter(view)));
 /** Whether a voter is not known to be up. */
 const isShort = computed(() => quorum.value.kind === 'none-up' || quorum.value.up < quorum.value.voters);
 /** The last one that a member is known to have had; null for none. */

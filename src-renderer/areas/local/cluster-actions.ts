@@ -14,7 +14,7 @@ import {
   Trash2,
   Waypoints,
 } from '@lucide/vue';
-import { type Cluster, isServing, MOST_NODES } from '@shared/contract/local';
+import { type Cluster, isServing, MOST_NODES, withoutRemoved } from '@shared/contract/local';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { Action } from '../../actions/action';
@@ -143,7 +143,7 @@ export function useClusterActions(): Actions<Cluster> {
       hindrance: (cluster) => {
         if (!isRunning(cluster)) return t('local.header.notRunning');
         if (cluster.nodes.length >= MOST_NODES) return t('local.members.most', { n: MOST_NODES });
-        const members = cluster.nodes.filter((each) => !each.isRemoved);
+        const members = withoutRemoved(cluster.nodes);
         const down = members.filter((each) => !isAlive(each)).map(({ name }) => name);
         if (down.length > 0) return t('local.members.down', { nodes: formatList(down) }, down.length);
         const unwell = members.filter(({ state }) => !isServing(state)).map(({ name }) => name);

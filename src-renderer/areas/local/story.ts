@@ -1,8 +1,8 @@
-import type { Cluster, LeaderChange, NodeState } from '@shared/contract/local';
+import { type Cluster, type LeaderChange, type NodeState, withoutRemoved } from '@shared/contract/local';
 import { isDataGone, isRunning } from '../../connection/running';
 import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';
-import { isLearner, type Leader, serves } from '../../members/role';
+import { isVoter, type Leader, serves } from '../../members/role';
 import { lossOfQuorum, type Lost } from './loss';
 
 /**
@@ -35,7 +35,9 @@ export function tellStory(
 ): Story {
   const change = cluster.leaderChange;
   if (!isRunning(cluster)) {
-    return { kind: nodes.every(({ node }) => isDownOnPurpose(node.state)) ? 'asleep' : 'fallen' };
+    return {
+      kind: withoutRemoved(cluster.nodes).every(({ state }) => isDownOnPurpose(state)) ? 'asleep' : 'fallen',
+    };
   }
   if (cluster.busy === 'stopping') return { kind: 'stopping' };
   if (leader) {
@@ -46,7 +48,7 @@ export function tellStory(
   }
   if (nodes.some(({ role }) => role === 'asking')) return { kind: 'asking' };
   if (nodes.some(({ node }) => node.state.kind === 'starting')) return { kind: 'waiting' };
-  const voters = nodes.filter((view) => !isLearner(view));
+  const voters = nodes.filter(isVoter);
   const causeFor = (leaders: readonly NodeView[]) => lossOfQuorum(cluster, voters, quorum.needed, leaders);
   if (quorum.kind !== 'held') return { kind: 'no-leader', cause: causeFor(voters) };
   const lost = causeFor(voters.filter(({ name }) => name === change?.leader));

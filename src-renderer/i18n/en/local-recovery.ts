@@ -26,6 +26,7 @@ export default {
     from: 'Keep the data of',
     index: 'has entries up to {index}',
     oldIndex: 'had entries up to {index} at {at}',
+    removed: 'removed from the cluster; has none of the later writes',
     lastIndex: 'not running; had entries up to {index} at {at}',
     unknown: 'last entry unknown',
     cutOff: 'cut off; {hint}',

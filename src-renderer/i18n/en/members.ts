@@ -18,7 +18,7 @@ export default {
     compact: 'Compact',
     inUse: '{inUse} in use.',
     inUseOf: '{inUse} of {quota} in use.',
-    defragmentStep: 'Give free space of {member} back. It does not answer meanwhile.',
+    defragmentStep: 'Release the free space of {member}. It does not answer meanwhile.',
     defragment: 'Defragment',
     size: '{size} allocated, {inUse} in use.',
     unreachedStep:
@@ -131,6 +131,7 @@ export default {
     exited: 'exited',
     exitedCode: 'exited ({code})',
     killed: 'killed',
+    removed: 'removed',
     dataGone: 'data deleted',
     crashed: 'crashed ({signal})',
     failed: 'failed',

@@ -13,6 +13,7 @@ import {
   sampleMembers,
   sampleRow,
   sampleStatus,
+  unreachable,
   up,
 } from '../../members/sample';
 import { fakeLink } from '../../rpc/fake-engine.fixture';
@@ -149,6 +150,13 @@ test('members without an endpoint count as not asked', () => {
   const voters = ['n1', 'n2', 'n3'];
   expect(show({ ...sampleMembers([sampleRow(0)]), voters }).text()).toMatch(/1\/1 up\s*2 members not asked/);
   expect(show({ ...sampleMembers(), voters }).text()).not.toContain('not asked');
+});
+
+test('the endpoint of a removed member does not stand for another member', () => {
+  const rows = [sampleRow(0), sampleRow(1, unreachable)];
+  expect(show({ ...sampleMembers(rows), voters: ['n1', 'n3', 'n4'] }).text()).toContain(
+    '2 members not asked',
+  );
 });
 
 test('a member that was added to a local cluster by hand counts as not asked', () => {

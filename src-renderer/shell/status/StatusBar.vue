@@ -32,8 +32,14 @@ const summary = computed(() => {
 const unasked = computed(() => {
   const voters = members.state?.voters ?? [];
   const nodes = connection.cluster?.nodes;
-  if (nodes) return voters.filter((name) => nodes.every((node) => node.name !== name)).length;
-  return voters.length - viewRemoteMembers(members.state).filter(({ row }) => !row.status?.isLearner).length;
+  if (nodes)
+    return voters.filter((name) => nodes.every((node) => node.name !== name || node.isRemoved)).length;
+  // An endpoint that never answered may lead to any voter.
+  const asked = viewRemoteMembers(members.state).filter(
+    ({ row: { name, status, failure } }) =>
+      !status || (!status.isLearner && (!failure || voters.includes(name))),
+  );
+  return voters.length - asked.length;
 });
 /** etcd's names of the alarms that are raised; empty for none. */
 const alarms = computed(() => {

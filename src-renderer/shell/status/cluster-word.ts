@@ -1,4 +1,4 @@
-import { type Cluster, isServing, type NodeState } from '@shared/contract/local';
+import { type Cluster, isServing, type NodeState, withoutRemoved } from '@shared/contract/local';
 
 /** The state of a cluster in a word or two, for lists: the worst that applies. */
 export type ClusterWord =
@@ -7,10 +7,11 @@ export type ClusterWord =
 
 export function clusterWord(cluster: Cluster): ClusterWord {
   if (cluster.busy === 'deleting' || cluster.busy === 'stopping') return { kind: cluster.busy };
-  const total = cluster.nodes.length;
+  const nodes = withoutRemoved(cluster.nodes);
+  const total = nodes.length;
   const count = (...kinds: NodeState['kind'][]) =>
-    cluster.nodes.filter((node) => kinds.includes(node.state.kind)).length;
-  const up = cluster.nodes.filter(({ state }) => isServing(state)).length;
+    nodes.filter((node) => kinds.includes(node.state.kind)).length;
+  const up = nodes.filter(({ state }) => isServing(state)).length;
   if (count('up') === total) return { kind: 'up', up, total };
   if (cluster.busy === 'starting' || (up === 0 && count('starting') > 0)) return { kind: 'starting' };
   if (count('stopped') === total) return { kind: 'stopped' };

@@ -1,4 +1,4 @@
-import type { Cluster } from '@shared/contract/local';
+import { type Cluster, withoutRemoved } from '@shared/contract/local';
 import { DEFAULT_QUOTA, keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
 import { isStranger } from '../../members/stranger';
 import { type Vacancy, vacancyOf } from '../../members/vacancy';
@@ -36,7 +36,7 @@ export interface Expected {
 
 /** The expected figures of a local cluster. */
 export function expectedOf({ nodes, tuning }: Cluster): Expected {
-  return { total: nodes.filter((node) => !node.isRemoved).length, quota: tuning.quotaBytes || DEFAULT_QUOTA };
+  return { total: withoutRemoved(nodes).length, quota: tuning.quotaBytes || DEFAULT_QUOTA };
 }
 
 /** Sums up the latest answers of the members that respond. A member counts as up when it answered the latest call, unless the cluster does not list it. */

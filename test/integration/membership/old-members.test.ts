@@ -51,36 +51,3 @@ it.each(etcdFolders().filter(isLast))(
     }
   },
 );
-
-it.each(etcdFolders().filter(isLast))(
-  'a learner and a voter that etcdctl removes while they do not answer count as removed, until they are replaced; etcd $version',
-  async (etcd) => {
-    const { fixture, clusters, id } = await running(etcd, 3);
-    const removed = () => clusterOf(clusters, id).nodes.flatMap((node) => (node.isRemoved ? node.name : []));
-    const remove = (name: string) => {
-      const memberId = clusters.observer(id).state.value.rows.find((row) => row.name === name)
-        ?.status?.memberId;
-      // A call that fails during an election may still remove it.
-      return until(`${name} is removed`, () =>
-        fixture
-          .etcdctl(clusterOf(clusters, id), 'member', 'remove', memberId ?? '')
-          .catch((error: unknown) => String(error).includes('member not found')),
-      );
-    };
-    await clusters.addNode(id, false);
-    await until('n4 has joined', () => nodeOf(clusters, id, 'n4').joins === null);
-    await expect.poll(() => clusters.observer(id).state.value.learners).toMatchObject([{ name: 'n4' }]);
-    await clusters.killNode(id, 'n4');
-    await clusters.pauseNode(id, 'n3');
-
-    await remove('n4');
-    await expect.poll(removed).toEqual(['n4']);
-    await remove('n3');
-    await expect.poll(removed).toEqual(['n3', 'n4']);
-
-    await clusters.replaceNode(id, 'n4');
-    await expect.poll(removed).toEqual(['n3']);
-    await clusters.stop(id);
-    expect(removed()).toEqual(['n3']);
-  },
-);

@@ -18,9 +18,10 @@ const UiDialog = { template: '<div><slot /></div>' };
 const gone = { ...killed, isDataGone: true } as const;
 
 /** The dialog of the first node. */
-function textOf(states: NodeState[]): string {
+function textOf(states: NodeState[], removed: string[] = []): string {
   setActivePinia(createPinia());
   const cluster = sampleCluster(states);
+  for (const each of cluster.nodes) each.isRemoved = removed.includes(each.name);
   const [first] = cluster.nodes;
   if (!first) throw new Error('There is no n1');
   const node = { ...first, copiedAt: '2026-11-28T01:00:00.000Z' };
@@ -38,4 +39,8 @@ it.each([
 
 it('names the way back while another node has the data', () => {
   expect(textOf([up, up, killed])).toContain('“Replace…” brings it back');
+});
+
+it('does not count the old data of removed nodes', () => {
+  expect(textOf([up, killed, killed], ['n2', 'n3'])).toContain('all keys are lost');
 });

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Copy, HardDrive, History, Trash2 } from '@lucide/vue';
-import type { Cluster, ClusterNode } from '@shared/contract/local';
+import { type Cluster, type ClusterNode, withoutRemoved } from '@shared/contract/local';
 import { computed, shallowRef, watch } from 'vue';
 import { isAlive, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
@@ -20,7 +20,7 @@ const clusters = useClusters();
 const failed = shallowRef<unknown>(null);
 watch(open, () => (failed.value = null));
 const isLastCopy = computed(() =>
-  cluster.nodes.every(({ name, state }) => name === node.name || isDataGone(state)),
+  withoutRemoved(cluster.nodes).every(({ name, state }) => name === node.name || isDataGone(state)),
 );
 const faults = computed(() => [
   {

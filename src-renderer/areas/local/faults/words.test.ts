@@ -42,6 +42,11 @@ it('the side with most of the voters has the quorum, and of even halves none has
   expect(sidesOf(split, nodes, 4)[0]).toMatchObject({ up: 2, hasQuorum: false });
 });
 
+it.each(['isLearner', 'isRemoved'])('a node with %s gives its side no quorum', (flag) => {
+  const nodes = sampleCluster().nodes.map((node) => ({ ...node, [flag]: node.name === 'n3' }));
+  expect(sidesOf(split, nodes, 2)[0]).toEqual({ names: ['n2', 'n3'], up: 1, hasQuorum: false });
+});
+
 it('a cluster is apart while nodes that run do not reach each other', () => {
   const faults = [{ id: 'f', at, fault: split }];
   expect(isApart(sampleCluster([up, up, up], { faults }))).toBe(true);

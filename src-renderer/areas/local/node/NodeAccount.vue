@@ -54,6 +54,11 @@ function heal(id: string): void {
 const cutting = computed(() =>
   menu(view, ['cutOff']).flatMap((item) => (item.kind === 'item' ? [item] : [])),
 );
+/** A removed node can be started, in case its data or the members were changed by hand, but that is not the advice. */
+function variantOf(action: string) {
+  if (action === 'kill') return 'danger';
+  return (action === 'start' || action === 'resume') && !view.node.isRemoved ? 'primary' : 'default';
+}
 const busy = (action: string) =>
   clusters.current !== null && clusters.busy(`${action} ${clusters.current.id}/${view.node.name}`);
 </script>
@@ -64,9 +69,7 @@ const busy = (action: string) =>
       v-for="action in possible(view)"
       :key="action"
       size="sm"
-      :variant="
-        action === 'kill' ? 'danger' : action === 'start' || action === 'resume' ? 'primary' : 'default'
-      "
+      :variant="variantOf(action)"
       :icon="actionIcons[action]"
       :busy="busy(action)"
       :title="t(`local.actionHint.${action}`)"

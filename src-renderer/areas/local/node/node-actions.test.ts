@@ -18,8 +18,4 @@ describe('what can be done to a node', () => {
   ])('%s', (_name, state, busy, platform, actions) => {
     expect(actionsFor({ ...sampleNode(0, state), busy }, platform)).toEqual(actions);
   });
-
-  it('that was removed from the members', () => {
-    expect(actionsFor({ ...sampleNode(0, killed), isRemoved: true }, 'linux')).toEqual([]);
-  });
 });

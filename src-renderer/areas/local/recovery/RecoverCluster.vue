@@ -67,6 +67,7 @@ watch(
 );
 function hintOf(view: NodeView): string {
   if (isDataGone(view.node.state)) return t('members.state.dataGone');
+  if (view.node.isRemoved) return t('local.recovery.node.removed');
   const index = indexOf(view);
   if (index === null || !view.row?.at) return t('local.recovery.node.unknown');
   const named = { index: formatNumber(index), at: formatClock(view.row.at) };

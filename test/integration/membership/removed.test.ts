@@ -1,0 +1,87 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { etcdFolders, isLast } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
+import { until } from '../../support/until';
+
+describe.each(etcdFolders().filter(isLast))('a node that etcdctl removes; etcd $version', (etcd) => {
+  let fixture: LocalFixture;
+  let clusters: LocalClusters;
+  let id: string;
+  beforeEach(async () => {
+    fixture = await LocalFixture.make(etcd);
+    clusters = await fixture.open();
+  });
+  afterEach(() => fixture.dispose());
+
+  const etcdctl = (...words: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...words);
+  const removed = () => clusterOf(clusters, id).nodes.flatMap((node) => (node.isRemoved ? node.name : []));
+  async function create(size: number): Promise<void> {
+    id = await clusters.create(plan(size));
+    await allNodes(clusters, id, 'up');
+  }
+  async function remove(name: string): Promise<void> {
+    const row = clusters.observer(id).state.value.rows.find((each) => each.name === name);
+    // A call that fails during an election may still remove it.
+    await until(`${name} is removed`, () =>
+      etcdctl('member', 'remove', row?.status?.memberId ?? '').catch((error: unknown) =>
+        String(error).includes('member not found'),
+      ),
+    );
+    await expect.poll(removed).toContain(name);
+  }
+
+  it('while it does not answer counts as removed until it is replaced, also in the next app', async () => {
+    await create(3);
+    await clusters.addNode(id, false);
+    await until('n4 has joined', () => nodeOf(clusters, id, 'n4').joins === null);
+    await expect.poll(() => clusters.observer(id).state.value.learners).toMatchObject([{ name: 'n4' }]);
+    await clusters.killNode(id, 'n4');
+    await clusters.pauseNode(id, 'n3');
+    await remove('n4');
+    expect(removed()).toEqual(['n4']);
+    await remove('n3');
+
+    await clusters.replaceNode(id, 'n4');
+    await until('n4 has joined again', () => nodeOf(clusters, id, 'n4').joins === null);
+    await expect(clusters.replaceNode(id, 'n3')).rejects.toMatchObject({ code: 'TOO_MANY_LEARNERS' });
+    await clusters.stop(id);
+    await clusters.close();
+    clusters = await fixture.open();
+    expect(removed()).toEqual(['n3']);
+    await clusters.start(id);
+    expect(nodeOf(clusters, id, 'n3').state).not.toHaveProperty('pid');
+    await nodeState(clusters, id, 'n1', 'up');
+  });
+
+  it('can be added again by hand, although that costs the quorum', async () => {
+    await create(2);
+    await remove('n2');
+    await nodeState(clusters, id, 'n2', 'exited');
+    await nodeState(clusters, id, 'n1', 'up');
+    const { folder, peerPort } = nodeOf(clusters, id, 'n2');
+    rmSync(join(folder, 'data'), { recursive: true });
+    await until('n1 leads', () => clusters.observer(id).state.value.leader?.name === 'n1');
+    await etcdctl('member', 'add', 'n2', `--peer-urls=http://127.0.0.1:${peerPort}`);
+    await nodeState(clusters, id, 'n1', 'unhealthy');
+    await expect.poll(removed).toEqual([]);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+  });
+
+  it('still has data to recover from', async () => {
+    await create(2);
+    await etcdctl('put', 'k', 'v');
+    // A leader applies its own removal before it ends.
+    const name = await until('one leads', () => clusters.observer(id).state.value.leader?.name);
+    await remove(name);
+    await nodeState(clusters, id, name, 'exited');
+    await clusters.recoverFrom(id, name);
+    await allNodes(clusters, id, 'up');
+    expect(await etcdctl('get', 'k')).toBe('k\nv\n');
+    await clusters.stop(id);
+    expect(removed()).toEqual([]);
+  });
+});
