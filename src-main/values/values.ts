@@ -49,8 +49,8 @@ export interface ValuesOptions {
 
 /** A larger value is looked at in a thread even if it is plain text. Bytes. */
 const SMALL = 16 * 1024;
-/** The values of one task, at most. */
-const BATCH = 16;
+/** What one task gets at most, unless a single value is larger. */
+const BATCH = { values: 16, bytes: 2 ** 20 };
 /** The texts that are kept for their tickets. */
 const MOST_SENT = 16;
 
@@ -175,8 +175,7 @@ export class Values {
       const [value, message] = [asBuffer(pair.value), this.#messageOf(connection, pair.key)];
       const isPlain = !message && value.length <= SMALL && isUtf8(value) && isPlainText(value.toString());
       if (isPlain) results[at] = reading.plain(value);
-      // A view would take its whole page to the thread.
-      else others.push({ at, message, value: new Uint8Array(value) });
+      else others.push({ at, message, value });
       if (breather.isDue) await breather.breathe();
     }
     const answers = await inBatches(others, reading);
@@ -203,7 +202,7 @@ async function inBatches<T>(
   let [bytes, aloneUntil] = [0, 0];
   while (answers.length < subjects.length && bytes < MAX_DECODED) {
     const from = answers.length;
-    const batch = subjects.slice(from, from + (from < aloneUntil ? 1 : BATCH));
+    const batch = batchOf(subjects.slice(from, from + (from < aloneUntil ? 1 : BATCH.values)));
     try {
       for (const answer of await inThread(batch)) {
         answers.push(answer);
@@ -216,4 +215,12 @@ async function inBatches<T>(
     }
   }
   return answers;
+}
+
+/** Copies of the first subjects that fit into a task. A view would take its whole page to the thread. */
+function batchOf(subjects: readonly Subject[]): Subject[] {
+  let bytes = 0;
+  return subjects
+    .filter(({ value }, at) => (bytes += value.length) <= BATCH.bytes || at === 0)
+    .map(({ message, value }) => ({ message, value: new Uint8Array(value) }));
 }

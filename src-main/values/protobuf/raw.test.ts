@@ -44,3 +44,8 @@ it('nesting is followed only to a depth', () => {
   expect(protobuf.decode(deep).toString().match(/\{$/gm)).toHaveLength(16);
   expect(protobuf.detect(Buffer.alloc(100_000, 0x0b))).toBeNull();
 });
+
+it('a long text is not offered as a message, although it would parse as one', () => {
+  expect(protobuf.detect(Buffer.alloc(100, 'x'))).toBe('possible');
+  expect(protobuf.detect(Buffer.alloc(100_000, 'x'))).toBeNull();
+});
