@@ -13,7 +13,7 @@ import { Ranking } from './ranking';
 
 /** One column of a connection's keys. */
 export interface ColumnSource extends Disposable {
-  /** Calls `take` with the cell of each key of the ranges, as it is now. */
+  /** Calls `take` with the cell of each key of the ranges, as it is now, in the order of the keys. */
   read(
     ranges: readonly KeyRange[],
     take: (key: Uint8Array, cell: string | null) => void,
@@ -107,8 +107,9 @@ export class SortedFolder implements ListSource<TreeRow> {
       const from = this.#next;
       const batch = from ? this.#walk(from) : this.#takeStale(last);
       last = batch.at(-1) ?? this.#children.path;
+      let reached: Uint8Array = this.#children.path;
       try {
-        await this.#read(batch, signal);
+        await this.#read(batch, (key) => (reached = key), signal);
         if (from || batch.length > 0) {
           const isSorted = this.sorting.value.isSorted || this.#next === null;
           this.sorting.value = { read: this.#ranking.size, isSorted, failure: null };
@@ -116,9 +117,11 @@ export class SortedFolder implements ListSource<TreeRow> {
         }
         await (batch.length < BATCH ? pause(REST_MS, signal) : new Breather().breathe());
       } catch (error) {
-        this.sorting.value = { ...this.sorting.value, failure: failureOf(error) };
-        if (from) this.#walkFrom(from);
-        else for (const child of batch) this.#changed(child);
+        this.sorting.value = { ...this.sorting.value, read: this.#ranking.size, failure: failureOf(error) };
+        // On a slow link, a compaction can end every attempt at a whole batch.
+        const left = batch.filter((child) => Buffer.compare(child, reached) > 0);
+        if (from) this.#walkFrom(left[0] ?? last);
+        else for (const child of left) this.#changed(child);
         await pause(RETRY_MS, signal);
       }
     }
@@ -143,7 +146,11 @@ export class SortedFolder implements ListSource<TreeRow> {
     return batch;
   }
 
-  async #read(batch: readonly Uint8Array[], signal: AbortSignal): Promise<void> {
+  async #read(
+    batch: readonly Uint8Array[],
+    onRead: (key: Uint8Array) => void,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { index } = this.#children.keys;
     const ranges: KeyRange[] = [];
     let before = -Infinity;
@@ -157,7 +164,11 @@ export class SortedFolder implements ListSource<TreeRow> {
       ranges.push({ key: joined?.key ?? child, rangeEnd: nextKey(child) });
       before = ordinal;
     }
-    await this.#column.read(ranges, (key, cell) => this.#place(key, cell), signal);
+    const take = (key: Uint8Array, cell: string | null) => {
+      this.#place(key, cell);
+      onRead(key);
+    };
+    await this.#column.read(ranges, take, signal);
   }
 
   #place(path: Uint8Array, cell: string | null): void {

@@ -80,10 +80,3 @@ it('a read that a compaction overtakes does not ask the user for another revisio
   await cluster.etcdctl(['compact', String(header?.revision)]);
   await expect(pages.next()).rejects.toMatchObject({ code: 'SCAN_COMPACTED' });
 });
-
-it('the leases of a folder with large values are counted only on request', async () => {
-  await putAll(cluster.node('n1').clientUrl, folder('/heavy/', 100, 'x'.repeat(7000)));
-  const place = { connection, path: Buffer.from('/heavy/') };
-  expect(await served.keys.contents.peekLeased(place)).toBeNull();
-  expect(await served.keys.contents.countLeased(place)).toBe(0);
-});

@@ -1,0 +1,48 @@
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import * as kv from '../../../src-main/etcd/calls/kv';
+import { compactTo, presentRevision } from '../../../src-main/members/alarm-steps';
+import { startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { putAll } from '../../support/etcd/put-all';
+import { connection, serveKeys } from '../../support/keys/served-keys';
+
+let cluster: TestCluster;
+let served: ReturnType<typeof serveKeys>;
+/** Each has a smaller value than the one before. */
+const names = Array.from({ length: 20 }, (_, at) => String(10 + at));
+
+beforeAll(async () => {
+  cluster = await startCluster({ size: 1 });
+  served = serveKeys(cluster.endpoints);
+  await putAll(
+    cluster.node('n1').clientUrl,
+    names.map((name, at) => [`/large/${name}`, 'x'.repeat(30_000 - at)] as const),
+  );
+});
+afterAll(async () => {
+  await served.dispose();
+  await cluster.dispose();
+});
+
+it('the leases of a folder with large values are counted only on request', async () => {
+  const place = { connection, path: Buffer.from('/large/') };
+  expect(await served.keys.contents.peekLeased(place)).toBeNull();
+  expect(await served.keys.contents.countLeased(place)).toBe(0);
+});
+
+it('a sort ends although etcd is compacted after each page, and reads each value once', async () => {
+  const tree = await served.openTree();
+  const { range } = kv;
+  let read = 0;
+  const spy = vi.spyOn(kv, 'range').mockImplementation(async (client, ...rest) => {
+    const page = await range(client, ...rest);
+    if (!page.kvs[0]?.value.length) return page;
+    read += page.kvs.length;
+    await cluster.etcdctl(['put', 'other', '']);
+    await compactTo(client, await presentRevision(client));
+    return page;
+  });
+  onTestFinished(() => spy.mockRestore());
+  const rows = await served.sort(tree, '/large/', 'size');
+  expect(await rows()).toEqual(names.toReversed());
+  expect(read).toBe(names.length);
+});
