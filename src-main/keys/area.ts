@@ -103,9 +103,7 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
 
 function contentsRouter(os: Implementer['keys']['contents'], contents: Contents) {
   return {
-    glance: os.glance.handler(({ input, signal }) =>
-      contents.glance(input.connection, input.keys, input.fields, signal),
-    ),
+    glance: os.glance.handler(({ input, signal }) => contents.glance(input, signal)),
     store: os.store.handler(({ input, signal }) => contents.store(input.connection, signal)),
     samples: os.samples.handler(async () => (await import('./sample/field')).fieldKeys),
     peekLeased: os.peekLeased.handler(({ input, signal }) => contents.peekLeased(input, signal)),

@@ -1,6 +1,6 @@
 import { prefixEnd, startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { type GlancedKey, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
+import { type GlancesAsked, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
 import type { Counted, KeyFolder } from '@shared/contract/keys';
 import type { Connections } from '../connections/connections';
 import { namingPermitted } from '../etcd/calls/grants';
@@ -39,9 +39,10 @@ export class Contents {
   }
 
   /** What a list shows of some keys. */
-  glance(connection: ConnectionRef, keys: readonly GlancedKey[], fields: readonly string[], signal = never) {
+  glance(asked: GlancesAsked, signal = never) {
+    const { connection } = asked;
     const { connections, values } = this.#needs;
-    return glance(connections.client(connection), keys, fields, { values, connection, signal });
+    return glance(connections.client(connection), asked, { values, connection, signal });
   }
 
   /** What kind of store a connection leads to. */

@@ -42,6 +42,17 @@ export type KeyGlance = v.InferOutput<typeof keyGlance>;
 /** A key, and the mod revision at which it is known already. */
 const glancedKey = v.object({ key: bytes, known: v.nullable(decimal) });
 export type GlancedKey = v.InferOutput<typeof glancedKey>;
+const glancesAsked = v.object({
+  ...ofConnection,
+  keys: v.pipe(v.array(glancedKey), v.maxLength(MAX_GLANCES)),
+  fields: jsonFields,
+  /** How long one value may take over a link with a short round trip. Milliseconds. */
+  withinMs: v.optional(count),
+});
+export type GlancesAsked = v.InferOutput<typeof glancesAsked>;
+/** null for a key that does not exist, `unchanged` for one that is as it is known, `slow` for one that took too long. */
+const glanced = v.nullable(v.union([keyGlance, v.picklist(['unchanged', 'slow'])]));
+export type Glanced = v.InferOutput<typeof glanced>;
 
 /** The last four are those of a Kubernetes object; `object` is its name. */
 export const valueColumns = [
@@ -74,18 +85,10 @@ export const contentsJobs = {
 /** What reads the values of many keys. None of it is recorded in the etcdctl log. */
 export const contents = {
   /**
-   * What a list shows of some keys; null for one that does not exist, `unchanged` for one that is as it is known. Costs a
-   * read of each with its whole value, unless it is unchanged.
+   * What a list shows of some keys. Costs a read of each with its whole value, unless it is unchanged. After a second it answers
+   * only for the first keys, at least one.
    */
-  glance: procedure
-    .input(
-      v.object({
-        ...ofConnection,
-        keys: v.pipe(v.array(glancedKey), v.maxLength(MAX_GLANCES)),
-        fields: jsonFields,
-      }),
-    )
-    .output(v.array(v.nullable(v.union([keyGlance, v.literal('unchanged')])))),
+  glance: procedure.input(glancesAsked).output(v.array(glanced)),
   /** Recognises a store by a few of its values. What the user may not read counts as absent. */
   store: procedure.input(v.object(ofConnection)).output(storeKind),
   /** Made-up keys in the manner of well-known programs, with the IDs of their leases. Writes nothing. */

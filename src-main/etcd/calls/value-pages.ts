@@ -27,14 +27,17 @@ const AT_ONCE = { keys: 8, bytes: 32 * 1024 };
 
 /**
  * Calls `read` for each item and returns the results in order. It begins with one call at a time, and makes more at once
- * while the values are small. `read` tells the size of the value that it got, in bytes.
+ * while the values are small. `read` tells the size of the value that it got, in bytes. After `turnMs` it begins no further
+ * call, and returns the first results.
  */
 export async function readEach<T, R>(
   items: readonly T[],
   read: (item: T) => Promise<{ result: R; bytes: number }>,
+  turnMs = Infinity,
 ): Promise<R[]> {
+  const until = performance.now() + turnMs;
   const results: R[] = [];
-  for (let width = 1; results.length < items.length;) {
+  for (let width = 1; results.length < items.length && performance.now() < until;) {
     const some = await Promise.all(items.slice(results.length, results.length + width).map(read));
     results.push(...some.map(({ result }) => result));
     const largest = Math.max(1, ...some.map(({ bytes }) => bytes));

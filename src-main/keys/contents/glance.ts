@@ -1,9 +1,13 @@
-import type { GlancedKey, KeyGlance } from '@shared/contract/contents';
+import type { Glanced, GlancedKey, GlancesAsked } from '@shared/contract/contents';
 import { range } from '../../etcd/calls/kv';
 import { readEach } from '../../etcd/calls/value-pages';
 import { VALUE_DEADLINE } from '../../etcd/limits';
 import type { EtcdClient } from '../../etcd/links/client';
+import { linkedAbort } from '../../etcd/signals';
 import { type Decoding, glanceOf } from './cells';
+
+/** After this long, the rows that were read are returned, so that they can be shown. Milliseconds. */
+const TURN_MS = 1000;
 
 /**
  * The preview and fields of each key, with its size, revision and lease; null for a key that does not exist. etcd sends no
@@ -12,17 +16,30 @@ import { type Decoding, glanceOf } from './cells';
  */
 export function glance(
   client: EtcdClient,
-  keys: readonly GlancedKey[],
-  fields: readonly string[],
+  { keys, fields, withinMs }: GlancesAsked,
   decoding: Decoding,
-): Promise<(KeyGlance | 'unchanged' | null)[]> {
-  const options = { signal: decoding.signal, ...VALUE_DEADLINE };
-  return readEach<GlancedKey, KeyGlance | 'unchanged' | null>(keys, async ({ key, known }) => {
-    const since = known === null ? 0n : BigInt(known) + 1n;
-    // The count has the keys that are left out for their revision, too.
-    const { kvs, count } = await range(client, { key, minModRevision: since }, options);
-    const [kv] = kvs;
-    if (!kv) return { result: count > 0n ? 'unchanged' : null, bytes: 0 };
-    return { result: await glanceOf(kv, fields, decoding), bytes: kv.value.length };
-  });
+): Promise<Glanced[]> {
+  const read = async ({ key, known }: GlancedKey): Promise<{ result: Glanced; bytes: number }> => {
+    const minModRevision = known === null ? 0n : BigInt(known) + 1n;
+    const abort = linkedAbort(decoding.signal);
+    const limit = withinMs && setTimeout(() => abort.abort(), client.limitMs(withinMs));
+    try {
+      // The count has the keys that are left out for their revision, too.
+      const { kvs, count } = await range(
+        client,
+        { key, minModRevision },
+        { signal: abort.signal, ...VALUE_DEADLINE },
+      );
+      const [kv] = kvs;
+      if (!kv) return { result: count > 0n ? 'unchanged' : null, bytes: 0 };
+      return { result: await glanceOf(kv, fields, decoding), bytes: kv.value.length };
+    } catch (error) {
+      if (decoding.signal.aborted || !abort.signal.aborted) throw error;
+      return { result: 'slow', bytes: Infinity };
+    } finally {
+      clearTimeout(limit);
+      void abort.dispose();
+    }
+  };
+  return readEach(keys, read, client.limitMs(TURN_MS));
 }

@@ -28,18 +28,19 @@ async function sending(ms: number) {
   ]);
   const served = serveKeys([server.endpoint]);
   onTestFinished(() => served.dispose().then(() => server.stop()));
-  const glance = (length: number) =>
+  const glance = (length: number, withinMs?: number) =>
     served.keys.contents.glance({
       connection,
       keys: Array.from({ length }, () => ({ key, known: null })),
       fields: [],
+      withinMs,
     });
   return { keys: served.keys, glance, underWay };
 }
 
 it('previews read large values one at a time', async () => {
   const { glance, underWay } = await sending(10);
-  expect(await glance(8)).toHaveLength(8);
+  for (let read = 0; read < 8;) read += (await glance(8 - read)).length;
   expect(underWay.most).toBe(1);
 });
 
@@ -47,4 +48,10 @@ it('a value that takes longer than other calls may is opened and previewed', asy
   const { keys, glance } = await sending(7000);
   const read = await Promise.all([keys.get({ connection, key, revision: null }), glance(1)]);
   expect(read).toMatchObject([{ current: { modRevision: '2' } }, [{ size: 40_000 }]]);
+});
+
+it('a preview that nobody asked for gives up, and begins no further value', async () => {
+  const { glance, underWay } = await sending(100_000);
+  expect(await glance(8, 2000)).toEqual(['slow']);
+  expect(underWay.most).toBe(1);
 });

@@ -131,5 +131,13 @@ function open(index: number): void {
       <UiProgress v-bind="progress" />
       <UiButton size="sm" @click="sort = null">{{ t('contents.table.stop') }}</UiButton>
     </div>
+    <div
+      v-else-if="glances.skipped.size > 0"
+      role="status"
+      class="flex items-center justify-between gap-3 border-t border-line px-3 py-1 text-xs text-ink-muted"
+    >
+      {{ t('contents.table.skipped') }}
+      <UiButton size="sm" @click="glances.loadSkipped">{{ t('contents.table.loadSkipped') }}</UiButton>
+    </div>
   </div>
 </template>

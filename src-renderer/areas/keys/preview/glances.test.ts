@@ -92,3 +92,42 @@ it('keeps what it has shown while the list says that it is not live', async () =
   expect(asked()).toHaveLength(2);
   expect(drawn.at(-1)).toBe('2');
 });
+
+it('shows rows as they arrive, and leaves out the rest after a slow one until the user asks for them', async () => {
+  glance.mockResolvedValueOnce([at('2')]).mockResolvedValueOnce(['slow']);
+  const [rows, scope] = [[0, 1, 2].map(rowOf), effectScope()];
+  onTestFinished(() => scope.stop());
+  const glances = scope.run(() => useGlances({ kind: 'local', cluster: 'c1' }));
+  const shown = () => rows.map((row) => glances?.of(row)?.modRevision);
+  scope.run(() => watchEffect(shown));
+  await vi.runAllTimersAsync();
+  expect(shown()).toEqual(['2', undefined, undefined]);
+  expect([glance.mock.calls.length, glances?.skipped.size]).toEqual([2, 2]);
+
+  glances?.loadSkipped();
+  await vi.runAllTimersAsync();
+  expect(shown()).toEqual(['2', '2', '2']);
+  expect(glance.mock.lastCall?.[0].withinMs).toBeUndefined();
+  expect(await glances?.read(rows)).toEqual(rows.map(() => at('2')));
+});
+
+it('reads every row in turn on a slow link, although the cluster keeps changing', async () => {
+  glance.mockImplementation(() => new Promise((answer) => setTimeout(() => answer([at('2')]), 2000)));
+  const scope = effectScope();
+  onTestFinished(() => scope.stop());
+  scope.run(() => {
+    const glances = useGlances({ kind: 'local', cluster: 'c1' });
+    watchEffect(() => [0, 1, 2].map(rowOf).map(glances.of));
+  });
+  for (let revision = 0; revision < 16; revision++) {
+    status.send({
+      phase: { kind: 'live' },
+      keys: 3,
+      revision: String(revision),
+      scope: { kind: 'all' },
+      relisted: null,
+    });
+    await vi.advanceTimersByTimeAsync(500);
+  }
+  expect(glance.mock.calls.map(([{ keys }]) => keys[0]?.key[0])).toEqual([0, 1, 2, 0]);
+});

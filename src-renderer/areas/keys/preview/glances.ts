@@ -2,7 +2,7 @@ import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type KeyGlance, MAX_GLANCES } from '@shared/contract/contents';
 import type { TreeRow } from '@shared/contract/keys';
-import { onScopeDispose, type ShallowRef, shallowRef, watch } from 'vue';
+import { onScopeDispose, shallowReactive, type ShallowRef, shallowRef, watch } from 'vue';
 import { engine } from '../../../rpc/engine';
 import { useLiveOf } from '../../../rpc/live';
 import { onBindingsChange } from '../../../values/bindings';
@@ -19,12 +19,18 @@ export interface Glances {
   readonly known: Readonly<ShallowRef<ReadonlyMap<string, KeyGlance | null>>>;
   /** Why the latest read failed; null when it did not. */
   readonly error: Readonly<ShallowRef<unknown>>;
+  /** The keys that are left out, because a value took too long. Reactive. */
+  readonly skipped: ReadonlySet<string>;
+  /** Reads those, too, and from now on waits for every value. */
+  readonly loadSkipped: () => void;
 }
 
 /** A key is read when it has been in sight for so long, so fast scrolling reads nothing. Milliseconds. */
 const IN_SIGHT_MS = 80;
 /** While a cluster keeps changing, keys are read again after so long. Milliseconds. */
 const AGAIN_MS = 1000;
+/** Nobody asked for a preview, so one value must not fill a slow link for longer than this. Milliseconds. */
+const PREVIEW_MS = 10_000;
 /** With more keys than this, those that are out of sight are forgotten. */
 const MOST_KNOWN = 1000;
 
@@ -43,17 +49,28 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
   const fresh = new Set<string>();
   /** The mod revisions at which keys need no new read. */
   let revisions = new Map<string, string | undefined>();
+  /** When each key was last answered. The oldest go first, or changes would keep the last rows waiting on a slow link. */
+  const answeredAt = new Map<string, number>();
+  const skipped = shallowReactive(new Set<string>());
+  let previewMs: number | undefined = PREVIEW_MS;
   let reading: ReturnType<typeof setTimeout> | undefined;
   let again: ReturnType<typeof setTimeout> | undefined;
 
-  const ask = (keys: { key: Uint8Array; known: string | null }[]) =>
-    engine.keys.contents.glance({ connection, keys, fields: [...fields()] }, { signal: abort.signal });
+  const ask = (keys: { key: Uint8Array; known: string | null }[], withinMs?: number) =>
+    engine.keys.contents.glance(
+      { connection, keys, fields: [...fields()], withinMs },
+      { signal: abort.signal },
+    );
 
   function schedule(): void {
-    const wanted = reading === undefined ? [...drawn].filter(([id]) => !fresh.has(id)) : [];
+    const wanted =
+      reading === undefined ? [...drawn].filter(([id]) => !fresh.has(id) && !skipped.has(id)) : [];
     if (wanted.length === 0 || abort.signal.aborted) return;
     reading = setTimeout(() => {
-      const batch = wanted.filter(([id]) => drawn.has(id)).slice(0, MAX_GLANCES);
+      const batch = wanted
+        .filter(([id]) => drawn.has(id))
+        .sort(([a], [b]) => (answeredAt.get(a) ?? 0) - (answeredAt.get(b) ?? 0))
+        .slice(0, MAX_GLANCES);
       void refresh(batch)
         .catch((failure: unknown) => {
           error.value = failure;
@@ -71,18 +88,31 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
     if (batch.length === 0) return;
     const readAt = revisions;
     for (const [id] of batch) fresh.add(id);
-    const found = await ask(batch.map(([id, key]) => ({ key, known: readAt.get(id) ?? null })));
+    const found = await ask(
+      batch.map(([id, key]) => ({ key, known: readAt.get(id) ?? null })),
+      previewMs,
+    );
     error.value = null;
+    for (const [id] of batch.slice(0, found.length)) answeredAt.set(id, performance.now());
+    for (const [id] of batch.slice(found.length)) {
+      fresh.delete(id);
+      // The neighbours of a large value are often large, too.
+      if (found.includes('slow') && !known.value.has(id)) skipped.add(id);
+    }
     if (found.every((each) => each === 'unchanged')) return;
     const next = new Map(known.value);
     for (const [at, [id]] of batch.entries()) {
-      const now = found[at] ?? null;
-      if (now === 'unchanged') continue;
-      next.set(id, now);
-      readAt.set(id, now?.modRevision);
+      const now = found[at];
+      if (now === 'slow') {
+        skipped.add(id);
+        for (const each of [next, readAt]) each.delete(id);
+      } else if (now !== undefined && now !== 'unchanged') {
+        next.set(id, now);
+        readAt.set(id, now?.modRevision);
+      }
     }
     const forgotten = next.size > MOST_KNOWN ? [...next.keys()].filter((id) => !drawn.has(id)) : [];
-    for (const id of forgotten) for (const each of [next, fresh, revisions]) each.delete(id);
+    for (const id of forgotten) for (const each of [next, fresh, revisions, answeredAt]) each.delete(id);
     known.value = next;
   }
 
@@ -107,6 +137,11 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
   watch(
     [() => state.value?.revision, () => state.value?.phase.kind],
     () => (again ??= setTimeout(readAgain, AGAIN_MS)),
+  );
+  // A value may have been slow only because of an outage.
+  watch(
+    () => state.value?.phase.kind === 'resuming',
+    () => skipped.clear(),
   );
   /** A known revision says nothing about another history, other fields or another schema. */
   function reload(): void {
@@ -138,14 +173,19 @@ export function useGlances(connection: ConnectionRef, fields: () => readonly str
     async read(rows) {
       const found = new Map<TreeRow | undefined, KeyGlance | null>();
       for (const left = rows.filter(hasValue); left.length > 0;) {
-        const batch = left.splice(0, MAX_GLANCES);
+        const batch = left.slice(0, MAX_GLANCES);
         const answers = await ask(batch.map(({ path }) => ({ key: path, known: null })));
-        for (const [at, answer] of answers.entries())
-          if (answer !== 'unchanged') found.set(batch[at], answer);
+        for (const answer of answers) found.set(left.shift(), typeof answer === 'string' ? null : answer);
       }
       return rows.map((row) => found.get(row) ?? null);
     },
     known,
     error,
+    skipped,
+    loadSkipped() {
+      previewMs = undefined;
+      skipped.clear();
+      readAgain();
+    },
   };
 }

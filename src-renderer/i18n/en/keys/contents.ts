@@ -17,7 +17,13 @@ export default {
     encrypted: 'Encrypted: {provider}, {keyName}',
     choice: { value: 'Values beside keys', size: 'Sizes beside keys', none: 'Nothing beside keys' },
   },
-  table: { kind: '{kind} ({apiVersion})', sorting: 'Sorting: {read} of {of} read…', stop: 'Stop sorting' },
+  table: {
+    kind: '{kind} ({apiVersion})',
+    skipped: 'Some values are not loaded, because one took too long.',
+    loadSkipped: 'Load them',
+    sorting: 'Sorting: {read} of {of} read…',
+    stop: 'Stop sorting',
+  },
   folderTools: 'Other tools for this folder',
   fields: {
     label: 'JSON field',
