@@ -49,13 +49,14 @@ export async function get(
   key: Uint8Array,
   revision: string | null,
   { log, ...options }: CallOptions & { readonly log: Log },
-): Promise<{ current: KeyValue | null; revision: string }> {
+): Promise<{ current: KeyValue | null; revision: string; clusterId?: string }> {
   const request = { key: some(key), revision: BigInt(revision ?? 0) };
   const patiently = { ...VALUE_DEADLINE, ...options };
   const { kvs, header } = await range(client, request, patiently).catch(async (error: unknown) => {
     throw await namingOldest(client, request, error, log, options.signal);
   });
-  return { current: kvs[0] ? asKeyValue(kvs[0], header) : null, revision: String(header?.revision ?? 0n) };
+  const found = kvs[0] ? { current: asKeyValue(kvs[0], header) } : { current: null, ...clusterOf(header) };
+  return { ...found, revision: String(header?.revision ?? 0n) };
 }
 
 /** One key as the member has it that is furthest. Asks all that answer; throws the first failure when none does. KEY_EMPTY. */

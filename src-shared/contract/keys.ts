@@ -344,6 +344,8 @@ export const keys = {
       v.object({
         current: v.nullable(keyValue),
         revision: decimal,
+        /** The cluster that lacks the key; a key that exists names its own. */
+        clusterId,
         decoded: v.optional(decodedValue),
         ticket: v.optional(v.string()),
       }),

@@ -29,7 +29,8 @@ const said = computed(() => {
 const isOtherHistory = computed(() => {
   if (state.kind === 'unread') return false;
   const before = draft ? draft.base : state.kind === 'absent' ? state.last : null;
-  const now = state.kind === 'there' ? state.now : { modRevision: state.revision };
+  const now =
+    state.kind === 'there' ? state.now : { modRevision: state.revision, clusterId: state.clusterId };
   return before !== null && isOfOtherHistory(before, now);
 });
 const deletedText = computed(() => {

@@ -235,3 +235,16 @@ it.each([
   expect(open.view.now.value?.choices).toEqual(undecoded.choices);
   expect(decode).toHaveBeenCalledTimes(sent);
 });
+
+it('an edit of a key that a recovery has lost is saved to the cluster that lacks it', async () => {
+  calls.get.mockResolvedValue({ current: { ...now, clusterId: 'a' }, revision: '2' });
+  const open = await opened();
+  open.type('mine');
+  for (const clusterId of ['b', 'c']) {
+    calls.get.mockResolvedValue({ current: null, revision: '1000000002', clusterId });
+    await open.reload();
+    expect(open.state.value).toMatchObject({ kind: 'absent', clusterId });
+  }
+  await open.save();
+  expect(calls.put.mock.lastCall?.[0].guard).toEqual({ kind: 'absent', clusterId: 'c' });
+});

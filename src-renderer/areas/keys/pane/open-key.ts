@@ -32,7 +32,12 @@ import { misfitText } from './value-check';
 export type KeyState =
   | { readonly kind: 'unread' }
   | { readonly kind: 'there'; readonly now: KeyValue }
-  | { readonly kind: 'absent'; readonly last: KeyValue | null; readonly revision: string };
+  | {
+      readonly kind: 'absent';
+      readonly last: KeyValue | null;
+      readonly revision: string;
+      readonly clusterId?: string | undefined;
+    };
 
 export type SaveOutcome = 'saved' | 'conflict' | 'failed' | 'nothing';
 
@@ -106,7 +111,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   const current = computed(() => (state.value.kind === 'there' ? state.value.now : null));
   const draft = computed(() => keys.draftOf(connection, key));
 
-  function take(now: KeyValue | null, revision: string): void {
+  function take(now: KeyValue | null, revision: string, clusterId?: string): void {
     const before = state.value;
     if (now) {
       const changed = before.kind === 'there' && !isUnchanged(before.now, now);
@@ -119,10 +124,10 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
         keys.keepDraft(connection, key, null);
     } else if (before.kind !== 'absent') {
       const last = before.kind === 'there' ? before.now : (draft.value?.base ?? null);
-      state.value = { kind: 'absent', last, revision };
+      state.value = { kind: 'absent', last, revision, clusterId };
       renewed.value = null;
       if (last?.lease) void learnIfEnded(last.lease);
-    }
+    } else if (before.clusterId !== clusterId) state.value = { ...before, revision, clusterId };
   }
 
   const endedLease = ref<string | null>(null);
@@ -162,7 +167,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     const wanted = { connection, key, revision: null, unasked: why !== 'asked', decode: true };
     const answer = await engine.keys.get(wanted, { signal: abort.signal });
     if (answer.current) decodedAhead.set(answer.current.value, answer);
-    take(answer.current, answer.revision);
+    take(answer.current, answer.revision, answer.clusterId);
     return (answer.decoded?.content ?? answer.current?.value ?? NOTHING).length;
   }
   function takeNext(): Why | null {
@@ -269,7 +274,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       const value = storedOf(sent) ?? (await encode(sent));
       if (!value) return outcome;
       const lease = over ? ({ kind: 'keep' } as const) : ({ kind: 'none' } as const);
-      const guard = guardOf(over, state.value.kind === 'absent' ? state.value.last?.clusterId : undefined);
+      const guard = guardOf(over, state.value.kind === 'absent' ? state.value.clusterId : undefined);
       const wanted = { connection, key, value, lease, guard };
       const result = await keys.saveDraft(connection, key, (signal) =>
         engine.keys.put(wanted, { ...sender, signal }),
