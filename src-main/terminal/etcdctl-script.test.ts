@@ -110,6 +110,10 @@ describe('the etcdctl of a terminal', () => {
       env: given,
       encoding: 'utf8',
     });
+    const byVariable = spawnSync(join(folder, 'secret'), ['defrag'], {
+      env: { ...given, ETCDCTL_CLUSTER: 'true' },
+    });
+    expect(byVariable.stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
     expect(stdout).toContain('<defrag><--cluster>');
     expect(stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
   });

@@ -64,7 +64,7 @@ function keepingPassword(etcdctl: string, endpoints: readonly string[]): string 
   const hasTls = endpoints.every((endpoint) => endpoint.startsWith('https://'));
   return `# The password of the connection goes only to its own endpoints.
 quorate_keeps_password() (
-  asked= last= everywhere= elsewhere=\${ETCDCTL_DISCOVERY_SRV-}
+  asked= last= everywhere=\${ETCDCTL_CLUSTER-} elsewhere=\${ETCDCTL_DISCOVERY_SRV-}
   for word do
     [ "$last" != --endpoints ] || asked=$asked\${asked:+,}$word
     case $word in
@@ -98,7 +98,7 @@ function keepingTls(etcdctl: string): string {
   return `# The password of the connection does not travel without TLS.
   [ -n "$everywhere" ] || exit 0
   [ -z "$asked" ] || export ETCDCTL_ENDPOINTS="$asked"
-  unset ETCDCTL_WRITE_OUT
+  unset ETCDCTL_WRITE_OUT ETCDCTL_CLUSTER
   members=$(${quote(etcdctl)} \${quorate_timeout-} member list --write-out=fields </dev/null) || exit 1
   case $members in *'"ClientURL" : "http://'*) exit 1 ;; esac
 `;
