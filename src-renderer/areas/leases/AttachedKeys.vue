@@ -5,6 +5,7 @@ import type { AttachedKey, AttachedQuery } from '@shared/contract/leases';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
+import { useStoppedCluster } from '../../members/stopped';
 import { engine } from '../../rpc/engine';
 import { useList } from '../../rpc/list';
 import PlaceLink from '../../navigation/PlaceLink.vue';
@@ -32,6 +33,8 @@ function text(row: AttachedKey | undefined): string {
   const shown = toText(row.key);
   return row.size > row.key.length ? `${shown}… (${formatBytes(row.size)})` : shown;
 }
+/** The list of leases says that the cluster is stopped. */
+const stopped = useStoppedCluster();
 </script>
 
 <template>
@@ -47,8 +50,8 @@ function text(row: AttachedKey | undefined): string {
         >{{ t('leases.keys.new') }}</PlaceLink
       >
     </h3>
-    <UiFailure v-if="trouble !== null" class="m-3" tone="warn" :error="trouble" />
-    <p v-else-if="version > 0 && length === 0" class="px-3 pb-3 text-sm text-ink-muted">
+    <UiFailure v-if="trouble !== null && !stopped" class="m-3" tone="warn" :error="trouble" />
+    <p v-else-if="trouble === null && version > 0 && length === 0" class="px-3 pb-3 text-sm text-ink-muted">
       {{ t('leases.keys.none') }}
     </p>
     <div v-if="length > 0" class="min-h-0 flex-1">
