@@ -52,7 +52,7 @@ export function viewNodes(
       role,
       term: answers ? (latest?.raftTerm ?? (role === 'leader' ? (leader?.term ?? null) : null)) : null,
       behind: leader && !node.isRemoved ? lag(row, leading, answers, trail) : null,
-      isCutOff: isAlive(node) && isCutOff(cluster, node.name, members?.voters ?? null),
+      isCutOff: isAlive(node) && !node.isRemoved && isCutOff(cluster, node.name, members?.voters ?? null),
     };
   });
 }
@@ -147,7 +147,7 @@ export function stateWord(node: ClusterNode): Words {
   });
   if (isJoining(node)) return word('joining');
   if (isDataGone(state)) return word('dataGone');
-  if (node.isRemoved && !isAlive(node)) return word('removed');
+  if (node.isRemoved) return word('removed');
   if (state.kind === 'crashed')
     return state.byUs ? word('killed') : word('crashed', { signal: state.signal });
   if (state.kind === 'exited' && state.code !== null) return word('exitedCode', { code: state.code });

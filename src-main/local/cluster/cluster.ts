@@ -15,7 +15,7 @@ import { mustLive, refuseOnWindows } from './refusals';
 import { DataFaults } from '../membership/data-faults';
 import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
-import { saysRemoved } from '../node/node-fate';
+import { isCrash } from '../node/node-fate';
 import { writerOf } from '../process/folder-holder';
 import type { ProcessEntry } from '../process/process-entry';
 import { startAll } from '../membership/join-in-turn';
@@ -132,10 +132,7 @@ export class LocalCluster implements Disposable {
       shutOut: (node) => this.links.failureOf(node),
       changed: () => this.#publish(),
       served: (statuses) => this.#served(statuses),
-      listed: (members, hasLeader) => {
-        // The first node of a recovery lists only itself, and the old data may still be put back.
-        if (!this.recovery.isUnfinished) noteListed(this.nodes, members, hasLeader);
-      },
+      listed: (members, hasLeader) => noteListed(this, members, hasLeader),
     });
     this.#state = new LiveValue(this.#snapshot());
   }
@@ -178,7 +175,7 @@ export class LocalCluster implements Disposable {
     }
     for (const node of this.nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
     this.lookAtData();
-    this.#saveSoon();
+    void this.#saved();
     // As during any stop, no start comes between: it would leave out the nodes that have not ended yet.
     if (wasStopping && !this.recovery.isUnfinished)
       void this.stop().catch((error: unknown) => this.#notStopped(error));
@@ -328,7 +325,7 @@ export class LocalCluster implements Disposable {
     const { electionMs } = this.#record.tuning;
     const events = {
       changed: () => this.#nodeChanged(),
-      recordChanged: () => this.#saveSoon(),
+      recordChanged: () => void this.#saved(),
       ended: (fate: NodeFate) => this.#nodeEnded(record.name, fate),
     };
     return new LocalNode(record, { clusterFolder, electionMs, table, events });
@@ -378,7 +375,7 @@ export class LocalCluster implements Disposable {
     this.membership.look();
     if (!this.#etcd.served(statuses)) return;
     this.#publish();
-    this.#saveSoon();
+    void this.#saved();
   }
 
   async #launch(
@@ -410,7 +407,7 @@ export class LocalCluster implements Disposable {
         alone,
       });
     } finally {
-      if (nodes.some((node) => !node.lives)) this.#saveSoon();
+      if (nodes.some((node) => !node.lives)) void this.#saved();
     }
   }
 
@@ -454,16 +451,9 @@ export class LocalCluster implements Disposable {
   }
 
   #nodeEnded(name: string, fate: NodeFate): void {
-    // A member that was removed ends by itself, which is no crash.
-    const hasFailed = fate.kind === 'exited' && !saysRemoved(fate);
-    if (hasFailed || (fate.kind === 'crashed' && !fate.byUs))
-      this.watch.lose(this.node(name), 'crashed', fate.at);
+    if (isCrash(fate)) this.watch.lose(this.node(name), 'crashed', fate.at);
     this.links.closeSoon(this.node(name));
     this.#etcd.lookAtData();
-    this.#saveSoon();
-  }
-
-  #saveSoon(): void {
     void this.#saved();
   }
 

@@ -50,7 +50,7 @@ export default {
   },
   'removed-from-cluster': {
     what: 'This member was removed from the cluster.',
-    next: 'It cannot join again with this data. To bring it back, choose “Replace…” in its menu.',
+    next: 'It cannot join again with this data. To bring it back, choose “Replace…” in its menu. If you have added it again with etcdctl, delete its data under “Damage its data…” and start it.',
   },
   'version-mismatch': {
     what: 'Its version does not match the cluster’s.',

@@ -165,3 +165,12 @@ test('a member that was added to a local cluster by hand counts as not asked', (
   expect(show({ ...sampleMembers(), voters: ['n1', 'n2', ''] }).text()).toContain('1 member not asked');
   expect(show({ ...sampleMembers(), voters: ['n1', 'n2'] }).text()).not.toContain('not asked');
 });
+
+test('a removed node that still answers does not count as up', () => {
+  const cluster = sampleCluster();
+  connection.cluster = {
+    ...cluster,
+    nodes: cluster.nodes.map((node) => ({ ...node, isRemoved: node.name === 'n3' })),
+  };
+  expect(show(sampleMembers()).text()).toContain('2/2 up');
+});

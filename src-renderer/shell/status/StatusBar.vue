@@ -22,7 +22,10 @@ const summary = computed(() => {
   if (cluster) {
     const { state } = members;
     const leader = leaderNamed(viewNodes(cluster, state), state);
-    return summarise(expectedOf(cluster), state && { ...state, leader });
+    // A node that was removed while it was cut off still answers.
+    const removed = cluster.nodes.flatMap((node) => (node.isRemoved ? node.clientUrl : []));
+    const rows = state?.rows.filter(({ endpoint }) => !removed.includes(endpoint)) ?? [];
+    return summarise(expectedOf(cluster), state && { ...state, rows, leader });
   }
   if (!connection.remote) return null;
   // For a remote cluster, the endpoints show how many members it has; only newer servers report their quota.

@@ -1,5 +1,3 @@
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
@@ -56,16 +54,18 @@ describe.each(etcdFolders().filter(isLast))('a node that etcdctl removes; etcd $
     await nodeState(clusters, id, 'n1', 'up');
   });
 
-  it('can be added again by hand, although that costs the quorum', async () => {
+  it('can be added again by hand once its data is deleted, although that costs the quorum', async () => {
     await create(2);
     await remove('n2');
     await nodeState(clusters, id, 'n2', 'exited');
     await nodeState(clusters, id, 'n1', 'up');
-    const { folder, peerPort } = nodeOf(clusters, id, 'n2');
-    rmSync(join(folder, 'data'), { recursive: true });
+    const { peerPort } = nodeOf(clusters, id, 'n2');
     await until('n1 leads', () => clusters.observer(id).state.value.leader?.name === 'n1');
     await etcdctl('member', 'add', 'n2', `--peer-urls=http://127.0.0.1:${peerPort}`);
     await nodeState(clusters, id, 'n1', 'unhealthy');
+    await expect.poll(() => clusters.observer(id).state.value.voters).toContain('');
+    expect(removed()).toEqual(['n2']);
+    await clusters.onData(id, 'n2', 'lose');
     await expect.poll(removed).toEqual([]);
     await clusters.start(id);
     await allNodes(clusters, id, 'up');

@@ -43,7 +43,7 @@ export function sidesOf(fault: LinkFault, nodes: Cluster['nodes'], voters: numbe
 
 /** Whether some nodes that run do not reach the others. */
 export function isApart({ faults, nodes }: Cluster): boolean {
-  const living = nodes.filter((node) => isAlive(node)).map(({ name }) => name);
+  const living = nodes.filter((node) => isAlive(node) && !node.isRemoved).map(({ name }) => name);
   return (
     groupsOf(
       faults.map(({ fault }) => fault),
