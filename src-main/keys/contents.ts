@@ -65,7 +65,7 @@ export class Contents {
     const read = await readSmallRange(
       this.#needs.connections.client(connection),
       { key: some(path), rangeEnd: prefixEnd(path) },
-      { ...MAX_PEEKED, pages: { first: 1, most: 32 } },
+      { ...MAX_PEEKED, pages: { first: 16, most: 64 } },
       { signal },
     );
     return read && leasedIn(read.kvs);
@@ -112,6 +112,7 @@ export class Contents {
         const pages = scan(connections.client(connection), readable, {
           signal,
           index: keyspace.keys.index,
+          keysOnly: by === 'revision',
         });
         for await (const { kvs } of pages) await eachCell(kvs, by, { values, connection, signal }, take);
       },

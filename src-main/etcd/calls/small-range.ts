@@ -5,7 +5,7 @@ import type { EtcdClient } from '../links/client';
 import { nextKey } from '../ranges';
 import { isTooLarge } from './key-pages';
 import { range } from './kv';
-import { keysFor } from './value-pages';
+import { isOverLimit, keysFor } from './value-pages';
 
 export interface RangeBounds {
   readonly keys: number;
@@ -14,6 +14,9 @@ export interface RangeBounds {
   /** Keys in the first page, and the most in any page. */
   readonly pages: { readonly first: number; readonly most: number };
 }
+
+/** More than the revisions, lease and lengths of a key take in an answer, and more than its header. Bytes. */
+const FRAMING = 100;
 
 /**
  * Reads all keys of a range with their values, at one revision: the newest, or `revision`. Null as soon as they are beyond
@@ -29,10 +32,14 @@ export async function readSmallRange(
   let { key, revision = 0n } = of;
   for (let bytes = 0, limit = bounds.pages.first; ;) {
     const request = { ...of, key, revision, limit: BigInt(limit) };
-    const page = await range(client, request, options).catch((error: unknown) => {
+    const mostBytes = bounds.bytes - bytes + (limit + 1) * FRAMING;
+    const page = await range(client, request, { ...options, mostBytes }).catch((error: unknown) => {
+      if (isOverLimit(error)) return 'beyond';
       if (request.limit === 1n || !isTooLarge(error)) throw error;
+      return 'late';
     });
-    if (!page) {
+    if (page === 'beyond') return null;
+    if (page === 'late') {
       limit = 1;
       continue;
     }

@@ -1,3 +1,5 @@
+import { isFailure } from '../../base/failure';
+
 /* etcd limits an answer only by its number of keys. So pages with values start small, and grow with the sizes seen so far. */
 
 const GROWTH = 4;
@@ -20,6 +22,15 @@ export function keysFor(room: number, limit: number, { keys, bytes }: Brought): 
 /** How many bytes the next page should have, after one of `bytes` took so long. */
 export function roomAfter(bytes: number, tookMs: number): number {
   return Math.min(Math.max((bytes * PACE_MS) / Math.max(tookMs, 1), LEAST_BYTES), MOST_BYTES);
+}
+
+/** Whether an answer was longer than the `mostBytes` of its call. */
+export function isOverLimit(error: unknown): boolean {
+  return (
+    isFailure(error) &&
+    error.value.code === 'ANSWER_UNREADABLE' &&
+    error.value.data.reason.kind === 'too-large'
+  );
 }
 
 /** Single keys that are read at the same time, and their bytes. On a narrow link, more would hold up the user's own calls. */

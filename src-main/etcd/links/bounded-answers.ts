@@ -7,6 +7,9 @@ import { mostAnswerMib } from '../rpcs';
 
 const MIB = 2 ** 20;
 
+/** The header with a call's own limit, which etcd ignores. gRPC passes nothing else from a call down to its stream. */
+export const MOST_BYTES = 'quorate-most-bytes';
+
 /**
  * Makes gRPC drop an answer before it fills the memory. It has one limit for all calls, and it goes on decompressing an
  * answer after its call has ended: a server that repeats a megabyte that holds a thousand would take the app down.
@@ -46,7 +49,7 @@ function limitByRpc(): void {
 /** The calls of a connection that may be receiving an answer. */
 const receiving = new WeakMap<object, Set<StreamDecoder>>();
 
-/** Limits an answer by its RPC, and by the room that the other answers of its connection leave. */
+/** Limits an answer by its RPC, by its call, and by the room that the other answers of its connection leave. */
 function limit(decoder: StreamDecoder, stream: ClientHttp2Stream): void {
   const { session, sentHeaders } = stream;
   if (!session) return;
@@ -55,7 +58,10 @@ function limit(decoder: StreamDecoder, stream: ClientHttp2Stream): void {
   if (all.has(decoder)) return;
   all.add(decoder);
   stream.once('close', () => all.delete(decoder));
-  const most = mostAnswerMib(String(sentHeaders[':path'])) * MIB;
+  const most = Math.min(
+    mostAnswerMib(String(sentHeaders[':path'])) * MIB,
+    Number(sentHeaders[MOST_BYTES] ?? Infinity),
+  );
   // gRPC reads it when the size of a message is known, which is 0 until then.
   Object.defineProperty(decoder, 'maxReadMessageLength', {
     get: () => {

@@ -60,6 +60,8 @@ export interface CallOptions {
    * cross a narrow link. A client's calls do so by default, unless they name a deadline.
    */
   readonly stretches?: boolean;
+  /** A longer answer to a unary call is refused at its first bytes, before it crosses the link; see `isOverLimit`. */
+  readonly mostBytes?: number | undefined;
   /** The only cluster that the call may be sent to: OTHER_CLUSTER when another one is known to answer. Any when omitted. */
   readonly clusterId?: bigint;
 }
@@ -299,7 +301,13 @@ export class EtcdChannel implements Disposable {
   #once<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     message: MessageShape<I>,
-    { signal, deadlineMs = this.#deadlineMs, stretches = false, needsLeader = false }: ChannelCallOptions,
+    {
+      signal,
+      deadlineMs = this.#deadlineMs,
+      stretches = false,
+      needsLeader = false,
+      mostBytes,
+    }: ChannelCallOptions,
     token: string | null,
   ): Promise<MessageShape<O>> {
     return new Promise((resolve, reject) => {
@@ -311,7 +319,14 @@ export class EtcdChannel implements Disposable {
       const cancel = () => call.cancel();
       const sentAt = performance.now();
       const asked = this.#lineage.ask();
-      const fields = { token, needsLeader, deadlineMs, stretches, late: () => void this.measure() };
+      const fields = {
+        token,
+        needsLeader,
+        mostBytes,
+        deadlineMs,
+        stretches,
+        late: () => void this.measure(),
+      };
       const call = this.#wire.unary(method, message, fields, (error, answer) => {
         signal?.removeEventListener('abort', cancel);
         this.#calls.delete(call);

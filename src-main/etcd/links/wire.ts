@@ -24,7 +24,7 @@ import type { Route } from '../route';
 import { rpcPath, writes } from '../rpcs';
 import type { Security } from '../tls/security';
 import { answerOf } from './answer';
-import { boundAnswers } from './bounded-answers';
+import { boundAnswers, MOST_BYTES } from './bounded-answers';
 import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
@@ -56,6 +56,7 @@ export interface WireOptions {
 export interface CallFields {
   readonly token: string | null;
   readonly needsLeader: boolean;
+  readonly mostBytes?: number | undefined;
 }
 
 /**
@@ -331,10 +332,11 @@ function tlsTo(dial: DialTarget, security: Security) {
   };
 }
 
-function metadata({ token, needsLeader }: CallFields): Metadata {
+function metadata({ token, needsLeader, mostBytes }: CallFields): Metadata {
   const fields = new Metadata();
   if (token !== null) fields.set('token', token);
   if (needsLeader) fields.set('hasleader', 'true');
+  if (mostBytes !== undefined) fields.set(MOST_BYTES, String(Math.ceil(mostBytes)));
   return fields;
 }
 

@@ -117,7 +117,7 @@ export class SortedFolder implements ListSource<TreeRow> {
         }
         await (batch.length < BATCH ? pause(REST_MS, signal) : new Breather().breathe());
       } catch (error) {
-        this.sorting.value = { ...this.sorting.value, read: this.#ranking.size, failure: failureOf(error) };
+        this.sorting.value = { ...this.sorting.value, failure: failureOf(error) };
         // On a slow link, a compaction can end every attempt at a whole batch.
         const left = batch.filter((child) => Buffer.compare(child, reached) > 0);
         if (from) this.#walkFrom(left[0] ?? last);
@@ -167,6 +167,8 @@ export class SortedFolder implements ListSource<TreeRow> {
     const take = (key: Uint8Array, cell: string | null) => {
       this.#place(key, cell);
       onRead(key);
+      const { value } = this.sorting;
+      if (!value.isSorted) this.sorting.value = { ...value, read: this.#ranking.size, failure: null };
     };
     await this.#column.read(ranges, take, signal);
   }

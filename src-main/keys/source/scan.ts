@@ -3,7 +3,7 @@ import type { KeyRange } from '@shared/contract/keys';
 import { Failure, isFailure } from '../../base/failure';
 import { isTooLarge } from '../../etcd/calls/key-pages';
 import { range } from '../../etcd/calls/kv';
-import { keysFor, roomAfter } from '../../etcd/calls/value-pages';
+import { isOverLimit, keysFor, roomAfter } from '../../etcd/calls/value-pages';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import type { EtcdClient } from '../../etcd/links/client';
 import { endOf, nextKey } from '../../etcd/ranges';
@@ -28,9 +28,14 @@ export interface ScanOptions {
   readonly index?: { readonly size: number; rank(key: Uint8Array): number; at(ordinal: number): Uint8Array };
   /** How many keys the ranges have at `revision`. Without it, the scan takes at most `MOST_UNKNOWN` keys more than the index has. */
   readonly count?: number;
+  /** Leaves out the values, and on etcd 3.7 the leases. */
+  readonly keysOnly?: boolean;
 }
 
-const FIRST_KEYS = 16;
+/** How many keys a page asks for, and how many bytes they should take. */
+const FIRST_SIZE = { limit: 16, room: 256 * 1024 };
+/** A page of several keys is refused when it takes so many times its room. */
+const MOST_OVER = 4;
 const MOST_KEYS = 1000;
 /** Room for an index that is behind. */
 const MOST_UNKNOWN = 100_000;
@@ -44,9 +49,9 @@ const PAGE_DEADLINE_MS = 30_000;
 export async function* scan(
   client: EtcdClient,
   ranges: readonly KeyRange[],
-  { signal, index, count, revision = 0n }: ScanOptions,
+  { signal, index, count, revision = 0n, keysOnly = false }: ScanOptions,
 ): AsyncGenerator<ScanPage, void, void> {
-  let limit = FIRST_KEYS;
+  let { limit, room } = FIRST_SIZE;
   let clusterId = 0n;
   let [read, known] = [0, index?.size ?? 0];
   for (const whole of ranges) {
@@ -59,7 +64,12 @@ export async function* scan(
       const stop: Uint8Array | null = before(end, index?.at(index.rank(key) + limit));
       const rangeEnd = whole.rangeEnd.length === 0 ? whole.rangeEnd : (stop ?? end ?? END);
       const askedAt = performance.now();
-      const page = await onePage(client, { key, rangeEnd, revision, limit: BigInt(limit) }, signal);
+      const page = await onePage(
+        client,
+        { key, rangeEnd, revision, limit: BigInt(limit), keysOnly },
+        room,
+        signal,
+      );
       if (!page) {
         limit = 1;
         continue;
@@ -78,7 +88,7 @@ export async function* scan(
       revision ||= page.header?.revision ?? 0n;
       const last: KeyValue | undefined = page.kvs.at(-1);
       key = page.more && last ? nextKey(last.key) : stop;
-      if (last) limit = limitAfter(page.kvs, limit, performance.now() - askedAt);
+      if (last) ({ limit, room } = sizeAfter(page.kvs, limit, performance.now() - askedAt));
       yield { revision, kvs: page.kvs };
     }
   }
@@ -94,25 +104,27 @@ function before(end: Uint8Array | null, key: Uint8Array | undefined): Uint8Array
   return key?.length && (end === null || Buffer.compare(key, end) < 0) ? key : null;
 }
 
-function limitAfter(kvs: readonly KeyValue[], limit: number, tookMs: number): number {
+function sizeAfter(kvs: readonly KeyValue[], limit: number, tookMs: number): typeof FIRST_SIZE {
   const bytes = kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
-  return Math.min(keysFor(roomAfter(bytes, tookMs), limit, { keys: kvs.length, bytes }), MOST_KEYS);
+  const room = roomAfter(bytes, tookMs);
+  return { room, limit: Math.min(keysFor(room, limit, { keys: kvs.length, bytes }), MOST_KEYS) };
 }
 
 /** null when the page is too large, and a page of fewer keys may fit. */
 async function onePage(
   client: EtcdClient,
-  request: KeyRange & { readonly revision: bigint; readonly limit: bigint },
+  request: KeyRange & { readonly revision: bigint; readonly limit: bigint; readonly keysOnly: boolean },
+  room: number,
   signal: AbortSignal,
 ) {
   try {
     // A page of one key cannot be made smaller.
-    const stretches = request.limit === 1n;
-    return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS, stretches });
+    const bounds = request.limit === 1n ? { stretches: true } : { mostBytes: MOST_OVER * room };
+    return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS, ...bounds });
   } catch (error) {
     if (isFailure(error) && error.code === 'REVISION_COMPACTED')
       throw new Failure('SCAN_COMPACTED', {}, { cause: error });
-    if (request.limit > 1n && isTooLarge(error)) return null;
+    if (request.limit > 1n && (isTooLarge(error) || isOverLimit(error))) return null;
     throw error;
   }
 }

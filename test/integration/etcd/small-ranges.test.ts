@@ -10,8 +10,12 @@ const { input, output } = KV.method.range;
 const header = { memberId: 1n, clusterId: 1n, revision: 5n };
 const written = { createRevision: 2n, modRevision: 2n, version: 1n };
 
-/** Reads values of these sizes from a server whose answers are too large above `mostBytes`. Returns how many keys it sent. */
-async function keysSent(sizes: readonly number[], mostBytes = Infinity): Promise<number> {
+/** Reads values of these sizes from a server that lets longer answers than `mostBytes` fail in that way. Returns how many keys it sent. */
+async function keysSent(
+  sizes: readonly number[],
+  mostBytes = Infinity,
+  way: 'late' | 'begun' = 'late',
+): Promise<number> {
   const all = sizes.map((size, at) => ({
     key: Buffer.from(`a/${1000 + at}`),
     value: new Uint8Array(size),
@@ -24,7 +28,8 @@ async function keysSent(sizes: readonly number[], mostBytes = Infinity): Promise
     const kvs = rest.slice(0, Number(limit));
     const answer = encoded(output, { header, kvs, count: BigInt(rest.length), more: rest.length > limit });
     if (answer.length > mostBytes) {
-      reply.announce(2 ** 30);
+      if (way === 'begun') reply.announce(answer.length);
+      else reply.end({ code: 4, message: 'context deadline exceeded' });
       return;
     }
     sent += kvs.length;
@@ -48,4 +53,8 @@ it('a range that begins with small values is not read whole before it is refused
 
 it('a range whose first page does not arrive is read in smaller pages, and only until it is too large', async () => {
   expect(await keysSent(times(16, 200_000), 1e6)).toBe(6);
+});
+
+it('a range is refused by the first bytes of a page that is too large', async () => {
+  expect(await keysSent(times(16, 200_000), 1e6, 'begun')).toBe(0);
 });
