@@ -47,9 +47,9 @@ export class KeepRunning {
   /** Restarts the nodes whose links are of the other kind, one after the other, as long as all of them serve. */
   async relink(): Promise<void> {
     const { nodes, restart } = this.#cluster;
-    for (const node of withoutRemoved(nodes)) {
+    for (const node of nodes) {
       if (!(await allServe(withoutRemoved(nodes))) || this.#isClosing) return;
-      if (node.isLinked !== this.hasDirectLinks) continue;
+      if (node.isRemoved || node.isLinked !== this.hasDirectLinks) continue;
       await restart(node);
       await untilServing(node);
     }
