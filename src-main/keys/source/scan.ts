@@ -34,7 +34,7 @@ export interface ScanOptions {
 
 /** How many keys a page asks for, and how many bytes they should take. */
 const FIRST_SIZE = { limit: 16, room: 256 * 1024 };
-/** A page of several keys is refused when it takes so many times its room. */
+/** A page of several keys is refused when it is this many times larger than planned. */
 const MOST_OVER = 4;
 const MOST_KEYS = 1000;
 /** Room for an index that is behind. */

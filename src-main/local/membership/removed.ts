@@ -4,12 +4,15 @@ import type { LocalNode } from '../node/node';
 import { saysRemoved } from '../node/node-fate';
 import { memberOf } from './member-calls';
 
+/** What it needs of its cluster. */
+interface Listed {
+  readonly nodes: readonly LocalNode[];
+  readonly recovery: { readonly isUnfinished: boolean };
+}
+
 /** Learns from a member list which nodes were removed with etcdctl, and which were added again. */
 export function noteListed(
-  {
-    nodes,
-    recovery,
-  }: { readonly nodes: readonly LocalNode[]; readonly recovery: { readonly isUnfinished: boolean } },
+  { nodes, recovery }: Listed,
   members: readonly NamedMember[],
   hasLeader: boolean,
 ): void {
@@ -17,7 +20,8 @@ export function noteListed(
   if (recovery.isUnfinished) return;
   for (const node of nodes) {
     const member = memberOf(node, members);
-    // A new member has no name until it starts, and the others may have no quorum without it. Old data stays that of the removed one.
+    // A new member has no name until it starts, and the others may have no quorum without it.
+    // The node can become that member only when its old data is gone.
     if (member?.name === '') node.noteRemoved(node.isRemoved && !isUnused(node.dataFolder));
     // A node can learn of its removal before the member that was asked does.
     else if (hasLeader) node.noteRemoved(!member || saysRemoved(node.record.fate));

@@ -97,7 +97,7 @@ export class LocalNode {
     return isServing(this.#state());
   }
 
-  /** Whether it is no member any more; see the record. */
+  /** Whether it is no longer a member; see the record. */
   get isRemoved(): boolean {
     return this.#record.isRemoved === true && !this.serves;
   }
