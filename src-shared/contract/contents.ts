@@ -107,5 +107,5 @@ export const contents = {
     .output(v.object({ job: v.string() })),
 };
 
-/** The largest folder whose values are read only because it is open. */
+/** The largest folder whose leased keys are counted automatically. */
 export const MAX_PEEKED = { keys: 200, bytes: 512 * 1024 } as const;

@@ -127,7 +127,7 @@ export function isServing(state: NodeState): boolean {
   return state.reason.trouble === 'alarm-nospace' || state.reason.trouble === 'alarm-corrupt';
 }
 
-/** The nodes that belong to the cluster. When all of them were removed, returns all, because nothing else can stand for it. */
+/** The nodes that belong to the cluster. Returns all nodes if every one was removed, so the result is never empty. */
 export function withoutRemoved<N extends { readonly isRemoved?: boolean | undefined }>(
   nodes: readonly N[],
 ): readonly N[] {

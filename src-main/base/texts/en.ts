@@ -46,7 +46,7 @@ export const en = {
   },
 
   passwordKept:
-    'Quorate sends the password only to the endpoints of this connection, and never without its TLS. Use --user to sign in elsewhere.',
+    'Quorate sends the password only to the endpoints of this connection, and only over TLS if the connection uses it. Use --user to sign in elsewhere.',
 
   crashed: {
     message: 'This window has crashed.',

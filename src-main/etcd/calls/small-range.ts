@@ -15,7 +15,7 @@ export interface RangeBounds {
   readonly pages: { readonly first: number; readonly most: number };
 }
 
-/** More than the revisions, lease and lengths of a key take in an answer, and more than its header. Bytes. */
+/** An upper bound for the metadata of one key in an answer, and for the answer's header. Bytes. */
 const FRAMING = 100;
 
 /**

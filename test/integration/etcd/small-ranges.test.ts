@@ -10,7 +10,7 @@ const { input, output } = KV.method.range;
 const header = { memberId: 1n, clusterId: 1n, revision: 5n };
 const written = { createRevision: 2n, modRevision: 2n, version: 1n };
 
-/** Reads values of these sizes from a server that lets longer answers than `mostBytes` fail in that way. Returns how many keys it sent. */
+/** Reads values of these sizes and returns how many keys were sent. An answer above `mostBytes` times out, or stops after its length. */
 async function keysSent(
   sizes: readonly number[],
   mostBytes = Infinity,

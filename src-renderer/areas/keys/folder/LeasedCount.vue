@@ -37,7 +37,7 @@ function toggle(): void {
   if (running.value) abort.abort();
   else count('countLeased').catch(announceFailure);
 }
-/** Counting reads all values. If that takes too much, or fails, the button is offered. */
+/** Counting reads all values. If they are too large or too slow, or the read fails, the button is offered. */
 async function peek(): Promise<void> {
   const limit = setTimeout(() => abort.abort(), PEEK_MS);
   await count('peekLeased').catch(() => undefined);

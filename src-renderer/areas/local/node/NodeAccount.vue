@@ -54,7 +54,7 @@ function heal(id: string): void {
 const cutting = computed(() =>
   menu(view, ['cutOff']).flatMap((item) => (item.kind === 'item' ? [item] : [])),
 );
-/** A removed node can be started, in case its data or the members were changed by hand, but that is not the advice. */
+/** Start is not highlighted for a removed node: it helps only after the data or the members were changed by hand. */
 function variantOf(action: string) {
   if (action === 'kill') return 'danger';
   return (action === 'start' || action === 'resume') && !view.node.isRemoved ? 'primary' : 'default';
