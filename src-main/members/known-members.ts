@@ -14,8 +14,7 @@ const AGAIN_MS = 2000;
 /** What the cluster's own list tells of its members: no status names a member that was added or removed. */
 export class KnownMembers {
   readonly #names = new Map<string, string>();
-  #voters: string[] | null = null;
-  #learners: MembersState['learners'];
+  #list: MembersState['list'] = null;
   #unlisted: ReadonlySet<string> = new Set();
   #isProxied = false;
   #notBefore = -Infinity;
@@ -25,6 +24,7 @@ export class KnownMembers {
     private readonly clock: Clock,
     private readonly changed: () => void,
     private readonly log: Log,
+    private readonly nodeOf: (member: NamedMember) => string | null = () => null,
   ) {}
 
   /** By member ID; also of members that were removed. */
@@ -32,17 +32,12 @@ export class KnownMembers {
     return this.#names;
   }
 
-  /** The names of those that vote, the same object until they change; null until a member has told them. */
-  get voters(): string[] | null {
-    return this.#voters;
+  /** The same object until it changes; null until a member has sent it. */
+  get list(): MembersState['list'] {
+    return this.#list;
   }
 
-  /** As `voters`, for the learners; undefined while there are none. */
-  get learners(): MembersState['learners'] {
-    return this.#learners;
-  }
-
-  /** The IDs of the learners that the latest list lacks. */
+  /** The IDs that had answered, and that the latest list lacks. */
   get unlisted(): ReadonlySet<string> {
     return this.#unlisted;
   }
@@ -53,12 +48,12 @@ export class KnownMembers {
   }
 
   /**
-   * Asks the member behind `channel` for the list, unless it was asked for just now. Never fails. `learners` are the IDs of
-   * those that have answered before: a list says nothing about one that joins later. Returns the list; null when it got none.
+   * Asks the member behind `channel` for the list, unless it was asked for just now. Never fails. `answered` are the IDs of
+   * members that have answered before: a list says nothing about one that joins later. Returns the list; null when it got none.
    */
   async learn(
     channel: EtcdChannel,
-    learners: readonly string[] = [],
+    answered: readonly string[] = [],
   ): Promise<readonly NamedMember[] | null> {
     if (this.clock() < this.#notBefore) return null;
     this.#notBefore = this.clock() + AGAIN_MS;
@@ -67,11 +62,11 @@ export class KnownMembers {
       const members = listed.filter(({ ID }) => !isProxy(ID));
       this.#isProxied = members.length < listed.length;
       const ids = new Set(members.map(({ ID }) => hexId(ID)));
-      this.#unlisted = new Set(this.#isProxied ? [] : learners.filter((id) => !ids.has(id)));
+      this.#unlisted = new Set(this.#isProxied ? [] : answered.filter((id) => !ids.has(id)));
       if (this.#names.size > MOST_MEMBERS) this.#names.clear();
       // A member that never started has no name.
       for (const { ID, name } of members) if (name !== '') this.#names.set(hexId(ID), name);
-      this.#noteRoles(members);
+      this.#keep(members);
       this.#failing = false;
       this.changed();
       return members;
@@ -86,15 +81,15 @@ export class KnownMembers {
     }
   }
 
-  #noteRoles(members: readonly NamedMember[]): void {
-    const voters = members.filter(({ isLearner }) => !isLearner).map(({ name }) => name);
-    if (voters.length === 0) return;
-    const learners = members.flatMap(({ ID, name, isLearner }) =>
-      isLearner ? { memberId: hexId(ID), name } : [],
-    );
-    if (!isDeepStrictEqual(voters, this.#voters)) this.#voters = voters;
-    if (!isDeepStrictEqual(learners, this.#learners))
-      this.#learners = learners.length > 0 ? learners : undefined;
+  #keep(members: readonly NamedMember[]): void {
+    if (members.every(({ isLearner }) => isLearner)) return;
+    const list = members.map((member) => ({
+      memberId: hexId(member.ID),
+      name: member.name,
+      isLearner: member.isLearner,
+      node: this.nodeOf(member),
+    }));
+    if (!isDeepStrictEqual(list, this.#list)) this.#list = list;
   }
 }
 

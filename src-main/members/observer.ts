@@ -29,6 +29,8 @@ export interface MemberObserverOptions {
   readonly isLocal?: boolean;
   /** Called with each member list. One from a member without a leader may lack the latest changes. */
   readonly listed?: (members: readonly NamedMember[], hasLeader: boolean) => void;
+  /** The name of the local node that runs a member; null when none does. */
+  readonly nodeOf?: (member: NamedMember) => string | null;
   /** For tests. */
   readonly clock?: Clock;
 }
@@ -41,7 +43,7 @@ export const UNOBSERVED: MembersState = {
   rows: [],
   leader: null,
   clusters: null,
-  voters: null,
+  list: null,
   isProxied: false,
 };
 
@@ -58,7 +60,7 @@ export class MemberObserver implements Disposable {
   readonly #options: MemberObserverOptions;
   readonly #clock: Clock;
   readonly #state = new LiveValue(UNOBSERVED);
-  readonly #list: KnownMembers;
+  readonly #known: KnownMembers;
   readonly #leaderless: Trouble;
   readonly #silences: Silences;
   /** Only for a connection, whose lineage decides where calls go. */
@@ -75,7 +77,7 @@ export class MemberObserver implements Disposable {
     this.#leaderless = new Trouble(this.#clock, false);
     this.#silences = new Silences(this.#clock, EXPECT_MS, () => this.#publish());
     this.#splitBrain = options.credentials && new SplitBrain(options.credentials, this.#clock);
-    this.#list = new KnownMembers(this.#clock, () => this.#publish(), options.log);
+    this.#known = new KnownMembers(this.#clock, () => this.#publish(), options.log, options.nodeOf);
   }
 
   /** Rows in the order of the endpoints. The value is replaced only when something in it changes. */
@@ -161,7 +163,7 @@ export class MemberObserver implements Disposable {
    */
   #answered(channel: EtcdChannel, { status }: MemberRow): void {
     if (!status || status.isLearner) return;
-    const isCutOff = status.leader === null && this.#list.voters !== null;
+    const isCutOff = status.leader === null && this.#known.list !== null;
     const isBehind = [...this.#probes.values()].some(
       ({ row }) =>
         (row.failure === null || (isCutOff && row.status?.clusterId === status.clusterId)) &&
@@ -169,10 +171,8 @@ export class MemberObserver implements Disposable {
         applied(row.status) > applied(status),
     );
     if (isBehind) return;
-    const learners = [...this.#probes.values()].flatMap(({ row }) =>
-      row.status?.isLearner ? row.status.memberId : [],
-    );
-    void this.#list.learn(channel, learners).then((members) => {
+    const answered = [...this.#probes.values()].flatMap(({ row }) => row.status?.memberId ?? []);
+    void this.#known.learn(channel, answered).then((members) => {
       if (members) this.#options.listed?.(members, status.leader !== null);
     });
   }
@@ -182,8 +182,8 @@ export class MemberObserver implements Disposable {
     for (const { url, name } of this.#endpoints) {
       const probe = this.#probes.get(url);
       const memberId = probe?.row.status?.memberId ?? '';
-      probe?.rename(this.#list.names.get(memberId) ?? name);
-      probe?.markUnlisted(this.#list.unlisted.has(memberId));
+      probe?.rename(this.#known.names.get(memberId) ?? name);
+      probe?.markUnlisted(this.#known.unlisted.has(memberId));
     }
   }
 
@@ -207,7 +207,7 @@ export class MemberObserver implements Disposable {
     this.#silences.update(rows);
     if (clusters === null) this.#splitBrain?.look(rows);
     const byLog = this.#options.leaderByLog?.() ?? null;
-    const { names, isProxied } = this.#list;
+    const { names, isProxied } = this.#known;
     const found = clusters === null ? leaderOf(rows, names, isLost, byLog) : null;
     // A proxy's row shows the leader now and then, but its address is not the leader's name.
     const named =
@@ -216,12 +216,10 @@ export class MemberObserver implements Disposable {
     const leader = isDeepStrictEqual(newLeader, value.leader) ? value.leader : newLeader;
     this.#watchLeader(rows, leader);
     // Members that ask for a user do not list each other any more, and may be those of a restored cluster.
-    const voters = clusters === null && !rows.some(keepsStatus) ? this.#list.voters : null;
-    const learners = voters ? this.#list.learners : undefined;
-    const isSameList = voters === value.voters && learners === value.learners;
-    const isSame = leader === value.leader && clusters === value.clusters && isSameList;
+    const list = clusters === null && !rows.some(keepsStatus) ? this.#known.list : null;
+    const isSame = leader === value.leader && clusters === value.clusters && list === value.list;
     if (isSame && isProxied === value.isProxied && sameItems(rows, value.rows)) return;
-    this.#state.value = { rows, leader, clusters, voters, ...(learners && { learners }), isProxied };
+    this.#state.value = { rows, leader, clusters, list, isProxied };
   }
 
   /** A leader that is lost or stops answering will have a successor: polls all fast until it is there. */

@@ -41,10 +41,13 @@ export function named(row: MemberRow, name: string): MemberRow {
   return row.name === name ? row : { ...row, name };
 }
 
-/** The row with `isUnlisted` set or removed; the same object when that changes nothing. Only a row that answers has it. */
+/**
+ * The row with `isUnlisted` set or removed; the same object when that changes nothing. A voter that answers never has it,
+ * because its own member list may be the right one.
+ */
 export function marked(row: MemberRow, isMissing: boolean): MemberRow {
   const { isUnlisted = false, ...rest } = row;
-  if (isUnlisted === (isMissing && row.failure === null)) return row;
+  if (isUnlisted === (isMissing && (row.failure !== null || row.status?.isLearner === true))) return row;
   return isUnlisted ? rest : { ...rest, isUnlisted: true };
 }
 

@@ -23,14 +23,12 @@ export function hiddenAlarmsOf(state: MembersState | null): readonly Alarm['kind
 }
 
 /** An alarm outlives its member: it stays after a removal, and comes back with a snapshot. */
-function nameOf({ memberId, kind }: Alarm, { rows, voters, learners }: MembersState): string {
-  const known = rows.filter(({ status }) => status !== null);
+function nameOf({ memberId, kind }: Alarm, { rows, list }: MembersState): string {
   const own =
-    known.find(({ status }) => status?.memberId === memberId) ??
-    learners?.find((learner) => learner.memberId === memberId);
+    rows.find(({ status, isUnlisted }) => status?.memberId === memberId && !isUnlisted) ??
+    list?.find((member) => member.memberId === memberId);
   if (own) return own.name || memberId;
-  const knowsAll = voters?.every((voter) => known.some(({ name }) => name === voter)) === true;
-  return kind === 'nospace' && knowsAll ? t('members.alarm.former', { member: memberId }) : memberId;
+  return kind === 'nospace' && list ? t('members.alarm.former', { member: memberId }) : memberId;
 }
 
 /** An error of a member's status. An alarm has its member's ID in hex, as everywhere else. */

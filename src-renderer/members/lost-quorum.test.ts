@@ -8,7 +8,7 @@ const members = (change: Partial<MembersState>): MembersState => ({
   rows: [sampleRow(0), down(1), down(2)],
   leader: null,
   clusters: null,
-  voters: null,
+  list: null,
   isProxied: false,
   ...change,
 });

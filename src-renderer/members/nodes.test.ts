@@ -5,6 +5,7 @@ import {
   asksForUser,
   killed,
   sampleCluster,
+  sampleList,
   sampleMembers,
   sampleNode,
   sampleRow,
@@ -52,7 +53,7 @@ describe('the nodes of a cluster', () => {
   it('keep their learner when authentication has hidden every status, and only assume their voters', () => {
     const members = {
       ...sampleMembers([0, 1, 2].map((index) => sampleRow(index, asksForUser))),
-      voters: null,
+      list: null,
     };
     const nodes = [sampleNode(0), sampleNode(1), { ...sampleNode(2), isLearner: true }];
     const views = viewNodes(sampleCluster([], { nodes }), members);
@@ -70,7 +71,7 @@ describe('the nodes of a cluster', () => {
   });
 
   it('have a quorum alone while the others are still to join, although nobody lists the members', () => {
-    const members = { ...sampleMembers(), voters: null };
+    const members = { ...sampleMembers(), list: null };
     const { nodes, ...cluster } = sampleCluster([up, killed, killed]);
     const joining = nodes.map((node) => ({ ...node, joins: node.name === 'n1' ? null : ('voter' as const) }));
     const views = viewNodes({ ...cluster, nodes: joining }, members);
@@ -78,7 +79,7 @@ describe('the nodes of a cluster', () => {
   });
 
   it('survive no failure while a member that was added has not started', () => {
-    const members = { ...sampleMembers(), voters: ['n1', 'n2', 'n3', ''] };
+    const members = { ...sampleMembers(), list: sampleList('n1', 'n2', 'n3', '') };
     expect(quorumOfNodes(viewNodes(sampleCluster(), members), members)).toMatchObject({
       voters: 4,
       spare: 0,
@@ -106,13 +107,15 @@ describe('the nodes of a cluster', () => {
   });
 
   it('are not taken for a member that has the name of one of them', () => {
-    const untold = (n3: ClusterNode, voters: string[]) => {
-      const members = { ...sampleMembers(), voters };
-      const nodes = [sampleNode(0, up), sampleNode(1, up), n3];
-      return quorumOfNodes(viewNodes({ ...sampleCluster(), nodes }, members), members).untold;
-    };
-    expect(untold({ ...sampleNode(2, killed), isRemoved: true }, ['n1', 'n2', 'n3'])).toBe(1);
-    expect(untold(sampleNode(2, up), ['n1', 'n2', 'n3', 'n3'])).toBe(1);
+    const members = { ...sampleMembers(), list: sampleList('n1', 'n2', 'n3', 'n3') };
+    expect(quorumOfNodes(viewNodes(sampleCluster(), members), members).untold).toBe(1);
+  });
+
+  it('count as down, not as running elsewhere, while their member has no name yet', () => {
+    const list = [...sampleList('n1', 'n2'), { memberId: 'd', name: '', isLearner: false, node: 'n3' }];
+    const members = { ...sampleMembers(), list };
+    const nodes = viewNodes(sampleCluster([up, up, killed]), members);
+    expect(quorumOfNodes(nodes, members)).toMatchObject({ voters: 3, up: 2, untold: 0 });
   });
 
   it('count a leader that runs elsewhere as up', () => {
@@ -120,7 +123,7 @@ describe('the nodes of a cluster', () => {
     const quorum = (states: readonly NodeState[], voters: string[]) => {
       const status = (index: number) => sampleStatus(index, { leader: 'd', raftTerm: '8' });
       const rows = states.map((_, index) => sampleRow(index, { status: status(index) }));
-      const members = { ...sampleMembers(rows), voters, leader };
+      const members = { ...sampleMembers(rows), list: sampleList(...voters), leader };
       return quorumOfNodes(viewNodes(sampleCluster(states), members), members);
     };
     expect(quorum([up, up, up], ['n1', 'n2', 'n3', 'n4'])).toMatchObject({ kind: 'held', up: 4, untold: 0 });
@@ -131,7 +134,7 @@ describe('the nodes of a cluster', () => {
   it('have a quorum as long as one of them leads, with the help of members that run elsewhere', () => {
     const members = {
       ...sampleMembers([sampleRow(0), sampleRow(1), sampleRow(2, unreachable)]),
-      voters: ['n1', 'n2', 'n3', 'n4'],
+      list: sampleList('n1', 'n2', 'n3', 'n4'),
     };
     const nodes = viewNodes(sampleCluster([up, up, killed]), members);
     expect(quorumOfNodes(nodes, members)).toMatchObject({ kind: 'held', up: 3, voters: 4, spare: 0 });

@@ -1,5 +1,5 @@
 import type { Cluster, ClusterNode, NodeState } from '@shared/contract/local';
-import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
+import { keepsStatus, type MemberRow, type MembersState, votersOf } from '@shared/contract/members';
 import { reachOf, worstTrouble } from '@shared/contract/links';
 import { isAlive, isDataGone } from '../connection/running';
 import type { Named, TextsIn, Words } from '../i18n/text';
@@ -52,16 +52,20 @@ export function viewNodes(
       role,
       term: answers ? (latest?.raftTerm ?? (role === 'leader' ? (leader?.term ?? null) : null)) : null,
       behind: leader && !node.isRemoved ? lag(row, leading, answers, trail) : null,
-      isCutOff: isAlive(node) && !node.isRemoved && isCutOff(cluster, node.name, members?.voters ?? null),
+      isCutOff: isAlive(node) && !node.isRemoved && isCutOff(cluster, node.name, members),
     };
   });
 }
 
-function isCutOff({ faults, nodes }: Cluster, name: string, voters: readonly string[] | null): boolean {
+function isCutOff({ faults, nodes }: Cluster, name: string, members: MembersState | null): boolean {
   const all = faults.map(({ fault }) => fault);
   const isCut = (from: string, to: string) => worstTrouble(all, from, to)?.kind === 'cut';
-  const names = voters ?? nodes.filter((node) => isVoter({ node, row: null })).map((node) => node.name);
-  const reached = names.filter((other) => other === name || (!isCut(name, other) && !isCut(other, name)));
+  const names =
+    votersOf(members)?.map(({ node }) => node) ??
+    nodes.filter((node) => isVoter({ node, row: null })).map((node) => node.name);
+  const reached = names.filter(
+    (other) => other === null || other === name || (!isCut(name, other) && !isCut(other, name)),
+  );
   return reached.length < quorumOf(names.length);
 }
 
@@ -114,12 +118,10 @@ export function quorumOfNodes(
     faults.map(({ fault }) => fault),
     could.map(({ name }) => name),
   );
+  const listed = votersOf(members);
   // Nodes that are still to join are no members yet, also where nobody lists those.
-  const names = members?.voters ?? voting.filter(({ node }) => node.joins === null).map(({ name }) => name);
-  const voters = Math.max(names.length, up);
-  // A member that was added by hand can have the same name as a node, even a removed one.
-  const others =
-    names.length - nodes.filter(({ name, node }) => names.includes(name) && !node.isRemoved).length;
+  const voters = Math.max((listed ?? voting.filter(({ node }) => node.joins === null)).length, up);
+  const others = listed?.filter(({ node }) => node === null).length ?? 0;
   const leader = leaderNamed(nodes, members);
   const assumed = members?.rows.some(keepsStatus) && ({ isAssumed: true } as const);
   if (!leader) return { ...quorumState(voters, up, others, all), ...assumed };

@@ -59,7 +59,7 @@ describe('a connection', () => {
       rows: [untold(0), untold(1), dead],
       leader: null,
       clusters: null,
-      voters: null,
+      list: null,
       isProxied: false,
     };
     expect(conditionOf(state)).toEqual({ kind: 'open', up: 2, total: 3, told: false });

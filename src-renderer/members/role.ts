@@ -6,7 +6,7 @@ import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract
  * member answers. `untold`: it answers but hides its status from this user. `starting`: the process is alive
  * and has not answered yet. `silent`: it should answer and does not. `cutoff`: it still thinks it leads, in a
  * term that has ended. `candidate`: it knows no leader, so it is campaigning. `proxy`: etcd's gRPC proxy, which passes each
- * call to any member. `unlisted`: a learner that the cluster does not list.
+ * call to any member. `unlisted`: the cluster does not list the member that last answered there.
  */
 export type NodeRole =
   | 'leader'
@@ -84,7 +84,7 @@ function roleByLog(node: ClusterNode, row: MemberRow, leader: Leader): NodeRole 
 export function remoteRoleOf(row: MemberRow, leader: Leader, isProxied: boolean): NodeRole {
   const { status, failure } = row;
   if (keepsStatus(row)) return 'untold';
-  if (failure) return 'silent';
+  if (failure) return row.isUnlisted ? 'unlisted' : 'silent';
   if (!status) return 'asking';
   return isProxied ? 'proxy' : memberRole(row, status, leader);
 }

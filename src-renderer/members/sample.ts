@@ -1,5 +1,5 @@
 import { defaultTuning, type Cluster, type ClusterNode, type NodeState } from '@shared/contract/local';
-import type { MemberRow, MembersState, MemberStatus } from '@shared/contract/members';
+import type { ListedMember, MemberRow, MembersState, MemberStatus } from '@shared/contract/members';
 import type { LeaderTrail } from './leader-trail';
 
 /* Clusters and members for tests, as the engine reports them: three nodes, with n1 leading in term 7. */
@@ -113,6 +113,14 @@ export const asksForUser: Partial<MemberRow> = {
 /** The leader had the index of `sampleStatus` well before the members of `sampleRow` answered. */
 export const sampleTrail: LeaderTrail = [{ at: Date.parse(SINCE) - 1000, index: 1204n }];
 
+/** A member list of voters. "n1" to "n3" are the sample nodes; other names, and repeated ones, run elsewhere. */
+export function sampleList(...names: readonly string[]): ListedMember[] {
+  return names.map((name, at) => {
+    const own = memberIds.find((_, index) => name === `n${index + 1}` && names.indexOf(name) === at);
+    return { memberId: own ?? `e${at}`, name, isLearner: false, node: own ? name : null };
+  });
+}
+
 export function sampleMembers(
   rows: readonly MemberRow[] = [0, 1, 2].map((index) => sampleRow(index)),
 ): MembersState {
@@ -120,7 +128,7 @@ export function sampleMembers(
     rows: [...rows],
     leader: { memberId: memberIds[0], name: 'n1', term: '7' },
     clusters: null,
-    voters: null,
+    list: null,
     isProxied: false,
   };
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { memberIds, sampleMembers, sampleRow } from './sample';
+import { memberIds, sampleList, sampleMembers, sampleRow } from './sample';
 import { isStranger } from './stranger';
 
-const listed = { ...sampleMembers(), voters: ['n1', 'n2', 'n3'] };
+const listed = { ...sampleMembers(), list: sampleList('n1', 'n2', 'n3') };
 const named = (memberId: string, name: string) => ({ memberId, name, term: '7' });
 
 it('a leader is a stranger when its ID is all that is known of it', () => {

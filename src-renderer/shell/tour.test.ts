@@ -30,6 +30,13 @@ it('each step follows once the user has done what the last one proposed', () => 
   expect(stepAfter('lease', { ...whole, area: 'drills', seen: new Set(['leases']) })).toBe('done');
 });
 
+it('a removed node is not taken for one that the user has killed', () => {
+  const cluster = sampleCluster([up, up, up, killed]);
+  const nodes = cluster.nodes.map((node) => ({ ...node, isRemoved: node.name === 'n4' }));
+  const scene = { ...whole, cluster: { ...cluster, nodes } };
+  expect([stepAfter('kill', scene), tipFor('kill', scene)]).toEqual(['kill', 'kill']);
+});
+
 it('nobody is told to kill the only node', () => {
   expect(stepAfter('kill', { ...whole, cluster: sampleCluster([up]) })).toBe('put');
 });

@@ -73,7 +73,7 @@ export const memberRow = v.object({
   hidStatus: v.optional(v.literal(true)),
   /** The worst alarm that a local node reports while it hides its status. Which member raised it is not known. */
   hiddenAlarm: v.optional(alarmKind),
-  /** Set for a learner that answers, and that the cluster's member list lacks. It gets no entries, but goes on naming its last leader. */
+  /** Set when the member list lacks the member of `status`, if that is silent or a learner. Such a learner goes on naming its last leader. */
   isUnlisted: v.optional(v.literal(true)),
 });
 export type MemberRow = v.InferOutput<typeof memberRow>;
@@ -121,6 +121,16 @@ export function raisedAlarms(statuses: readonly MemberStatus[]): readonly Alarm[
   return [...new Map(alarms.map((each) => [`${each.kind} ${each.memberId}`, each])).values()];
 }
 
+const listedMember = v.object({
+  memberId: hexId,
+  /** Empty until the member first starts. Several members can have the same name. */
+  name: v.string(),
+  isLearner: v.boolean(),
+  /** The name of the local node that runs it; null when it runs elsewhere. */
+  node: v.nullable(v.string()),
+});
+export type ListedMember = v.InferOutput<typeof listedMember>;
+
 export const membersState = v.object({
   rows: v.array(memberRow),
   /**
@@ -131,17 +141,17 @@ export const membersState = v.object({
   leader: v.nullable(v.object({ memberId: hexId, name: v.string(), term: decimal })),
   /** The different clusters that the endpoints lead to; null as long as there is no sign of more than one. */
   clusters: v.nullable(v.array(v.object({ clusterId: hexId, endpoints: v.array(v.string()) }))),
-  /**
-   * The names of the members that vote, by the cluster's own list, so also those that no endpoint leads to; '' for one that
-   * never started. null until a member has told it.
-   */
-  voters: v.nullable(v.array(v.string())),
-  /** The learners of the same list; absent when it has none. */
-  learners: v.optional(v.array(v.object({ memberId: hexId, name: v.string() }))),
+  /** The cluster's own member list, so also the members that no endpoint leads to. null until a member has sent it. */
+  list: v.nullable(v.array(listedMember)),
   /** Whether the latest member list came from etcd's gRPC proxy, which passes each call to any member. */
   isProxied: v.boolean(),
 });
 export type MembersState = v.InferOutput<typeof membersState>;
+
+/** The listed members that vote; null while the list is not known. */
+export function votersOf(state: MembersState | null): readonly ListedMember[] | null {
+  return state?.list?.filter(({ isLearner }) => !isLearner) ?? null;
+}
 
 /** A write that was not sent yet, because its cluster has no leader. */
 const heldWrite = v.object({

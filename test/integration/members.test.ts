@@ -138,13 +138,13 @@ describe.each(etcdFolders())('the members of a cluster of etcd $version', ({ fol
 
   it('are counted with one that was added and never started', async () => {
     observe();
-    await settled('all vote', ({ voters }) => voters?.length === 3);
+    await settled('all vote', ({ list }) => list?.length === 3);
     // etcd refuses until its members have been connected for five seconds.
     const add = () => cluster.etcdctl(['member', 'add', 'late', '--peer-urls=http://127.0.0.1:1']);
     const added = await until('it takes another member', () => add().catch(() => null));
-    await settled('the new one votes', ({ voters }) => voters?.length === 4);
+    await settled('the new one votes', ({ list }) => list?.length === 4);
     await cluster.etcdctl(['member', 'remove', /Member +([0-9a-f]+) added/.exec(added)?.[1] ?? '']);
-    await settled('it is gone', ({ voters }) => voters?.length === 3);
+    await settled('it is gone', ({ list }) => list?.length === 3);
   });
 
   function survivor(killed: string): string {
@@ -293,10 +293,10 @@ describe('an observer', () => {
     const known = new KnownMembers(() => now, vi.fn(), silentLog);
     try {
       await known.learn(channel);
-      expect([known.voters, known.names.size]).toEqual([null, 0]);
+      expect([known.list, known.names.size]).toEqual([null, 0]);
       now = 60_000;
       await known.learn(channel);
-      expect(known.voters).toEqual(['n1', 'n2']);
+      expect(known.list?.map(({ name }) => name)).toEqual(['n1', 'n2']);
     } finally {
       channel.dispose();
       await server.stop();
@@ -314,7 +314,7 @@ describe('an observer', () => {
         rows: [],
         leader: null,
         clusters: null,
-        voters: null,
+        list: null,
         isProxied: false,
       });
     } finally {

@@ -15,6 +15,7 @@ import { folderHolder } from '../process/folder-holder';
 import type { Loss, Passing } from './leader-story';
 import { LeaderStory } from './leader-story';
 import { cutLargeLog, runBegin } from '../node/log-file';
+import { nodeOf } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { clientUrl } from '../process/plan';
 import type { ProcessEntry } from '../process/process-entry';
@@ -71,6 +72,7 @@ export class ClusterWatch implements Disposable {
         intervalMs: options.refreshMs,
         leaderByLog,
         listed: options.listed,
+        nodeOf: (member) => nodeOf(member, nodes),
         isLocal: true,
         log: options.log,
       }),

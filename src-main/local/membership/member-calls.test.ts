@@ -2,7 +2,7 @@ import type { LastingFault } from '@shared/contract/links';
 import { expect, it } from 'vitest';
 import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
-import { MemberCalls, memberOf } from './member-calls';
+import { MemberCalls } from './member-calls';
 import type { MembersOf } from './membership';
 
 const running = { name: 'n3', process: { pausedSince: null }, record: {} };
@@ -23,15 +23,4 @@ it.each([
   } as unknown as MembersOf;
   const failure = new Failure('QUORUM_NEEDS_NODE', { node: 'n1', left: 1, needed: 2 });
   expect(new MemberCalls(cluster).mayPass(failure, leaving)).toBe(waits);
-});
-
-it('a member of the same name is the node only if it has one of its ports', () => {
-  const node = {
-    record: { name: 'n3', clientPort: 10, peerPort: 11, fate: { kind: 'stopped' }, logOffset: 0 },
-  } as const;
-  const isNode = (clientPort: number, peerPort: number) => {
-    const [clientUrls, peerUrls] = [[`http://127.0.0.1:${clientPort}`], [`http://127.0.0.1:${peerPort}`]];
-    return memberOf(node, [{ ID: 1n, name: 'n3', clientUrls, peerUrls, isLearner: false }]) !== undefined;
-  };
-  expect([isNode(10, 21), isNode(20, 11), isNode(20, 21)]).toEqual([true, true, false]);
 });

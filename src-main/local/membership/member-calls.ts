@@ -9,7 +9,8 @@ import type { MemberObserver } from '../../members/observer';
 import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
-import { clientUrl, peerUrl } from '../process/plan';
+import { isElsewhere, memberOf } from '../node/member-of';
+import { clientUrl } from '../process/plan';
 import { awayElsewhere } from './elsewhere';
 
 /** What it needs of its cluster. */
@@ -136,25 +137,6 @@ export class MemberCalls {
     const url = clientUrl(node.record);
     return this.#cluster.observer().state.value.rows.find(({ endpoint }) => endpoint === url);
   }
-}
-
-/** The members may not know a node's new peer port yet. Its name alone proves nothing: a member that was added by hand can have the same. */
-export function memberOf(
-  { record }: Pick<LocalNode, 'record'>,
-  members: readonly NamedMember[],
-): NamedMember | undefined {
-  const at = (peerPort: number) =>
-    members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
-  const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
-  if (known || record.joins) return known;
-  return members.find(
-    ({ name, clientUrls }) => name === record.name && clientUrls.includes(clientUrl(record)),
-  );
-}
-
-/** Whether a member is none of the nodes, because it was added by hand. */
-export function isElsewhere(member: NamedMember, nodes: readonly LocalNode[]): boolean {
-  return nodes.every((node) => !memberOf(node, [member]));
 }
 
 function isUnconnected({ code }: Failure): boolean {

@@ -25,13 +25,14 @@ import { erase } from '../data/folders';
 import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
+import { isElsewhere, memberOf } from '../node/member-of';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import type { NodeProcess } from '../process/node-process';
 import { checkPorts, consecutive, findPortsNear } from '../process/ports';
 import type { NodeRecord } from '../record/record';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { awayElsewhere, healthOf } from './elsewhere';
-import { AGAIN_MS, isElsewhere, MemberCalls, memberOf } from './member-calls';
+import { AGAIN_MS, MemberCalls } from './member-calls';
 import { saveCommit, saveIndex } from './save-index';
 
 /** What it needs of its cluster. */

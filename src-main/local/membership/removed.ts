@@ -2,7 +2,7 @@ import type { NamedMember } from '../../etcd/calls/cluster';
 import { isUnused } from '../data/missing-data';
 import type { LocalNode } from '../node/node';
 import { saysRemoved } from '../node/node-fate';
-import { memberOf } from './member-calls';
+import { memberOf } from '../node/member-of';
 
 /** What it needs of its cluster. */
 interface Listed {

@@ -12,7 +12,7 @@ function ledIn(term: string): MembersState {
     rows: [],
     leader: { memberId: term, name: 'n1', term },
     clusters: null,
-    voters: null,
+    list: null,
     isProxied: false,
   };
 }

@@ -1,6 +1,6 @@
 import { reachedBy } from '@shared/contract/links';
 import type { Cluster, NodeState } from '@shared/contract/local';
-import type { MembersState } from '@shared/contract/members';
+import { type MembersState, votersOf } from '@shared/contract/members';
 import { CLUSTER, type Happening } from '@shared/contract/moments';
 import { quorumOf } from '@shared/etcd/quorum';
 import { type Disposable, DisposableStore } from '../../base/lifecycle';
@@ -94,13 +94,15 @@ export class LocalFeed implements Disposable {
     for (const { fault } of over) this.#tell(CLUSTER, { kind: 'fault', fault, isOver: true }, at);
     for (const { fault } of begun) this.#tell(CLUSTER, { kind: 'fault', fault, isOver: false }, at);
     const names = now.nodes.map(({ name }) => name);
-    const voters = this.#members.value.voters ?? names;
+    const voters = votersOf(this.#members.value)?.map(({ node }) => node) ?? names;
     const faults = now.faults.map(({ fault }) => fault);
     for (const [node, reached] of reachedBy(faults, names)) {
       const unreached = names.filter((name) => !reached.includes(name)).join();
       if (unreached === (this.#unreached.get(node) ?? '')) continue;
       this.#unreached.set(node, unreached);
-      const lost = voters.filter((voter) => names.includes(voter) && !reached.includes(voter));
+      const lost = voters.filter(
+        (voter) => voter !== null && names.includes(voter) && !reached.includes(voter),
+      );
       const isCutOff = voters.length - lost.length < quorumOf(voters.length);
       this.#tell(node, { kind: 'reaches', others: reached.length - 1, of: names.length - 1, isCutOff }, at);
     }

@@ -14,7 +14,7 @@ it('a follower lags only by what the leader had committed before the follower an
     })),
     leader: { memberId: 'a', name: 'node a', term: '2' },
     clusters: null,
-    voters: null,
+    list: null,
     isProxied: false,
   });
   const members = new LiveValue(stateOf(100, 100));

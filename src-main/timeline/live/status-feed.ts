@@ -50,9 +50,9 @@ export function followStatus(members: Live<MembersState>, timeline: Told): Dispo
   const tell = teller(timeline);
   const told = new Map<string, readonly Happening[]>();
   const take = () => {
-    const { rows, voters, clusters } = members.value;
+    const { rows, list, clusters } = members.value;
     // Members have their names once they are listed.
-    const known = voters === null || clusters !== null ? [] : rows.filter(({ status }) => status !== null);
+    const known = list === null || clusters !== null ? [] : rows.filter(({ status }) => status !== null);
     // Of several endpoints of one member, one that answers counts.
     const byName = new Map(
       known

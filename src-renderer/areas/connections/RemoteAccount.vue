@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { votersOf } from '@shared/contract/members';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
@@ -9,13 +10,12 @@ import UiFailure from '../../ui/UiFailure.vue';
 /** What a remote member does, or why it does not answer. */
 const { view } = defineProps<{ view: RemoteMember }>();
 const members = useMembers();
-const roleHint = computed(() => {
-  const { rows, voters } = members.state ?? { rows: [], voters: null };
-  return endpointHintOf(view.role, rows.length, voters?.length ?? null);
-});
+const roleHint = computed(() =>
+  endpointHintOf(view.role, members.state?.rows.length ?? 0, votersOf(members.state)?.length ?? null),
+);
 </script>
 
 <template>
-  <UiFailure v-if="view.row.failure && view.role !== 'untold'" tone="warn" :error="view.row.failure" />
+  <UiFailure v-if="view.role === 'silent'" tone="warn" :error="view.row.failure" />
   <p v-else class="text-ink-muted">{{ t(`members.roleHint.${roleHint}`) }}</p>
 </template>

@@ -167,7 +167,7 @@ describe('the list', () => {
     await flushPromises();
     expect(view.text()).not.toContain('knows of no leader');
     const answers = [sampleRow(0), sampleRow(1, unreachable), sampleRow(2, unreachable)];
-    members.value = { rows: answers, leader: null, clusters: null, voters: null, isProxied: false };
+    members.value = { rows: answers, leader: null, clusters: null, list: null, isProxied: false };
     await flushPromises();
     expect(view.text()).toContain('knows of no leader');
     members.value = null;

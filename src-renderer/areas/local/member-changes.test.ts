@@ -95,7 +95,7 @@ it('a cluster with hidden members and no leader can be recovered, although most 
   const cluster = await shown([unhealthy('no-leader'), unhealthy('no-leader'), killed]);
   const { hindrance } = useClusterActions();
   await flushPromises();
-  const hidden = { ...sampleMembers([0, 1].map((index) => sampleRow(index, asksForUser))), voters: null };
+  const hidden = { ...sampleMembers([0, 1].map((index) => sampleRow(index, asksForUser))), list: null };
   members.send({ ...hidden, leader: null });
   await flushPromises();
   expect(hindrance('recover', cluster)).toBeNull();

@@ -33,7 +33,7 @@ const leaderless: MembersState = {
   ],
   leader: null,
   clusters: null,
-  voters: null,
+  list: null,
   isProxied: false,
 };
 
@@ -286,6 +286,12 @@ describe('the story of a cluster', () => {
     const crashed = { ...killed, byUs: false };
     expect(tell(sampleCluster([stopped, crashed, stopped]), null)).toEqual({ kind: 'fallen' });
     expect(tell(sampleCluster([up, up, stopped], { busy: 'stopping' }), null)).toEqual({ kind: 'stopping' });
+  });
+
+  it('does not take the end of a removed node for a crash of the cluster', () => {
+    const cluster = sampleCluster([stopped, stopped, { ...killed, byUs: false }]);
+    const nodes = cluster.nodes.map((node) => ({ ...node, isRemoved: node.name === 'n3' }));
+    expect(tell({ ...cluster, nodes }, null)).toEqual({ kind: 'asleep' });
   });
 
   it('of a cluster that stops counts no failures and proposes to start nothing', () => {

@@ -107,7 +107,7 @@ export default {
     candidate: 'Knows of no leader: it is waiting for an election or running in one.',
     learner: 'Receives the log but does not vote yet.',
     unlisted:
-      'The cluster does not list this learner, so its data gets no updates. It was removed, or is left over from before a restore.',
+      'The cluster does not list the member that last answered here, so its data gets no updates. It was removed, or is left over from before a restore.',
     paused: 'Its process is paused (SIGSTOP), like a hung machine. To the others it is gone.',
     cutoff: 'Still thinks it leads, in a term that has ended.',
     starting: 'The process is running but has not answered yet.',

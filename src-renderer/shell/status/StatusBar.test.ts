@@ -10,6 +10,7 @@ import {
   killed,
   memberIds,
   sampleCluster,
+  sampleList,
   sampleMembers,
   sampleRow,
   sampleStatus,
@@ -148,22 +149,31 @@ test('the characters in the name of a leader that would reorder the line are wri
 
 test('members without an endpoint count as not asked', () => {
   const voters = ['n1', 'n2', 'n3'];
-  expect(show({ ...sampleMembers([sampleRow(0)]), voters }).text()).toMatch(/1\/1 up\s*2 members not asked/);
-  expect(show({ ...sampleMembers(), voters }).text()).not.toContain('not asked');
+  expect(show({ ...sampleMembers([sampleRow(0)]), list: sampleList(...voters) }).text()).toMatch(
+    /1\/1 up\s*2 members not asked/,
+  );
+  expect(show({ ...sampleMembers(), list: sampleList(...voters) }).text()).not.toContain('not asked');
 });
 
 test('the endpoint of a removed member does not stand for another member', () => {
   const rows = [sampleRow(0), sampleRow(1, unreachable)];
-  expect(show({ ...sampleMembers(rows), voters: ['n1', 'n3', 'n4'] }).text()).toContain(
+  expect(show({ ...sampleMembers(rows), list: sampleList('n1', 'n3', 'n4') }).text()).toContain(
     '2 members not asked',
   );
+});
+
+test('a member that was removed from a remote cluster does not count as down', () => {
+  const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { ...unreachable, isUnlisted: true })];
+  expect(show({ ...sampleMembers(rows), list: sampleList('n1', 'n2') }).text()).toContain('2/2 up');
 });
 
 test('a member that was added to a local cluster by hand counts as not asked', () => {
   connection.remote = null;
   connection.cluster = sampleCluster();
-  expect(show({ ...sampleMembers(), voters: ['n1', 'n2', ''] }).text()).toContain('1 member not asked');
-  expect(show({ ...sampleMembers(), voters: ['n1', 'n2'] }).text()).not.toContain('not asked');
+  expect(show({ ...sampleMembers(), list: sampleList('n1', 'n2', '') }).text()).toContain(
+    '1 member not asked',
+  );
+  expect(show({ ...sampleMembers(), list: sampleList('n1', 'n2') }).text()).not.toContain('not asked');
 });
 
 test('a removed node that still answers does not count as up', () => {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { Crown } from '@lucide/vue';
+import { votersOf } from '@shared/contract/members';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
@@ -29,20 +30,17 @@ const summary = computed(() => {
   }
   if (!connection.remote) return null;
   // For a remote cluster, the endpoints show how many members it has; only newer servers report their quota.
-  return summarise({ total: viewRemoteMembers(members.state).length, quota: null }, members.state);
+  const total = viewRemoteMembers(members.state).filter(({ role }) => role !== 'unlisted').length;
+  return summarise({ total, quota: null }, members.state);
 });
 /** How many voting members are not nodes of the local cluster, or have no endpoint in the connection. */
 const unasked = computed(() => {
-  const voters = members.state?.voters ?? [];
-  const nodes = connection.cluster?.nodes;
-  if (nodes)
-    return voters.filter((name) => nodes.every((node) => node.name !== name || node.isRemoved)).length;
+  const voters = votersOf(members.state) ?? [];
+  if (connection.cluster) return voters.filter(({ node }) => node === null).length;
+  const asked = members.state?.rows.map(({ status }) => status?.memberId) ?? [];
   // An endpoint that never answered may lead to any voter.
-  const asked = viewRemoteMembers(members.state).filter(
-    ({ row: { name, status, failure } }) =>
-      !status || (!status.isLearner && (!failure || voters.includes(name))),
-  );
-  return voters.length - asked.length;
+  const unknown = asked.filter((memberId) => memberId === undefined).length;
+  return voters.filter(({ memberId }) => !asked.includes(memberId)).length - unknown;
 });
 /** etcd's names of the alarms that are raised; empty for none. */
 const alarms = computed(() => {

@@ -90,7 +90,7 @@ test('members that answer are up; one that fails is not, whatever it said before
     rows: [row('n1'), row('n2'), row('n3', { failure: unreachable })],
     leader: { memberId: 'n1', name: 'n1', term: '9' },
     clusters: null,
-    voters: null,
+    list: null,
     isProxied: false,
   };
   const summary = summarise(expected(['up', 'up', 'crashed']), members);
@@ -100,7 +100,7 @@ test('members that answer are up; one that fails is not, whatever it said before
 test('the revision of a member that is left in another term is not that of the cluster', () => {
   const rows = [row('n1'), row('n2', { status: status({ raftTerm: '8', revision: '7' }) })];
   const leader = { memberId: 'n1', name: 'n1', term: '9' };
-  const members = { rows, leader, clusters: null, voters: null, isProxied: false };
+  const members = { rows, leader, clusters: null, list: null, isProxied: false };
   expect(summarise(expected(['up', 'up']), members).revision).toBe('5');
 });
 
@@ -110,7 +110,7 @@ test('revision and term are the highest, as figures and not as text', () => {
     row('n2', { status: status({ revision: '10' }) }),
   ];
   expect(
-    summarise(expected(['up', 'up']), { rows, leader: null, clusters: null, voters: null, isProxied: false }),
+    summarise(expected(['up', 'up']), { rows, leader: null, clusters: null, list: null, isProxied: false }),
   ).toMatchObject({
     revision: '10',
     leader: null,
@@ -124,18 +124,18 @@ test('the round trip is the leader’s, and the slowest while nobody leads', () 
   ];
   const leader = { memberId: 'a', name: 'n1', term: '9' };
   expect(
-    summarise(expected(['up', 'up']), { rows, leader, clusters: null, voters: null, isProxied: false })
+    summarise(expected(['up', 'up']), { rows, leader, clusters: null, list: null, isProxied: false })
       .roundTripMs,
   ).toBe(2);
   expect(
-    summarise(expected(['up', 'up']), { rows, leader: null, clusters: null, voters: null, isProxied: false })
+    summarise(expected(['up', 'up']), { rows, leader: null, clusters: null, list: null, isProxied: false })
       .roundTripMs,
   ).toBe(7);
 });
 
 test('a server too old to say its quota has the one the cluster was made with, or etcd’s own', () => {
   const rows = [row('n1', { status: status({ dbSizeQuota: null }) })];
-  const members = { rows, leader: null, clusters: null, voters: null, isProxied: false };
+  const members = { rows, leader: null, clusters: null, list: null, isProxied: false };
   expect(summarise(expected(['up']), members).quota).toBe(2 * 1024 ** 3);
   const tuned = cluster(['up'], { tuning: { ...defaultTuning, quotaBytes: 777 } });
   expect(summarise(expectedOf(tuned), members).quota).toBe(777);
@@ -146,7 +146,7 @@ test('endpoints of one member are one member', () => {
   expect(
     summarise(
       { total: 1, quota: null },
-      { rows, leader: null, clusters: null, voters: null, isProxied: false },
+      { rows, leader: null, clusters: null, list: null, isProxied: false },
     ),
   ).toMatchObject({
     up: 1,
@@ -160,7 +160,7 @@ test('members that keep their status from the user are up, and nobody can say wh
   const rows = [row('n1', kept), row('n2', kept), row('n3', { failure: unreachable })];
   const summary = summarise(
     { total: 3, quota: null },
-    { rows, leader: null, clusters: null, voters: null, isProxied: false },
+    { rows, leader: null, clusters: null, list: null, isProxied: false },
   );
   expect(summary).toMatchObject({ up: 2, told: false, leader: null, dbSize: null });
 });
@@ -205,4 +205,10 @@ test('a learner that the cluster does not list is not up, and its revision does 
     up: 1,
     revision: sampleRow(0).status?.revision,
   });
+});
+
+test('the switcher does not count a removed node', () => {
+  const all = cluster(['up', 'up', 'stopped']);
+  const nodes = all.nodes.map((node, index) => ({ ...node, isRemoved: index === 2 }));
+  expect(clusterWord({ ...all, nodes })).toEqual({ kind: 'up', up: 2, total: 2 });
 });

@@ -95,7 +95,7 @@ describe('a member that is behind the others', () => {
     const ahead = await member('n1', 9n, ['n1', 'n2']);
     const behind = await member('n2', 5n, ['n1', 'n2', 'removed'], leader);
     observer.setEndpoints([ahead.endpoint, behind.endpoint]);
-    await until('the newer list is known', () => observer.state.value.voters?.length === 2);
+    await until('the newer list is known', () => observer.state.value.list?.length === 2);
     if (isAlone) {
       await ahead.server.stop();
       await until('n1 is silent', () => observer.state.value.rows[0]?.failure);
@@ -104,7 +104,7 @@ describe('a member that is behind the others', () => {
     for (let round = 0; round < 20; round++) {
       skippedMs += 2000;
       await observer.refresh('n2');
-      seen.add(observer.state.value.voters?.join());
+      seen.add(observer.state.value.list?.map(({ name }) => name).join());
     }
     expect([...seen]).toEqual(lists);
   });

@@ -1,3 +1,4 @@
+import { votersOf } from '@shared/contract/members';
 import { afterEach, expect, it } from 'vitest';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import {
@@ -35,7 +36,7 @@ it.each(etcdFolders().filter(isLast))(
         ),
       );
     const vote = (count: number) =>
-      until(`${count} vote`, () => clusters.observer(id).state.value.voters?.length === count);
+      until(`${count} vote`, () => votersOf(clusters.observer(id).state.value)?.length === count);
 
     await clusters.onData(id, 'n5', 'failDisk');
     await put('k1');

@@ -35,12 +35,16 @@ describe.each(etcdFolders().filter(isLast))('a node that etcdctl removes; etcd $
     await create(3);
     await clusters.addNode(id, false);
     await until('n4 has joined', () => nodeOf(clusters, id, 'n4').joins === null);
-    await expect.poll(() => clusters.observer(id).state.value.learners).toMatchObject([{ name: 'n4' }]);
+    await expect
+      .poll(() => clusters.observer(id).state.value.list)
+      .toContainEqual(expect.objectContaining({ name: 'n4', node: 'n4', isLearner: true }));
     await clusters.killNode(id, 'n4');
     await clusters.pauseNode(id, 'n3');
     await remove('n4');
     expect(removed()).toEqual(['n4']);
     await remove('n3');
+    const unlisted = () => clusters.observer(id).state.value.rows.filter(({ isUnlisted }) => isUnlisted);
+    await expect.poll(unlisted).toMatchObject([{ name: 'n3' }, { name: 'n4' }]);
 
     await clusters.replaceNode(id, 'n4');
     await until('n4 has joined again', () => nodeOf(clusters, id, 'n4').joins === null);
@@ -63,7 +67,9 @@ describe.each(etcdFolders().filter(isLast))('a node that etcdctl removes; etcd $
     await until('n1 leads', () => clusters.observer(id).state.value.leader?.name === 'n1');
     await etcdctl('member', 'add', 'n2', `--peer-urls=http://127.0.0.1:${peerPort}`);
     await nodeState(clusters, id, 'n1', 'unhealthy');
-    await expect.poll(() => clusters.observer(id).state.value.voters).toContain('');
+    await expect
+      .poll(() => clusters.observer(id).state.value.list)
+      .toContainEqual(expect.objectContaining({ name: '', node: 'n2' }));
     expect(removed()).toEqual(['n2']);
     await clusters.onData(id, 'n2', 'lose');
     await expect.poll(removed).toEqual([]);

@@ -53,8 +53,9 @@ async function whole(
     () => `all vote: ${JSON.stringify(clusterOf(clusters, id).nodes)}`,
     async () => {
       const { nodes } = clusterOf(clusters, id);
-      const { voters, leader } = clusters.observer(id).state.value;
+      const { list, leader } = clusters.observer(id).state.value;
       const areUp = nodes.every(({ state, joins }) => state.kind === 'up' && joins === null);
+      const voters = list?.flatMap(({ name, isLearner }) => (isLearner ? [] : name));
       const areMembers = voters?.toSorted().join() === names.join();
       if (areUp && areMembers && leader && nodes.length === names.length) return true;
       await again().catch(() => undefined);

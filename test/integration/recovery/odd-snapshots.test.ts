@@ -49,7 +49,9 @@ describe.each(scenarioEtcds())('a snapshot of a cluster in an odd state, with et
         data: { node: 'n1' },
       });
       // The new cluster has one member; that of before had three voters.
-      await expect.poll(() => clusters.observer(id).state.value.voters ?? ['n1']).toEqual(['n1']);
+      await expect
+        .poll(() => clusters.observer(id).state.value.list?.map(({ name }) => name) ?? ['n1'])
+        .toEqual(['n1']);
       // What the nodes answered before tells nothing about the data that they have now.
       // etcd 3.4 tells its status without a user, so the first node may have answered again.
       const [first, ...others] = statuses();

@@ -22,9 +22,7 @@ const clusters = useClusters();
 const { possible, run, menu } = useNodeActions();
 
 const members = useMembers();
-const size = computed(() =>
-  Math.max(clusters.current?.nodes.length ?? 0, members.state?.voters?.length ?? 0),
-);
+const size = computed(() => Math.max(clusters.current?.nodes.length ?? 0, members.state?.list?.length ?? 0));
 const roleHint = computed(() => roleHintOf(view.role, size.value));
 /** How far a node is that joined just now. */
 const votesSoon = computed(() => {

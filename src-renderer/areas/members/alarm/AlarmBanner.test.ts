@@ -5,7 +5,7 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { shallowReactive } from 'vue';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
-import { memberIds, sampleMembers, sampleRow, sampleStatus } from '../../../members/sample';
+import { memberIds, sampleList, sampleMembers, sampleRow, sampleStatus } from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import AlarmBanner from './AlarmBanner.vue';
 
@@ -48,10 +48,10 @@ test('an alarm keeps the name of its member while that member is down', async ()
 
 test('an alarm that came with a snapshot is of a former member, once all members are known', async () => {
   const wrapper = show();
-  const state = { ...stateWith('memberID:2748 alarm:NOSPACE '), voters: ['n1', 'n2', 'n3'] };
+  const state = { ...stateWith('memberID:2748 alarm:NOSPACE '), list: sampleList('n1', 'n2', 'n3') };
   await wrapper.setProps({ state });
   expect(wrapper.text()).toContain('The database of former member abc has');
-  await wrapper.setProps({ state: { ...state, rows: state.rows.slice(1) } });
+  await wrapper.setProps({ state: { ...state, list: null } });
   expect(wrapper.text()).toContain('The database of abc has');
 });
 
@@ -90,18 +90,25 @@ test('a full database names the member, and each step is one button that says wh
 test('the steps name the members that no endpoint leads to, which need their space back as well', async () => {
   const wrapper = show();
   const rows = [sampleRow(0, { status: sampleStatus(0, { errors: [raised('NOSPACE')] }) })];
-  await wrapper.setProps({ state: { ...sampleMembers(rows), voters: ['n1', 'n2', 'n3'] } });
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
   expect(wrapper.findAll('li')[2]?.text()).toMatch(/^Defragment n2.* n3 as well/);
-  await wrapper.setProps({ state: { ...sampleMembers(rows), voters: ['n1'] } });
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1') } });
   expect(wrapper.text()).not.toContain('as well');
+});
+
+test('a member that has the name of another one needs its space back, too', async () => {
+  const wrapper = show();
+  const rows = [sampleRow(0, { status: sampleStatus(0, { errors: [raised('NOSPACE')] }) })];
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n1') } });
+  expect(wrapper.text()).toContain('Defragment n1 as well');
 });
 
 test('behind a proxy, which lists no members, the steps say that every member needs its space back', async () => {
   const wrapper = show();
   const rows = [sampleRow(0, { status: sampleStatus(0, { errors: [raised('NOSPACE')] }) })];
-  await wrapper.setProps({ state: { ...sampleMembers(rows), voters: null } });
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: null } });
   expect(wrapper.findAll('li')[2]?.text()).toContain('Defragment each member at its own address');
-  await wrapper.setProps({ state: { ...sampleMembers(rows), voters: ['n1'] } });
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1') } });
   expect(wrapper.text()).not.toContain('its own address');
 });
 
@@ -143,8 +150,8 @@ test.each([1, 2])(
         status: sampleStatus(index, { errors: [raised('NOSPACE')], isLearner: index === 1 }),
       }),
     );
-    const learners = [{ memberId: memberIds[1], name: 'n2' }];
-    await wrapper.setProps({ state: { ...sampleMembers(rows), voters: ['n1'], learners } });
+    const list = sampleList('n1', 'n2').map((member, index) => ({ ...member, isLearner: index === 1 }));
+    await wrapper.setProps({ state: { ...sampleMembers(rows), list } });
     expect(wrapper.text()).toContain('The database of n2 has');
     expect(wrapper.text()).toContain('Promote and defragment n2');
     expect(wrapper.findAll('button').map((each) => each.text())).toEqual([
@@ -164,7 +171,7 @@ test('data that differs is told as such, with the way to repair it', () => {
 test('data that differs is told, too, when etcd cannot say whose is wrong', async () => {
   const wrapper = show('alarm:CORRUPT ');
   await wrapper.setProps({
-    state: { ...stateWith('alarm:CORRUPT '), voters: ['n1', 'n2', 'n3'] },
+    state: { ...stateWith('alarm:CORRUPT '), list: sampleList('n1', 'n2', 'n3') },
   });
   expect(wrapper.get('[role="alert"]').text()).toContain('etcd does not say whose data is wrong');
   expect(wrapper.text()).not.toContain('no longer among');
@@ -187,10 +194,10 @@ test('the steps for a full database do not disarm the alarm of data that differs
 
 test('once the member that differed is replaced, only disarming is left', async () => {
   const wrapper = show();
-  const errors = ['memberID:1 alarm:CORRUPT '];
+  const errors = [`memberID:${0xe3} alarm:CORRUPT `];
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { errors }) }));
   const among = async (voters: string[]) => {
-    await wrapper.setProps({ state: { ...sampleMembers(rows), voters } });
+    await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList(...voters) } });
     return wrapper.text();
   };
   expect(await among(['n1', 'n2', 'n3', 'not asked'])).toContain('Replace that member');

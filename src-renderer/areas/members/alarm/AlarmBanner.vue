@@ -37,25 +37,20 @@ const members = computed(() =>
 );
 
 const voters = computed(() => members.value.filter(({ isLearner }) => !isLearner));
-/** Includes those that no endpoint leads to. One that never started has no name, and no database. */
-const learners = computed(() =>
-  (state?.learners ?? members.value.filter(({ isLearner }) => isLearner)).filter(({ name }) => name !== ''),
-);
+/** Includes the members that no endpoint leads to. One that never started has no name, and no database. */
+const started = computed(() => (state?.list ?? members.value).filter(({ name }) => name !== ''));
+const learners = computed(() => started.value.filter(({ isLearner }) => isLearner));
 const { taken } = useTakenSteps();
 
 /** The voters that do not answer, or that no endpoint leads to. */
 const unreached = computed(() =>
-  (state?.voters ?? [])
-    .filter((voter) => voter !== '' && members.value.every(({ name }) => name !== voter))
-    .map((name) => ({ name })),
+  started.value.filter(
+    ({ memberId, isLearner }) => !isLearner && members.value.every((each) => each.memberId !== memberId),
+  ),
 );
-/** Whether all voters answer, and no voter or learner is a member whose data differs. */
-const hasLeft = computed(
-  () =>
-    state?.voters?.every((voter) => members.value.some(({ name }) => name === voter)) === true &&
-    corrupt.value.every(({ alarm }) =>
-      [...members.value, ...learners.value].every(({ memberId }) => memberId !== alarm.memberId),
-    ),
+/** Whether all members whose data differs have left the cluster. */
+const hasLeft = computed(() =>
+  state?.list?.every(({ memberId }) => corrupt.value.every(({ alarm }) => alarm.memberId !== memberId)),
 );
 const corruptWords = computed(() =>
   corrupt.value.some(({ alarm }) => alarm.memberId === NO_MEMBER)
@@ -134,7 +129,7 @@ function disarm(): void {
             {{ t('members.alarm.defragment') }}
           </UiButton>
         </AlarmStep>
-        <AlarmStep v-if="!state?.voters" :text="t('members.alarm.unlistedStep')" />
+        <AlarmStep v-if="!state?.list" :text="t('members.alarm.unlistedStep')" />
         <AlarmStep
           v-else-if="unreached.length > 0"
           :text="t('members.alarm.unreachedStep', { members: namesOf(unreached) })"

@@ -1,0 +1,28 @@
+import type { NamedMember } from '../../etcd/calls/cluster';
+import { clientUrl, peerUrl } from '../process/plan';
+import type { LocalNode } from './node';
+
+/** The members may not know a node's new peer port yet. Its name alone proves nothing: a member that was added by hand can have the same. */
+export function memberOf(
+  { record }: Pick<LocalNode, 'record'>,
+  members: readonly NamedMember[],
+): NamedMember | undefined {
+  const at = (peerPort: number) =>
+    members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
+  const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
+  if (known || record.joins) return known;
+  return members.find(
+    ({ name, clientUrls }) => name === record.name && clientUrls.includes(clientUrl(record)),
+  );
+}
+
+/** Whether a member is none of the nodes, because it was added by hand. */
+export function isElsewhere(member: NamedMember, nodes: readonly LocalNode[]): boolean {
+  return nodes.every((node) => !memberOf(node, [member]));
+}
+
+/** The name of the node that runs a member, or will; null when it runs elsewhere. Another etcd can take the port of a removed node. */
+export function nodeOf(member: NamedMember, nodes: readonly LocalNode[]): string | null {
+  const hasStarted = member.name !== '';
+  return nodes.find((node) => memberOf(node, [member]) && !(node.isRemoved && hasStarted))?.name ?? null;
+}
