@@ -44,8 +44,8 @@ export const MOST_GRANTS_KIB = 4096;
 /** What the ranges that a user may use take up at most where windows are told of them: they travel with each state of the keys. */
 export const MOST_TOLD_RANGES_KIB = 64;
 
-/** Members of a cluster that are known by name, at most; etcd advises seven. */
-export const MOST_MEMBERS = 1000;
+/** The most members that are read from a list, which travels with each state of the members. etcd advises seven. */
+export const MOST_MEMBERS = 100;
 
 /** Errors in a member's status, at most; etcd has one for each alarm of a member, and one for a missing leader. */
 export const MOST_ERRORS = 100;
