@@ -3,8 +3,6 @@ import { jsonLanguage } from '@codemirror/lang-json';
 import { xmlLanguage } from '@codemirror/lang-xml';
 import { yamlLanguage } from '@codemirror/lang-yaml';
 import { bracketMatching, foldGutter, foldKeymap, StreamLanguage } from '@codemirror/language';
-import { properties } from '@codemirror/legacy-modes/mode/properties';
-import { toml } from '@codemirror/legacy-modes/mode/toml';
 import { gotoLine, highlightSelectionMatches } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@codemirror/view';
@@ -13,6 +11,7 @@ import { forAnyDepth } from './any-depth';
 import { find } from './find/find';
 import { hexFrame } from './hex';
 import { insertCrlf } from './line-ends';
+import { lineModes } from './line-modes';
 import { signs } from './signs';
 import { editorTheme } from './theme';
 import { unixTimes } from './unix-times';
@@ -57,8 +56,8 @@ const grammars: Record<Language, () => Extension> = {
   json: () => [foldGutter(), bracketMatching(), forAnyDepth(jsonLanguage)],
   yaml: () => [foldGutter(), forAnyDepth(yamlLanguage)],
   xml: () => [foldGutter(), forAnyDepth(xmlLanguage)],
-  toml: () => StreamLanguage.define(toml),
-  properties: () => StreamLanguage.define(properties),
+  toml: () => StreamLanguage.define(lineModes.toml),
+  properties: () => StreamLanguage.define(lineModes.properties),
 };
 
 /** The parser of YAML makes typing stutter in a longer text, which therefore has no colours. Characters. */
