@@ -2,7 +2,15 @@ import { prefixEnd } from '@shared/bytes';
 import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
 import type { EtcdctlCommand } from '../base/recorder';
 import { operation, quoted } from '../base/txn-text';
-import { deleteOperation, hasValue, putOperation, txn, unchangedSince } from '../etcd/calls/kv';
+import {
+  type Compare,
+  deleteOperation,
+  hasValue,
+  noPutsAfter,
+  putOperation,
+  txn,
+  unchangedSince,
+} from '../etcd/calls/kv';
 import { readSmallRange } from '../etcd/calls/small-range';
 import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
@@ -27,24 +35,43 @@ export async function readSubtree(
   return read && read.kvs.map((kv) => asKeyValue(kv, read.header));
 }
 
-/**
- * The old values to compare, because after a restore the same mod revision can stand for another value. A transaction has a limited
- * number of conditions, so with more than 64 changes some are left out.
- */
-function valuesRead({ changes }: Pick<SubtreeEdit, 'changes'>) {
-  return changes
-    .flatMap(({ key, read }) => (read ? { key, read } : []))
-    .slice(0, MAX_SUBTREE.changes - changes.length);
+/** A condition of the transaction. `text` is its line for etcdctl, which cannot compare a range. */
+interface Guard {
+  readonly compare: Compare;
+  readonly text?: string;
 }
 
-/** Makes all changes in one transaction, or none if one of their keys has changed. Keys keep their leases. */
+function atRevision({ key, modRevision }: Pick<KeyValue, 'key' | 'modRevision'>): Guard {
+  return {
+    compare: unchangedSince(key, BigInt(modRevision)),
+    text: `mod(${quoted(key)}) = "${modRevision}"`,
+  };
+}
+
+/** The most important ones come first, because a transaction has room for only 128. */
+function guardsOf({ changes, lists = [] }: SubtreeEdit): readonly Guard[] {
+  const ranges = lists.map(({ prefix, keys }) => {
+    const newest = keys.map(({ modRevision }) => BigInt(modRevision)).reduce((a, b) => (a > b ? a : b), 0n);
+    return { compare: noPutsAfter({ key: prefix, rangeEnd: prefixEnd(prefix) }, newest) };
+  });
+  // After a restore, the same mod revision can stand for another value.
+  const values = changes.flatMap(({ key, read }) =>
+    read ? { compare: hasValue(key, read), text: `value(${quoted(key)}) = ${quoted(read)}` } : [],
+  );
+  const untouched = lists
+    .flatMap(({ keys }) => keys)
+    .filter(({ key }) => changes.every((change) => Buffer.compare(change.key, key) !== 0));
+  const all = [...changes.map(atRevision), ...ranges, ...values, ...untouched.map(atRevision)];
+  return all.slice(0, MAX_SUBTREE.changes);
+}
+
+/** Makes all changes in one transaction, or none if one of their keys or lists has changed. Keys keep their leases. */
 export async function writeSubtree(
   client: EtcdClient,
   edit: SubtreeEdit,
   options: CallOptions,
 ): Promise<{ saved: boolean }> {
-  const compare = edit.changes.map(({ key, modRevision }) => unchangedSince(key, BigInt(modRevision)));
-  compare.push(...valuesRead(edit).map(({ key, read }) => hasValue(key, read)));
+  const compare = guardsOf(edit).map((guard) => guard.compare);
   const success = edit.changes.map(({ key, value, modRevision }) =>
     value ? putOperation({ key, value, ignoreLease: modRevision !== '0' }) : deleteOperation({ key }),
   );
@@ -53,10 +80,9 @@ export async function writeSubtree(
 }
 
 /** The same transaction for etcdctl. */
-export function writeSubtreeCommand({ changes }: SubtreeEdit): EtcdctlCommand {
-  const compare = changes.map(({ key, modRevision }) => `mod(${quoted(key)}) = "${modRevision}"`);
-  compare.push(...valuesRead({ changes }).map(({ key, read }) => `value(${quoted(key)}) = ${quoted(read)}`));
-  const success = changes.map(({ key, value, modRevision }) =>
+export function writeSubtreeCommand(edit: SubtreeEdit): EtcdctlCommand {
+  const compare = guardsOf(edit).flatMap(({ text }) => text ?? []);
+  const success = edit.changes.map(({ key, value, modRevision }) =>
     value
       ? operation('put', modRevision === '0' ? [] : ['--ignore-lease'], [key, value])
       : operation('del', [], [key]),

@@ -251,6 +251,10 @@ const subtreeEdit = v.object({
   prefix: bytes,
   clusterId,
   changes: v.pipe(v.array(subtreeChange), v.maxLength(MAX_SUBTREE.changes)),
+  /** The lists whose items may have moved, with all their keys as they were read. Any change in one of them refuses the save. */
+  lists: v.optional(
+    v.array(v.object({ prefix: bytes, keys: v.array(v.object({ key: bytes, modRevision: decimal })) })),
+  ),
 });
 export type SubtreeEdit = v.InferOutput<typeof subtreeEdit>;
 

@@ -95,6 +95,11 @@ export function unchangedSince(key: Uint8Array, modRevision: bigint): Compare {
   };
 }
 
+/** Holds while no key of the range was put after that revision. It does not notice deletions. Since etcd 3.3. */
+export function noPutsAfter(range: { key: Uint8Array; rangeEnd: Uint8Array }, revision: bigint): Compare {
+  return { ...unchangedSince(range.key, revision + 1n), ...range, result: Compare_CompareResult.LESS };
+}
+
 /** Holds while the key is the one that was created at that revision. */
 export function createdAt(key: Uint8Array, createRevision: bigint): Compare {
   return {

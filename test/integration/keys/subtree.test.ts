@@ -59,6 +59,21 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     expect(await write('r/', over('theirs'))).toEqual({ saved: true });
   });
 
+  it.each([
+    [true, 'put', 'other'],
+    [false, 'put', 'list/0/weight'],
+    [false, 'put', 'list/0/new'],
+    [false, 'del', 'list/0/weight'],
+  ])('with a list whose items moved is saved (%s) after: %s %s', async (saved, verb, path) => {
+    const at = `${verb} ${path}/`;
+    await write(at, [change(`${at}list/0/url`, 'a'), change(`${at}list/0/weight`, '1')]);
+    const keys = (await read(at)) ?? [];
+    await cluster.etcdctl([verb, at + path, ...(verb === 'put' ? ['0'] : [])]);
+    const changes = [change(`${at}list/0/url`, 'b', keys[0]?.modRevision)];
+    const lists = [{ prefix: text(`${at}list/`), keys }];
+    expect(await writeSubtree(client, { prefix: text(at), changes, lists }, {})).toEqual({ saved });
+  });
+
   it('stays within the conditions that etcd allows when many keys change', async () => {
     const keys = Array.from({ length: 100 }, (_, at) => `m/${at}`);
     await write(

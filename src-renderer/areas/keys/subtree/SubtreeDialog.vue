@@ -6,6 +6,7 @@ import { maskSecrets } from '@shared/values/secrets';
 import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { isShortcut, shortcutText } from '../../../actions/shortcut';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
+import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../rpc/attempt';
@@ -18,6 +19,7 @@ import UiDiff from '../../../ui/UiDiff.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { textIn } from '../../../values/value-mode';
 import { announceFailure } from '../../../words/announce';
+import { shortened } from '../../../words/format';
 import { useSubtreeEdit } from './subtree-edit';
 
 /** Edits a small folder of texts as one YAML document, and shows the difference before it saves. */
@@ -50,6 +52,12 @@ const hasSecrets = computed(() =>
   [...(base.value?.texts.values() ?? [])].some((each) => maskSecrets(each) !== each),
 );
 
+const leasedTitle = computed(() => {
+  const leased = review.value?.leased ?? [];
+  const keys = shortened(formatList(leased.map((path) => toText(prefix) + path)), 200);
+  return leased.length > 0 ? t('subtree.leased', { keys }, leased.length) : null;
+});
+
 const canGoOn = computed(() => isEdited.value && review.value?.changes.size !== 0);
 
 /** Shortcuts are off while a dialog is open. A key that is held down must not skip the review. */
@@ -81,6 +89,7 @@ async function goOn(event: UIEvent): Promise<void> {
     <div class="flex flex-col gap-2" :class="{ 'h-[min(520px,calc(var(--window-height)-220px))]': base }">
       <KubernetesWarning :connection="connection" />
       <UiBanner v-if="notice" tone="warn" :title="notice" />
+      <UiBanner v-if="leasedTitle" tone="warn" :title="leasedTitle" :text="t('subtree.leasedText')" />
       <UiFailure v-if="error" :error="error" />
       <UiBanner v-if="hasSecrets && !isRevealed" tone="info" :title="t('subtree.secrets')">
         <template #actions

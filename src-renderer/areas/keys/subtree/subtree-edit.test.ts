@@ -17,6 +17,14 @@ const folder = (values: Record<string, string>) =>
     lease: null,
   }));
 
+async function reviewed(yaml: string) {
+  const edit = useSubtreeEdit({ kind: 'local', cluster: 'c' }, bytes('f/'), '/');
+  await edit.restart();
+  edit.text.value = yaml;
+  edit.startReview();
+  return edit;
+}
+
 beforeEach(() => {
   setActivePinia(createPinia());
   writeSubtree.mockResolvedValue({ saved: true });
@@ -24,10 +32,7 @@ beforeEach(() => {
 
 it('a save names the value that each edited key had, because after a restore its revision can stand for another', async () => {
   readSubtree.mockResolvedValue(folder({ a: 'old', b: 'old' }));
-  const edit = useSubtreeEdit({ kind: 'local', cluster: 'c' }, bytes('f/'), '/');
-  await edit.restart();
-  edit.text.value = 'a: mine\nb: old\nc: new\n';
-  edit.startReview();
+  const edit = await reviewed('a: mine\nb: old\nc: new\n');
   if (edit.review.value) await edit.save(edit.review.value, { context: {} });
   expect(writeSubtree.mock.calls[0]?.[0].changes.map(({ read }) => read)).toEqual([bytes('old'), undefined]);
 });
@@ -49,11 +54,37 @@ it.each([
     readSubtree.mockResolvedValueOnce(folder({ a: 'old' }).map((key) => ({ ...key, lease })));
     readSubtree.mockResolvedValueOnce([]);
     writeSubtree.mockResolvedValue({ saved: false });
-    const edit = useSubtreeEdit({ kind: 'local', cluster: 'c' }, bytes('f/'), '/');
-    await edit.restart();
-    edit.text.value = 'a: mine\n';
-    edit.startReview();
+    const edit = await reviewed('a: mine\n');
     if (edit.review.value) await edit.save(edit.review.value, { context: {} });
     expect(edit.notice.value?.includes('without a lease')).toBe(warns);
   },
 );
+
+it('the review names a leased key that gets the value of the next item', async () => {
+  const leased = folder({ 0: 'temporary' }).map((key) => ({ ...key, lease: '1f' }));
+  readSubtree.mockResolvedValue([...leased, ...folder({ 1: 'permanent' })]);
+  expect((await reviewed('- permanent')).review.value?.leased).toEqual(['0']);
+});
+
+it.each([
+  ['removes an item', '{ l: [[c, d]], m: { 1: a, 2: b } }', ['l/']],
+  ['changes one item', '{ l: [[a, x], [c, d]], m: { 1: a, 2: b } }', []],
+  ['swaps inner items', '{ l: [[b, a], [c, d]], m: { 1: a, 2: b } }', ['l/0/']],
+  ['changes a mapping of numbers', '{ l: [[a, b], [c, d]], m: { 1: b, 2: a } }', []],
+])('an edit that %s guards the right lists', async (_, yaml, lists) => {
+  readSubtree.mockResolvedValue(
+    folder({ 'l/0/0': 'a', 'l/0/1': 'b', 'l/1/0': 'c', 'l/1/1': 'd', 'm/1': 'a', 'm/2': 'b' }),
+  );
+  expect((await reviewed(yaml)).review.value?.lists).toEqual(lists);
+});
+
+it('a change of a removed item does not pass to the item that takes its place', async () => {
+  const stored = { '0/url': 'a', '0/weight': '1', '1/url': 'b', '1/weight': '1' };
+  readSubtree.mockResolvedValueOnce(folder(stored));
+  readSubtree.mockResolvedValueOnce(folder({ ...stored, '0/weight': '0', '0/drained': 'yes' }));
+  writeSubtree.mockResolvedValue({ saved: false });
+  const edit = await reviewed('- { url: b, weight: 1 }');
+  if (edit.review.value) await edit.save(edit.review.value, { context: {} });
+  expect(writeSubtree.mock.lastCall?.[0].lists).toMatchObject([{ prefix: bytes('f/'), keys: { length: 4 } }]);
+  expect(edit.text.value).toBe('- url: b\n  weight: 1\n');
+});

@@ -8,6 +8,7 @@ import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
 import { wordToOverwrite } from '../state/kubernetes';
 import { type Subtree, useSubtreeDrafts } from '../state/subtree-drafts';
+import { movedLists, withLists } from './lists';
 import { changesOf, fromYaml, type Texts, toYaml, withChanges } from './subtree-yaml';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -32,7 +33,11 @@ function reviewOf(base: Subtree, after: Texts, delimiter: string) {
   const deleted = [...changes.values()].filter((value) => value === null).length;
   return {
     base,
+    after,
     changes,
+    lists: movedLists(base.texts, after, delimiter),
+    /** A lease stays with its key, not with a value that moves to another key. */
+    leased: [...changes.keys()].filter((path) => base.keys.get(path)?.lease),
     yaml: toYaml(after, delimiter),
     counts: { created, deleted, changed: changes.size - created - deleted },
   };
@@ -73,26 +78,34 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
       return;
     }
     const next = reviewOf(base.value, after, delimiter);
-    const [n, limit] = [next.changes.size, MAX_SUBTREE.changes];
+    // The guard of a list takes the room of one change.
+    const [n, limit] = [next.changes.size, MAX_SUBTREE.changes - next.lists.length];
     notice.value = n > limit ? t('subtree.tooMany', { n: formatNumber(n), limit }) : null;
     review.value = n > limit ? null : next;
   }
 
   /** Whether it was saved. After a conflict, the same changes are up for review against the keys of now. */
   async function save(
-    { base: { keys }, changes }: ReturnType<typeof reviewOf>,
+    { base: { keys }, after, changes, lists }: ReturnType<typeof reviewOf>,
     sender: Sender,
   ): Promise<boolean> {
+    const keyOf = (path: string) => Uint8Array.from([...prefix, ...utf8(path)]);
     const { saved } = await engine.keys.writeSubtree(
       {
         connection,
         prefix,
         clusterId: [...keys.values()][0]?.clusterId,
         changes: [...changes].map(([path, value]) => ({
-          key: Uint8Array.from([...prefix, ...utf8(path)]),
+          key: keyOf(path),
           value: value === null ? null : utf8(value),
           modRevision: keys.get(path)?.modRevision ?? '0',
           read: keys.get(path)?.value,
+        })),
+        lists: lists.map((list) => ({
+          prefix: keyOf(list),
+          keys: [...keys].flatMap(([path, { key, modRevision }]) =>
+            path.startsWith(list) ? { key, modRevision } : [],
+          ),
         })),
       },
       sender,
@@ -100,9 +113,9 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     if (saved) drafts.delete(id);
     const now = saved ? null : await read();
     if (now) {
-      review.value = reviewOf(now, withChanges(now.texts, changes), delimiter);
+      review.value = reviewOf(now, withLists(withChanges(now.texts, changes), after, lists), delimiter);
       text.value = review.value.yaml;
-      const n = [...changes].filter(
+      const n = [...review.value.changes].filter(
         ([path, value]) => value !== null && keys.get(path)?.lease && !now.keys.has(path),
       ).length;
       notice.value = n > 0 ? t('subtree.conflictLeased', { n }, n) : t('subtree.conflict');

@@ -12,12 +12,17 @@ export interface YamlMistake {
 }
 
 /** Deeper segments stay in one name. */
-const MAX_DEPTH = 32;
+export const MAX_DEPTH = 32;
 /** A text that nests deeper is refused before it is parsed. */
 const DEEPEST_TYPED = 200;
 
 /** An empty text is valid without quotes, but looks like a mistake. */
 const scalarOf = (text = '') => text || Object.assign(new Scalar(''), { type: Scalar.QUOTE_DOUBLE });
+
+/** Whether the names in a folder are 0, 1, 2 and so on. */
+export function isList(names: ReadonlySet<string>): boolean {
+  return [...names].every((_, index) => names.has(String(index)));
+}
 
 function nested(texts: Texts, delimiter: string, depth: number): unknown {
   const children = new Map<string, string | Map<string, string>>();
@@ -42,9 +47,8 @@ function nested(texts: Texts, delimiter: string, depth: number): unknown {
     const child = children.get(name);
     return child instanceof Map ? nested(child, delimiter, depth + 1) : scalarOf(child);
   };
-  const indices = names.map((_, index) => String(index));
-  return indices.every((index) => children.has(index))
-    ? indices.map(at)
+  return isList(new Set(names))
+    ? names.map((_, index) => at(String(index)))
     : new Map(names.map((name) => [scalarOf(name), at(name)]));
 }
 

@@ -22,6 +22,9 @@ export default {
     'Nothing was saved, because keys changed meanwhile. Your edit is now compared with what they hold.',
   conflictLeased:
     'Nothing was saved, because keys changed meanwhile. A leased key is gone, and saving creates it again without a lease. | Nothing was saved, because keys changed meanwhile. {n} leased keys are gone, and saving creates them again without a lease.',
+  leased: '{keys} has a lease | {keys} have leases',
+  leasedText:
+    'Whatever you save in a leased key is deleted when the lease ends. A lease does not follow a value that you rename or move in a list.',
   kept: 'Your edit of {prefix} is not saved',
   keptText: 'It is kept with the unsaved edits, below the tree of keys.',
   secrets: 'This folder holds private keys or passwords, and the editor shows them.',
