@@ -42,6 +42,7 @@ describe('a list of leases', () => {
     [{ search: '48' }, ['30']],
     [{ search: 'ttl=200' }, ['20']],
     [{ search: 'ttl<200' }, ['30']],
+    [{ search: 'ttl<1h' }, ['30', '20', '10']],
     [{ search: 'ttl<3 min' }, ['30']],
     [{ search: 'TTL >= 200 s' }, ['20', '10']],
     [{ search: '/web/' }, ['30', '10']],

@@ -7,6 +7,8 @@ export type LeaseSearch =
   | { readonly kind: 'id' | 'ttl'; readonly finds: (lease: TrackedLease) => boolean }
   | { readonly kind: 'key'; readonly prefix: Uint8Array };
 
+const SECONDS: Readonly<Record<string, number>> = { m: 60, min: 60, h: 3600, d: 86_400 };
+
 /**
  * Reads a search: hex or decimal digits are an ID; `ttl=60`, `ttl<60`, `ttl>=10m` and so on compare the granted time;
  * anything else is the start of a key, and so is what follows `key:`.
@@ -15,9 +17,12 @@ export function readLeaseSearch(typed: string): LeaseSearch {
   const text = typed.trim();
   if (text === '') return { kind: 'id', finds: () => true };
   if (isIdSearch(text)) return { kind: 'id', finds: byId(text.toLowerCase()) };
-  const [, sign, number, unit = ''] = /^ttl *([<>]=?|[=:]) *(\d+) *(?:s|(m)(?:in)?)?$/i.exec(text) ?? [];
+  const [, sign, number, unit = ''] = /^ttl *([<>]=?|[=:]) *(\d+) *(s|m|min|h|d)?$/i.exec(text) ?? [];
   if (sign !== undefined)
-    return { kind: 'ttl', finds: byTtl(sign.replace(':', '='), Number(number) * (unit ? 60 : 1)) };
+    return {
+      kind: 'ttl',
+      finds: byTtl(sign.replace(':', '='), Number(number) * (SECONDS[unit.toLowerCase()] ?? 1)),
+    };
   const key = text.replace(/^key: *(?=.)/, '');
   const parsed = fromText(key);
   return { kind: 'key', prefix: 'bytes' in parsed ? parsed.bytes : new TextEncoder().encode(key) };
