@@ -52,6 +52,9 @@ const checkedTimeToLive = {
   }),
 };
 
+/** The limit for an answer without keys, of which many are asked for at once. etcd's has about 60 bytes. */
+const TIME_BYTES = 4096;
+
 /** Far longer than etcd grants. Seconds. */
 const UNCOUNTED_TTL = 9_200_000_000;
 
@@ -65,7 +68,8 @@ export async function leaseTimeToLive(
   id: bigint,
   { keys = false, ...options }: CallOptions & { readonly keys?: boolean } = {},
 ): Promise<LeaseLife> {
-  const answer = await client.call(checkedTimeToLive, { ID: id, keys }, options);
+  const limit = keys ? {} : { mostBytes: TIME_BYTES };
+  const answer = await client.call(checkedTimeToLive, { ID: id, keys }, { ...limit, ...options });
   const [ttl, grantedTtl] = [Number(answer.TTL), Number(answer.grantedTTL)];
   // etcd also reports a negative time for an overdue lease, but together with its granted TTL.
   if (ttl < 0 && grantedTtl === 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
