@@ -22,6 +22,7 @@ it.each<[string, MembersState | null]>([
   ['while nothing is known', null],
   ['while somebody leads', members({ leader: { memberId: '1', name: 'n1', term: '7' } })],
   ['during an election', members({ rows: [sampleRow(0), sampleRow(1), down(2)] })],
+  ['for members that were removed', members({ rows: [sampleRow(0), { ...down(1), isUnlisted: true }] })],
   ['when nobody answers, which says itself why', members({ rows: [down(0), down(1), down(2)] })],
 ])('a quorum is not said to be lost %s', (_when, state) => {
   expect(lostQuorum(state)).toBeNull();

@@ -11,7 +11,7 @@ import { quorumState } from './quorum';
 export function lostQuorum(members: MembersState | null): FailureValue | null {
   if (!members || members.leader !== null || members.clusters !== null) return null;
   if (members.rows.some(keepsStatus)) return null;
-  const voters = members.rows.filter(({ status }) => !status?.isLearner);
+  const voters = members.rows.filter(({ status, isUnlisted }) => !status?.isLearner && !isUnlisted);
   const answering = voters.filter(({ failure, status }) => failure === null && status !== null);
   const up = new Set(answering.map(({ status }) => status?.memberId)).size;
   const [first] = answering;
