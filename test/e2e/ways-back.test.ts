@@ -140,7 +140,7 @@ describe('a broken cluster is whole again', () => {
     await read.click();
     await dialog().getByText(`${before.length} keys at revision`).waitFor();
     await dialog()
-      .getByText(/^Writes after revision [\d,]+ are no longer in the cluster/)
+      .getByText(/^The cluster loses every write that is not in this file/)
       .waitFor();
     await dialog().getByRole('button', { name: 'Replace all keys' }).click();
     await dialog().getByText('of 3 nodes are members and up').waitFor();

@@ -53,9 +53,9 @@ export default {
     holds: '{n} key at revision {revision} | {n} keys at revision {revision}',
     needs: 'Its data needs etcd {version} or later.',
     begins: 'One node starts a new cluster with the snapshot’s data, as the only member.',
-    lost: 'Writes after revision {revision} are no longer in the cluster, even if they were acknowledged.',
+    lost: 'The cluster loses every write that is not in this file, even if it was acknowledged.',
     lostUpTo:
-      'Writes after revision {revision} are no longer in the cluster, even if they were acknowledged. It reached at least revision {last}.',
+      'The cluster loses every write that is not in this file, even if it was acknowledged. It has reached at least revision {last}.',
     isDowngrading:
       'This file was saved during a downgrade. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
     goesBack:

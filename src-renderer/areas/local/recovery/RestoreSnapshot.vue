@@ -45,8 +45,8 @@ const words = computed(() => {
     holds: t('local.recovery.snapshot.holds', { ...named, n: formatNumber(keys) }, keys),
     needs: etcd && t('local.recovery.snapshot.needs', { version: etcd }),
     lost: isBehind
-      ? t('local.recovery.snapshot.lostUpTo', { ...named, last: formatNumber(last) })
-      : t('local.recovery.snapshot.lost', named),
+      ? t('local.recovery.snapshot.lostUpTo', { last: formatNumber(last) })
+      : t('local.recovery.snapshot.lost'),
     hasAuth: hasAuth && cluster.nodes.length > 1 ? t('local.recovery.snapshot.hasAuth') : null,
     isDowngrading:
       isDowngrading && cluster.nodes.length > 1 ? t('local.recovery.snapshot.isDowngrading') : null,
