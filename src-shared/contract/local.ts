@@ -145,10 +145,10 @@ export const clusterNode = v.object({
   state: nodeState,
   /**
    * Why web pages in a browser of this machine can write through it; null when they cannot. `gateway`: an earlier app started
-   * it with etcd's defaults. `direct-links`: its etcd listens at its peer port. `no-socket`: its etcd listens at another port,
-   * because it cannot have a socket.
+   * it with etcd's defaults. `direct-links`: its etcd listens at its peer port. `plain-port`: an earlier app started it
+   * with neither a socket nor TLS.
    */
-  openToPages: v.nullable(v.picklist(['gateway', 'direct-links', 'no-socket'])),
+  openToPages: v.nullable(v.picklist(['gateway', 'direct-links', 'plain-port'])),
   /** Whether it has a process, and its links to the other nodes go through the app. */
   isLinked: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */

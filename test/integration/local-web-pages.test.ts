@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { appendFileSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, readlinkSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { once } from 'node:events';
 import { createServer, request } from 'node:http';
@@ -126,6 +126,27 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     );
   });
 
+  it('lets no page reach a node that has a port in place of a socket, as on Windows', async () => {
+    const rule = vi.spyOn(peerSocket, 'takesPeerSocket').mockReturnValue(false);
+    onTestFinished(() => rule.mockRestore());
+    const tuning = { ...defaultTuning, extraFlags: ['--peer-auto-tls=false'] };
+    const id = await clusters.create(plan(2, { tuning }));
+    await allNodes(clusters, id, 'up');
+    const node = nodeOf(clusters, id, 'n1');
+    const [port = 0] = listeningPorts(pidOf(node)).filter((each) => each !== node.clientPort);
+    expect(port).toBeGreaterThan(0);
+    for (const scheme of ['http', 'https'])
+      expect(await fromPage(`${scheme}://127.0.0.1:${port}/members`, { mode: 'no-cors' })).toBe('unreadable');
+    await expect(rebound(port, '/members')).rejects.toThrow();
+    expect(node.openToPages).toBeNull();
+
+    await clusters.killNode(id, 'n1');
+    truncateSync(join(clusterOf(clusters, id).folder, 'n1', 'data', 'fixtures', 'peer', 'key.pem'));
+    await clusters.startNode(id, 'n1');
+    await allNodes(clusters, id, 'up');
+    expect(await fixture.etcdctl(clusterOf(clusters, id), 'put', 'k', 'v'.repeat(100_000))).toBe('OK\n');
+  });
+
   it('cuts the log of a running node, which a page can fill through /readyz', async () => {
     const id = await create();
     const { logFile } = nodeOf(clusters, id, 'n1');
@@ -182,27 +203,14 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
   });
 });
 
-it.each([
-  { platform: 'linux', openToPages: null, ports: 1 },
-  { platform: 'darwin', openToPages: 'no-socket', ports: 2 },
-] as const)(
-  'nodes in a deep folder reach each other, and say whether pages can reach them, by the rule for $platform',
-  async ({ platform, openToPages, ports }) => {
-    const [etcd] = etcdFolders();
-    if (!etcd) throw new Error('No etcd');
-    const { takesPeerSocket } = peerSocket;
-    const rule = vi
-      .spyOn(peerSocket, 'takesPeerSocket')
-      .mockImplementation((folder) => takesPeerSocket(folder, platform));
-    onTestFinished(() => rule.mockRestore());
-    const fixture = await LocalFixture.make(etcd, 'deep'.repeat(30));
-    onTestFinished(() => fixture.dispose());
-    const clusters = await fixture.open();
-    const id = await clusters.create(plan(2));
-    await allNodes(clusters, id, 'up');
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBe(openToPages);
-    expect(listeningPorts(pidOf(nodeOf(clusters, id, 'n1')))).toHaveLength(ports);
-    await clusters.stop(id);
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
-  },
-);
+it('nodes in a deep folder have a socket on Linux, but not on macOS', async () => {
+  const [etcd] = etcdFolders();
+  if (!etcd) throw new Error('No etcd');
+  const fixture = await LocalFixture.make(etcd, 'deep'.repeat(30));
+  onTestFinished(() => fixture.dispose());
+  const clusters = await fixture.open();
+  const id = await clusters.create(plan(2));
+  await allNodes(clusters, id, 'up');
+  expect(listeningPorts(pidOf(nodeOf(clusters, id, 'n1')))).toHaveLength(1);
+  expect(peerSocket.takesPeerSocket(clusterOf(clusters, id).folder, 'darwin')).toBe(false);
+});

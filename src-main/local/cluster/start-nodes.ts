@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { needsSnapshot } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import { folderHolder } from '../process/folder-holder';
@@ -5,6 +6,8 @@ import type { OpenLog } from '../node/log-file';
 import { closeLog } from '../node/log-file';
 import type { LocalNode } from '../node/node';
 import { isNew } from '../node/without-data';
+import { erase } from '../data/folders';
+import { CERTIFICATE_FOLDER } from '../process/peer-tls';
 import { type NodeStart, nodeArguments, nodeEnvironment, peerUrl } from '../process/plan';
 import { portHolder } from '../process/port-holder';
 import { takenPort } from '../process/ports';
@@ -68,6 +71,8 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
         const joins = await joinedCluster(node, options.all);
         await eraseBlankLog(node.dataFolder);
         const listensAt = await options.lead(node);
+        // etcd makes a new certificate only when there is none, and cannot start with one that a kill left half written.
+        if (typeof listensAt === 'number') await erase(join(node.dataFolder, CERTIFICATE_FOLDER));
         ready.push({ node, log: node.prepare(listensAt), joins });
       } catch (error) {
         fail(node, error);

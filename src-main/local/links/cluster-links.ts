@@ -47,21 +47,21 @@ export class ClusterLinks {
 
   /**
    * Leads the links of a node that is about to start through the app, and returns where its etcd is to listen. That is a
-   * socket where possible: any web page can write to etcd's peer port. Does not wait until they are open, since etcd tries again.
+   * socket where possible, and otherwise a port with TLS. Does not wait until they are open, since etcd tries again.
    * Throws NO_FREE_PORTS.
    */
   async lead(node: LocalNode): Promise<ListensAt> {
     const listensAt = takesPeerSocket(node.folder) ? 'socket' : await this.#links.choosePort();
     // Rules go by ports, and it may be new or have other ones.
     await this.#rule();
-    this.#open(node, listensAt);
+    this.#open(node, placeOf(node, listensAt, true));
     return listensAt;
   }
 
   /** Leads the links of a node that runs since an earlier app through this one: they have led nowhere since that ended. */
   adopt(node: LocalNode): void {
-    const { listensAt } = node.record;
-    if (listensAt !== undefined) this.#open(node, listensAt);
+    const { listensAt, hasPeerTls = false } = node.record;
+    if (listensAt !== undefined) this.#open(node, placeOf(node, listensAt, hasPeerTls));
   }
 
   /** The failure of a node that runs while another program has its peer port; null when it has none. A single node needs no port. */
@@ -113,10 +113,10 @@ export class ClusterLinks {
     if (from && to) await this.#links.drop(from.record.peerPort, to.record.peerPort);
   }
 
-  #open(node: LocalNode, listensAt: ListensAt): void {
+  #open(node: LocalNode, place: Place): void {
     const { peerPort } = node.record;
     this.#ports.add(peerPort);
-    void this.#links.open(peerPort, placeOf(node, listensAt));
+    void this.#links.open(peerPort, place);
   }
 
   /** The nodes with these names, when all links can be disturbed. Throws NOT_FOUND, LINKS_DIRECT. */
@@ -168,8 +168,9 @@ export class ClusterLinks {
   }
 }
 
-function placeOf({ folder }: LocalNode, listensAt: ListensAt): Place {
-  return listensAt === 'socket' ? peerSocket(folder) : listensAt;
+function placeOf({ folder }: LocalNode, listensAt: ListensAt, hasTls: boolean): Place {
+  if (listensAt === 'socket') return peerSocket(folder);
+  return hasTls ? { tlsPort: listensAt } : listensAt;
 }
 
 function namesIn(fault: LinkFault): readonly string[] {

@@ -89,7 +89,7 @@ export class Links implements Disposable {
 
   #add(port: number, listens: Place): Link {
     const link = { listens, isReopening: false };
-    this.#listening.add(listens);
+    this.#listening.add(addressOf(listens));
     this.#open.set(port, link);
     return link;
   }
@@ -120,7 +120,7 @@ export class Links implements Disposable {
     const link = this.#open.get(port);
     if (link) {
       this.#open.delete(port);
-      this.#listening.delete(link.listens);
+      this.#listening.delete(addressOf(link.listens));
       const closed = this.#do({ kind: 'close', port }).finally(() => this.#closing.delete(port));
       this.#closing.set(port, closed);
     }
@@ -210,4 +210,8 @@ export class Links implements Disposable {
     }
     for (const [port, link] of this.#open) void this.#reopen(port, link);
   }
+}
+
+function addressOf(place: Place): number | string {
+  return typeof place === 'object' ? place.tlsPort : place;
 }

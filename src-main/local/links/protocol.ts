@@ -27,8 +27,8 @@ export interface RuledLink {
   readonly rule: LinkRule;
 }
 
-/** A port of 127.0.0.1, or the path of a socket. */
-export type Place = number | string;
+/** A port of 127.0.0.1, plain or with TLS, or the path of a socket. */
+export type Place = number | { readonly tlsPort: number } | string;
 
 /** `port` is where the others reach the node, `listens` where its etcd really listens. */
 export type LinkTask =

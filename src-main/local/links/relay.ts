@@ -1,5 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { dialPeerSocket } from '../process/peer-socket';
+import { dialPeerTls } from '../process/peer-tls';
 import { Lane } from './lane';
 import { borrowBuffer, intoOneBuffer, readIntoOneBuffer, returnBuffers } from './one-buffer';
 import type { LinkRule, Place } from './protocol';
@@ -44,11 +45,7 @@ export class Relay {
   ) {
     const [forRequests, forAnswers] = [borrowBuffer(), borrowBuffer()];
     const inbound = readIntoOneBuffer(accepted, forRequests, (bytes) => this.#take(bytes));
-    const onread = intoOneBuffer(forAnswers, (bytes) => this.#answers.send(bytes));
-    const outbound =
-      typeof listens === 'string'
-        ? dialPeerSocket(listens, onread)
-        : connect({ port: listens, host: '127.0.0.1', noDelay: true, onread });
+    const outbound = dial(listens, forAnswers, (bytes) => this.#answers.send(bytes));
     returnBuffers([forRequests, forAnswers], [inbound, outbound]);
     inbound.setNoDelay(true);
     this.#inbound = inbound;
@@ -133,4 +130,12 @@ export class Relay {
       return null;
     }
   }
+}
+
+function dial(place: Place, buffer: Buffer, take: (bytes: Buffer) => void): Socket {
+  // TLS goes on reading for a moment after a pause, so it cannot reuse one buffer.
+  if (typeof place === 'object') return dialPeerTls(place.tlsPort).on('data', take);
+  const onread = intoOneBuffer(buffer, take);
+  if (typeof place === 'string') return dialPeerSocket(place, onread);
+  return connect({ port: place, host: '127.0.0.1', noDelay: true, onread });
 }

@@ -152,6 +152,7 @@ export class LocalNode {
       fate: { kind: 'running' },
       logOffset: log.offset,
       listensAt: listensAt ?? undefined,
+      hasPeerTls: typeof listensAt === 'number' || undefined,
       runs: undefined,
       pausedSince: undefined,
     };

@@ -2,6 +2,7 @@ import type { ClusterTuning } from '@shared/contract/local';
 import type { ClusterRecord, NodeRecord } from '../record/record';
 import { flagName } from '../record/tuning';
 import { PEER_SOCKET_URL } from './peer-socket';
+import { CERTIFICATE_FLAG } from './peer-tls';
 
 /** No page has this origin: browsers refuse port 1 (Fetch standard, "bad port"). */
 const NOBODYS_ORIGIN = 'http://127.0.0.1:1';
@@ -36,8 +37,9 @@ export function peerUrl(node: NodeRecord): string {
   return `http://127.0.0.1:${node.peerPort}`;
 }
 
-function listenPeerUrl({ listensAt, peerPort }: NodeRecord): string {
-  return listensAt === 'socket' ? PEER_SOCKET_URL : `http://127.0.0.1:${listensAt ?? peerPort}`;
+function listenPeerUrl({ listensAt, hasPeerTls, peerPort }: NodeRecord): string {
+  if (listensAt === 'socket') return PEER_SOCKET_URL;
+  return `${hasPeerTls ? 'https' : 'http'}://127.0.0.1:${listensAt ?? peerPort}`;
 }
 
 /** How a node starts this time. */
@@ -68,6 +70,7 @@ export function nodeArguments(
     `--listen-client-urls=${clientUrl(node)}`,
     `--advertise-client-urls=${clientUrl(node)}`,
     `--listen-peer-urls=${listenPeerUrl(node)}`,
+    ...(node.hasPeerTls ? ['--peer-auto-tls'] : []),
     `--initial-advertise-peer-urls=${peerUrl(node)}`,
     `--initial-cluster=${joins ?? cluster.nodes.map((each) => `${each.name}=${peerUrl(each)}`).join(',')}`,
     clusterArgument(cluster.id),
@@ -82,7 +85,7 @@ export function nodeArguments(
     // JSON is the default only since 3.5, and without an explicit output 3.4 may log to the system's journal.
     '--logger=zap',
     '--log-outputs=stderr',
-    ...tuning.extraFlags,
+    ...tuning.extraFlags.filter((flag) => !node.hasPeerTls || !CERTIFICATE_FLAG.test(flag)),
   ];
 }
 

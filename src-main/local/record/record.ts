@@ -58,6 +58,8 @@ const nodeRecord = v.object({
    * in its folder. Missing when it is at its peer port itself.
    */
   listensAt: v.optional(v.union([port, v.literal('socket')])),
+  /** Set when the port in `listensAt` has TLS. Earlier apps started nodes without it. */
+  hasPeerTls: v.optional(v.literal(true)),
   /**
    * It was added while the others ran: it joins them as a learner, and then gets a vote or stays one. Missing once it is what
    * it is to be.

@@ -54,10 +54,9 @@ it('offers to close the peer ports that a cluster no longer needs', async () => 
   expect(restartNodes).toHaveBeenCalledWith('c1', ['n1', 'n2']);
 });
 
-it('tells of nodes without a socket until that is dismissed', async () => {
-  const wrapper = show(openOf('no-socket'));
-  expect(wrapper.text()).toContain('ports that etcd cannot protect');
+it('offers to restart nodes that an earlier app started with a plain port', async () => {
+  const wrapper = show(openOf('plain-port'));
+  expect(wrapper.text()).toContain('unprotected peer ports');
   await wrapper.get('button').trigger('click');
-  expect(wrapper.text()).toBe('');
-  expect(show(openOf('no-socket')).text()).toBe('');
+  expect(restartNodes).toHaveBeenLastCalledWith('c1', ['n1']);
 });

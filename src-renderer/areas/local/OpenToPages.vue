@@ -1,9 +1,7 @@
 <script setup lang="ts">
 import type { ClusterNode } from '@shared/contract/local';
-import { computed, ref } from 'vue';
+import { computed } from 'vue';
 import { t } from '../../i18n/text';
-import UiButton from '../../ui/buttons/UiButton.vue';
-import UiBanner from '../../ui/UiBanner.vue';
 import RestartNotice from './faults/RestartNotice.vue';
 import { needsDirectLinks } from './faults/still-linked';
 import { useClusters } from './state/clusters';
@@ -20,14 +18,6 @@ const stillDirect = computed(() => {
   if (!current || needsDirectLinks(current) || clusters.busy(`keep ${current.id}`)) return [];
   return openBy('direct-links');
 });
-
-/** No restart helps here, and the cause is the same for all clusters, so the notice can be dismissed for good. */
-const STORED = 'quorate.local.noSocket';
-const isDismissed = ref(localStorage.getItem(STORED) !== null);
-function dismiss(): void {
-  isDismissed.value = true;
-  localStorage.setItem(STORED, 'dismissed');
-}
 </script>
 
 <template>
@@ -43,15 +33,10 @@ function dismiss(): void {
     :title="t('local.openToPages.peerTitle', { name })"
     :text="t('local.openToPages.directLinks', {}, stillDirect.length)"
   />
-  <div v-if="!isDismissed && openBy('no-socket').length > 0" class="shrink-0 px-3 pt-3">
-    <UiBanner
-      tone="info"
-      :title="t('local.openToPages.peerTitle', { name })"
-      :text="t('local.openToPages.noSocket')"
-    >
-      <template #actions>
-        <UiButton size="sm" @click="dismiss">{{ t('local.openToPages.dismiss') }}</UiButton>
-      </template>
-    </UiBanner>
-  </div>
+  <RestartNotice
+    :nodes="openBy('plain-port')"
+    tone="info"
+    :title="t('local.openToPages.peerTitle', { name })"
+    :text="t('local.openToPages.plainPort')"
+  />
 </template>

@@ -43,9 +43,7 @@ export default {
     peerTitle: 'A malicious web page can write keys to {name}',
     directLinks:
       'One node still has the open peer port that “Keep running” needed. A restart closes it; while another node is down, that can interrupt writes. | {n} nodes still have the open peer ports that “Keep running” needed. A restart closes them; while another node is down, that can interrupt writes.',
-    noSocket:
-      'Its nodes listen for each other on ports that etcd cannot protect. Quorate normally uses private sockets, but it cannot on Windows, or on macOS when its data folder’s path is longer than about 75 characters. Stop local clusters when you do not need them.',
-    dismiss: 'Got it',
+    plainPort: 'An earlier Quorate started its nodes with unprotected peer ports. A restart protects them.',
   },
 
   stillLinked: {
