@@ -6,6 +6,7 @@ import { useMembers } from '../../members/members';
 import { conditionOf } from '../../members/remote-members';
 import { link } from '../../rpc/engine';
 import { clusterWord } from '../status/cluster-word';
+import { expectedOfRemote, summarise } from '../status/summary';
 
 /** The etcd version of the shown connection; '' while it is not known. */
 export function useShownVersion(): ComputedRef<string> {
@@ -28,8 +29,10 @@ export function useConnectionState(): (each: Connection) => string {
     }
     if (!isSameConnection(each.ref, connection.ref)) return '';
     const condition = conditionOf(members.state);
-    if (condition.kind === 'open')
-      return t('shell.connection.partly', { up: condition.up, total: condition.total });
+    if (condition.kind === 'open') {
+      const { up, total } = summarise(expectedOfRemote(members.state), members.state);
+      return t('shell.connection.partly', { up, total });
+    }
     if (condition.kind !== 'dead') return '';
     return condition.signIn ? t('shell.connection.signIn') : t('shell.connection.dead');
   };

@@ -162,8 +162,11 @@ test('the endpoint of a removed member does not stand for another member', () =>
   );
 });
 
-test('a member that was removed from a remote cluster does not count as down', () => {
-  const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { ...unreachable, isUnlisted: true })];
+test.each([
+  ['while we were connected', { isUnlisted: true }],
+  ['before we connected', { status: null }],
+] as const)('a remote member that was removed %s does not count as down', (_, row) => {
+  const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { ...unreachable, ...row })];
   expect(show({ ...sampleMembers(rows), list: sampleList('n1', 'n2') }).text()).toContain('2/2 up');
 });
 

@@ -9,11 +9,11 @@ import { formatBytes, formatMs, formatNumber, formatQuota } from '../../words/fo
 import { useMembers } from '../../members/members';
 import { leaderNamed, viewNodes } from '../../members/nodes';
 import { useConnection } from '../../connection/current';
-import { conditionOf, viewRemoteMembers } from '../../members/remote-members';
+import { conditionOf } from '../../members/remote-members';
 import JobsStatus from '../../jobs/JobsStatus.vue';
 import { engineInfo, link, linkTrouble } from '../../rpc/engine';
 import StatusFigure from './StatusFigure.vue';
-import { expectedOf, summarise, type Summary } from './summary';
+import { expectedOf, expectedOfRemote, summarise, type Summary } from './summary';
 
 /** What is true now of what the window is connected to, in one line. */
 const connection = useConnection();
@@ -29,9 +29,7 @@ const summary = computed(() => {
     return summarise(expectedOf(cluster), state && { ...state, rows, leader });
   }
   if (!connection.remote) return null;
-  // For a remote cluster, the endpoints show how many members it has; only newer servers report their quota.
-  const total = viewRemoteMembers(members.state).filter(({ role }) => role !== 'unlisted').length;
-  return summarise({ total, quota: null }, members.state);
+  return summarise(expectedOfRemote(members.state), members.state);
 });
 /** How many voting members are not nodes of the local cluster, or have no endpoint in the connection. */
 const unasked = computed(() => {

@@ -1,5 +1,6 @@
 import { type Cluster, withoutRemoved } from '@shared/contract/local';
 import { DEFAULT_QUOTA, keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
+import { viewRemoteMembers } from '../../members/remote-members';
 import { isStranger } from '../../members/stranger';
 import { type Vacancy, vacancyOf } from '../../members/vacancy';
 
@@ -37,6 +38,13 @@ export interface Expected {
 /** The expected figures of a local cluster. */
 export function expectedOf({ nodes, tuning }: Cluster): Expected {
   return { total: withoutRemoved(nodes).length, quota: tuning.quotaBytes || DEFAULT_QUOTA };
+}
+
+/** The same for a remote cluster. Its endpoints show how many members to expect, but one may be left from a removed member. */
+export function expectedOfRemote(members: MembersState | null): Expected {
+  const asked = viewRemoteMembers(members).filter(({ role }) => role !== 'unlisted');
+  const seen = asked.filter(({ row }) => row.status !== null).length;
+  return { total: Math.max(seen, Math.min(asked.length, members?.list?.length ?? Infinity)), quota: null };
 }
 
 /** Sums up the latest answers of the members that respond. A member counts as up when it answered the latest call, unless the cluster does not list it. */
