@@ -49,8 +49,8 @@ function atRevision({ key, modRevision }: Pick<KeyValue, 'key' | 'modRevision'>)
 }
 
 /** The most important ones come first, because a transaction has room for only 128. */
-function guardsOf({ changes, lists = [] }: SubtreeEdit): readonly Guard[] {
-  const ranges = lists.map(({ prefix, keys }) => {
+function guardsOf({ changes, guarded = [] }: SubtreeEdit): readonly Guard[] {
+  const ranges = guarded.map(({ prefix, keys }) => {
     const newest = keys.map(({ modRevision }) => BigInt(modRevision)).reduce((a, b) => (a > b ? a : b), 0n);
     return { compare: noPutsAfter({ key: prefix, rangeEnd: prefixEnd(prefix) }, newest) };
   });
@@ -58,14 +58,14 @@ function guardsOf({ changes, lists = [] }: SubtreeEdit): readonly Guard[] {
   const values = changes.flatMap(({ key, read }) =>
     read ? { compare: hasValue(key, read), text: `value(${quoted(key)}) = ${quoted(read)}` } : [],
   );
-  const untouched = lists
+  const untouched = guarded
     .flatMap(({ keys }) => keys)
     .filter(({ key }) => changes.every((change) => Buffer.compare(change.key, key) !== 0));
   const all = [...changes.map(atRevision), ...ranges, ...values, ...untouched.map(atRevision)];
   return all.slice(0, MAX_SUBTREE.changes);
 }
 
-/** Makes all changes in one transaction, or none if one of their keys or lists has changed. Keys keep their leases. */
+/** Makes all changes in one transaction, or none if one of their keys or a guarded folder has changed. Keys keep their leases. */
 export async function writeSubtree(
   client: EtcdClient,
   edit: SubtreeEdit,

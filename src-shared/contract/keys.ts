@@ -251,8 +251,8 @@ const subtreeEdit = v.object({
   prefix: bytes,
   clusterId,
   changes: v.pipe(v.array(subtreeChange), v.maxLength(MAX_SUBTREE.changes)),
-  /** The lists whose items may have moved, with all their keys as they were read. Any change in one of them refuses the save. */
-  lists: v.optional(
+  /** The lists or items that the edit changes, with all their keys as they were read. Any change in one of them refuses the save. */
+  guarded: v.optional(
     v.array(v.object({ prefix: bytes, keys: v.array(v.object({ key: bytes, modRevision: decimal })) })),
   ),
 });

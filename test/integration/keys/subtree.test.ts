@@ -70,8 +70,8 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     const keys = (await read(at)) ?? [];
     await cluster.etcdctl([verb, at + path, ...(verb === 'put' ? ['0'] : [])]);
     const changes = [change(`${at}list/0/url`, 'b', keys[0]?.modRevision)];
-    const lists = [{ prefix: text(`${at}list/`), keys }];
-    expect(await writeSubtree(client, { prefix: text(at), changes, lists }, {})).toEqual({ saved });
+    const guarded = [{ prefix: text(`${at}list/`), keys }];
+    expect(await writeSubtree(client, { prefix: text(at), changes, guarded }, {})).toEqual({ saved });
   });
 
   it('stays within the conditions that etcd allows when many keys change', async () => {

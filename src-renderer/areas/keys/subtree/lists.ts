@@ -1,17 +1,38 @@
-import { changesOf, isList, MAX_DEPTH, type Texts } from './subtree-yaml';
+/** The keys of a list are numbered by position. When its items move, a key that keeps its text can belong to another item. */
+import { changesOf, isList, MAX_DEPTH, type Texts, withChanges } from './subtree-yaml';
 
-/**
- * The prefixes of the lists in which an edit changes several items, without lists inside those. Their items may have moved,
- * so a key that keeps its text can now belong to another item.
- */
+/** The prefixes below which nobody else may write before an edit is saved: a list's only changed item, or else the whole list. */
+export function guardedBy(before: Texts, after: Texts, delimiter: string): readonly string[] {
+  const all = changedLists(before, after, delimiter).map(({ prefix, items }) =>
+    items.length === 1 ? prefix + items.join() + delimiter : prefix,
+  );
+  return [...new Set(all)].filter((one) => all.every((other) => other === one || !one.startsWith(other)));
+}
+
+/** The prefixes of the lists whose items may have moved, because several of them have changed. */
 export function movedLists(before: Texts, after: Texts, delimiter: string): readonly string[] {
+  return changedLists(before, after, delimiter).flatMap(({ prefix, items }) =>
+    items.length > 1 ? prefix : [],
+  );
+}
+
+/** Applies my edit of `base` to `theirs`. A list that I changed stays wholly mine if either side moved its items. */
+export function rebased(base: Texts, mine: Texts, theirs: Texts, delimiter: string): Texts {
+  const moved = [mine, theirs].flatMap((side) => movedLists(base, side, delimiter));
+  const kept = changedLists(base, mine, delimiter).filter(({ prefix }) => moved.includes(prefix));
+  const isKept = (path: string) => kept.some(({ prefix }) => path.startsWith(prefix));
+  return new Map([
+    ...[...withChanges(theirs, changesOf(base, mine))].filter(([path]) => !isKept(path)),
+    ...[...mine].filter(([path]) => isKept(path)),
+  ]);
+}
+
+function changedLists(before: Texts, after: Texts, delimiter: string) {
   const known = childrenOf(before.keys(), delimiter);
-  const lists = [...childrenOf(changesOf(before, after).keys(), delimiter)]
-    .filter(
-      ([folder, changed]) => changed.size > 1 && known.has(folder) && isList(new Set(known.get(folder))),
-    )
-    .map(([folder]) => folder);
-  return lists.filter((list) => lists.every((other) => other === list || !list.startsWith(other)));
+  return [...childrenOf(changesOf(before, after).keys(), delimiter)].flatMap(([prefix, items]) => {
+    const names = known.get(prefix);
+    return names && isList(names) ? { prefix, items: [...items] } : [];
+  });
 }
 
 /** The names in each folder, by its prefix. */
@@ -25,13 +46,4 @@ function childrenOf(paths: Iterable<string>, delimiter: string): ReadonlyMap<str
     }
   }
   return children;
-}
-
-/** `theirs`, but with each of those lists as it is in `mine`. Merging them key by key would mix their items. */
-export function withLists(theirs: Texts, mine: Texts, lists: readonly string[]): Texts {
-  const isInList = (path: string) => lists.some((list) => path.startsWith(list));
-  return new Map([
-    ...[...theirs].filter(([path]) => !isInList(path)),
-    ...[...mine].filter(([path]) => isInList(path)),
-  ]);
 }

@@ -68,14 +68,14 @@ it('the review names a leased key that gets the value of the next item', async (
 
 it.each([
   ['removes an item', '{ l: [[c, d]], m: { 1: a, 2: b } }', ['l/']],
-  ['changes one item', '{ l: [[a, x], [c, d]], m: { 1: a, 2: b } }', []],
+  ['changes one item', '{ l: [[a, x], [c, d]], m: { 1: a, 2: b } }', ['l/0/']],
   ['swaps inner items', '{ l: [[b, a], [c, d]], m: { 1: a, 2: b } }', ['l/0/']],
   ['changes a mapping of numbers', '{ l: [[a, b], [c, d]], m: { 1: b, 2: a } }', []],
 ])('an edit that %s guards the right lists', async (_, yaml, lists) => {
   readSubtree.mockResolvedValue(
     folder({ 'l/0/0': 'a', 'l/0/1': 'b', 'l/1/0': 'c', 'l/1/1': 'd', 'm/1': 'a', 'm/2': 'b' }),
   );
-  expect((await reviewed(yaml)).review.value?.lists).toEqual(lists);
+  expect((await reviewed(yaml)).review.value?.guarded).toEqual(lists);
 });
 
 it('a change of a removed item does not pass to the item that takes its place', async () => {
@@ -85,6 +85,26 @@ it('a change of a removed item does not pass to the item that takes its place', 
   writeSubtree.mockResolvedValue({ saved: false });
   const edit = await reviewed('- { url: b, weight: 1 }');
   if (edit.review.value) await edit.save(edit.review.value, { context: {} });
-  expect(writeSubtree.mock.lastCall?.[0].lists).toMatchObject([{ prefix: bytes('f/'), keys: { length: 4 } }]);
+  expect(writeSubtree.mock.lastCall?.[0].guarded).toMatchObject([
+    { prefix: bytes('f/'), keys: { length: 4 } },
+  ]);
   expect(edit.text.value).toBe('- url: b\n  weight: 1\n');
+});
+
+it('the review names a leased key that keeps its text for another item', async () => {
+  const leased = folder({ '0/on': 'yes' }).map((key) => ({ ...key, lease: '1f' }));
+  readSubtree.mockResolvedValue([...leased, ...folder({ '0/url': 'a', '1/on': 'yes', '1/url': 'b' })]);
+  expect((await reviewed('- { on: yes, url: b }')).review.value?.leased).toEqual(['0/on']);
+});
+
+it.each([
+  ['removed it', { '0/url': 'b', '0/w': '1' }, 'a'],
+  ['changed it', { '0/url': 'c', '0/w': '1', '1/url': 'b', '1/w': '1' }, 'c'],
+])('my change stays with its item after somebody has %s', async (_, theirs, url) => {
+  readSubtree.mockResolvedValueOnce(folder({ '0/url': 'a', '0/w': '1', '1/url': 'b', '1/w': '1' }));
+  readSubtree.mockResolvedValueOnce(folder(theirs));
+  writeSubtree.mockResolvedValue({ saved: false });
+  const edit = await reviewed('[{ url: a, w: 0 }, { url: b, w: 1 }]');
+  if (edit.review.value) await edit.save(edit.review.value, { context: {} });
+  expect(edit.text.value).toBe(`- url: ${url}\n  w: 0\n- url: b\n  w: 1\n`);
 });

@@ -8,8 +8,8 @@ import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
 import { wordToOverwrite } from '../state/kubernetes';
 import { type Subtree, useSubtreeDrafts } from '../state/subtree-drafts';
-import { movedLists, withLists } from './lists';
-import { changesOf, fromYaml, type Texts, toYaml, withChanges } from './subtree-yaml';
+import { guardedBy, movedLists, rebased } from './lists';
+import { changesOf, fromYaml, type Texts, toYaml } from './subtree-yaml';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 
@@ -31,13 +31,15 @@ function reviewOf(base: Subtree, after: Texts, delimiter: string) {
   const changes = changesOf(base.texts, after);
   const created = [...changes.keys()].filter((path) => !base.texts.has(path)).length;
   const deleted = [...changes.values()].filter((value) => value === null).length;
+  const moved = movedLists(base.texts, after, delimiter);
+  const isAffected = (path: string) => changes.has(path) || moved.some((list) => path.startsWith(list));
   return {
     base,
     after,
     changes,
-    lists: movedLists(base.texts, after, delimiter),
+    guarded: guardedBy(base.texts, after, delimiter),
     /** A lease stays with its key, not with a value that moves to another key. */
-    leased: [...changes.keys()].filter((path) => base.keys.get(path)?.lease),
+    leased: [...base.keys].flatMap(([path, { lease }]) => (lease && isAffected(path) ? path : [])),
     yaml: toYaml(after, delimiter),
     counts: { created, deleted, changed: changes.size - created - deleted },
   };
@@ -79,14 +81,14 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     }
     const next = reviewOf(base.value, after, delimiter);
     // The guard of a list takes the room of one change.
-    const [n, limit] = [next.changes.size, MAX_SUBTREE.changes - next.lists.length];
+    const [n, limit] = [next.changes.size, MAX_SUBTREE.changes - next.guarded.length];
     notice.value = n > limit ? t('subtree.tooMany', { n: formatNumber(n), limit }) : null;
     review.value = n > limit ? null : next;
   }
 
   /** Whether it was saved. After a conflict, the same changes are up for review against the keys of now. */
   async function save(
-    { base: { keys }, after, changes, lists }: ReturnType<typeof reviewOf>,
+    { base: { keys, texts }, after, changes, guarded }: ReturnType<typeof reviewOf>,
     sender: Sender,
   ): Promise<boolean> {
     const keyOf = (path: string) => Uint8Array.from([...prefix, ...utf8(path)]);
@@ -101,10 +103,10 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
           modRevision: keys.get(path)?.modRevision ?? '0',
           read: keys.get(path)?.value,
         })),
-        lists: lists.map((list) => ({
-          prefix: keyOf(list),
+        guarded: guarded.map((folder) => ({
+          prefix: keyOf(folder),
           keys: [...keys].flatMap(([path, { key, modRevision }]) =>
-            path.startsWith(list) ? { key, modRevision } : [],
+            path.startsWith(folder) ? { key, modRevision } : [],
           ),
         })),
       },
@@ -113,7 +115,7 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     if (saved) drafts.delete(id);
     const now = saved ? null : await read();
     if (now) {
-      review.value = reviewOf(now, withLists(withChanges(now.texts, changes), after, lists), delimiter);
+      review.value = reviewOf(now, rebased(texts, after, now.texts, delimiter), delimiter);
       text.value = review.value.yaml;
       const n = [...review.value.changes].filter(
         ([path, value]) => value !== null && keys.get(path)?.lease && !now.keys.has(path),
