@@ -77,9 +77,12 @@ describe('figures', () => {
   });
 });
 
-it('long texts are sorted by the language only at their start, and by their codes after it', () => {
-  const start = 'x'.repeat(300);
-  expect(['a10', 'B', 'a9'].sort(compareTexts)).toEqual(['a9', 'a10', 'B']);
+it.each([
+  ['300 characters', 'x'.repeat(300)],
+  ['50 characters beyond ASCII', '\ufdfa'.repeat(51)],
+  ['a pile of accents', '\u0f73'.repeat(4)],
+])('texts are sorted by the language up to %s, and by their codes from there', (_, start) => {
+  expect(['ä10', 'B', 'a9'].sort(compareTexts)).toEqual(['a9', 'ä10', 'B']);
   expect([`${start}9`, `${start}10`].sort(compareTexts)).toEqual([`${start}10`, `${start}9`]);
 });
 

@@ -101,14 +101,20 @@ export function formatClockMs(at: string | null): string {
 }
 
 const collator = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' });
-/** Characters that are compared by the language. Its time grows with the square of a letter's accents: 40,000 take 3 s. */
-const COLLATED = 300;
+/**
+ * The start of a text that is compared by the language: up to 50 characters beyond ASCII, and no pile of accents. One
+ * comparison of 290 Tibetan vowel signs takes 7 ms, and a sort makes thousands.
+ */
+const COLLATED = /^[ -~]*(?:(?!\p{M}{4})[^ -~][ -~]*){0,50}/u;
+const MOST_COLLATED = 300;
+const collatedOf = (text: string) => COLLATED.exec(text.slice(0, MOST_COLLATED))?.[0] ?? '';
 
 /** Compares two texts for sorting: figures in them by their value, capitals and small letters alike. */
 export function compareTexts(one: string, other: string): number {
-  const order = collator.compare(one.slice(0, COLLATED), other.slice(0, COLLATED));
+  const [start, otherStart] = [collatedOf(one), collatedOf(other)];
+  const order = collator.compare(start, otherStart);
   if (order !== 0) return order;
-  const [rest, otherRest] = [one.slice(COLLATED), other.slice(COLLATED)];
+  const [rest, otherRest] = [one.slice(start.length), other.slice(otherStart.length)];
   return Number(rest > otherRest) - Number(rest < otherRest);
 }
 
