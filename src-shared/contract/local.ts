@@ -124,7 +124,12 @@ export type NodeState = v.InferOutput<typeof nodeState>;
 /** Whether its member answers and follows a leader. That stays true under an alarm. */
 export function isServing(state: NodeState): boolean {
   if (state.kind !== 'unhealthy') return state.kind === 'up';
-  return state.reason.trouble === 'alarm-nospace' || state.reason.trouble === 'alarm-corrupt';
+  return isAlarm(state.reason.trouble);
+}
+
+/** Whether a trouble is one of etcd's alarms. */
+export function isAlarm(why: Trouble): boolean {
+  return why === 'alarm-nospace' || why === 'alarm-corrupt';
 }
 
 /** The nodes that belong to the cluster. Returns all nodes if every one was removed, so the result is never empty. */

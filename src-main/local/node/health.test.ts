@@ -51,6 +51,14 @@ describe('a node', () => {
     });
   });
 
+  it.each(['NOSPACE', 'CORRUPT'])('has started once it answers with a leader and the alarm %s', (alarm) => {
+    const seen = { lacksLeader: false, now, mayStart: true, dataGone: false, shutOut: null };
+    const alarmed = { ...row, status: { ...status, errors: [`memberID:2 alarm:${alarm} `] } };
+    expect(nextHealth(starting, { ...seen, row: alarmed }).reason?.trouble).toBe(
+      `alarm-${alarm.toLowerCase()}`,
+    );
+  });
+
   it('that the cluster does not list is unhealthy, although it names a leader', () => {
     const seen = { lacksLeader: false, now, mayStart: false, dataGone: false, shutOut: null };
     expect(nextHealth(up, { ...seen, row: { ...row, isUnlisted: true } })).toMatchObject({

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
+import { isAlarm } from '@shared/contract/local';
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import type { Reason } from './trouble';
 
@@ -32,7 +33,7 @@ export interface Seen {
  */
 export function nextHealth(health: Health, seen: Seen): Health {
   const reason = reasonAgainst(seen);
-  if (reason && health.kind === 'starting' && seen.mayStart) return health;
+  if (reason && !isAlarm(reason.trouble) && health.kind === 'starting' && seen.mayStart) return health;
   const kind = reason ? 'unhealthy' : 'up';
   const failure = reason ? (seen.shutOut ?? seen.row?.failure ?? null) : null;
   const same = kind === health.kind && reason?.trouble === health.reason?.trouble;
