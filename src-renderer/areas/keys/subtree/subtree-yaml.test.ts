@@ -33,3 +33,11 @@ it.each([
 ])('%j is refused', (text, why, line) => {
   expect(fromYaml(text, '/')).toMatchObject({ why, line });
 });
+
+it('a deep key takes nine lines at most', () => {
+  expect(
+    toYaml(new Map([[`${'a/'.repeat(32)}k`, 'v']]), '/')
+      .trimEnd()
+      .split('\n'),
+  ).toHaveLength(9);
+});

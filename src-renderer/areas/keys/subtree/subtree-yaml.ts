@@ -11,8 +11,8 @@ export interface YamlMistake {
   readonly detail: string;
 }
 
-/** Deeper segments stay in one name. */
-export const MAX_DEPTH = 32;
+/** Deeper segments stay in one name. Each level makes the text longer: 500 keys with 32 levels blocked the window for seconds. */
+export const MAX_DEPTH = 8;
 /** A text that nests deeper is refused before it is parsed. */
 const DEEPEST_TYPED = 200;
 
