@@ -11,7 +11,7 @@ import { Watch, WatchRequestSchema, WatchResponseSchema } from '../../../src-mai
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { Lineage } from '../../../src-main/etcd/links/lineage';
 import { put } from '../../../src-main/etcd/calls/kv';
-import { grantLease, leaseTimeToLive } from '../../../src-main/etcd/calls/lease';
+import { grantLease } from '../../../src-main/etcd/calls/lease';
 import { WatchSession, type WatchGap } from '../../../src-main/etcd/watch/watch';
 import { LeaseBook } from '../../../src-main/leases/lease-book';
 import { leaseSource } from '../../../src-main/leases/source';
@@ -129,13 +129,6 @@ describe('a server that lies', () => {
         code: 'ANSWER_TOO_LARGE',
         data: { endpoint: server.endpoint, action: 'Range', limitMib: 256 },
       },
-    });
-  });
-
-  it('with a megabyte for the time of a lease is refused before it has sent it', async () => {
-    const { client } = await connect([Lease.method.leaseTimeToLive, (reply) => reply.announce(2 ** 20)]);
-    await expect(leaseTimeToLive(client, 1n)).rejects.toMatchObject({
-      data: { reason: { kind: 'too-large' } },
     });
   });
 

@@ -194,7 +194,8 @@ test('the steps for a full database do not disarm the alarm of data that differs
 
 test('once the member that differed is replaced, only disarming is left', async () => {
   const wrapper = show();
-  const errors = [`memberID:${0xe3} alarm:CORRUPT `];
+  // The fourth member of a sample list has this ID.
+  const errors = ['memberID:227 alarm:CORRUPT '];
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { errors }) }));
   const among = async (voters: string[]) => {
     await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList(...voters) } });
