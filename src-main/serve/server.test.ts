@@ -10,7 +10,7 @@ import type { ServedRouter } from '../areas';
 import { silentLog } from '../base/log';
 import { MOST_UNANSWERED } from './floods';
 import { type ServerOptions, startServer } from './server';
-import { MOST_STRANGERS } from './strangers';
+import { MOST_GUESTS, MOST_STRANGERS } from './strangers';
 
 /** Starts a server whose procedures are never called. */
 function serve(site: ServerOptions['site'] = new Map()) {
@@ -36,6 +36,22 @@ it('whoever opens connections without end keeps so many, and keeps no page out',
     for (const socket of sockets) socket.destroy();
     await server.dispose();
   }
+});
+
+it('connections with only the cookie leave half of the places to the audience', async () => {
+  const server = await serve();
+  onTestFinished(() => server.dispose());
+  const [cookie = ''] = (await fetch(server.url)).headers.get('set-cookie')?.split(';') ?? [];
+  const request = `HEAD / HTTP/1.1\r\nHost: ${new URL(server.url).host}\r\nCookie: ${cookie}\r\n\r\n`;
+  let dropped = 0;
+  for (let count = 0; count < MOST_GUESTS; count++) {
+    const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
+    onTestFinished(() => void socket.destroy());
+    socket.once('close', () => dropped++).write(request);
+    await once(socket, 'data');
+  }
+  // Waiting for the last few would also see idle connections time out.
+  expect(dropped).toBeGreaterThan(MOST_GUESTS / 2 - 10);
 });
 
 it('a browser that another server has filled with cookies is told what to do', async () => {

@@ -9,7 +9,7 @@ import { refuseFloods } from './floods';
 import { refuseUnreadable, requestListener } from './http';
 import { Refusals } from './refusals';
 import { serveSockets } from './sockets';
-import { limitStrangers, MOST_GUESTS, MOST_STRANGERS } from './strangers';
+import { limitStrangers, MOST_GUESTS, MOST_KEYLESS, MOST_STRANGERS } from './strangers';
 
 export interface ServerOptions {
   readonly router: ServedRouter;
@@ -56,6 +56,7 @@ export async function startServer({ router, site, host, port, log }: ServerOptio
   limitStrangers(server, MOST_STRANGERS, (request) =>
     [access.refused(request), access.refusedUpgrade(request)].includes(null),
   );
+  limitStrangers(server, MOST_KEYLESS, (request) => access.refusedUpgrade(request) === null);
   limitStrangers(server, MOST_GUESTS, (request) => !access.isAudience(request));
   const refusals = store.add(new Refusals(log));
   server.on('request', requestListener(site, access, refusals, log));

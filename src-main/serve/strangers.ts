@@ -7,6 +7,9 @@ import type { Socket } from 'node:net';
  */
 export const MOST_STRANGERS = 100;
 
+/** Connections that have shown no key, at most. Any local server can get the cookie, and must not push out the audience with it. */
+export const MOST_KEYLESS = 200;
+
 /** Connections that have not shown the presenter's key, at most: anybody in the audience can open them. */
 export const MOST_GUESTS = 400;
 
