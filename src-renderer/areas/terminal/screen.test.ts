@@ -1,5 +1,5 @@
 import type * as xterm from '@xterm/xterm';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Screen } from './screen';
 
 const copied = vi.hoisted(() => vi.fn(() => Promise.resolve(true)));
@@ -241,3 +241,10 @@ it.each([
     expect(held).toHaveBeenCalledWith(expect.objectContaining({ risk, text }));
   },
 );
+
+it('logs nothing for bytes that it cannot parse', async () => {
+  const logged = vi.spyOn(console, 'error');
+  onTestFinished(() => logged.mockRestore());
+  await new Promise<void>((resolve) => made[0]?.write('\x7f\x1b[é', resolve));
+  expect(logged).not.toHaveBeenCalled();
+});

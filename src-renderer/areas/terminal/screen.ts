@@ -107,6 +107,8 @@ export class Screen implements OutputSink {
         hover: (_event, uri) => (this.#element.title = uri),
         leave: () => (this.#element.title = ''),
       },
+      // Xterm logs each byte that it cannot parse, which took up to a minute for 100 kB.
+      logLevel: 'off',
       minimumContrastRatio: 4.5,
       scrollback: LINES,
       theme: themeOf(),
