@@ -5,6 +5,7 @@ import type { StoryLine } from '../../members/cluster-kind';
 import type { Quorum } from '../../members/quorum';
 import { formatClock, formatMs, formatNumber } from '../../words/format';
 import type { Lost } from './loss';
+import type { Obstacle } from './obstacle';
 import type { Story } from './story';
 
 /** Describes the cluster's latest event, and how many more failures it tolerates, in a sentence each. */
@@ -78,19 +79,14 @@ export function useStoryLines(): (
     }
   }
 
-  function standing(quorum: Quorum, isApart: boolean): StoryLine {
+  function standing(quorum: Quorum, isApart: boolean, obstacle?: Obstacle): StoryLine {
     const words = isApart ? 'apart' : 'quorum';
     const isLowerBound = quorum.untold > 0 && !isApart;
     switch (quorum.kind) {
       case 'none-up':
         return { icon: ShieldX, tone: 'text-ink-faint', text: t('local.quorum.none') };
-      case 'lost': {
-        const text =
-          quorum.voters - quorum.untold < quorum.needed
-            ? t('local.quorum.tooFew', { ...quorum })
-            : t(isLowerBound ? 'local.quorum.mayLack' : `local.${words}.lost`, { ...quorum }, quorum.missing);
-        return { icon: ShieldX, tone: 'text-danger', text };
-      }
+      case 'lost':
+        return { icon: ShieldX, tone: 'text-danger', text: adviceFor(quorum, isApart, obstacle) };
       case 'held': {
         if (quorum.spare > 0)
           return {
@@ -123,7 +119,18 @@ export function useStoryLines(): (
   return (story, quorum, isApart = false) => {
     if (['asleep', 'fallen', 'stopping', 'asking'].includes(story.kind)) return [told(story)];
     const isLeaderless = story.kind === 'no-leader' && quorum.kind === 'held';
-    const stands = isLeaderless ? leaderless(quorum) : standing(quorum, isApart);
+    const obstacle = story.kind === 'no-leader' ? story.obstacle : undefined;
+    const stands = isLeaderless ? leaderless(quorum) : standing(quorum, isApart, obstacle);
     return [told(story), { ...stands, hint: t('members.ring.quorumHint') }, ...untold(quorum)];
   };
+}
+
+/** What brings a lost quorum back, or why no start can. */
+function adviceFor(quorum: Extract<Quorum, { kind: 'lost' }>, isApart: boolean, obstacle?: Obstacle): string {
+  const named = { ...quorum };
+  if (quorum.voters - quorum.untold < quorum.needed) return t('local.quorum.tooFew', named);
+  if (obstacle?.kind === 'data') return t('local.quorum.data', named);
+  if (obstacle) return t('local.quorum.links', named, obstacle.missing);
+  if (isApart) return t('local.apart.lost', named);
+  return t(quorum.untold > 0 ? 'local.quorum.mayLack' : 'local.quorum.lost', named, quorum.missing);
 }

@@ -230,6 +230,24 @@ describe('the story of a cluster', () => {
     const starting: NodeState = { kind: 'starting', pid: 1, since: '2026-11-23T15:00:00.000Z' };
     const cluster = sampleCluster([starting, starting, starting], { leaderChange: change });
     expect(tell(cluster, null)).toEqual({ kind: 'waiting' });
+    const alone = sampleCluster([starting, stopped, stopped]);
+    expect(tell(alone, null).kind).toBe('no-leader');
+    expect(tell({ ...alone, busy: 'starting' }, null).kind).toBe('waiting');
+  });
+
+  const paused: NodeState = { kind: 'paused', pid: 1, since: change.electedAt };
+  const deleted: NodeState = { kind: 'stopped', isDataGone: true };
+  it.each([
+    ['A quorum takes 2 of 3: heal the links, and start or resume 1 more node', [killed, up, paused]],
+    ['A quorum takes 2 of 3: heal the links, and start or resume 1 more node', [deleted, killed, up]],
+    ['1 of 3 up, 2 needed: too few nodes still have their data', [deleted, up, deleted]],
+    ['1 of 3 up, 2 needed: start or resume 1 more node', [killed, up, deleted]],
+  ])('gives advice that restores the quorum while n3 is cut off: %s', (advice, states) => {
+    const faults: Cluster['faults'] = [
+      { id: 'f', at: change.electedAt, fault: { kind: 'cut-off', node: 'n3' } },
+    ];
+    const story = tell(sampleCluster(states, { faults }), leaderless);
+    expect(useStoryLines()(story, quorumState(3, 1))[1]?.text).toBe(advice);
   });
 
   it('names a leader whose election was not seen', () => {

@@ -4,6 +4,7 @@ import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';
 import { isVoter, type Leader, serves } from '../../members/role';
 import { lossOfQuorum, type Lost } from './loss';
+import { missingVoters, type Obstacle, obstacleOf } from './obstacle';
 
 /**
  * The cluster's latest event, for one sentence. `asleep`: the user stopped or killed all nodes; `fallen`: none is
@@ -17,7 +18,7 @@ export type Story =
   | { readonly kind: 'asking' }
   | { readonly kind: 'waiting' }
   | { readonly kind: 'leads'; readonly leader: string; readonly term: string }
-  | { readonly kind: 'no-leader'; readonly cause: Lost | null }
+  | { readonly kind: 'no-leader'; readonly cause: Lost | null; readonly obstacle?: Obstacle }
   | { readonly kind: 'electing'; readonly lost: Lost }
   | {
       readonly kind: 'elected';
@@ -47,10 +48,16 @@ export function tellStory(
       : { kind: 'leads', leader: leader.name, term: leader.term };
   }
   if (nodes.some(({ role }) => role === 'asking')) return { kind: 'asking' };
-  if (nodes.some(({ node }) => node.state.kind === 'starting')) return { kind: 'waiting' };
+  // An action that is under way may start more nodes.
+  const isBusy = cluster.busy !== null || cluster.nodes.some(({ busy }) => busy);
+  const canElect = isBusy || missingVoters(nodes, quorum) === 0;
+  if (canElect && nodes.some(({ node }) => node.state.kind === 'starting')) return { kind: 'waiting' };
   const voters = nodes.filter(isVoter);
   const causeFor = (leaders: readonly NodeView[]) => lossOfQuorum(cluster, voters, quorum.needed, leaders);
-  if (quorum.kind !== 'held') return { kind: 'no-leader', cause: causeFor(voters) };
+  if (quorum.kind !== 'held') {
+    const obstacle = obstacleOf(cluster, nodes, quorum);
+    return { kind: 'no-leader', cause: causeFor(voters), ...(obstacle && { obstacle }) };
+  }
   const lost = causeFor(voters.filter(({ name }) => name === change?.leader));
   return lost ? { kind: 'electing', lost } : { kind: 'no-leader', cause: null };
 }
