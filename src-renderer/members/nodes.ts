@@ -63,9 +63,7 @@ function isCutOff({ faults, nodes }: Cluster, name: string, members: MembersStat
   const names =
     votersOf(members)?.map(({ node }) => node) ??
     nodes.filter((node) => isVoter({ node, row: null })).map((node) => node.name);
-  const reached = names.filter(
-    (other) => other === null || other === name || (!isCut(name, other) && !isCut(other, name)),
-  );
+  const reached = names.filter((other) => other === null || (!isCut(name, other) && !isCut(other, name)));
   return reached.length < quorumOf(names.length);
 }
 

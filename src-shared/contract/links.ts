@@ -50,6 +50,7 @@ const CUT: LinkTrouble = { kind: 'cut' };
 
 /** What a fault does to the way from one node to another; null for nothing. */
 export function troubleOf(fault: LinkFault, from: string, to: string): LinkTrouble | null {
+  if (from === to) return null;
   switch (fault.kind) {
     case 'cut-off':
       if (fault.node !== from && fault.node !== to) return null;

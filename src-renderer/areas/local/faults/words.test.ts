@@ -59,3 +59,8 @@ it('a link is cut or slow only in its own direction', () => {
   expect(linkTrouble(cluster, 'n1', 'n2')).toEqual({ isCut: false, text: '200 ms to 250 ms, 10 kB/s' });
   expect(linkTrouble(cluster, 'n2', 'n1')).toBeNull();
 });
+
+it('a node is not cut off from itself', () => {
+  const faults = [{ id: 'f', at, fault: { kind: 'cut-off', node: 'n3' } as const }];
+  expect(linkTrouble(sampleCluster([up, up, up], { faults }), 'n3', 'n3')).toBeNull();
+});
