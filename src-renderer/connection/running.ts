@@ -10,6 +10,11 @@ export function isDataGone(state: NodeState): boolean {
   return 'isDataGone' in state && state.isDataGone === true;
 }
 
+/** Whether the node's last run ended because etcd could not read its data. */
+export function isDataDamaged(state: NodeState): boolean {
+  return state.kind === 'exited' && state.reason?.trouble === 'data-corrupt';
+}
+
 /** Whether any process of the cluster is alive. */
 export function isRunning(cluster: Cluster): boolean {
   return cluster.nodes.some(isAlive);

@@ -1,6 +1,6 @@
 import { groupsOf } from '@shared/contract/links';
 import type { Cluster } from '@shared/contract/local';
-import { isAlive, isDataGone } from '../../connection/running';
+import { isAlive, isDataDamaged, isDataGone } from '../../connection/running';
 import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';
 import { isVoter } from '../../members/role';
@@ -19,7 +19,9 @@ export function obstacleOf({ faults }: Cluster, nodes: readonly NodeView[], quor
   const missing = missingVoters(nodes, quorum);
   if (missing === 0) return null;
   const voters = nodes.filter(isVoter);
-  const usable = voters.filter(({ node }) => !isDataGone(node.state)).map(({ name }) => name);
+  const usable = voters
+    .filter(({ node }) => !isDataGone(node.state) && !isDataDamaged(node.state))
+    .map(({ name }) => name);
   if (usable.length < voters.length && usable.length + quorum.untold < quorum.needed) return { kind: 'data' };
   const groups = groupsOf(
     faults.map(({ fault }) => fault),

@@ -236,11 +236,13 @@ describe('the story of a cluster', () => {
   });
 
   const paused: NodeState = { kind: 'paused', pid: 1, since: change.electedAt };
+  const reason = { trouble: 'data-corrupt', detail: '' } as const;
+  const damaged: NodeState = { kind: 'exited', how: 'itself', code: 2, at: killed.at, reason, tail: [] };
   const deleted: NodeState = { kind: 'stopped', isDataGone: true };
   it.each([
     ['A quorum takes 2 of 3: heal the links, and start or resume 1 more node', [killed, up, paused]],
     ['A quorum takes 2 of 3: heal the links, and start or resume 1 more node', [deleted, killed, up]],
-    ['1 of 3 up, 2 needed: too few nodes still have their data', [deleted, up, deleted]],
+    ['1 of 3 up, 2 needed: too few nodes have usable data', [deleted, up, damaged]],
     ['1 of 3 up, 2 needed: start or resume 1 more node', [killed, up, deleted]],
   ])('gives advice that restores the quorum while n3 is cut off: %s', (advice, states) => {
     const faults: Cluster['faults'] = [

@@ -28,6 +28,7 @@ export default {
     oldIndex: 'had entries up to {index} at {at}',
     removed: 'removed from the cluster; has none of the later writes',
     lastIndex: 'not running; had entries up to {index} at {at}',
+    damaged: 'data damaged',
     unknown: 'last entry unknown',
     cutOff: 'cut off; {hint}',
     choose:

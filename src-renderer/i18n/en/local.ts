@@ -126,7 +126,7 @@ export default {
     lost: '{up} of {voters} up, {needed} needed: start or resume {missing} more node | {up} of {voters} up, {needed} needed: start or resume {missing} more nodes',
     mayLack:
       'At least {up} of {voters} up, {needed} needed: start or resume {missing} more node | At least {up} of {voters} up, {needed} needed: start or resume up to {missing} more nodes',
-    data: '{up} of {voters} up, {needed} needed: too few nodes still have their data',
+    data: '{up} of {voters} up, {needed} needed: too few nodes have usable data',
     links:
       'A quorum takes {needed} of {voters}: heal the links, and start or resume {n} more node | A quorum takes {needed} of {voters}: heal the links, and start or resume {n} more nodes',
     tooFew: '{up} of {voters} up, {needed} needed: the nodes in Quorate are too few for a quorum',

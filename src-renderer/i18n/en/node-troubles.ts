@@ -10,13 +10,13 @@ export default {
   },
   'data-corrupt': {
     what: 'Its data folder is damaged: etcd cannot read it.',
-    next: 'Move the folder away, and put a backup of it in its place. Without a backup, choose “Replace…” in its menu: it joins again and copies the data from the others.',
+    next: 'Choose “Replace…” in its menu: it joins again and copies the data from the others. If they cannot form a quorum, choose “Recover from one node…” in the cluster’s menu.',
     nextAlone:
       'Move the folder away, and put a backup of it in its place. If you have a snapshot, choose “Restore a snapshot…” in the cluster’s menu instead. Without either, create a new cluster.',
   },
   'data-older': {
     what: 'Its data is older than what it had promised to the others: an older copy of its folder is in place.',
-    next: 'Put the newer folder back if you have it. Otherwise choose “Replace…” in its menu: it joins again and copies the data from the others.',
+    next: 'Put the newer folder back if you have it. Otherwise choose “Replace…” in its menu: it joins again and copies the data from the others. If they cannot form a quorum, choose “Recover from one node…” in the cluster’s menu.',
   },
   'data-gone': {
     what: 'Its data folder was deleted or replaced while it runs. What it writes now is lost when it ends.',

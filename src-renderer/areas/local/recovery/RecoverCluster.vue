@@ -2,7 +2,7 @@
 import type { Cluster } from '@shared/contract/local';
 import { awaitsDowngrade, keepsStatus } from '@shared/contract/members';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { isAlive, isDataGone } from '../../../connection/running';
+import { isAlive, isDataDamaged, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import type { NodeView } from '../../../members/nodes';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -29,7 +29,7 @@ function indexOf({ row, node: { state } }: NodeView): string | null {
 /** Those that run come first: the data of the others may be gone. */
 const candidates = computed(() =>
   nodes
-    .filter(({ node }) => !isDataGone(node.state))
+    .filter(({ node }) => !isDataGone(node.state) && !isDataDamaged(node.state))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
 /** With authentication on, the last counts of the nodes say nothing about which one is ahead. */
@@ -67,6 +67,7 @@ watch(
 );
 function hintOf(view: NodeView): string {
   if (isDataGone(view.node.state)) return t('members.state.dataGone');
+  if (isDataDamaged(view.node.state)) return t('local.recovery.node.damaged');
   if (view.node.isRemoved) return t('local.recovery.node.removed');
   const index = indexOf(view);
   if (index === null || !view.row?.at) return t('local.recovery.node.unknown');

@@ -160,9 +160,9 @@ it('keeps telling what a restore loses while it runs', async () => {
   expect(dialog.text()).toContain('777');
 });
 
-it('does not suggest a node whose data turned out to be an older copy', () => {
+it.each(['data-older', 'data-corrupt'] as const)('does not suggest a node that ended with %s', (trouble) => {
   setActivePinia(createPinia());
-  const reason = { trouble: 'data-older', detail: '' } as const;
+  const reason = { trouble, detail: '' } as const;
   const cluster = sampleCluster([
     { kind: 'exited', how: 'itself', code: 2, at: killed.at, reason, tail: [] },
     killed,
