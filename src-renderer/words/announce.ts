@@ -3,6 +3,7 @@ import { t } from '../i18n/text';
 import { failureOf } from '../rpc/failure';
 import { copyText } from '../ui/clipboard';
 import { showToast } from '../ui/overlays/toast';
+import { shortened } from './format';
 
 /** Shows a failed action as a toast; what nobody expected brings its details, to be copied. `title` says what failed. */
 export function announceFailure(error: unknown, title = t('ui.failed')): void {
@@ -11,6 +12,15 @@ export function announceFailure(error: unknown, title = t('ui.failed')): void {
     title,
     text: failureSentence(error),
     details: failureOf(error) ? undefined : errorDetails(error),
+  });
+}
+
+/** Tells that a guard refused a write after its dialog or pane was closed. `name` is the key, folder or lease. */
+export function announceConflict(name: string): void {
+  showToast({
+    tone: 'warn',
+    title: t('ui.conflict', { name: shortened(name, 200) }),
+    text: t('ui.conflictText'),
   });
 }
 

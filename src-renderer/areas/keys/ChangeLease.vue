@@ -20,7 +20,7 @@ import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import KeyText from '../../values/KeyText.vue';
-import { announceFailure } from '../../words/announce';
+import { announceConflict, announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 import { useLeaseField } from './lease-field';
 import { fieldOfFailure, readLease } from './state/create-form';
@@ -34,7 +34,7 @@ const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue
 const open = defineModel<boolean>('open', { required: true });
 const leaseField = useLeaseField();
 const form = useId();
-const { busy, error, attempt, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
 
 const current = shallowRef(of);
 const isChanged = ref(false);
@@ -87,6 +87,7 @@ async function attach(to: LeaseChoice): Promise<boolean> {
     sender,
   );
   if (result.kind === 'conflict' && result.current) {
+    if (isClosed()) announceConflict(toText(key));
     current.value = result.current;
     isChanged.value = true;
     return false;

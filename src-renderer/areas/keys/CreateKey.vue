@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { FileUp } from '@lucide/vue';
-import { fromText } from '@shared/bytes';
+import { fromText, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
@@ -14,7 +14,7 @@ import UiDialog from '../../ui/overlays/UiDialog.vue';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiField from '../../ui/form/UiField.vue';
-import { announceFailure } from '../../words/announce';
+import { announceConflict, announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 import {
   copyNameOf,
@@ -188,6 +188,7 @@ async function submit(): Promise<void> {
       sender,
     );
     if (result.kind === 'conflict') {
+      if (!open.value) announceConflict(toText(key.bytes));
       const revision = formatNumber(result.current?.modRevision ?? '0');
       exists.value = { key: key.bytes, text: input.value.key, revision };
       return;

@@ -98,6 +98,16 @@ describe('the deletion of a folder', () => {
     expect(toasts.value.at(-1)?.text).toContain('http://e1 knows of no leader');
   });
 
+  it('says that nothing was deleted when the keys turn out to have changed after it was closed', async () => {
+    const { wrapper, submit } = await show(42);
+    calls.removePrefix.mockImplementation(() => {
+      wrapper.unmount();
+      return Promise.resolve({ kind: 'changed', count: 43, revision: '1300' });
+    });
+    await submit();
+    expect(toasts.value.at(-1)?.title).toBe('Your change to /app/ was not made');
+  });
+
   it('asks again, with an empty field and what to delete, when the keys are not those confirmed', async () => {
     const { wrapper, submit } = await show(150);
     calls.removePrefix.mockResolvedValue({ kind: 'changed', count: 151, revision: '1300' });

@@ -14,7 +14,7 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
-import { announceFailure } from '../../words/announce';
+import { announceConflict, announceFailure } from '../../words/announce';
 import { formatBytes, formatNumber } from '../../words/format';
 import { guardOf } from './state/drafts';
 import { useAttempt } from '../../rpc/attempt';
@@ -36,7 +36,7 @@ const name = toText(path);
 const current = shallowRef<KeyValue | null>(null);
 const read = ref(false);
 const changed = ref(false);
-const { busy, error, attempt, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
 
 async function load(): Promise<void> {
   try {
@@ -65,6 +65,7 @@ async function confirm(): Promise<void> {
   await attempt(async () => {
     const result = await engine.keys.remove({ connection, key: path, guard: guardOf(current.value) }, sender);
     if (result.kind === 'conflict') {
+      if (isClosed()) announceConflict(name);
       current.value = result.current;
       changed.value = result.current !== null;
       return;

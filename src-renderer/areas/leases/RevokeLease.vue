@@ -16,7 +16,7 @@ import UiFailure from '../../ui/UiFailure.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiTextInput from '../../ui/form/UiTextInput.vue';
 import { useFirstField } from '../../ui/form/first-field';
-import { announceFailure } from '../../words/announce';
+import { announceConflict, announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 
 /**
@@ -41,7 +41,7 @@ const counted = shallowRef<{ readonly keys: number | null; readonly clusterId?: 
 );
 const changed = ref(false);
 const typed = ref('');
-const { busy, error, attempt, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
 
 /** What the user must type: the number of keys to be deleted, or the lease when that is unknown; null for nothing. */
 const toType = computed(() => {
@@ -74,6 +74,7 @@ async function confirm(): Promise<void> {
   await attempt(async () => {
     const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys, clusterId }, sender);
     if (result.kind === 'changed') {
+      if (isClosed()) announceConflict(name);
       counted.value = { keys: result.keys, clusterId };
       changed.value = true;
       typed.value = '';

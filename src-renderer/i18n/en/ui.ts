@@ -12,6 +12,8 @@ export default {
   copyDetails: 'Copy details',
   copied: 'Copied',
   failed: 'That did not work',
+  conflict: 'Your change to {name} was not made',
+  conflictText: 'It conflicts with what the cluster holds now. Check that, then try again.',
   copyFailed: 'The system refused access to the clipboard',
   details: 'Details',
   browse: 'Browse for {what}',

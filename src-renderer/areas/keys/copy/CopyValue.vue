@@ -14,7 +14,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { withMarks } from '../../../values/key-text';
-import { announceFailure } from '../../../words/announce';
+import { announceConflict, announceFailure } from '../../../words/announce';
 import { formatBytes, formatNumber } from '../../../words/format';
 import { guardOf } from '../state/drafts';
 import { wordToOverwrite } from '../state/kubernetes';
@@ -30,7 +30,7 @@ const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 const { connection: to, text, place, mistake, confirm } = useTarget({ connection, path: of.key });
-const { busy, error, attempt, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
 watch(place, () => (error.value = null));
 
 const refused = shallowRef<{ readonly target: KeyPlace; readonly current: KeyValue | null } | null>(null);
@@ -66,6 +66,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
       sender,
     );
     if (result.kind === 'conflict') {
+      if (isClosed()) announceConflict(toText(target.path));
       refused.value = { target, current: result.current };
       return;
     }

@@ -9,6 +9,7 @@ import type { StorePart } from '../../../connection/store-part.fixture';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { undecoded, withoutFormats } from '../../../values/decoded.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
+import { toasts } from '../../../ui/overlays/toast';
 import { typed } from '../state/drafts';
 import { useKeys } from '../state/store';
 import { useBeforeSave } from './before-save';
@@ -247,4 +248,20 @@ it('an edit of a key that a recovery has lost is saved to the cluster that lacks
   }
   await open.save();
   expect(calls.put.mock.lastCall?.[0].guard).toEqual({ kind: 'absent', clusterId: 'c' });
+});
+
+it.each([
+  ['Saving k ended with an error', () => Promise.reject(new Error('gone'))],
+  [
+    'Your change to k was not made',
+    () => Promise.resolve({ kind: 'conflict', current: { ...now, modRevision: '5' } } as const),
+  ],
+])('a save that does not succeed after the user has left the key says: %s', async (title, answer) => {
+  const open = await opened();
+  calls.put.mockImplementation(answer);
+  open.type('mine');
+  const saving = open.save();
+  scopes.pop()?.stop();
+  await saving;
+  expect(toasts.value.at(-1)?.title).toBe(title);
 });

@@ -1,4 +1,4 @@
-import { bytesEqual } from '@shared/bytes';
+import { bytesEqual, toText } from '@shared/bytes';
 import type { KeyChange, KeyValue, PutResult } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, type Ref, ref, shallowRef, type ShallowRef, watch } from 'vue';
@@ -25,6 +25,8 @@ import { newSender, type Sender } from '../../../rpc/wire';
 import { useKeys } from '../state/store';
 import { decodedAhead } from '../../../values/decoded';
 import { autoMode, type ValueMode } from '../../../values/value-mode';
+import { t } from '../../../i18n/text';
+import { announceConflict, announceFailure } from '../../../words/announce';
 import { useValueView, type ValueView } from '../value/value-view';
 import { misfitText } from './value-check';
 
@@ -298,7 +300,14 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     } finally {
       saving.value = false;
       afterSave(outcome);
+      if (abort.signal.aborted) announce(outcome);
     }
+  }
+
+  /** A save can wait for a leader until long after the user has left the key. */
+  function announce(outcome: SaveOutcome): void {
+    if (outcome === 'conflict') announceConflict(toText(key));
+    if (saveError.value) announceFailure(saveError.value, t('keys.unsaved.failed', { key: toText(key) }));
   }
 
   /** After a save, the key has what was written; later typing continues from there. */

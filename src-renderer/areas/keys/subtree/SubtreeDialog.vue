@@ -18,7 +18,7 @@ import UiCodeEditor from '../../../ui/UiCodeEditor.vue';
 import UiDiff from '../../../ui/UiDiff.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { textIn } from '../../../values/value-mode';
-import { announceFailure } from '../../../words/announce';
+import { announceConflict, announceFailure } from '../../../words/announce';
 import { shortened } from '../../../words/format';
 import { useSubtreeEdit } from './subtree-edit';
 
@@ -35,7 +35,7 @@ const { base, text, review, notice, isEdited, restart, startReview, save } = use
   prefix,
   delimiter,
 );
-const { busy, error, attempt, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
 if (!isEdited.value) void attempt(restart);
 watch(useTemplateRef<{ readonly focus: () => void }>('editor'), (editor) => editor?.focus());
 onUnmounted(() => {
@@ -76,7 +76,10 @@ async function goOn(event: UIEvent): Promise<void> {
   // The second half of a double click on "Review changes" must not save.
   if (!reviewed || event.detail > 1) return;
   await attempt(async () => {
-    if (!(await save(reviewed, sender))) return;
+    if (!(await save(reviewed, sender))) {
+      if (isClosed()) announceConflict(toText(prefix));
+      return;
+    }
     const n = reviewed.changes.size;
     showToast({ tone: 'ok', title: t('subtree.saved', { n }, n) });
     open.value = false;
