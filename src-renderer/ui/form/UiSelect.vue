@@ -9,7 +9,7 @@ import {
   SelectRoot,
   SelectTrigger,
 } from 'reka-ui';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 
 /** A choice of a few. `label` is the accessible name; an option's `hint` is shown after it. */
 const {
@@ -38,10 +38,13 @@ const inner = computed({
   set: (value) => (model.value = value === EMPTY ? '' : value),
 });
 const chosen = computed(() => options.find((option) => option.value === model.value));
+/** reka-ui builds the items of a closed select, too, at about a millisecond each. */
+const isOpen = ref(false);
+const built = computed(() => (isOpen.value ? options : options.filter((each) => each === chosen.value)));
 </script>
 
 <template>
-  <SelectRoot v-model="inner" :disabled="disabled">
+  <SelectRoot v-model="inner" v-model:open="isOpen" :disabled="disabled">
     <SelectTrigger
       :id="id"
       class="field flex items-center gap-2 text-left disabled:opacity-60"
@@ -61,7 +64,7 @@ const chosen = computed(() => options.find((option) => option.value === model.va
         class="popup max-h-[min(320px,calc(var(--reka-select-content-available-height)/var(--scale)))] min-w-[calc(var(--reka-select-trigger-width)/var(--scale))] animate-[pop-in_100ms] overflow-y-auto"
       >
         <SelectItem
-          v-for="option in options"
+          v-for="option in built"
           :key="option.value"
           class="popup-item"
           :value="option.value === '' ? EMPTY : option.value"

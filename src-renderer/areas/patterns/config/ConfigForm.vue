@@ -20,7 +20,7 @@ const { editor, apps } = defineProps<{ editor: ConfigEditor; apps: readonly stri
 
 /** Settings that are shown at once, and how many deserve a filter. */
 const [MOST, FEW] = [100, 10];
-/** One choice of a select takes as long to draw as so many characters that are not ASCII: about a millisecond. */
+/** A choice of a select counts as this many characters, because its label is masked and shortened even while it is hidden. */
 const CHOICE = 40;
 
 const schema = computed(() => editor.shown(SCHEMA) ?? '');
