@@ -138,6 +138,7 @@ test('of several endpoints each is said to be what it is', () => {
   );
   const empty: FailureValue = { code: 'NO_ENDPOINT', data: { endpoints: [], because: [] } };
   expect(failureText(empty).what).toBe('No node of this cluster is running.');
+  expect(failureText(empty).next).toBe('Start the cluster, then try again.');
 });
 
 test('why something failed is said as exactly as it is known', () => {

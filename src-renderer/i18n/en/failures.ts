@@ -155,6 +155,7 @@ export default {
   NO_ENDPOINT: {
     what: 'None of the endpoints can be used: {endpoints}. {because}',
     none: 'No node of this cluster is running.',
+    nextNone: 'Start the cluster, then try again.',
     next: 'Check that the cluster is running and that its addresses are right. Live views are retried automatically; a failed action is not.',
   },
   OUTCOME_UNKNOWN: {
