@@ -249,6 +249,20 @@ describe('the form of a new key', () => {
     expect(document.activeElement).toBe(field('Key').element);
   });
 
+  it('a key that is written late leaves what was typed for the next one', async () => {
+    let finish = (): void => undefined;
+    put.mockReturnValue(new Promise((resolve) => (finish = () => resolve({ kind: 'saved', revision: '7' }))));
+    const first = show();
+    await first.field('Key').setValue('/app/a');
+    await first.submit();
+    first.wrapper.unmount();
+    const second = show();
+    await second.field('Key').setValue('/app/b');
+    finish();
+    await flushPromises();
+    expect(second.typed()[0]).toBe('/app/b');
+  });
+
   it('a key that is written after its dialog closed leaves the dialog of another folder alone', async () => {
     let finish = (): void => undefined;
     put.mockReturnValue(new Promise((resolve) => (finish = () => resolve({ kind: 'saved', revision: '7' }))));

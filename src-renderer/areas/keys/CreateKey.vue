@@ -170,6 +170,7 @@ async function submit(): Promise<void> {
   const [key, chosen, bytes] = [parsed.value, lease.value, value.value?.bytes];
   if (!key.ok || key.bytes.length === 0 || !chosen.ok || !bytes || busy.value) return;
   const [sent, sentForm] = [typedNow.value, formName.value];
+  const clearSent = forms.clearLater(sentForm);
   busy.value = true;
   exists.value = null;
   try {
@@ -193,7 +194,7 @@ async function submit(): Promise<void> {
       exists.value = { key: key.bytes, text: input.value.key, revision };
       return;
     }
-    forms.clear(sentForm);
+    clearSent();
     // By now the dialog may be open for another prefix.
     if (open.value && formName.value !== sentForm) return;
     open.value = false;

@@ -83,10 +83,11 @@ async function submit(): Promise<void> {
   await attempt(async () => {
     // The grant can wait long for a leader, while the user goes on to another connection.
     const [at, isKept] = [connection, keep.value];
+    const clearSent = forms.clearLater(formName);
     const granted = await engine.leases.grant({ connection: at, ttl: seconds, id: wanted }, sender);
     if (isKept) await leases.keepAlive(granted.id, at);
     open.value = false;
-    forms.clear(formName);
+    clearSent();
     showToast({
       tone: 'ok',
       title: t('leases.grant.done', { id: leaseText(granted.id), time: formatSeconds(granted.ttl) }),

@@ -21,10 +21,17 @@ export function defineKeptForm<T extends object>(id: string, fresh: () => T) {
     function clear(name: string): void {
       Object.assign(of(name), fresh());
     }
+    /** Call it when a form is sent. The function that it returns clears the form, unless the user has typed in it since. */
+    function clearLater(name: string): () => void {
+      const sent: readonly unknown[] = Object.values(of(name));
+      return () => {
+        if (Object.values(of(name)).every((value, at) => value === sent[at])) clear(name);
+      };
+    }
     /** Whether one of the forms, for any name, is like that. */
     function some(isSo: (form: T) => boolean): boolean {
       return [...forms.values()].some(isSo);
     }
-    return { of, all, clear, some };
+    return { of, all, clear, clearLater, some };
   });
 }

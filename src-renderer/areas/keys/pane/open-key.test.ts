@@ -265,3 +265,14 @@ it.each([
   await saving;
   expect(toasts.value.at(-1)?.title).toBe(title);
 });
+
+it('a key that is opened again while its save waits cannot be saved twice', async () => {
+  const first = await opened();
+  calls.put.mockReturnValue(new Promise(() => undefined));
+  first.type('mine');
+  void first.save();
+  scopes.pop()?.stop();
+  const second = await opened();
+  expect(second.saving.value).toBe(true);
+  expect(await second.save()).toBe('nothing');
+});

@@ -190,6 +190,8 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   const isKnown = (change: KeyChange) =>
     change?.kind === 'put' && change.revision === current.value?.modRevision;
   const saving = ref(false);
+  /** An earlier pane of this key may have left a save that still waits. */
+  const isSaving = computed(() => saving.value || keys.isSaving(connection, key));
   const sender = newSender();
   /** The last change that was reported during a save, whose answer may tell the same. */
   let duringSave: KeyChange = null;
@@ -267,7 +269,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   }
 
   async function write(over: KeyValue | null, sent = draft.value): Promise<SaveOutcome> {
-    if (!sent?.bytes || saving.value) return 'nothing';
+    if (!sent?.bytes || isSaving.value) return 'nothing';
     if (over && current.value && isReplaced(over, current.value)) return 'conflict';
     saving.value = true;
     saveError.value = null;
@@ -346,7 +348,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     ),
     view,
     bytes: computed(() => (draft.value ? draft.value.bytes : (view.now.value?.content ?? null))),
-    saving,
+    saving: isSaving,
     sender,
     saveError,
     misfit,
@@ -364,7 +366,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       const { base, decoded } = draft.value ?? { base: from?.of ?? null, decoded: decodedOf(from) };
       renewed.value = null;
       // The old value is an edit, too, while a save is about to replace it or the present one is not known.
-      const mayDiffer = saving.value || keys.isSaving(connection, key) || state.value.kind === 'unread';
+      const mayDiffer = isSaving.value || state.value.kind === 'unread';
       const next =
         edited(shown.value, key, base, mode.value, text, decoded) ??
         (mayDiffer ? asTyped(key, base, mode.value, text, decoded) : null);

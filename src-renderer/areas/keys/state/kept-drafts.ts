@@ -30,7 +30,7 @@ export interface KeptDraft {
 export function useKeptDrafts() {
   const current = useConnection();
   const forms = useCreateForms();
-  const subtrees = useSubtreeDrafts().drafts;
+  const subtrees = useSubtreeDrafts();
   const kept = shallowReactive(new Map<string, Pick<KeptDraft, 'connection' | 'draft'>>());
   const idOf = (connection: ConnectionRef, key: Uint8Array) => `${nameOf(connection)} ${toText(key)}`;
 
@@ -73,7 +73,7 @@ export function useKeptDrafts() {
   /** Drops an edit, whether of a key that exists, of a new one, or of a folder. */
   function discard({ connection, draft, form, folder }: KeptDraft): void {
     if (form !== null) forms.clear(form);
-    else if (folder) subtrees.delete(folder);
+    else if (folder) subtrees.discard(folder);
     else discardDraft(connection, draft.key);
   }
 
@@ -97,7 +97,7 @@ export function useKeptDrafts() {
       ),
   );
   const folders = computed<readonly KeptDraft[]>(() =>
-    [...subtrees].map(([folder, { connection, prefix, text }]) => ({
+    [...subtrees.drafts].map(([folder, { connection, prefix, text }]) => ({
       connection,
       connectionName: lastName(connection),
       draft: { key: prefix, base: null, mode: 'yaml', text, bytes: null, reformats: false },

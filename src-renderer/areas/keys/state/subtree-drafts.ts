@@ -2,6 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
+import { cancellableCalls } from '../../../rpc/attempt';
 
 /** A folder as it was read. Its keys are named without its prefix. */
 export interface Subtree {
@@ -22,5 +23,11 @@ interface SubtreeDraft {
 /** The unsaved edits of folders. They outlast their dialog, so that Escape loses nothing. */
 export const useSubtreeDrafts = defineStore('subtree-drafts', () => {
   const drafts = shallowReactive(new Map<string, SubtreeDraft>());
-  return { drafts };
+  const saves = cancellableCalls();
+  /** Drops an edit, and takes back its save, unless that was sent. */
+  function discard(id: string): void {
+    saves.cancel(id);
+    drafts.delete(id);
+  }
+  return { drafts, saves, discard };
 });

@@ -30,13 +30,18 @@ const { connection, prefix, delimiters } = defineProps<{
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const delimiter = textIn(endingOf(prefix, delimiters) ?? new Uint8Array(0)) || '/';
-const { base, text, review, notice, isEdited, restart, startReview, save } = useSubtreeEdit(
+const { base, text, review, notice, isEdited, isSaving, restart, startReview, save } = useSubtreeEdit(
   connection,
   prefix,
   delimiter,
 );
 const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
 if (!isEdited.value) void attempt(restart);
+/** A save from before the dialog was reopened ends the edit, and the keys must then be read again. */
+const wasSaving = isSaving.value;
+watch(isEdited, (edited) => {
+  if (!edited && wasSaving && !isSaving.value) void attempt(restart);
+});
 watch(useTemplateRef<{ readonly focus: () => void }>('editor'), (editor) => editor?.focus());
 onUnmounted(() => {
   if (!isEdited.value || busy.value) return;
@@ -76,10 +81,9 @@ async function goOn(event: UIEvent): Promise<void> {
   // The second half of a double click on "Review changes" must not save.
   if (!reviewed || event.detail > 1) return;
   await attempt(async () => {
-    if (!(await save(reviewed, sender))) {
-      if (isClosed()) announceConflict(toText(prefix));
-      return;
-    }
+    const outcome = await save(reviewed, sender);
+    if (outcome === 'conflict' && isClosed()) announceConflict(toText(prefix));
+    if (outcome !== 'saved') return;
     const n = reviewed.changes.size;
     showToast({ tone: 'ok', title: t('subtree.saved', { n }, n) });
     open.value = false;
@@ -93,6 +97,7 @@ async function goOn(event: UIEvent): Promise<void> {
       <KubernetesWarning :connection="connection" />
       <UiBanner v-if="notice" tone="warn" :title="notice" />
       <UiBanner v-if="leasedTitle" tone="warn" :title="leasedTitle" :text="t('subtree.leasedText')" />
+      <UiBanner v-if="isSaving && !busy" tone="info" :title="t('subtree.stillSaving')" />
       <UiFailure v-if="error" :error="error" />
       <UiBanner v-if="hasSecrets && !isRevealed" tone="info" :title="t('subtree.secrets')">
         <template #actions

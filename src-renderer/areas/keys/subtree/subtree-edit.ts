@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { type KeyValue, MAX_SUBTREE } from '@shared/contract/keys';
+import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
 import { computed, ref, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -45,13 +45,35 @@ function reviewOf(base: Subtree, after: Texts, delimiter: string) {
   };
 }
 
+type Review = ReturnType<typeof reviewOf>;
+
+function editOf({ base: { keys }, changes, guarded }: Review, prefix: Uint8Array): SubtreeEdit {
+  const keyOf = (path: string) => Uint8Array.from([...prefix, ...utf8(path)]);
+  return {
+    prefix,
+    clusterId: [...keys.values()][0]?.clusterId,
+    changes: [...changes].map(([path, value]) => ({
+      key: keyOf(path),
+      value: value === null ? null : utf8(value),
+      modRevision: keys.get(path)?.modRevision ?? '0',
+      read: keys.get(path)?.value,
+    })),
+    guarded: guarded.map((folder) => ({
+      prefix: keyOf(folder),
+      keys: [...keys].flatMap(([path, { key, modRevision }]) =>
+        path.startsWith(folder) ? { key, modRevision } : [],
+      ),
+    })),
+  };
+}
+
 /** An edit of a folder as YAML: it is read, typed, reviewed and saved. */
 export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, treeDelimiter: string) {
-  const { drafts } = useSubtreeDrafts();
+  const { drafts, saves, discard } = useSubtreeDrafts();
   const id = JSON.stringify([connection, [...prefix]]);
   const delimiter = drafts.get(id)?.delimiter ?? treeDelimiter;
   const base = shallowRef(drafts.get(id)?.base ?? null);
-  const review = shallowRef<ReturnType<typeof reviewOf> | null>(null);
+  const review = shallowRef<Review | null>(null);
   /** Why the last step did not go on, as a sentence. */
   const notice = ref<string | null>(null);
   const text = computed({
@@ -86,51 +108,37 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     review.value = n > limit ? null : next;
   }
 
-  /** Whether it was saved. After a conflict, the same changes are up for review against the keys of now. */
-  async function save(
-    { base: { keys, texts }, after, changes, guarded }: ReturnType<typeof reviewOf>,
-    sender: Sender,
-  ): Promise<boolean> {
-    const keyOf = (path: string) => Uint8Array.from([...prefix, ...utf8(path)]);
-    const { saved } = await engine.keys.writeSubtree(
-      {
-        connection,
-        prefix,
-        clusterId: [...keys.values()][0]?.clusterId,
-        changes: [...changes].map(([path, value]) => ({
-          key: keyOf(path),
-          value: value === null ? null : utf8(value),
-          modRevision: keys.get(path)?.modRevision ?? '0',
-          read: keys.get(path)?.value,
-        })),
-        guarded: guarded.map((folder) => ({
-          prefix: keyOf(folder),
-          keys: [...keys].flatMap(([path, { key, modRevision }]) =>
-            path.startsWith(folder) ? { key, modRevision } : [],
-          ),
-        })),
-      },
-      sender,
+  /** After a conflict, the same changes are up for review against the current keys. What is typed while it waits stays unsaved. */
+  async function save(reviewed: Review, sender: Sender): Promise<'saved' | 'conflict' | 'discarded'> {
+    const sent = text.value;
+    const result = await saves.run(id, (signal) =>
+      engine.keys.writeSubtree({ connection, ...editOf(reviewed, prefix) }, { ...sender, signal }),
     );
-    if (saved) drafts.delete(id);
-    const now = saved ? null : await read();
-    if (now) {
-      review.value = reviewOf(now, rebased(texts, after, now.texts, delimiter), delimiter);
+    if (!result) return 'discarded';
+    if (result.saved) {
+      if (text.value === sent) drafts.delete(id);
+      return 'saved';
+    }
+    const { keys, texts } = reviewed.base;
+    const now = await read();
+    if (now && text.value === sent) {
+      review.value = reviewOf(now, rebased(texts, reviewed.after, now.texts, delimiter), delimiter);
       text.value = review.value.yaml;
       const n = [...review.value.changes].filter(
         ([path, value]) => value !== null && keys.get(path)?.lease && !now.keys.has(path),
       ).length;
       notice.value = n > 0 ? t('subtree.conflictLeased', { n }, n) : t('subtree.conflict');
     }
-    return saved;
+    return 'conflict';
   }
 
   /** Drops the edit, and starts with what the cluster has. */
   async function restart(): Promise<void> {
-    drafts.delete(id);
+    discard(id);
     base.value = null;
     await read();
   }
 
-  return { base, text, review, notice, isEdited: computed(() => drafts.has(id)), restart, startReview, save };
+  const [isEdited, isSaving] = [computed(() => drafts.has(id)), computed(() => saves.has(id))];
+  return { base, text, review, notice, isEdited, isSaving, restart, startReview, save };
 }
