@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { nextTick, ref } from 'vue';
-import { batchUpdate, endBatch, useFrameLater } from './batch';
+import { batchUpdate, endBatch, pacedUpdates, useFrameLater } from './batch';
 
 const [members, clusters] = [{}, {}];
 let shown: string[];
@@ -63,4 +63,15 @@ it('what follows a frame later gets the latest value then', async () => {
   drawFrame();
   vi.advanceTimersByTime(0);
   expect(later.value).toBe('n3');
+});
+
+it('paced updates rest as long as a drawing took, and then show only the latest', async () => {
+  const pace = pacedUpdates();
+  for (const state of ['first', 'second', 'third']) pace(() => shown.push(state));
+  await vi.advanceTimersByTimeAsync(80);
+  drawFrame();
+  await vi.advanceTimersByTimeAsync(70);
+  expect(shown).toEqual(['first']);
+  await vi.advanceTimersByTimeAsync(20);
+  expect(shown).toEqual(['first', 'third']);
 });

@@ -53,6 +53,23 @@ export function restAfterDrawing(): Promise<void> {
   );
 }
 
+/** Returns a function that calls `show` at once and then rests as in `restAfterDrawing`. Of the calls during a rest, only the last is made. */
+export function pacedUpdates(): (show: () => void) => void {
+  let next: (() => void) | null = null;
+  let isResting = false;
+  function showNext(): void {
+    const show = next;
+    [next, isResting] = [null, show !== null];
+    if (!show) return;
+    void restAfterDrawing().then(showNext);
+    show();
+  }
+  return (show) => {
+    next = show;
+    if (!isResting) showNext();
+  };
+}
+
 function showAll(): void {
   const all = [...waiting.values()];
   waiting.clear();

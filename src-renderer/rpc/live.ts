@@ -10,7 +10,7 @@ import {
   type ShallowRef,
   watch,
 } from 'vue';
-import { batchUpdate, endBatch } from './batch';
+import { batchUpdate, endBatch, pacedUpdates } from './batch';
 import { connection } from './engine';
 import { failureOf, LinkLost } from './failure';
 import { keepEqual } from './keep-equal';
@@ -31,6 +31,8 @@ type Open<T> = (signal: AbortSignal) => Promise<AsyncIterable<T>>;
 interface LiveOptions<T> {
   /** For states that change in bursts and take long to draw: see `batchUpdate`. The first value is shown at once. */
   readonly batched?: boolean;
+  /** For states that other clients can make slow to draw again and again: see `pacedUpdates`. */
+  readonly paced?: boolean;
   /** Whether a batched state is the outcome of its burst, so that it waits for no other. */
   readonly isOutcome?: (now: T, before: T) => boolean;
 }
@@ -58,7 +60,7 @@ export function useLive<T>(open: Open<T>, options: LiveOptions<T> = {}): LiveSta
 export function useLiveOf<K, T>(
   key: () => K | null,
   open: (key: K, signal: AbortSignal) => Promise<AsyncIterable<T>>,
-  { batched = false, isOutcome }: LiveOptions<T> = {},
+  { batched = false, paced = false, isOutcome }: LiveOptions<T> = {},
 ): LiveState<T> {
   const state = shallowRef<T | null>(null);
   const error = shallowRef<unknown>(null);
@@ -76,6 +78,7 @@ export function useLiveOf<K, T>(
       if (now === null) return;
       const { signal } = abort;
       let latest: T | null = null;
+      const pace = pacedUpdates();
       const show = (isStale: boolean, reason: unknown) => {
         const update = () => {
           if (signal.aborted) return;
@@ -84,6 +87,7 @@ export function useLiveOf<K, T>(
           stale.value = isStale;
         };
         if (batched && state.value !== null) batchUpdate(state, update);
+        else if (paced) pace(update);
         else update();
       };
       void followStream(() => open(now, signal), signal, {

@@ -47,7 +47,9 @@ export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefi
   );
   const properties = read.success ? read.output.properties : {};
   const names = Object.keys(properties).slice(0, MOST_PROPERTIES);
-  return new Map(names.map((name) => [name, v.parse(lenient(property), properties[name])]));
+  return new Map(
+    names.map((name) => [name, v.parse(lenient(property), properties[name], { abortEarly: true })]),
+  );
 }
 
 /** Whether a text is a value of that type. A duration is one as Go writes it. */

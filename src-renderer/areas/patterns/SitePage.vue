@@ -26,7 +26,7 @@ const { connection, site, playground } = defineProps<{
 const playgrounds = usePlaygrounds();
 const stopped = useStoppedCluster();
 const { pattern } = site;
-const feed = useLive((signal) => engine.patterns.watch({ connection, site }, { signal }));
+const feed = useLive((signal) => engine.patterns.watch({ connection, site }, { signal }), { paced: true });
 
 /** The key of a lock has no value, so only the playground knows whose it is. */
 function named(who: string): string {

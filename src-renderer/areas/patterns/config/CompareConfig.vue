@@ -51,6 +51,7 @@ function compare(): void {
 const { state, error } = useLiveOf(
   () => (open.value ? other.value : null),
   (input, signal) => engine.patterns.watch(input, { signal }),
+  { paced: true },
 );
 const rows = computed(() => {
   const theirs = new Map(state.value?.entries.map(({ name, value }) => [name, value]));
