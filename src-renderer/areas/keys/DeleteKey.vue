@@ -63,6 +63,7 @@ const facts = computed(() => {
 async function confirm(): Promise<void> {
   if (!current.value) return;
   await attempt(async () => {
+    const given = keys.draftOf(connection, path);
     const result = await engine.keys.remove({ connection, key: path, guard: guardOf(current.value) }, sender);
     if (result.kind === 'conflict') {
       if (isClosed()) announceConflict(name);
@@ -70,7 +71,8 @@ async function confirm(): Promise<void> {
       changed.value = result.current !== null;
       return;
     }
-    keys.keepDraft(connection, path, null);
+    // The user may have typed more while the deletion waited for a leader.
+    if (keys.draftOf(connection, path) === given) keys.keepDraft(connection, path, null);
     open.value = false;
     showToast({
       tone: 'ok',

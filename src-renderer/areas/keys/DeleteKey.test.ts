@@ -1,0 +1,37 @@
+import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
+import { afterEach, expect, it, vi } from 'vitest';
+import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../rpc/fake-live.fixture';
+import DeleteKey from './DeleteKey.vue';
+import { typed } from './state/drafts';
+import { useKeys } from './state/store';
+
+vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+fakeLive(fakeEngine.local.watch);
+fakeLive(fakeEngine.connections.watch);
+enableAutoUnmount(afterEach);
+
+const connection = { kind: 'local', cluster: 'c' } as const;
+const path = new TextEncoder().encode('k');
+const current = { key: path, value: path, createRevision: '2', modRevision: '2', version: '1', lease: null };
+const stubs = { UiDialog: { template: '<div><slot /></div>' }, KubernetesWarning: true };
+
+it.each([undefined, 'typed later'])(
+  'a deletion drops only the edit from before it, and leaves: %s',
+  async (later) => {
+    setActivePinia(createPinia());
+    const type = (text: string) => useKeys().keepDraft(connection, path, typed(path, current, 'text', text));
+    type('typed before');
+    fakeEngine.keys.get.mockResolvedValue({ current, revision: '2' });
+    fakeEngine.keys.remove.mockImplementation(() => {
+      if (later) type(later);
+      return Promise.resolve({ kind: 'removed', deleted: 1, revision: '3' });
+    });
+    const dialog = mount(DeleteKey, { props: { open: true, connection, path }, global: { stubs } });
+    await flushPromises();
+    await dialog.get('form').trigger('submit');
+    await flushPromises();
+    expect(useKeys().draftOf(connection, path)?.text).toBe(later);
+  },
+);
