@@ -249,18 +249,22 @@ describe('the form of a new key', () => {
     expect(document.activeElement).toBe(field('Key').element);
   });
 
-  it('a key that is written late leaves what was typed for the next one', async () => {
+  it('knows its write after the area was left, and closes when that has succeeded', async () => {
     let finish = (): void => undefined;
     put.mockReturnValue(new Promise((resolve) => (finish = () => resolve({ kind: 'saved', revision: '7' }))));
     const first = show();
     await first.field('Key').setValue('/app/a');
     await first.submit();
     first.wrapper.unmount();
-    const second = show();
-    await second.field('Key').setValue('/app/b');
+    const second = show('/app/', dialogInPlace);
+    await flushPromises();
+    expect(isLocked(second.field('Key'))).toBe(true);
+    expect(second.button('Cancel')).toBeUndefined();
+    await second.submit();
+    expect(put).toHaveBeenCalledOnce();
     finish();
     await flushPromises();
-    expect(second.typed()[0]).toBe('/app/b');
+    expect(second.wrapper.props('open')).toBe(false);
   });
 
   it('a key that is written after its dialog closed leaves the dialog of another folder alone', async () => {

@@ -83,8 +83,12 @@ const isBack = ref(false);
 const tried = ref(false);
 /** What was refused once because it is not valid in its language; sent again, it is taken. */
 const doubted = ref<string | null>(null);
-const busy = ref(false);
-const sender = newSender();
+const sender = computed(() => input.value.sender ?? newSender());
+const busy = computed(() => input.value.sender !== undefined);
+// A write from before the area was left empties the form when it succeeds.
+watch([input, busy], ([now, isBusy], [before]) => {
+  if (now === before && !isBusy && now.key === '') open.value = false;
+});
 const failed = shallowRef<{ readonly error: unknown; readonly sent: string } | null>(null);
 /** The key that already exists, and its mod revision. */
 const exists = shallowRef<{
@@ -170,8 +174,9 @@ async function submit(): Promise<void> {
   const [key, chosen, bytes] = [parsed.value, lease.value, value.value?.bytes];
   if (!key.ok || key.bytes.length === 0 || !chosen.ok || !bytes || busy.value) return;
   const [sent, sentForm] = [typedNow.value, formName.value];
-  const clearSent = forms.clearLater(sentForm);
-  busy.value = true;
+  const isLeft = () => !open.value || formName.value !== sentForm;
+  const sentBy = newSender();
+  forms.of(sentForm).sender = sentBy;
   exists.value = null;
   try {
     if (value.value && doubted.value !== sent && (await problemIn(value.value))) {
@@ -186,15 +191,15 @@ async function submit(): Promise<void> {
         lease: chosen.lease,
         guard: { kind: 'absent', clusterId: shownCluster.value },
       },
-      sender,
+      sentBy,
     );
     if (result.kind === 'conflict') {
-      if (!open.value) announceConflict(toText(key.bytes));
+      if (isLeft()) announceConflict(toText(key.bytes));
       const revision = formatNumber(result.current?.modRevision ?? '0');
       exists.value = { key: key.bytes, text: input.value.key, revision };
       return;
     }
-    clearSent();
+    forms.clear(sentForm);
     // By now the dialog may be open for another prefix.
     if (open.value && formName.value !== sentForm) return;
     open.value = false;
@@ -203,9 +208,9 @@ async function submit(): Promise<void> {
     failed.value = { error, sent };
     // The user is told, and may want it there.
     if (failureOf(error)?.code === 'OTHER_CLUSTER') shownCluster.value = status.state.value?.clusterId;
-    if (!open.value) announceFailure(error);
+    if (isLeft()) announceFailure(error);
   } finally {
-    busy.value = false;
+    forms.of(sentForm).sender = undefined;
   }
 }
 const language = computed(() => {

@@ -5,6 +5,7 @@ import type { FailureCode } from '@shared/contract/base/failures';
 import { readLeaseId } from '@shared/lease-id';
 import { nameOf } from '../../../connection/choice';
 import { failureOf } from '../../../rpc/failure';
+import type { Sender } from '../../../rpc/wire';
 import { defineKeptForm } from '../../../ui/form/kept-form';
 import { autoMode } from '../../../values/value-mode';
 import { type Draft, draftWith, typed } from './drafts';
@@ -16,6 +17,8 @@ export interface CreateInput {
   /** As a draft of a key that does not exist. */
   value: Draft | null;
   lease: string;
+  /** Set while it is being written. The dialog that sent it may be gone by now. */
+  sender?: Sender | undefined;
 }
 
 const NOTHING = new Uint8Array(0);

@@ -37,14 +37,11 @@ const { base, text, review, notice, isEdited, isSaving, restart, startReview, sa
 );
 const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
 if (!isEdited.value) void attempt(restart);
-/** A save from before the dialog was reopened ends the edit, and the keys must then be read again. */
-const wasSaving = isSaving.value;
-watch(isEdited, (edited) => {
-  if (!edited && wasSaving && !isSaving.value) void attempt(restart);
-});
+// A save from before the dialog was reopened ends the edit, and the keys must then be read again.
+if (isSaving.value) watch(isEdited, () => attempt(restart), { once: true });
 watch(useTemplateRef<{ readonly focus: () => void }>('editor'), (editor) => editor?.focus());
 onUnmounted(() => {
-  if (!isEdited.value || busy.value) return;
+  if (!isEdited.value || isSaving.value) return;
   showToast({
     tone: 'warn',
     title: t('subtree.kept', { prefix: toText(prefix) }),
@@ -63,7 +60,7 @@ const leasedTitle = computed(() => {
   return leased.length > 0 ? t('subtree.leased', { keys }, leased.length) : null;
 });
 
-const canGoOn = computed(() => isEdited.value && review.value?.changes.size !== 0);
+const canGoOn = computed(() => isEdited.value && !isSaving.value && review.value?.changes.size !== 0);
 
 /** Shortcuts are off while a dialog is open. A key that is held down must not skip the review. */
 function onKeydown(event: KeyboardEvent): void {
@@ -113,7 +110,14 @@ async function goOn(event: UIEvent): Promise<void> {
             :before-label="t('subtree.stored')"
             :after-label="t('subtree.edited')"
           />
-          <UiCodeEditor v-else ref="editor" v-model="text" language="yaml" :label="t('subtree.editor')" />
+          <UiCodeEditor
+            v-else
+            ref="editor"
+            v-model="text"
+            :readonly="isSaving"
+            language="yaml"
+            :label="t('subtree.editor')"
+          />
         </div>
         <p role="status" class="text-sm text-ink-muted">
           {{ review ? t('subtree.counts', review.counts) : t('subtree.hint') }}
@@ -133,7 +137,7 @@ async function goOn(event: UIEvent): Promise<void> {
         v-if="base"
         :variant="review?.counts.deleted ? 'danger' : 'primary'"
         :busy="busy"
-        :disabled="!canGoOn"
+        :disabled="!canGoOn && !busy"
         :data-hint="shortcutText('Mod+S')"
         @click="goOn"
         >{{ t(review ? 'subtree.save' : 'subtree.review') }}</UiButton

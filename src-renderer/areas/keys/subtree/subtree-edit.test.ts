@@ -109,19 +109,6 @@ it.each([
   expect(edit.text.value).toBe(`- url: ${url}\n  w: 0\n- url: b\n  w: 1\n`);
 });
 
-it.each([true, false])(
-  'what is typed while a save waits is kept when that ends with saved: %s',
-  async (saved) => {
-    readSubtree.mockResolvedValue(folder({ a: 'old' }));
-    writeSubtree.mockResolvedValue({ saved });
-    const edit = await reviewed('a: first');
-    const saving = edit.review.value && edit.save(edit.review.value, { context: {} });
-    edit.text.value = 'a: later';
-    await saving;
-    expect(edit.text.value).toBe('a: later');
-  },
-);
-
 it('discarding an edit takes back all its saves that wait', async () => {
   readSubtree.mockResolvedValue(folder({ a: 'old' }));
   writeSubtree.mockReturnValue(new Promise(() => undefined));

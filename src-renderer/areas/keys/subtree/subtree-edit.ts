@@ -1,6 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import type { Sender } from '../../../rpc/wire';
@@ -73,6 +73,11 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
   const id = JSON.stringify([connection, [...prefix]]);
   const delimiter = drafts.get(id)?.delimiter ?? treeDelimiter;
   const base = shallowRef(drafts.get(id)?.base ?? null);
+  // After a conflict, the save of an earlier dialog moves the edit to the current keys.
+  watch(
+    () => drafts.get(id)?.base,
+    (now) => (base.value = now ?? base.value),
+  );
   const review = shallowRef<Review | null>(null);
   /** Why the last step did not go on, as a sentence. */
   const notice = ref<string | null>(null);
@@ -108,20 +113,19 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     review.value = n > limit ? null : next;
   }
 
-  /** After a conflict, the same changes are up for review against the current keys. What is typed while it waits stays unsaved. */
+  /** After a conflict, the same changes are up for review against the current keys. */
   async function save(reviewed: Review, sender: Sender): Promise<'saved' | 'conflict' | 'discarded'> {
-    const sent = text.value;
     const result = await saves.run(id, (signal) =>
       engine.keys.writeSubtree({ connection, ...editOf(reviewed, prefix) }, { ...sender, signal }),
     );
     if (!result) return 'discarded';
     if (result.saved) {
-      if (text.value === sent) drafts.delete(id);
+      drafts.delete(id);
       return 'saved';
     }
     const { keys, texts } = reviewed.base;
     const now = await read();
-    if (now && text.value === sent) {
+    if (now) {
       review.value = reviewOf(now, rebased(texts, reviewed.after, now.texts, delimiter), delimiter);
       text.value = review.value.yaml;
       const n = [...review.value.changes].filter(
