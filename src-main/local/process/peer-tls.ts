@@ -14,7 +14,7 @@ let secureContext: SecureContext | undefined;
 
 /** Connects to that port of 127.0.0.1, without checking the certificate. Fails with an `error` event. */
 export function dialPeerTls(port: number): TLSSocket {
-  // etcd 3.4 to 3.7 make a P-521 key, which Electron's BoringSSL does not accept by default.
+  // etcd makes a P-521 key, which Electron's BoringSSL does not accept by default.
   secureContext ??= createSecureContext({
     sigalgs: 'ecdsa_secp521r1_sha512:ecdsa_secp384r1_sha384:ecdsa_secp256r1_sha256',
     ecdhCurve: 'X25519:P-256:P-384:P-521',
