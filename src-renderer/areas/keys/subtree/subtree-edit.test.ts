@@ -118,3 +118,13 @@ it('discarding an edit takes back all its saves that wait', async () => {
   await edit.restart();
   expect(writeSubtree.mock.calls.map(([, options]) => options?.signal?.aborted)).toEqual([true, true]);
 });
+
+it('an edit that a conflict makes too large for one transaction goes back to the editor', async () => {
+  readSubtree.mockResolvedValueOnce(folder({ 0: 'a', 1: 'b' }));
+  readSubtree.mockResolvedValueOnce(folder(Object.fromEntries(Array<string>(128).fill('x').entries())));
+  writeSubtree.mockResolvedValue({ saved: false });
+  const edit = await reviewed('- b');
+  if (edit.review.value) await edit.save(edit.review.value, { context: {} });
+  expect([edit.review.value, edit.text.value]).toEqual([null, '- b\n']);
+  expect(edit.notice.value).toContain('smaller steps');
+});

@@ -106,10 +106,13 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
       notice.value = t(`subtree.mistake.${after.why}`, { ...after });
       return;
     }
-    const next = reviewOf(base.value, after, delimiter);
-    // The guard of a list takes the room of one change.
+    show(reviewOf(base.value, after, delimiter), null);
+  }
+
+  /** Opens a review, unless it is too large for one transaction. Each guarded list counts as a change. */
+  function show(next: Review, note: string | null): void {
     const [n, limit] = [next.changes.size, MAX_SUBTREE.changes - next.guarded.length];
-    notice.value = n > limit ? t('subtree.tooMany', { n: formatNumber(n), limit }) : null;
+    notice.value = n > limit ? t('subtree.tooMany', { n: formatNumber(n), limit }) : note;
     review.value = n > limit ? null : next;
   }
 
@@ -126,12 +129,12 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     const { keys, texts } = reviewed.base;
     const now = await read();
     if (now) {
-      review.value = reviewOf(now, rebased(texts, reviewed.after, now.texts, delimiter), delimiter);
-      text.value = review.value.yaml;
-      const n = [...review.value.changes].filter(
+      const next = reviewOf(now, rebased(texts, reviewed.after, now.texts, delimiter), delimiter);
+      text.value = next.yaml;
+      const n = [...next.changes].filter(
         ([path, value]) => value !== null && keys.get(path)?.lease && !now.keys.has(path),
       ).length;
-      notice.value = n > 0 ? t('subtree.conflictLeased', { n }, n) : t('subtree.conflict');
+      show(next, n > 0 ? t('subtree.conflictLeased', { n }, n) : t('subtree.conflict'));
     }
     return 'conflict';
   }
