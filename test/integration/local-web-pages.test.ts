@@ -213,4 +213,7 @@ it('nodes in a deep folder have a socket on Linux, but not on macOS', async () =
   await allNodes(clusters, id, 'up');
   expect(listeningPorts(pidOf(nodeOf(clusters, id, 'n1')))).toHaveLength(1);
   expect(peerSocket.takesPeerSocket(clusterOf(clusters, id).folder, 'darwin')).toBe(false);
+  expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
+  await clusters.stop(id);
+  expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
 });

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { type sendUnaryData, Server, ServerCredentials, status } from '@grpc/grpc-js';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { MemberRow, MembersState } from '../../src-shared/contract/members';
+import { type MemberRow, type MembersState, votersOf } from '../../src-shared/contract/members';
 import { silentLog } from '../../src-main/base/log';
 import { Cluster } from '../../src-main/etcd/gen/cluster_pb';
 import { EtcdChannel } from '../../src-main/etcd/links/channel';
@@ -138,13 +138,13 @@ describe.each(etcdFolders())('the members of a cluster of etcd $version', ({ fol
 
   it('are counted with one that was added and never started', async () => {
     observe();
-    await settled('all vote', ({ list }) => list?.length === 3);
+    await settled('all vote', (state) => votersOf(state)?.length === 3);
     // etcd refuses until its members have been connected for five seconds.
     const add = () => cluster.etcdctl(['member', 'add', 'late', '--peer-urls=http://127.0.0.1:1']);
     const added = await until('it takes another member', () => add().catch(() => null));
-    await settled('the new one votes', ({ list }) => list?.length === 4);
+    await settled('the new one votes', (state) => votersOf(state)?.length === 4);
     await cluster.etcdctl(['member', 'remove', /Member +([0-9a-f]+) added/.exec(added)?.[1] ?? '']);
-    await settled('it is gone', ({ list }) => list?.length === 3);
+    await settled('it is gone', (state) => votersOf(state)?.length === 3);
   });
 
   function survivor(killed: string): string {
