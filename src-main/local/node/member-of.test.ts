@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { memberOf, nodeOf } from './member-of';
-import type { LocalNode } from './node';
 
 const record = { name: 'n3', clientPort: 10, peerPort: 11, fate: { kind: 'stopped' }, logOffset: 0 } as const;
 const member = (name: string, clientPort: number, peerPort: number) => ({
@@ -18,7 +17,7 @@ it('a member of the same name is the node only if it has one of its ports', () =
 });
 
 it('a member at the port of a removed node belongs to it only until another etcd starts there', () => {
-  const nodes = [{ record, name: 'n3', isRemoved: true }] as unknown as LocalNode[];
+  const nodes = [{ record, name: 'n3', isRemoved: true }];
   expect(nodeOf(member('', 10, 11), nodes)).toBe('n3');
   expect(nodeOf(member('n3', 10, 11), nodes)).toBeNull();
 });

@@ -22,7 +22,10 @@ export function isElsewhere(member: NamedMember, nodes: readonly LocalNode[]): b
 }
 
 /** The name of the node that runs a member, or will; null when it runs elsewhere. Another etcd can take the port of a removed node. */
-export function nodeOf(member: NamedMember, nodes: readonly LocalNode[]): string | null {
+export function nodeOf(
+  member: NamedMember,
+  nodes: readonly Pick<LocalNode, 'name' | 'record' | 'isRemoved'>[],
+): string | null {
   const hasStarted = member.name !== '';
   return nodes.find((node) => memberOf(node, [member]) && !(node.isRemoved && hasStarted))?.name ?? null;
 }
