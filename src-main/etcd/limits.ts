@@ -44,7 +44,7 @@ export const MOST_GRANTS_KIB = 4096;
 /** What the ranges that a user may use take up at most where windows are told of them: they travel with each state of the keys. */
 export const MOST_TOLD_RANGES_KIB = 64;
 
-/** The most members that are read from a list, which travels with each state of the members. etcd advises seven. */
+/** A member list is cut to this length, because every update sends it to the windows. etcd advises seven. */
 export const MOST_MEMBERS = 100;
 
 /** Errors in a member's status, at most; etcd has one for each alarm of a member, and one for a missing leader. */

@@ -15,7 +15,7 @@ export function announceFailure(error: unknown, title = t('ui.failed')): void {
   });
 }
 
-/** Tells that a guard refused a write after its dialog or pane was closed. `name` is the key, folder or lease. */
+/** Reports that a guard refused a write after its dialog or pane was closed. `name` is the key, folder or lease. */
 export function announceConflict(name: string): void {
   showToast({
     tone: 'warn',

@@ -103,7 +103,7 @@ export function formatClockMs(at: string | null): string {
 const collator = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' });
 /**
  * The start of a text that is compared by the language: up to 50 characters beyond ASCII, and no pile of accents. One
- * comparison of 290 Tibetan vowel signs takes 7 ms, and a sort makes thousands.
+ * comparison of 290 Tibetan vowel signs takes 9 ms, and a sort makes thousands.
  */
 const COLLATED = /^[ -~]*(?:(?!\p{M}{4})[^ -~][ -~]*){0,50}/u;
 const MOST_COLLATED = 300;

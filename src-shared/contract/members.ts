@@ -141,7 +141,7 @@ export const membersState = v.object({
   leader: v.nullable(v.object({ memberId: hexId, name: v.string(), term: decimal })),
   /** The different clusters that the endpoints lead to; null as long as there is no sign of more than one. */
   clusters: v.nullable(v.array(v.object({ clusterId: hexId, endpoints: v.array(v.string()) }))),
-  /** The cluster's own member list, so also the members that no endpoint leads to. null until a member has sent it. */
+  /** The cluster's own member list, including members that no endpoint leads to. null until a member has sent it. */
   list: v.nullable(v.array(listedMember)),
   /** Whether the latest member list came from etcd's gRPC proxy, which passes each call to any member. */
   isProxied: v.boolean(),

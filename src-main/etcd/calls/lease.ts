@@ -52,7 +52,7 @@ const checkedTimeToLive = {
   }),
 };
 
-/** The limit for an answer without keys, of which many are asked for at once. etcd's has about 60 bytes. */
+/** The size limit for an answer without keys, which holds only a few numbers. Many such calls run at once. */
 const TIME_BYTES = 4096;
 
 /** Far longer than etcd grants. Seconds. */

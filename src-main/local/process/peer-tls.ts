@@ -12,7 +12,10 @@ export const CERTIFICATE_FLAG = /^--?peer-(auto-tls|cert-file|key-file)(=|$)/;
 
 let secureContext: SecureContext | undefined;
 
-/** Connects to that port of 127.0.0.1, without checking the certificate. Fails with an `error` event. */
+/**
+ * Connects to that port of 127.0.0.1. The certificate is not checked, because its only job is to make browsers refuse the
+ * connection. Fails with an `error` event.
+ */
 export function dialPeerTls(port: number): TLSSocket {
   // etcd makes a P-521 key, which Electron's BoringSSL does not accept by default.
   secureContext ??= createSecureContext({

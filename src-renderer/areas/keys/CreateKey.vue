@@ -85,7 +85,7 @@ const tried = ref(false);
 const doubted = ref<string | null>(null);
 const sender = computed(() => input.value.sender ?? newSender());
 const busy = computed(() => input.value.sender !== undefined);
-// A write from before the area was left empties the form when it succeeds.
+// An earlier dialog's write clears the form when it succeeds, so this dialog closes too.
 watch([input, busy], ([now, isBusy], [before]) => {
   if (now === before && !isBusy && now.key === '') open.value = false;
 });
