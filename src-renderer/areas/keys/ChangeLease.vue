@@ -9,7 +9,7 @@ import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import WriteCancel from '../../members/WriteCancel.vue';
-import { useAttempt } from '../../rpc/attempt';
+import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import { failureOf } from '../../rpc/failure';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -20,7 +20,6 @@ import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import KeyText from '../../values/KeyText.vue';
-import { announceConflict, announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 import { useLeaseField } from './lease-field';
 import { fieldOfFailure, readLease } from './state/create-form';
@@ -34,7 +33,7 @@ const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue
 const open = defineModel<boolean>('open', { required: true });
 const leaseField = useLeaseField();
 const form = useId();
-const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, conflicted, sender } = useAttempt();
 
 const current = shallowRef(of);
 const isChanged = ref(false);
@@ -87,7 +86,7 @@ async function attach(to: LeaseChoice): Promise<boolean> {
     sender,
   );
   if (result.kind === 'conflict' && result.current) {
-    if (isClosed()) announceConflict(toText(key));
+    conflicted(toText(key));
     current.value = result.current;
     isChanged.value = true;
     return false;

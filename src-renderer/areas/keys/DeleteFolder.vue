@@ -20,9 +20,8 @@ import UiField from '../../ui/form/UiField.vue';
 import UiRadios from '../../ui/form/UiRadios.vue';
 import UiTextInput from '../../ui/form/UiTextInput.vue';
 import { useFirstField } from '../../ui/form/first-field';
-import { announceConflict, announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
-import { useAttempt } from '../../rpc/attempt';
+import { useAttempt } from '../../actions/attempt';
 import { failureOf } from '../../rpc/failure';
 import { engine } from '../../rpc/engine';
 import { usePrefixCount } from './folder/prefix-count';
@@ -67,7 +66,7 @@ engine.keys.isAt({ connection, key: prefix, modRevision: '0' }).then(
 const typed = ref('');
 const changed = ref(false);
 const scope = ref<string>('existing');
-const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, conflicted, sender } = useAttempt();
 const { job, starting, start, forget } = useRemovalJob(connection, prefix);
 const refusal = computed(() => error.value ?? countError.value);
 /** What can be deleted instead of all that was refused. */
@@ -111,7 +110,7 @@ async function confirm(): Promise<void> {
 async function remove(confirmed: Counted): Promise<void> {
   const result = await engine.keys.removePrefix({ connection, ...folder(), confirmed }, sender);
   if (result.kind === 'changed') {
-    if (isClosed()) announceConflict(name);
+    conflicted(name);
     counted.value = result;
     changed.value = true;
     typed.value = '';

@@ -14,10 +14,9 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
-import { announceConflict, announceFailure } from '../../words/announce';
 import { formatBytes, formatNumber } from '../../words/format';
 import { guardOf } from './state/drafts';
-import { useAttempt } from '../../rpc/attempt';
+import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import { readAgainWhenLinked } from '../../rpc/read-again';
 import { useKeys } from './state/store';
@@ -36,7 +35,7 @@ const name = toText(path);
 const current = shallowRef<KeyValue | null>(null);
 const read = ref(false);
 const changed = ref(false);
-const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, conflicted, sender } = useAttempt();
 
 async function load(): Promise<void> {
   try {
@@ -66,7 +65,7 @@ async function confirm(): Promise<void> {
     const given = keys.draftOf(connection, path);
     const result = await engine.keys.remove({ connection, key: path, guard: guardOf(current.value) }, sender);
     if (result.kind === 'conflict') {
-      if (isClosed()) announceConflict(name);
+      conflicted(name);
       current.value = result.current;
       changed.value = result.current !== null;
       return;

@@ -4,7 +4,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
-import { useAttempt } from '../../rpc/attempt';
+import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import { readAgainWhenLinked } from '../../rpc/read-again';
 import { showToast } from '../../ui/overlays/toast';
@@ -16,7 +16,6 @@ import UiFailure from '../../ui/UiFailure.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiTextInput from '../../ui/form/UiTextInput.vue';
 import { useFirstField } from '../../ui/form/first-field';
-import { announceConflict, announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 
 /**
@@ -41,7 +40,7 @@ const counted = shallowRef<{ readonly keys: number | null; readonly clusterId?: 
 );
 const changed = ref(false);
 const typed = ref('');
-const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, conflicted, sender } = useAttempt();
 
 /** What the user must type: the number of keys to be deleted, or the lease when that is unknown; null for nothing. */
 const toType = computed(() => {
@@ -74,7 +73,7 @@ async function confirm(): Promise<void> {
   await attempt(async () => {
     const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys, clusterId }, sender);
     if (result.kind === 'changed') {
-      if (isClosed()) announceConflict(name);
+      conflicted(name);
       counted.value = { keys: result.keys, clusterId };
       changed.value = true;
       typed.value = '';

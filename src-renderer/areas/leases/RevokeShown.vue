@@ -4,7 +4,7 @@ import { isIdSearch } from '@shared/lease-id';
 import { computed, ref, useId, watch } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
-import { useAttempt } from '../../rpc/attempt';
+import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -12,7 +12,6 @@ import UiField from '../../ui/form/UiField.vue';
 import UiTextInput from '../../ui/form/UiTextInput.vue';
 import { useFirstField } from '../../ui/form/first-field';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
-import { announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 
 /** Revokes the leases that a list shows when this opens, once the user has typed their number. */
@@ -30,7 +29,7 @@ const count = ref<number | null>(null);
 const named = computed(() => ({ n: formatNumber(count.value ?? 0), search }));
 const typed = ref('');
 const ready = computed(() => count.value !== 0 && typed.value.replace(/\D/g, '') === String(count.value));
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt } = useAttempt();
 
 /** The keys of the marked leases; null while counting. */
 const attached = ref<{ readonly keys: number; readonly isAll: boolean } | null>(null);

@@ -6,7 +6,7 @@ import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
 import WriteCancel from '../../members/WriteCancel.vue';
-import { useAttempt } from '../../rpc/attempt';
+import { useAttempt } from '../../actions/attempt';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
@@ -16,7 +16,6 @@ import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiDisclosure from '../../ui/UiDisclosure.vue';
 import UiFailure from '../../ui/UiFailure.vue';
-import { announceFailure } from '../../words/announce';
 import { formatBytes, formatNumber } from '../../words/format';
 import { isRight, type NumberField, planOf, useWorkloadForms } from './form';
 import { useWorkload } from './store';
@@ -31,7 +30,7 @@ const id = useId();
 const isConfirming = ref(false);
 const isMoreOpen = ref(false);
 
-const { busy, error, attempt, sender } = useAttempt(announceFailure, () => workload.asking);
+const { busy, error, attempt, sender } = useAttempt(() => workload.asking);
 watch(
   () => workload.asking,
   () => (error.value = null),

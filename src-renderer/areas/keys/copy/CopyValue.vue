@@ -6,7 +6,7 @@ import type { KeyValue } from '@shared/contract/keys';
 import { computed, shallowRef, useId, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
-import { useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { showToast } from '../../../ui/overlays/toast';
@@ -14,7 +14,6 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { withMarks } from '../../../values/key-text';
-import { announceConflict, announceFailure } from '../../../words/announce';
 import { formatBytes, formatNumber } from '../../../words/format';
 import { guardOf } from '../state/drafts';
 import { wordToOverwrite } from '../state/kubernetes';
@@ -30,7 +29,7 @@ const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 const { connection: to, text, place, mistake, confirm } = useTarget({ connection, path: of.key });
-const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, conflicted, sender } = useAttempt();
 watch(place, () => (error.value = null));
 
 const refused = shallowRef<{ readonly target: KeyPlace; readonly current: KeyValue | null } | null>(null);
@@ -66,7 +65,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
       sender,
     );
     if (result.kind === 'conflict') {
-      if (isClosed()) announceConflict(toText(target.path));
+      conflicted(toText(target.path));
       refused.value = { target, current: result.current };
       return;
     }

@@ -5,19 +5,18 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Binding } from '@shared/contract/schemas';
 import { computed, useId, useTemplateRef } from 'vue';
 import { t } from '../../../i18n/text';
-import { useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
 import { engine } from '../../../rpc/engine';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { useBindings } from '../../../values/bindings';
-import { announceFailure } from '../../../words/announce';
 
 /** The bindings of a connection, each with a button that removes it. */
 const { connection } = defineProps<{ connection: ConnectionRef }>();
 const titleId = useId();
 const title = useTemplateRef<HTMLElement>('title');
 const { state, error: unread } = useBindings(() => connection);
-const { error, attempt } = useAttempt(announceFailure);
+const { error, attempt } = useAttempt();
 const problem = computed(() => error.value ?? unread.value ?? state.value?.problem);
 
 const keysOf = ({ prefix, suffix }: Binding) => `${toText(prefix)}*${toText(suffix)}`;

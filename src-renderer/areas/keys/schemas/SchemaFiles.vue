@@ -2,7 +2,7 @@
 import { type CompiledSchema, MAX_SCHEMA, type SchemaFile } from '@shared/contract/schemas';
 import { onScopeDispose, shallowRef, useTemplateRef } from 'vue';
 import { t } from '../../../i18n/text';
-import { useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
@@ -17,8 +17,7 @@ const schema = defineModel<CompiledSchema | null>({ required: true });
 const filePicker = useTemplateRef<HTMLInputElement>('filePicker');
 const folderPicker = useTemplateRef<HTMLInputElement>('folderPicker');
 const files = shallowRef<readonly SchemaFile[]>([]);
-// Compiling changes nothing, so its failure does not matter once the dialog is closed.
-const { busy, error, attempt } = useAttempt(() => undefined);
+const { busy, error, attempt } = useAttempt();
 const closed = new AbortController();
 onScopeDispose(() => closed.abort());
 
@@ -44,7 +43,15 @@ async function add(chosen: readonly File[]): Promise<void> {
   if (!added) return;
   files.value = [...kept, ...added];
   schema.value = null;
-  schema.value = await engine.values.schemas.compile({ files: [...files.value] }, { signal: closed.signal });
+  try {
+    schema.value = await engine.values.schemas.compile(
+      { files: [...files.value] },
+      { signal: closed.signal },
+    );
+  } catch (failure) {
+    // Compiling changes nothing, so its failure does not matter once the dialog is closed.
+    if (!closed.signal.aborted) throw failure;
+  }
 }
 
 function picked(picker: HTMLInputElement | null): void {

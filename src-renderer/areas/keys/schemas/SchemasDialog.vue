@@ -5,7 +5,7 @@ import type { CompiledSchema } from '@shared/contract/schemas';
 import { computed, ref, shallowRef, watch } from 'vue';
 import KeyInput from '../../../connection/KeyInput.vue';
 import { t } from '../../../i18n/text';
-import { useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiCombobox from '../../../ui/form/UiCombobox.vue';
@@ -13,7 +13,6 @@ import UiField from '../../../ui/form/UiField.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { announceFailure } from '../../../words/announce';
 import BindingList from './BindingList.vue';
 import SchemaFiles from './SchemaFiles.vue';
 
@@ -21,7 +20,7 @@ import SchemaFiles from './SchemaFiles.vue';
 const { connection, path } = defineProps<{ connection: ConnectionRef; path: Uint8Array }>();
 const open = defineModel<boolean>('open', { required: true });
 const SUGGESTED = 50;
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt } = useAttempt();
 
 const schema = shallowRef<CompiledSchema | null>(null);
 const type = ref('');

@@ -3,21 +3,20 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { MAX_SEARCH_NAME, type SearchQuery } from '@shared/contract/search';
 import { computed, ref, useId } from 'vue';
 import { t } from '../../../i18n/text';
-import { useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { announceFailure } from '../../../words/announce';
 import { useBookmarks } from '../state/bookmarks';
 
 /** Asks for the name under which a query joins the bookmarks. */
 const { connection, query } = defineProps<{ connection: ConnectionRef; query: SearchQuery }>();
 const emit = defineEmits<{ close: [] }>();
 const bookmarks = useBookmarks();
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt } = useAttempt();
 const form = useId();
 const name = ref(query.text.slice(0, MAX_SEARCH_NAME));
 const bookmark = computed(() => ({ kind: 'search' as const, name: name.value.trim(), query }));

@@ -4,7 +4,7 @@ import { computed, shallowReactive, watch } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
-import { cancellableCalls } from '../../../rpc/attempt';
+import { cancellableCalls } from '../../../rpc/cancellable';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatNumber } from '../../../words/format';
 import { type CreateInput, hasInput, isFormOf, useCreateForms } from './create-form';

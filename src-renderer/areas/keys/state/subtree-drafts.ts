@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import { cancellableCalls } from '../../../rpc/attempt';
+import { cancellableCalls } from '../../../rpc/cancellable';
 
 /** A folder as it was read. Its keys are named without its prefix. */
 export interface Subtree {

@@ -9,7 +9,7 @@ import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
-import { useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { showToast } from '../../../ui/overlays/toast';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -18,7 +18,6 @@ import UiCodeEditor from '../../../ui/UiCodeEditor.vue';
 import UiDiff from '../../../ui/UiDiff.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { textIn } from '../../../values/value-mode';
-import { announceConflict, announceFailure } from '../../../words/announce';
 import { shortened } from '../../../words/format';
 import { useSubtreeEdit } from './subtree-edit';
 
@@ -35,7 +34,7 @@ const { base, text, review, notice, isEdited, isSaving, restart, startReview, sa
   prefix,
   delimiter,
 );
-const { busy, error, attempt, isClosed, sender } = useAttempt(announceFailure);
+const { busy, error, attempt, conflicted, sender } = useAttempt();
 if (!isEdited.value) void attempt(restart);
 // A save from before the dialog was reopened ends the edit, and the keys must then be read again.
 if (isSaving.value) watch(isEdited, () => attempt(restart), { once: true });
@@ -79,7 +78,7 @@ async function goOn(event: UIEvent): Promise<void> {
   if (!reviewed || event.detail > 1) return;
   await attempt(async () => {
     const outcome = await save(reviewed, sender);
-    if (outcome === 'conflict' && isClosed()) announceConflict(toText(prefix));
+    if (outcome === 'conflict') conflicted(toText(prefix));
     if (outcome !== 'saved') return;
     const n = reviewed.changes.size;
     showToast({ tone: 'ok', title: t('subtree.saved', { n }, n) });

@@ -5,11 +5,11 @@ import { defineStore } from 'pinia';
 import { computed, reactive, shallowReactive, shallowRef } from 'vue';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
-import { cancellableCalls, useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
+import { cancellableCalls } from '../../../rpc/cancellable';
 import { engine } from '../../../rpc/engine';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
-import { announceFailure } from '../../../words/announce';
 import { shortened } from '../../../words/format';
 import { hasSecret, readingOf } from './reading';
 
@@ -53,7 +53,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   });
   const entries = computed(() => new Map(state().entries.map((entry) => [entry.name, entry])));
   const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
-  const { error, attempt, isClosed } = useAttempt(announceFailure);
+  const { error, attempt, isClosed } = useAttempt();
   const busy = computed(() => saves.has(id));
 
   const saved = (name: string) => entries.value.get(name)?.value ?? null;

@@ -7,7 +7,7 @@ import { computed, ref, shallowReactive } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
 import { providePlaceParts } from '../../../navigation/place-parts';
-import { cancellableCalls } from '../../../rpc/attempt';
+import { cancellableCalls } from '../../../rpc/cancellable';
 import { engine } from '../../../rpc/engine';
 
 /** A site, or with no prefix the pattern's playground. */

@@ -10,7 +10,7 @@ import {
 import { computed, reactive, ref, useId } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
-import { useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
 import { engine, engineInfo } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { choice } from '../../../ui/form/choice';
@@ -22,7 +22,6 @@ import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import { showToast } from '../../../ui/overlays/toast';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
 import { conditionOf, formOf, lengthMistake } from '../filter/condition-form';
 import ConditionFields from '../filter/ConditionFields.vue';
@@ -38,7 +37,7 @@ const { watch, options, alert, rule } = defineProps<{
 }>();
 const emit = defineEmits<{ done: [] }>();
 const id = useId();
-const { busy, error, attempt } = useAttempt(announceFailure);
+const { busy, error, attempt } = useAttempt();
 
 const form = reactive({ ...rule, changes: changeChoiceOf(rule.changes), condition: formOf(rule.condition) });
 const quiet = ref<number | null>(rule.quietSeconds);

@@ -3,7 +3,7 @@ import { type FilePurpose, filePurposes, type WatchInfo } from '@shared/contract
 import { computed, ref, useId } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
-import { useAttempt } from '../../../rpc/attempt';
+import { useAttempt } from '../../../actions/attempt';
 import { engine, engineInfo } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -12,7 +12,6 @@ import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { announceFailure } from '../../../words/announce';
 import { useWatchFilter } from '../filter/filter';
 
 /** Asks what of a watch's log goes to a file, and into which folder. */
@@ -20,7 +19,7 @@ const { watch } = defineProps<{ watch: WatchInfo }>();
 const open = defineModel<boolean>('open', { required: true });
 const filter = useWatchFilter();
 const form = useId();
-const { busy, error, attempt } = useAttempt(announceFailure, () => open.value);
+const { busy, error, attempt } = useAttempt(() => open.value);
 
 const options = filePurposes.map((value) => ({
   value,

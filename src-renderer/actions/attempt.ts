@@ -1,0 +1,50 @@
+import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
+import { newSender, type Sender } from '../rpc/wire';
+import { announceConflict, announceFailure } from '../words/announce';
+
+interface Attempt {
+  /** Whether an action is running. */
+  readonly busy: Readonly<Ref<boolean>>;
+  /** Why the last action failed, or any error the dialog set before it; null when there is none. */
+  readonly error: ShallowRef<unknown>;
+  /** Runs `action` unless one is already running. Resolves when it has ended and never rejects. */
+  readonly attempt: (action: () => Promise<void>) => Promise<void>;
+  /** Whether the dialog or page is no longer shown. */
+  readonly isClosed: () => boolean;
+  /** Call it when a guard refuses the write to this key, folder or lease. Only a closed dialog gets a toast. */
+  readonly conflicted: (name: string) => void;
+  /** Pass it with each write, and to `WriteCancel`. */
+  readonly sender: Sender;
+}
+
+/**
+ * What a dialog does when it is confirmed: one action at a time; an error stays until the next attempt. A dialog may be closed
+ * meanwhile (unmounted, or `isOpen` is false): then a toast says why the action failed.
+ */
+export function useAttempt(isOpen = () => true): Attempt {
+  const busy = ref(false);
+  const error = shallowRef<unknown>(null);
+  let gone = false;
+  onScopeDispose(() => (gone = true), true);
+  const isClosed = () => gone || !isOpen();
+
+  async function attempt(action: () => Promise<void>): Promise<void> {
+    if (busy.value) return;
+    busy.value = true;
+    error.value = null;
+    try {
+      await action();
+    } catch (failure) {
+      error.value = failure;
+      if (isClosed()) announceFailure(failure);
+    } finally {
+      busy.value = false;
+    }
+  }
+
+  function conflicted(name: string): void {
+    if (isClosed()) announceConflict(name);
+  }
+
+  return { busy, error, attempt, isClosed, conflicted, sender: newSender() };
+}
