@@ -65,7 +65,8 @@ export class KnownMembers {
       this.#unlisted = new Set(this.#isProxied ? [] : answered.filter((id) => !ids.has(id)));
       if (this.#names.size > MOST_MEMBERS) this.#names.clear();
       // A member that never started has no name.
-      for (const { ID, name } of members) if (name !== '') this.#names.set(hexId(ID), name);
+      for (const member of members)
+        if (member.name !== '') this.#names.set(hexId(member.ID), this.#nameAmong(members, member));
       this.#keep(members);
       this.#failing = false;
       this.changed();
@@ -79,6 +80,14 @@ export class KnownMembers {
       });
       return null;
     }
+  }
+
+  /** etcd lets members share a name, such as `default`. The start of their IDs then tells them apart, except for a local node. */
+  #nameAmong(members: readonly NamedMember[], member: NamedMember): string {
+    const isShared = members.some(({ ID, name }) => name === member.name && ID !== member.ID);
+    return isShared && this.nodeOf(member) === null
+      ? `${member.name} (${hexId(member.ID).slice(0, 6)})`
+      : member.name;
   }
 
   #keep(members: readonly NamedMember[]): void {

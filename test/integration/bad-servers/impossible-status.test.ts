@@ -62,6 +62,28 @@ it('a member whose figures cannot be true is shown without them, and nobody wait
   expect(v.is(membersState, observer.state.value)).toBe(true);
 });
 
+it('members that share a name are told apart by their IDs', async () => {
+  const [{ status }, { memberList }] = [Maintenance.method, Cluster.method];
+  const members = ['default', 'default', 'third'].map((name, at) => ({ ID: BigInt(at + 1) << 60n, name }));
+  const servers = await Promise.all(
+    members.map(({ ID }) =>
+      LyingServer.start([
+        [
+          status,
+          answering(encoded(status.output, { header: { memberId: ID, clusterId: 1n, revision: 1n } })),
+        ],
+        [memberList, answering(encoded(memberList.output, { members }))],
+      ]),
+    ),
+  );
+  const observer = new MemberObserver({ intervalMs: () => 1000, log: silentLog });
+  ends.push(...servers.map((server) => () => server.stop()), () => observer.dispose());
+  observer.setEndpoints(servers.map(({ endpoint }) => ({ url: endpoint, name: '', running: true })));
+  await expect
+    .poll(() => observer.state.value.rows.map(({ name }) => name))
+    .toEqual(['default (100000)', 'default (200000)', 'third']);
+});
+
 describe('a member that is behind the others', () => {
   async function member(name: string, index: bigint, listed: string[], leader = 1n) {
     const [{ status }, { memberList }] = [Maintenance.method, Cluster.method];
