@@ -44,6 +44,13 @@ describe('the cells of a member', () => {
     });
   });
 
+  it('say that a member was removed, and do not ask whether it runs', () => {
+    const row = sampleRow(0, { failure: unreachable, isUnlisted: true });
+    const [view = null] = viewRemoteMembers({ ...sampleMembers(), rows: [row] });
+    expect(shown('errors', row, view)).toContain('It was removed');
+    expect(cellOf('health', { row, view })).toMatchObject({ exact: shown('errors', row, view) });
+  });
+
   it('say since which version, where a server is too old', () => {
     const old = sampleRow(0, {
       status: sampleStatus(0, { storageVersion: null, dbSizeQuota: null, downgrade: null }),

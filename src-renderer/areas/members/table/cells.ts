@@ -82,6 +82,7 @@ export function cellOf(column: ColumnId, { row, view }: MemberEntry): Cell {
   if (column === 'name') return text(row.name);
   if (column === 'role') return view ? text(t(`members.role.${view.role}`)) : unknown;
   if (column === 'health') return healthCell(row, view);
+  if (column === 'errors' && view?.role === 'unlisted') return text(t('members.roleHint.unlisted'));
   // Of a process of ours, its state says why it does not answer.
   if (column === 'errors' && row.failure && !view?.node) return text(failureSentence(row.failure));
   if (column === 'roundTrip') {
@@ -102,7 +103,7 @@ function healthCell(row: MemberRow, view: MemberView | null): Cell {
     : { key: isSilent ? 'members.health.silent' : 'members.health.answers', named: {} };
   const word = t(key, named);
   if (failure === null) return at === null && !node ? unknown : text(word);
-  const reason = failureSentence(failure);
+  const reason = row.isUnlisted ? t('members.roleHint.unlisted') : failureSentence(failure);
   return at === null || row.status === null
     ? text(word, reason)
     : text(t('members.health.asOf', { word, at: formatClock(at) }), reason);
