@@ -61,3 +61,12 @@ test('a reload asks first only while a write of this window is held, with or wit
     expect(asks()).toBe(true);
   }
 });
+
+test('a reopened dialog says that an earlier change of this window still waits', async () => {
+  const wrapper = mount(WriteCancel, { props: { sender: newSender(), sent: false } });
+  await hold({ ...others, earlier: newSender().context.sender });
+  expect(wrapper.text()).toContain('An earlier change is still waiting for a leader.');
+  expect(wrapper.get('button').text()).toBe('Close');
+  await hold(others);
+  expect(wrapper.text()).toBe('Cancel');
+});

@@ -15,13 +15,18 @@ export const useHeldWrites = defineStore('heldWrites', () => {
   const { busy, run } = useUnderWay();
   const feed = useLive((signal) => engine.members.held({}, { signal }));
   const all = computed(() => (feed.stale.value ? [] : (feed.state.value ?? [])));
-  // This window's writes would end with it.
-  askBeforeLeaving(() =>
-    all.value.some(({ writes }) => writes.some(({ sender }) => sender?.startsWith(THIS_WINDOW))),
+  const ownCount = computed(
+    () =>
+      all.value.flatMap(({ writes }) => writes).filter(({ sender }) => sender?.startsWith(THIS_WINDOW))
+        .length,
   );
+  // This window's writes would end with it.
+  askBeforeLeaving(() => ownCount.value > 0);
   const cancelling = (at: ConnectionRef) => `cancelHeld ${nameOf(at)}`;
 
   return {
+    /** How many of them this window made. */
+    ownCount,
     /** The connections where writes wait; none while the engine does not answer. */
     waiting: computed(() =>
       all.value.map(({ connection: at, writes }) => ({

@@ -230,6 +230,7 @@ export default {
   },
   unsaved: {
     title: 'Unsaved edits',
+    saved: 'Saved {key}',
     failed: 'Saving {key} ended with an error',
     count: '{n} unsaved edit | {n} unsaved edits',
     folder: 'Folder as YAML',

@@ -8,6 +8,8 @@ export default {
   sent: 'Already sent: closing does not stop it.',
   /** Beside the button that takes it back. */
   held: 'Waiting for a leader: nothing was sent yet. If you close this, it keeps waiting.',
+  heldEarlier:
+    'An earlier change is still waiting for a leader. | {n} earlier changes are still waiting for a leader.',
   notification: 'Notification',
   copyDetails: 'Copy details',
   copied: 'Copied',

@@ -251,12 +251,13 @@ it('an edit of a key that a recovery has lost is saved to the cluster that lacks
 });
 
 it.each([
+  ['Saved k', () => Promise.resolve({ kind: 'saved', revision: '5' } as const)],
   ['Saving k ended with an error', () => Promise.reject(new Error('gone'))],
   [
     'Your change to k was not made',
     () => Promise.resolve({ kind: 'conflict', current: { ...now, modRevision: '5' } } as const),
   ],
-])('a save that does not succeed after the user has left the key says: %s', async (title, answer) => {
+])('a save that ends after the user has left the key says: %s', async (title, answer) => {
   const open = await opened();
   calls.put.mockImplementation(answer);
   open.type('mine');

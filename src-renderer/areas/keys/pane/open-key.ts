@@ -26,6 +26,7 @@ import { useKeys } from '../state/store';
 import { decodedAhead } from '../../../values/decoded';
 import { autoMode, type ValueMode } from '../../../values/value-mode';
 import { t } from '../../../i18n/text';
+import { showToast } from '../../../ui/overlays/toast';
 import { announceConflict, announceFailure } from '../../../words/announce';
 import { useValueView, type ValueView } from '../value/value-view';
 import { misfitText } from './value-check';
@@ -308,6 +309,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
 
   /** A save can wait for a leader until long after the user has left the key. */
   function announce(outcome: SaveOutcome): void {
+    if (outcome === 'saved') showToast({ tone: 'ok', title: t('keys.unsaved.saved', { key: toText(key) }) });
     if (outcome === 'conflict') announceConflict(toText(key));
     if (saveError.value) announceFailure(saveError.value, t('keys.unsaved.failed', { key: toText(key) }));
   }
