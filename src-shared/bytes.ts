@@ -70,20 +70,30 @@ export function fromText(text: string): ParsedText {
   for (let at = 0; at < text.length;) {
     const point = text.codePointAt(at) ?? 0;
     if (point === BACKSLASH) {
-      const escape = /^\\(?:\\|x([\da-fA-F]{2}))/.exec(text.slice(at, at + 4));
-      if (!escape) return { ok: false, at, found: text.slice(at, at + 4) };
-      bytes.push(escape[1] === undefined ? BACKSLASH : Number.parseInt(escape[1], 16));
-      at += escape[0].length;
+      const isDoubled = text.charCodeAt(at + 1) === BACKSLASH;
+      const byte = isDoubled ? BACKSLASH : hexByteAt(text, at + 1);
+      if (Number.isNaN(byte)) return { ok: false, at, found: text.slice(at, at + 4) };
+      bytes.push(byte);
+      at += isDoubled ? 2 : 4;
     } else {
       if (point >= 0xd800 && point <= 0xdfff) return { ok: false, at, found: text.slice(at, at + 1) };
       pushPoint(bytes, point);
       at += point > 0xffff ? 2 : 1;
     }
   }
-  return { ok: true, bytes: Uint8Array.from(bytes) };
+  return { ok: true, bytes: new Uint8Array(bytes) };
 }
 
 const BACKSLASH = 0x5c;
+
+/** The value of each ASCII character as a hex digit. A table, because a value can have a million escapes. */
+const digits = Array.from({ length: 128 }, (_, code) => Number.parseInt(String.fromCharCode(code), 16));
+
+/** The byte that `xHH` at `at` stands for; NaN for any other text. */
+function hexByteAt(text: string, at: number): number {
+  if (text[at] !== 'x') return NaN;
+  return 16 * (digits[text.charCodeAt(at + 1)] ?? NaN) + (digits[text.charCodeAt(at + 2)] ?? NaN);
+}
 
 /** The escape of each byte. */
 const escapes = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16).padStart(2, '0')}`);

@@ -13,7 +13,7 @@ const MOST = { values: 10_000, characters: 2 ** 23 };
 const known = new Map<string, Reading>();
 let characters = 0;
 
-/** Reads an escaped value, and remembers it: each state brings all values again, and a megabyte of escapes takes half a second. */
+/** Reads an escaped value, and remembers it, because each state brings all values again. */
 export function readingOf(value: string | null): Reading {
   value ??= '';
   const found = known.get(value);
