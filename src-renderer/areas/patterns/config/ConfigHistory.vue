@@ -6,7 +6,7 @@ import { CANARY, SCHEMA } from '@shared/patterns/config';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import { shortened } from '../../../words/format';
+import { formatNumber, shortened } from '../../../words/format';
 import { clockOf } from '../site/words';
 import type { ConfigEditor } from './editor';
 
@@ -38,7 +38,9 @@ const changes = computed(() =>
     <li v-for="{ revision, at, isSum, keys, reversal, mayLoseLease } in changes" :key="`${revision} ${at}`">
       <p class="flex min-h-6 flex-wrap items-center gap-x-2 whitespace-nowrap">
         <span class="truncate font-medium">{{
-          t(isSum ? 'patterns.history.upTo' : 'patterns.history.revision', { revision })
+          t(isSum ? 'patterns.history.upTo' : 'patterns.history.revision', {
+            revision: formatNumber(revision),
+          })
         }}</span>
         <span class="flex-1 text-xs text-ink-faint">{{
           at === null ? t('patterns.history.earlier') : clockOf(at)
@@ -49,7 +51,9 @@ const changes = computed(() =>
           :icon="Undo2"
           :disabled="editor.busy"
           :aria-label="
-            t(isSum ? 'patterns.history.rollBackUpTo' : 'patterns.history.rollBackOf', { revision })
+            t(isSum ? 'patterns.history.rollBackUpTo' : 'patterns.history.rollBackOf', {
+              revision: formatNumber(revision),
+            })
           "
           @click="editor.send(reversal)"
           >{{ t('patterns.history.rollBack') }}</UiButton

@@ -10,7 +10,7 @@ import { cancellableCalls } from '../../../rpc/cancellable';
 import { engine } from '../../../rpc/engine';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
-import { shortened } from '../../../words/format';
+import { formatNumber, shortened } from '../../../words/format';
 import { hasSecret, readingOf } from './reading';
 
 /** A longer value needs a real editor. Characters. */
@@ -123,7 +123,10 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
           ? { ...draft, modRevision: sent.value === null ? '0' : result.revision, read: sent.value }
           : draft;
       });
-      showToast({ tone: 'ok', title: t('patterns.config.saved', result) });
+      showToast({
+        tone: 'ok',
+        title: t('patterns.config.saved', { revision: formatNumber(result.revision) }),
+      });
     });
 
   const isMasked = shallowRef(true);
