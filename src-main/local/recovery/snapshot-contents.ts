@@ -1,4 +1,7 @@
 import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
 import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { Breather } from '../../base/pace/slices';
@@ -21,6 +24,13 @@ export interface SnapshotContents {
 const REVISION_BYTES = 17;
 /** A longer key is remembered by its hash. Bytes. */
 const KEPT_WHOLE = 128;
+/** A database has whole pages; `snapshot save` appends its SHA-256 to them. Bytes. */
+const [SECTOR, CHECKSUM] = [512, 32];
+
+/** Whether a file of so many bytes ends with a checksum. A copy of a member's database does not. */
+export function hasChecksum(size: number): boolean {
+  return size % SECTOR === CHECKSUM;
+}
 
 /**
  * Reads what etcd's database holds. Takes as long as reading the file, and up to 200 bytes of memory a key. Nobody may write to
@@ -31,11 +41,22 @@ export function contentsOf(file: string): Promise<SnapshotContents> {
 }
 
 /**
- * Throws SNAPSHOT_UNUSABLE unless all pages of a database form a tree. etcd and its tools trust them: where they lead in a circle,
- * etcdutl takes 1 GB more every few seconds. Takes as long as reading the file.
+ * Throws SNAPSHOT_UNUSABLE unless all pages of a database form a tree and match its checksum. etcd and its tools trust them: where they lead in a circle,
+ * etcdutl takes 1 GB more every few seconds. Takes as long as reading the file twice.
  */
-export function refuseDamaged(file: string): Promise<void> {
-  return orUnusable(file, walk(file));
+export async function refuseDamaged(file: string): Promise<void> {
+  await orUnusable(file, walk(file));
+  if (!(await orUnusable(file, matchesChecksum(file))))
+    throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
+}
+
+async function matchesChecksum(file: string): Promise<boolean> {
+  const { size } = await stat(file);
+  if (!hasChecksum(size)) return true;
+  const start = size - CHECKSUM;
+  const computed = createHash('sha256');
+  for await (const part of createReadStream(file, { end: start - 1 })) computed.update(part as Buffer);
+  return computed.digest().equals(await buffer(createReadStream(file, { start, end: size - 1 })));
 }
 
 async function walk(file: string): Promise<void> {

@@ -9,13 +9,12 @@ import { readBolt } from '../data/bolt';
 import { databaseOf } from '../data/data-says';
 import { nodeEnvironment, peerUrl } from '../process/plan';
 import type { ClusterRecord, NodeRecord } from '../record/record';
+import { hasChecksum } from './snapshot-contents';
 
 /** A snapshot can have gigabytes, and the disk may be slow. Milliseconds. */
 const LIMIT_MS = 10 * 60_000;
 /** A crafted file of a few kB can make the tool take all memory. Bytes. */
 const memoryFor = (size: number) => 2 ** 30 + 4 * size;
-/** A database has whole pages; `snapshot save` appends its SHA-256 to them. Bytes. */
-const [SECTOR, CHECKSUM] = [512, 32];
 /**
  * How far the revisions of a restored cluster are raised, so that they are above all that clients have seen: what etcd advises.
  * https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-revision-bump
@@ -62,7 +61,7 @@ export class SnapshotTool {
       `--initial-advertise-peer-urls=${peerUrl(node)}`,
       `--initial-cluster=${node.name}=${peerUrl(node)}`,
       `--initial-cluster-token=${token}`,
-      ...(size % SECTOR === CHECKSUM ? [] : ['--skip-hash-check']),
+      ...(hasChecksum(size) ? [] : ['--skip-hash-check']),
       ...((await this.raises()) ? [`--bump-revision=${BUMP + behind}`, '--mark-compacted'] : []),
     );
     return readBolt(databaseOf(dataFolder), 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 0n;

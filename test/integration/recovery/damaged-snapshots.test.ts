@@ -24,6 +24,12 @@ describe.each(etcdFolders())('a damaged snapshot of etcd $version', (etcd) => {
   });
   afterAll(() => fixture.dispose());
 
+  it('whose checksum is wrong is refused as soon as it is read', async () => {
+    const altered = `${file}.altered`;
+    await writeFile(altered, Buffer.concat([whole, Buffer.alloc(32)]));
+    await expect(clusters.lookAtSnapshot(id, altered)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
+  });
+
   it('whose members lead in a circle is refused before the tool of etcd gets it', async () => {
     const own = BigInt(whole.length / PAGE);
     const damaged = Buffer.concat([whole, circle(own)], whole.length + PAGE);
