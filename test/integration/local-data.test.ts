@@ -38,12 +38,17 @@ describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd)
 
   it('that is deleted while it runs is missed at once, and a restart does not end the node for good', async () => {
     const node = await follower();
-    await rm(dataOf(node), { recursive: true });
-    const { reason } = await nodeState(clusters, id, node, 'unhealthy');
-    expect(reason.trouble).toBe('data-gone');
     const pid = pidOf(nodeOf(clusters, id, node));
-    await expect(clusters.restartNode(id, node)).rejects.toMatchObject({ code: 'NODE_DATA_GONE' });
-    expect(pidOf(nodeOf(clusters, id, node))).toBe(pid);
+    for (const path of [join(dataOf(node), 'member', 'snap', 'db'), dataOf(node)]) {
+      await rm(path, { recursive: true });
+      const { reason } = await nodeState(clusters, id, node, 'unhealthy');
+      expect(reason.trouble).toBe('data-gone');
+      await expect(clusters.restartNode(id, node)).rejects.toMatchObject({
+        code: 'NODE_DATA_GONE',
+        data: { path },
+      });
+      expect(pidOf(nodeOf(clusters, id, node))).toBe(pid);
+    }
   });
 
   it('that is deleted while it runs does not end a node that is to keep running when the app closes', async () => {

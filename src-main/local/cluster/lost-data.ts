@@ -4,8 +4,7 @@ import { EtcdChannel } from '../../etcd/links/channel';
 import { hexId } from '../../etcd/ids';
 import { Failure, isFailure } from '../../base/failure';
 import { runs } from '../node/until-serving';
-import { isNew, refuseWithoutData } from '../node/without-data';
-import { missingData } from '../data/missing-data';
+import { isNew, missingOf, refuseWithoutData } from '../node/without-data';
 import type { LocalNode } from '../node/node';
 import { clientUrl, peerUrl } from '../process/plan';
 
@@ -20,8 +19,7 @@ const LIST_MS = 2000;
  * throws NODE_NOT_JOINED for one that is to join the others while none of them lists it.
  */
 export async function joinedCluster(node: LocalNode, all: readonly LocalNode[]): Promise<string | null> {
-  const path = missingData(node.dataFolder);
-  if (path === null) return null;
+  if (missingOf(node) === null) return null;
   const others = all.filter((each) => each !== node);
   if (isNew(node)) {
     const serving = others.filter(({ serves }) => serves);

@@ -1,7 +1,8 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { systemErrorCode } from '../../base/failure';
 import { erase } from './folders';
+import { databaseOf } from './data-says';
 import { isBlank } from './wal';
 
 /**
@@ -18,6 +19,16 @@ export function missingData(dataFolder: string): string | null {
   } catch (error) {
     if (systemErrorCode(error) !== 'ENOENT') return null;
     return [dataFolder, member, log].find((folder) => !existsSync(folder)) ?? null;
+  }
+}
+
+/** As `missingData`, for a process that runs: it may hold the only copy of a deleted database, so that counts, too. */
+export function missingOpenData(dataFolder: string): string | null {
+  const database = databaseOf(dataFolder);
+  try {
+    return missingData(dataFolder) ?? (statSync(database, { throwIfNoEntry: false }) ? null : database);
+  } catch {
+    return null;
   }
 }
 

@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { DataPresence } from './data-presence';
+import { DataPresence, isDeleted } from './data-presence';
 
 let folder: string;
 beforeEach(() => {
@@ -12,10 +12,17 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const member = () => join(folder, 'member');
 
+function makeData(): void {
+  for (const file of [join(member(), 'snap', 'db'), join(member(), 'wal', '0.wal')]) {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, '');
+  }
+}
+
 it('data that a starting process has not made yet is not gone', () => {
   const data = new DataPresence(folder);
   expect(data.isGone(false)).toBe(false);
-  mkdirSync(member());
+  makeData();
   expect([data.isGone(false), data.isGone(true)]).toEqual([false, false]);
 });
 
@@ -29,4 +36,22 @@ it('data that was deleted or replaced is gone, also when it was so before anybod
   expect(data.isGone(false)).toBe(true);
   rmSync(member(), { recursive: true });
   expect(new DataPresence(folder).isGone(true)).toBe(true);
+});
+
+it.each([
+  ['snap/db', false],
+  ['wal/0.wal', true],
+  ['.', true],
+])('a running process misses member/%s, and a stopped one counts as deleted: %s', (part, counts) => {
+  makeData();
+  const data = new DataPresence(folder);
+  expect([data.isGone(true), isDeleted(folder)]).toEqual([false, false]);
+  rmSync(join(member(), part), { recursive: true });
+  expect([data.isGone(true), data.isGone(false), isDeleted(folder)]).toEqual([true, true, counts]);
+});
+
+it('a link to an empty mount point is not deleted data', () => {
+  mkdirSync(join(folder, 'disk'));
+  symlinkSync(join(folder, 'disk'), join(folder, 'data'), 'junction');
+  expect(isDeleted(join(folder, 'data'))).toBe(false);
 });

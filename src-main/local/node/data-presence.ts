@@ -1,37 +1,42 @@
 import { lstatSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { missingData, missingOpenData } from '../data/missing-data';
 
 /**
  * Whether the data of a running process is still where it was. A process goes on with deleted files, and all that it
- * writes is lost when it ends. etcd replaces files in there, but never the folder `member`.
+ * writes is lost when it ends. etcd replaces files in there, but never the folder `member`, and never leaves its log or database missing.
  */
 export class DataPresence {
   readonly #folder: string;
   #first: number | null = null;
+  #hasServed = false;
 
   constructor(dataFolder: string) {
-    this.#folder = join(dataFolder, 'member');
+    this.#folder = dataFolder;
   }
 
-  /** Looks now; about 10 µs. A process that `hasServed` has made the folder; one that starts may not have it yet. */
+  /** Looks now; about 0.1 ms. A process that `hasServed` has made its files; one that starts may not have them yet. */
   isGone(hasServed: boolean): boolean {
+    this.#hasServed ||= hasServed;
+    if (this.#hasServed && missingOpenData(this.#folder) !== null) return true;
     let now: number | null;
     try {
-      now = statSync(this.#folder, { throwIfNoEntry: false })?.ino ?? null;
+      now = statSync(join(this.#folder, 'member'), { throwIfNoEntry: false })?.ino ?? null;
     } catch {
       // What may not be looked at is not gone.
       return false;
     }
-    if (now === null) return hasServed || this.#first !== null;
+    if (now === null) return this.#first !== null;
     this.#first ??= now;
     return now !== this.#first;
   }
 }
 
-/** Whether a data folder was deleted. A link to a disk that is not mounted does not count, nor does a folder that cannot be read. */
+/** Whether a data folder or its log was deleted. A link to a disk that is not mounted does not count, nor does a folder that cannot be read. */
 export function isDeleted(dataFolder: string): boolean {
   try {
-    return lstatSync(dataFolder, { throwIfNoEntry: false }) === undefined;
+    const isLink = lstatSync(dataFolder, { throwIfNoEntry: false })?.isSymbolicLink();
+    return !isLink && missingData(dataFolder) !== null;
   } catch {
     return false;
   }

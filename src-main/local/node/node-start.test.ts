@@ -1,10 +1,13 @@
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { answeredRow } from '../../members/rows.fixture';
 import type { ProcessEntry } from '../process/process-entry';
 import { LocalNode } from './node';
 
-const folder = '/nowhere/ab';
+const folder = mkdtempSync(join(tmpdir(), 'quorate-test-node-'));
+afterAll(() => rmSync(folder, { recursive: true }));
 const dataFolder = join(folder, 'n1', 'data');
 const entry: ProcessEntry = {
   pid: 4242,
@@ -57,6 +60,10 @@ it('a node still has its time to start when the clock was put forward', () => {
 });
 
 it('a node is up since its process started, also after an alarm was disarmed', () => {
+  for (const file of ['snap/db', 'wal/0.wal'].map((name) => join(dataFolder, 'member', name))) {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, '');
+  }
   const { node } = begun();
   const seen = (errors: string[]) => {
     vi.advanceTimersByTime(60_000);

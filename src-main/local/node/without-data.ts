@@ -1,6 +1,6 @@
 import { withoutRemoved } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
-import { isUnused, missingData } from '../data/missing-data';
+import { isUnused, missingData, missingOpenData } from '../data/missing-data';
 import type { LocalNode } from './node';
 
 /**
@@ -11,11 +11,16 @@ export function isNew({ dataFolder, record }: LocalNode): boolean {
   return isUnused(dataFolder) || (!record.hasData && missingData(dataFolder) !== null);
 }
 
+/** The path that a node would lack at its next start; null when it has its data. */
+export function missingOf({ dataFolder, lives }: LocalNode): string | null {
+  return lives ? missingOpenData(dataFolder) : missingData(dataFolder);
+}
+
 /** Throws NODE_DATA_GONE for a node without data. */
 export function refuseWithoutData(node: LocalNode, all: readonly LocalNode[]): void {
-  const path = missingData(node.dataFolder);
+  const path = missingOf(node);
   if (path === null) return;
-  const hasData = ({ dataFolder }: LocalNode) => missingData(dataFolder) === null;
+  const hasData = (each: LocalNode) => missingOf(each) === null;
   const members = withoutRemoved(all);
   const hasQuorum = members.filter(hasData).length > members.length / 2;
   throw new Failure('NODE_DATA_GONE', {

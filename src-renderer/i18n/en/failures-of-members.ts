@@ -74,7 +74,7 @@ export default {
     next: 'Put the node’s own data back, then start it again. If you no longer have it, choose “Replace…” in its menu.',
   },
   NODE_DATA_GONE: {
-    what: 'The data of node {node} is gone: there is no {path}. The node was not started: without its data it would begin an empty cluster.',
+    what: 'The data of node {node} is gone: there is no {path}. The node was not started: without its data it could fail, or begin an empty cluster.',
     next: 'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Restore a snapshot…” in the cluster’s menu. Without a snapshot all keys are lost: delete the cluster, or duplicate it to get the same settings without data.',
     nextFew:
       'Put the data back (is its disk mounted?), then start the node again. Without it, too few members have data for a quorum. If it is lost for good, choose “Recover from one node…” in the cluster’s menu.',

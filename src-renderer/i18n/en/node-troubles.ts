@@ -19,10 +19,10 @@ export default {
     next: 'Put the newer folder back if you have it. Otherwise choose “Replace…” in its menu: it joins again and copies the data from the others. If they cannot form a quorum, choose “Recover from one node…” in the cluster’s menu.',
   },
   'data-gone': {
-    what: 'Its data folder was deleted or replaced while it runs. What it writes now is lost when it ends.',
+    what: 'Its data folder, or a part of it, was deleted or replaced while it was running. Its data may be lost when it ends.',
     next: 'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Replace…” in its menu: it joins again and copies the data from the others.',
     nextAlone:
-      'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu: once the node has ended, it cannot start again without one.',
+      'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu: once the node has ended, it may not start again without one.',
   },
   'binary-missing': {
     what: 'The etcd binary it runs with no longer exists.',
