@@ -8,9 +8,9 @@ export interface NamedAlarm {
   readonly name: string;
 }
 
-/** The alarms that members which answer tell of, each once. */
+/** The alarms that answering members report, each once. None while the endpoints lead to different clusters. */
 export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
-  if (!state) return [];
+  if (!state || state.clusters) return [];
   const statuses = state.rows.flatMap(({ status, failure, isUnlisted }) =>
     status && !failure && !isUnlisted ? status : [],
   );

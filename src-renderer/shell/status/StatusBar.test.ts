@@ -127,11 +127,15 @@ test('before a member has answered nothing is said of how many are up, or who le
   expect(show(null).text()).toContain('0/3 up');
 });
 
-test('different clusters behind one connection have no leader in common', () => {
+test('different clusters behind one connection have no leader, figures or alarms in common', () => {
   const clusters = endpoints.map((endpoint) => ({ clusterId: 'c', endpoints: [endpoint] }));
-  const bar = show({ ...sampleMembers(), leader: null, clusters });
+  const rows = [
+    sampleRow(0, { status: sampleStatus(0, { errors: ['memberID:1 alarm:NOSPACE'] }) }),
+    sampleRow(1),
+  ];
+  const bar = show({ ...sampleMembers(), rows, leader: null, clusters });
   expect(bar.text()).toContain('different clusters');
-  expect(bar.text()).not.toContain('leader');
+  expect(bar.text()).not.toMatch(/leader|term|rev|kB|alarm|space/i);
 });
 
 test('while the engine does not answer nothing is up or leads', () => {

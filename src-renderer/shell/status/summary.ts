@@ -56,10 +56,12 @@ export function summarise({ total, quota }: Expected, members: MembersState | nu
   const untold = (members?.rows ?? []).filter(keepsStatus).length;
   const leader = members?.leader ?? null;
   const told = leader !== null || untold === 0 || answering.length > 0;
+  // Different clusters have no figures in common.
+  const ofOne = members?.clusters ? [] : answering;
   // A member that is left in another term may have writes that the cluster has lost.
-  const inTerm = answering.filter(({ status }) => status.raftTerm === leader?.term && status.leader !== null);
-  const current = inTerm.length > 0 ? inTerm : answering;
-  const sizes = answering.flatMap(({ status }) => status.dbSize ?? []);
+  const inTerm = ofOne.filter(({ status }) => status.raftTerm === leader?.term && status.leader !== null);
+  const current = inTerm.length > 0 ? inTerm : ofOne;
+  const sizes = ofOne.flatMap(({ status }) => status.dbSize ?? []);
   const quotas = answering.flatMap(({ status: { dbSizeQuota } }) =>
     dbSizeQuota !== null && dbSizeQuota > 0 ? [dbSizeQuota] : [],
   );
@@ -71,7 +73,7 @@ export function summarise({ total, quota }: Expected, members: MembersState | nu
     vacancy: vacancyOf(members?.rows ?? []),
     told,
     led: !told || (leader !== null && answering.every(({ status }) => status.leader !== null)),
-    term: leader?.term ?? largest(answering.flatMap(({ status }) => status.raftTerm ?? [])),
+    term: leader?.term ?? largest(ofOne.flatMap(({ status }) => status.raftTerm ?? [])),
     revision: largest(current.flatMap(({ status }) => status.revision ?? [])),
     dbSize: sizes.length > 0 ? Math.max(...sizes) : null,
     quota: quotas[0] ?? quota,
