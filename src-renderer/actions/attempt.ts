@@ -1,4 +1,5 @@
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
+import { isOtherCluster } from '../rpc/failure';
 import { newSender, type Sender } from '../rpc/wire';
 import { announceConflict, announceFailure } from '../words/announce';
 
@@ -7,8 +8,8 @@ interface Attempt {
   readonly busy: Readonly<Ref<boolean>>;
   /** Why the last action failed, or any error the dialog set before it; null when there is none. */
   readonly error: ShallowRef<unknown>;
-  /** Runs `action` unless one is already running. Resolves when it has ended and never rejects. */
-  readonly attempt: (action: () => Promise<void>) => Promise<void>;
+  /** Runs `action` unless one is already running. Resolves when it has ended and never rejects. After OTHER_CLUSTER, `reread` updates what the dialog shows. */
+  readonly attempt: (action: () => Promise<void>, reread?: () => Promise<void>) => Promise<void>;
   /** Whether the dialog or page is no longer shown. */
   readonly isClosed: () => boolean;
   /** Call it when a guard refuses the write to this key, folder or lease. Only a closed dialog gets a toast. */
@@ -28,13 +29,15 @@ export function useAttempt(isOpen = () => true): Attempt {
   onScopeDispose(() => (gone = true), true);
   const isClosed = () => gone || !isOpen();
 
-  async function attempt(action: () => Promise<void>): Promise<void> {
+  async function attempt(action: () => Promise<void>, reread?: () => Promise<void>): Promise<void> {
     if (busy.value) return;
     busy.value = true;
     error.value = null;
     try {
       await action();
     } catch (failure) {
+      // If the read fails, the next attempt is refused again and repeats it.
+      if (isOtherCluster(failure) && !isClosed()) await reread?.().catch(() => undefined);
       error.value = failure;
       if (isClosed()) announceFailure(failure);
     } finally {

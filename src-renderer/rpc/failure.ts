@@ -22,3 +22,8 @@ export function failureOf(error: unknown): FailureValue | null {
   const parsed = v.safeParse(failureValue, error instanceof ORPCError ? error.toJSON() : error);
   return parsed.success ? parsed.output : null;
 }
+
+/** Whether a write was refused because another cluster answers now. What it was based on must be read again, or each retry fails, too. */
+export function isOtherCluster(error: unknown): boolean {
+  return failureOf(error)?.code === 'OTHER_CLUSTER';
+}

@@ -104,3 +104,14 @@ it('gives each try the whole TTL, and revokes only the leases that surely got no
   expect(revoke.mock.calls.map(([{ id }]) => id)).toEqual(['a', 'b']);
   expect(isOpen()).toBe(false);
 });
+
+it('says that another cluster answers, and keeps that cluster’s value at the next try', async () => {
+  const restored = { ...key, value: Uint8Array.of(1), clusterId: 'b2' };
+  put.mockRejectedValueOnce({ code: 'OTHER_CLUSTER', data: { endpoint: 'http://e1', action: 'Txn' } });
+  fakeEngine.keys.get.mockResolvedValue({ current: restored, revision: '9' });
+  const { wrapper, submit } = show();
+  await submit('');
+  expect(wrapper.text()).toContain('Another cluster answers');
+  await submit('');
+  expect(put.mock.lastCall?.[0]).toMatchObject({ value: restored.value, guard: { clusterId: 'b2' } });
+});

@@ -61,7 +61,18 @@ async function submit(): Promise<void> {
   await attempt(async () => {
     if (ttl.value !== null) await attachToNew(ttl.value);
     else if (lease.value.ok) await attach(lease.value.lease);
-  });
+  }, reread);
+}
+
+async function reread(): Promise<void> {
+  const answer = await engine.keys.get({ connection, key: of.key, revision: null });
+  if (answer.current) current.value = answer.current;
+  else closeAsGone();
+}
+
+function closeAsGone(): void {
+  open.value = false;
+  showToast({ tone: 'warn', title: t('keys.key.isGone') });
 }
 
 /** Each try grants its own lease, so that the key gets the whole time. */
@@ -91,8 +102,8 @@ async function attach(to: LeaseChoice): Promise<boolean> {
     isChanged.value = true;
     return false;
   }
-  open.value = false;
-  if (result.kind === 'conflict') showToast({ tone: 'warn', title: t('keys.key.isGone') });
+  if (result.kind === 'conflict') closeAsGone();
+  else open.value = false;
   return result.kind !== 'conflict';
 }
 </script>

@@ -30,7 +30,7 @@ import {
 import { draftWith, inMode, shownOf } from './state/drafts';
 import { useLeaseField } from './lease-field';
 import { engine } from '../../rpc/engine';
-import { failureOf } from '../../rpc/failure';
+import { isOtherCluster } from '../../rpc/failure';
 import { useLiveOf } from '../../rpc/live';
 import { newSender } from '../../rpc/wire';
 import { problemIn } from './pane/value-check';
@@ -207,7 +207,7 @@ async function submit(): Promise<void> {
   } catch (error) {
     failed.value = { error, sent };
     // The user is told, and may want it there.
-    if (failureOf(error)?.code === 'OTHER_CLUSTER') shownCluster.value = status.state.value?.clusterId;
+    if (isOtherCluster(error)) shownCluster.value = status.state.value?.clusterId;
     if (isLeft()) announceFailure(error);
   } finally {
     forms.of(sentForm).sender = undefined;

@@ -35,3 +35,17 @@ it.each([undefined, 'typed later'])(
     expect(useKeys().draftOf(connection, path)?.text).toBe(later);
   },
 );
+
+it('shows the key of the cluster that answers now, and deletes nothing there unasked', async () => {
+  setActivePinia(createPinia());
+  const { get, remove } = fakeEngine.keys;
+  for (const modRevision of ['2', '1204'])
+    get.mockResolvedValueOnce({ current: { ...current, modRevision }, revision: modRevision });
+  remove.mockRejectedValue({ code: 'OTHER_CLUSTER', data: { endpoint: 'http://e1', action: 'Txn' } });
+  const dialog = mount(DeleteKey, { props: { open: true, connection, path }, global: { stubs } });
+  await flushPromises();
+  await dialog.get('form').trigger('submit');
+  await flushPromises();
+  expect(dialog.text()).toMatch(/1,204.*Another cluster answers/);
+  expect(remove).toHaveBeenCalledOnce();
+});

@@ -79,7 +79,7 @@ async function confirm(): Promise<void> {
       text: t('keys.remove.doneText', { revision: formatNumber(result.revision) }),
     });
     emit('removed', path);
-  });
+  }, load);
 }
 </script>
 

@@ -56,6 +56,8 @@ const ready = computed(
 );
 
 async function count(): Promise<void> {
+  counted.value = null;
+  typed.value = '';
   error.value = null;
   try {
     const answer = await engine.leases.countKeys({ connection, id: lease }, { signal: abort.signal });
@@ -86,7 +88,7 @@ async function confirm(): Promise<void> {
       title: t('leases.revoke.done', { id: name }),
       text: keys === null ? undefined : t('leases.revoke.doneText', { n: formatNumber(keys) }, keys),
     });
-  });
+  }, count);
 }
 </script>
 

@@ -311,8 +311,8 @@ export default {
     next: 'Use a connection that allows writes.',
   },
   OTHER_CLUSTER: {
-    what: 'Another cluster answers at {endpoint} than the one this was meant for ({action}). Nothing was changed there.',
-    next: 'Compare with what this cluster has, or connect to the first cluster again.',
+    what: 'Another cluster answers at {endpoint} now, as after a restore. Nothing was changed there.',
+    next: 'Check what this cluster holds before you try again.',
   },
   WENT_BACK: {
     what: 'The cluster went back to a state before revision {revision}, such as that of a snapshot. Nothing was changed in it.',

@@ -128,3 +128,16 @@ it('an edit that a conflict makes too large for one transaction goes back to the
   expect([edit.review.value, edit.text.value]).toEqual([null, '- b\n']);
   expect(edit.notice.value).toContain('smaller steps');
 });
+
+it('an edit from before a restore is reviewed against the new cluster, and can then be saved', async () => {
+  for (const clusterId of ['a1', 'b2'])
+    readSubtree.mockResolvedValueOnce(folder({ a: clusterId }).map((key) => ({ ...key, clusterId })));
+  const refusal = { code: 'OTHER_CLUSTER', data: { endpoint: 'http://e1', action: 'Txn' } };
+  writeSubtree.mockRejectedValueOnce(refusal);
+  const edit = await reviewed('a: a1\nb: mine\n');
+  const save = () => edit.review.value && edit.save(edit.review.value, { context: {} });
+  await expect(save()).rejects.toBe(refusal);
+  expect(edit.review.value?.yaml).toBe('a: b2\nb: mine\n');
+  expect(await save()).toBe('saved');
+  expect(writeSubtree.mock.lastCall?.[0].clusterId).toBe('b2');
+});

@@ -3,6 +3,7 @@ import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/k
 import { computed, ref, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
+import { isOtherCluster } from '../../../rpc/failure';
 import type { Sender } from '../../../rpc/wire';
 import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
@@ -116,16 +117,26 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     review.value = n > limit ? null : next;
   }
 
-  /** After a conflict, the same changes are up for review against the current keys. */
+  /** After a conflict or OTHER_CLUSTER, the same changes are up for review against the current keys. */
   async function save(reviewed: Review, sender: Sender): Promise<'saved' | 'conflict' | 'discarded'> {
-    const result = await saves.run(id, (signal) =>
-      engine.keys.writeSubtree({ connection, ...editOf(reviewed, prefix) }, { ...sender, signal }),
-    );
-    if (!result) return 'discarded';
-    if (result.saved) {
-      drafts.delete(id);
-      return 'saved';
+    try {
+      const result = await saves.run(id, (signal) =>
+        engine.keys.writeSubtree({ connection, ...editOf(reviewed, prefix) }, { ...sender, signal }),
+      );
+      if (!result) return 'discarded';
+      if (result.saved) {
+        drafts.delete(id);
+        return 'saved';
+      }
+    } catch (failure) {
+      if (isOtherCluster(failure)) await rebase(reviewed);
+      throw failure;
     }
+    await rebase(reviewed);
+    return 'conflict';
+  }
+
+  async function rebase(reviewed: Review): Promise<void> {
     const { keys, texts } = reviewed.base;
     const now = await read();
     if (now) {
@@ -136,7 +147,6 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
       ).length;
       show(next, n > 0 ? t('subtree.conflictLeased', { n }, n) : t('subtree.conflict'));
     }
-    return 'conflict';
   }
 
   /** Drops the edit, and starts with what the cluster has. */
