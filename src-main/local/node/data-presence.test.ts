@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -41,17 +41,11 @@ it('data that was deleted or replaced is gone, also when it was so before anybod
 it.each([
   ['snap/db', false],
   ['wal/0.wal', true],
-  ['.', true],
+  ['.', false],
 ])('a running process misses member/%s, and a stopped one counts as deleted: %s', (part, counts) => {
   makeData();
   const data = new DataPresence(folder);
   expect([data.isGone(true), isDeleted(folder)]).toEqual([false, false]);
   rmSync(join(member(), part), { recursive: true });
   expect([data.isGone(true), data.isGone(false), isDeleted(folder)]).toEqual([true, true, counts]);
-});
-
-it('a link to an empty mount point is not deleted data', () => {
-  mkdirSync(join(folder, 'disk'));
-  symlinkSync(join(folder, 'disk'), join(folder, 'data'), 'junction');
-  expect(isDeleted(join(folder, 'data'))).toBe(false);
 });

@@ -1,6 +1,6 @@
 import { lstatSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { missingData, missingOpenData } from '../data/missing-data';
+import { isUnused, missingData, missingOpenData } from '../data/missing-data';
 
 /**
  * Whether the data of a running process is still where it was. A process goes on with deleted files, and all that it
@@ -32,11 +32,11 @@ export class DataPresence {
   }
 }
 
-/** Whether a data folder or its log was deleted. A link to a disk that is not mounted does not count, nor does a folder that cannot be read. */
+/** Whether a data folder or its log was deleted. An empty folder or a dead link may be a disk that is not mounted, and does not count; nor does a folder that cannot be read. */
 export function isDeleted(dataFolder: string): boolean {
   try {
-    const isLink = lstatSync(dataFolder, { throwIfNoEntry: false })?.isSymbolicLink();
-    return !isLink && missingData(dataFolder) !== null;
+    if (lstatSync(dataFolder, { throwIfNoEntry: false }) === undefined) return true;
+    return !isUnused(dataFolder) && missingData(dataFolder) !== null;
   } catch {
     return false;
   }
