@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { realpath } from 'node:fs/promises';
 import type { LinkFault } from '@shared/contract/links';
 import type { ClustersState, CreateCluster, LinkedFolder, SnapshotFile } from '@shared/contract/local';
@@ -25,6 +26,7 @@ import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { Supervisor } from './cluster/supervisor';
+import { etcdUsers } from './cluster/own-etcd';
 import { UnreadableCluster } from './cluster/unreadable-cluster';
 
 export interface LocalClustersOptions {
@@ -140,7 +142,6 @@ export class LocalClusters implements Disposable {
 
   async start(cluster: string): Promise<void> {
     await this.#starting(cluster, (found) => found.start());
-    this.#tellUsers();
   }
 
   async stop(cluster: string): Promise<void> {
@@ -191,7 +192,6 @@ export class LocalClusters implements Disposable {
     const cluster = this.#cluster(id);
     this.#refuseTakenName(name, id);
     await cluster.change({ name });
-    this.#tellUsers();
   }
 
   /** Creates a cluster of the same shape without the data; see `create`. */
@@ -212,7 +212,6 @@ export class LocalClusters implements Disposable {
   async setEtcd(id: string, etcdPath: string): Promise<void> {
     const cluster = this.#cluster(id);
     await cluster.setEtcd(await this.#resolve(etcdPath));
-    this.#tellUsers();
   }
 
   lookAtData(cluster: string): void {
@@ -391,7 +390,6 @@ export class LocalClusters implements Disposable {
     this.#clusters.set(record.id, cluster);
     cluster.state.onChange(() => this.#publish());
     this.#publish();
-    this.#tellUsers();
     return cluster;
   }
 
@@ -405,7 +403,6 @@ export class LocalClusters implements Disposable {
     }
     this.#clusters.delete(cluster.id);
     this.#publish();
-    this.#tellUsers();
   }
 
   async #closeAll(): Promise<void> {
@@ -468,16 +465,10 @@ export class LocalClusters implements Disposable {
     if (this.#close !== null) throw new Failure('CANCELLED', { action: 'start' });
   }
 
-  #tellUsers(): void {
-    const users = new Map<string, string[]>();
-    for (const { name, record } of this.#clusters.values()) {
-      users.set(record.etcd.path, [...(users.get(record.etcd.path) ?? []), name]);
-    }
-    this.#options.users.value = users;
-  }
-
   #publish(): void {
     const clusters = [...this.#clusters.values()].map(({ state }) => state.value);
+    const users = etcdUsers(clusters);
+    if (!isDeepStrictEqual(users, this.#options.users.value)) this.#options.users.value = users;
     this.#state.value = { clusters, unreadable: this.#unreadable.map(({ state }) => state) };
   }
 }

@@ -131,6 +131,7 @@ describe('a change of etcd', () => {
       await writeFile(file, unaware);
       clusters = await fixture.open();
       expect(clusterOf(clusters, id)).toMatchObject({ dataVersion: to.version, etcdBefore: null });
+      expect([...fixture.users.value.keys()]).toEqual([binaryOf(to)]);
     },
   );
 
@@ -161,6 +162,7 @@ describe('a change of etcd', () => {
     await clusters.stop(id);
     await clusters.setEtcd(id, binaryOf(to));
     expect(clusterOf(clusters, id).etcdBefore).toEqual({ version: from.version, path: binaryOf(from) });
+    expect(fixture.users.value.has(binaryOf(from))).toBe(true);
     expect(clusters.observer(id).state.value.rows.map(({ status }) => status)).toEqual([null, null, null]);
     await servesAgain(id);
     await dataOf(id, to.version);

@@ -42,7 +42,8 @@ describe('the etcd of a cluster', () => {
     await clusters.stop(id);
     await clusters.setEtcd(id, newer);
     expect(clusterOf(clusters, id)).toMatchObject({ etcdPath: newer, version });
-    expect(fixture.users.value).toEqual(new Map([[newer, ['local']]]));
+    // It can still go back, so the previous etcd stays in use.
+    expect(fixture.users.value).toEqual(new Map([newer, fixture.binary].map((path) => [path, ['local']])));
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
     expect((await fixture.processes()).map(({ executable }) => executable)).toEqual([newer]);

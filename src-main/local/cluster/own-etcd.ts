@@ -1,3 +1,4 @@
+import type { Cluster } from '@shared/contract/local';
 import { Failure, isFailure } from '../../base/failure';
 import type { ClusterRecord } from '../record/record';
 import type { ClusterSurroundings } from './surroundings';
@@ -13,4 +14,13 @@ export async function ownEtcd(
     if (!isFailure(error) || error.code !== 'NOT_FOUND') throw error;
     throw new Failure('ETCD_GONE', { version, path }, { cause: error });
   }
+}
+
+/** The names of the clusters that use an etcd, or can still go back to it, by its path. */
+export function etcdUsers(clusters: readonly Cluster[]): ReadonlyMap<string, readonly string[]> {
+  const users = new Map<string, string[]>();
+  for (const { name, etcdPath, etcdBefore } of clusters)
+    for (const path of new Set([etcdPath, etcdBefore?.path ?? etcdPath]))
+      users.set(path, [...(users.get(path) ?? []), name]);
+  return users;
 }

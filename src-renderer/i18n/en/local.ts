@@ -361,6 +361,7 @@ export default {
   etcd: {
     title: 'Change the etcd of {name}',
     text: 'Its nodes use it from their next start; their data is kept. You can go back until they have run with it.',
+    previous: 'used before',
     submit: 'Change',
     done: '{name} uses etcd {version} from its next start',
     advised: 'First to {first} or a later patch, if you can',

@@ -179,3 +179,11 @@ describe('the dialog that changes the etcd of a cluster', () => {
     expect(dialog(null).text()).toContain('there is none on this machine yet');
   });
 });
+
+it('offers the previous etcd even when the settings no longer name it', async () => {
+  const etcdBefore = { version: '3.5.30', path: '/opt/etcd-3.5/etcd' };
+  const wrapper = dialogOf({ etcdBefore, dataVersion: '3.5.30' }, own.path, own);
+  await wrapper.get('select').setValue(etcdBefore.path);
+  await wrapper.get('form').trigger('submit');
+  expect(calls.setEtcd).toHaveBeenCalledWith({ cluster: 'c1', etcdPath: etcdBefore.path });
+});

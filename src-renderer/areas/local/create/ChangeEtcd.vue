@@ -24,7 +24,16 @@ const { cluster } = defineProps<{ cluster: Cluster }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
 const toolchain = useToolchain();
-const options = useEtcdOptions();
+const installed = useEtcdOptions();
+/** The previous etcd stays on offer even when the settings no longer name it. */
+const options = computed(() => {
+  const before = cluster.etcdBefore;
+  if (!before || installed.value.some(({ value }) => value === before.path)) return installed.value;
+  return [
+    ...installed.value,
+    { value: before.path, label: before.version, hint: t('local.etcd.previous'), disabled: false },
+  ];
+});
 const form = useId();
 
 /** The user's choice; '' until then. */
