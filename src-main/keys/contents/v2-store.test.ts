@@ -1,8 +1,11 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { systemCas } from '../../etcd/tls/certificates';
 import { hasV2Keys } from './v2-store';
+
+vi.mock('../../etcd/tls/certificates', { spy: true });
 
 const INTERIM = 'HTTP/1.1 102 Processing\r\n\r\n';
 
@@ -20,4 +23,10 @@ it.each([
   const endpoints = [`http://127.0.0.1:${(server.address() as AddressInfo).port}`];
   const { signal } = new AbortController();
   expect(await hasV2Keys({ endpoints, user: null, tls: null }, 30_000, signal)).toBe(isRead);
+});
+
+it('the system’s CAs are parsed once for all endpoints', async () => {
+  const endpoints = [1, 2, 3].map((port) => `https://127.0.0.1:${port}`);
+  await hasV2Keys({ endpoints, user: null, tls: null }, 30_000, new AbortController().signal);
+  expect(systemCas).toHaveBeenCalledOnce();
 });

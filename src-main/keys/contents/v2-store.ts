@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { dialTarget } from '../../etcd/endpoint';
 import type { Access } from '../../etcd/links/credentials';
 import { refuseBusywork } from '../../etcd/tls/renegotiation';
-import { openSecurity } from '../../etcd/tls/security';
+import { openSecurity, type Security } from '../../etcd/tls/security';
 import { connectMetered, isAvoided } from '../../etcd/waste';
 
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
@@ -21,19 +21,21 @@ export async function hasV2Keys(
   signal: AbortSignal,
 ): Promise<boolean> {
   const asked = endpoints.filter((endpoint) => !isAvoided(endpoint));
-  const starts = await Promise.all(asked.map((endpoint) => startOfRoot(endpoint, tls, limitMs, signal)));
+  // One for all endpoints: parsing the system's CAs blocks for about 150 ms.
+  const security = openSecurity(tls ?? undefined);
+  const starts = await Promise.all(asked.map((endpoint) => startOfRoot(endpoint, security, limitMs, signal)));
   return starts.some((start) => start.startsWith(WITH_CHILDREN));
 }
 
 function startOfRoot(
   endpoint: string,
-  tls: Access['tls'],
+  security: Security,
   limitMs: number,
   signal: AbortSignal,
 ): Promise<string> {
   const { host, port, tls: isSecure } = dialTarget(endpoint);
   const options = { host, port, path: '/v2/keys', signal };
-  const createConnection = () => connectMetered(endpoint, { host, port }, tlsOptions(tls, host));
+  const createConnection = () => connectMetered(endpoint, { host, port }, tlsOptions(security, host));
   const request = http.get(isSecure ? { ...options, createConnection } : { ...options, agent: false });
   refuseBusywork(request);
   request.once('socket', (socket) =>
@@ -54,8 +56,8 @@ function startOfRoot(
   }).finally(() => clearTimeout(deadline));
 }
 
-function tlsOptions(tls: Access['tls'], host: string) {
-  const { context, serverName, skipVerify } = openSecurity(tls ?? undefined).attempt();
+function tlsOptions(security: Security, host: string) {
+  const { context, serverName, skipVerify } = security.attempt();
   return {
     secureContext: context,
     rejectUnauthorized: !skipVerify,
