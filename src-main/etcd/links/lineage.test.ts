@@ -10,13 +10,19 @@ interface Told {
   readonly leader?: bigint;
   readonly term?: bigint;
   readonly index?: bigint;
+  readonly version?: string;
   readonly revision?: bigint;
 }
 
 function status(lineage: Lineage, endpoint: string, told: Told, asked: Asked = lineage.ask()): void {
-  const { clusterId = 1n, memberId = 8n, term = 2n, index = 10n, revision = 5n } = told;
+  const { clusterId = 1n, memberId = 8n, term = 2n, index = 10n, revision = 5n, version = '' } = told;
   const header = { clusterId, memberId, raftTerm: term, revision };
-  const answer = create(StatusResponseSchema, { header, raftIndex: index, leader: told.leader ?? 0n });
+  const answer = create(StatusResponseSchema, {
+    header,
+    version,
+    raftIndex: index,
+    leader: told.leader ?? 0n,
+  });
   lineage.heard(endpoint, asked, Maintenance.method.status, create(StatusRequestSchema), answer);
 }
 
@@ -60,6 +66,7 @@ test('other cluster IDs are other clusters, until one of them is left out', () =
 
 test.each<[string, Told, Told]>([
   ['index', { index: 90n }, { index: 40n }],
+  ['version', { version: '3.7.3' }, { version: '3.4.23' }],
   ['term', { term: 9n }, { term: 8n, index: 500n }],
 ])('two members with one ID are told apart by the %s that goes back', (_, first, second) => {
   const lineage = lineageOf('a', 'b', 'c');

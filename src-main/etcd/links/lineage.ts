@@ -67,18 +67,19 @@ interface Sight {
   readonly leader: bigint;
   readonly term: bigint;
   readonly index: bigint;
+  readonly version: string;
   /** Calls sent later have a higher `order`. */
   readonly order: number;
 }
 
-/** So many steps back in a row, between two endpoints of one member ID, prove two members: a restart makes only one. */
+/** So many steps back in a row, between two endpoints of one member ID, prove two members: a restart makes only one. Another version counts as a step. */
 const PROOF = 2;
 
 /**
  * Which cluster the endpoints of a connection lead to, and which history that cluster has, as told by every answer.
  *
  * Endpoints lead to different clusters when their cluster IDs differ. Two etcds that were started with default flags
- * have the same IDs; then their Raft term or index goes back from one endpoint to the other, again and again. Other members of
+ * have the same IDs; then their Raft term or index goes back from one endpoint to the other, or their version differs, again and again. Other members of
  * one cluster ID are different clusters once `split` says so.
  *
  * A linearizable answer is never older than what was proven when its call was sent. One that is comes from another
@@ -337,11 +338,11 @@ export class Lineage {
     endpoint: string,
     { order }: Asked,
     header: ResponseHeader,
-    { leader, raftIndex: index }: StatusResponse,
+    { leader, raftIndex: index, version }: StatusResponse,
   ): void {
     if (!this.#endpoints.includes(endpoint)) return;
     const { clusterId, memberId, raftTerm: term } = header;
-    const sight: Sight = { clusterId, memberId, leader, term, index, order: ++this.#order };
+    const sight: Sight = { clusterId, memberId, leader, term, index, version, order: ++this.#order };
     for (const [other, before] of this.#sights) {
       if (other !== endpoint && isSameMember(before, sight) && order > before.order)
         this.#compare(other, before, endpoint, sight);
@@ -357,7 +358,7 @@ export class Lineage {
     const last = this.#steps.get(pair);
     if (last?.order === before.order) return;
     const isBack = sight.term < before.term || (sight.term === before.term && sight.index < before.index);
-    const count = isBack ? (last?.count ?? 0) + 1 : 0;
+    const count = isBack || sight.version !== before.version ? (last?.count ?? 0) + 1 : 0;
     this.#steps.set(pair, { count, order: before.order });
     if (count >= PROOF && !this.#areApart(other, endpoint)) this.#apart = [...this.#apart, [other, endpoint]];
   }
