@@ -30,7 +30,9 @@ describe('an attempt', () => {
     async (how) => {
       const scope = effectScope();
       let isOpen = true;
-      const dialog = scope.run(() => useAttempt(() => isOpen));
+      const dialog = scope.run(() =>
+        useAttempt({ isOpen: () => isOpen, write: { does: 'remove', name: how } }),
+      );
       const earlier = toasts.value;
       async function toastsOfBoth() {
         await dialog?.attempt(() => Promise.reject(new Error(how)));
@@ -41,7 +43,7 @@ describe('an attempt', () => {
       if (how === 'closed') isOpen = false;
       else scope.stop();
       expect(await toastsOfBoth()).toMatchObject([
-        { tone: 'danger' },
+        { title: `Deleting ${how} ended with an error` },
         { title: `Your change to ${how} was not made` },
       ]);
     },

@@ -1,7 +1,13 @@
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
 import { isOtherCluster } from '../rpc/failure';
 import { newSender, type Sender } from '../rpc/wire';
-import { announceConflict, announceFailure } from '../words/announce';
+import { announceConflict, announceFailedWrite, announceFailure, type Write } from '../words/announce';
+
+interface AttemptOptions {
+  readonly isOpen?: () => boolean;
+  /** Names a write to the cluster, which can fail long after its dialog was closed. */
+  readonly write?: Write;
+}
 
 interface Attempt {
   /** Whether an action is running. */
@@ -22,7 +28,7 @@ interface Attempt {
  * What a dialog does when it is confirmed: one action at a time; an error stays until the next attempt. A dialog may be closed
  * meanwhile (unmounted, or `isOpen` is false): then a toast says why the action failed.
  */
-export function useAttempt(isOpen = () => true): Attempt {
+export function useAttempt({ isOpen = () => true, write }: AttemptOptions = {}): Attempt {
   const busy = ref(false);
   const error = shallowRef<unknown>(null);
   let gone = false;
@@ -39,7 +45,9 @@ export function useAttempt(isOpen = () => true): Attempt {
       // If the read fails, the next attempt is refused again and repeats it.
       if (isOtherCluster(failure) && !isClosed()) await reread?.().catch(() => undefined);
       error.value = failure;
-      if (isClosed()) announceFailure(failure);
+      if (!isClosed()) return;
+      if (write) announceFailedWrite(failure, write);
+      else announceFailure(failure);
     } finally {
       busy.value = false;
     }

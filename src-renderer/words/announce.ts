@@ -1,5 +1,5 @@
 import { errorDetails, failureSentence } from '../i18n/failure-text';
-import { t } from '../i18n/text';
+import { t, type TextsIn } from '../i18n/text';
 import { failureOf } from '../rpc/failure';
 import { copyText } from '../ui/clipboard';
 import { showToast } from '../ui/overlays/toast';
@@ -13,6 +13,17 @@ export function announceFailure(error: unknown, title = t('ui.failed')): void {
     text: failureSentence(error),
     details: failureOf(error) ? undefined : errorDetails(error),
   });
+}
+
+/** What a write does, and to which key, folder or lease. */
+export interface Write {
+  readonly does: TextsIn<'ui.failedWrite'>;
+  readonly name?: string;
+}
+
+/** Reports that a write failed after its dialog or pane was closed. Several may fail at once, so each is named. */
+export function announceFailedWrite(error: unknown, { does, name = '' }: Write): void {
+  announceFailure(error, t(`ui.failedWrite.${does}`, { name: shortened(name, 200) }));
 }
 
 /** Reports that a guard refused a write after its dialog or pane was closed. `name` is the key, folder or lease. */

@@ -33,7 +33,9 @@ const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue
 const open = defineModel<boolean>('open', { required: true });
 const leaseField = useLeaseField();
 const form = useId();
-const { busy, error, attempt, conflicted, sender } = useAttempt();
+const { busy, error, attempt, conflicted, sender } = useAttempt({
+  write: { does: 'changeLease', name: toText(of.key) },
+});
 
 const current = shallowRef(of);
 const isChanged = ref(false);

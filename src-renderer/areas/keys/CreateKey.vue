@@ -14,7 +14,7 @@ import UiDialog from '../../ui/overlays/UiDialog.vue';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiField from '../../ui/form/UiField.vue';
-import { announceConflict, announceFailure } from '../../words/announce';
+import { announceConflict, announceFailedWrite } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 import {
   copyNameOf,
@@ -208,7 +208,7 @@ async function submit(): Promise<void> {
     failed.value = { error, sent };
     // The user is told, and may want it there.
     if (isOtherCluster(error)) shownCluster.value = status.state.value?.clusterId;
-    if (isLeft()) announceFailure(error);
+    if (isLeft()) announceFailedWrite(error, { does: 'create', name: toText(key.bytes) });
   } finally {
     forms.of(sentForm).sender = undefined;
   }

@@ -66,7 +66,7 @@ engine.keys.isAt({ connection, key: prefix, modRevision: '0' }).then(
 const typed = ref('');
 const changed = ref(false);
 const scope = ref<string>('existing');
-const { busy, error, attempt, conflicted, sender } = useAttempt();
+const { busy, error, attempt, conflicted, sender } = useAttempt({ write: { does: 'remove', name } });
 const { job, starting, start, forget } = useRemovalJob(connection, prefix);
 const refusal = computed(() => error.value ?? countError.value);
 /** What can be deleted instead of all that was refused. */

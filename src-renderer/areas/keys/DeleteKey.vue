@@ -35,7 +35,7 @@ const name = toText(path);
 const current = shallowRef<KeyValue | null>(null);
 const read = ref(false);
 const changed = ref(false);
-const { busy, error, attempt, conflicted, sender } = useAttempt();
+const { busy, error, attempt, conflicted, sender } = useAttempt({ write: { does: 'remove', name } });
 
 async function load(): Promise<void> {
   try {

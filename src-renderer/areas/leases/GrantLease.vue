@@ -38,7 +38,12 @@ const forms = useGrantForms();
 const formName = JSON.stringify(connection);
 const { ttl, id, form: idForm, keep } = toRefs(forms.of(formName));
 const tried = ref(false);
-const { busy, error: failed, attempt, sender } = useAttempt(() => open.value);
+const {
+  busy,
+  error: failed,
+  attempt,
+  sender,
+} = useAttempt({ isOpen: () => open.value, write: { does: 'grant' } });
 watch([ttl, id, idForm], () => (failed.value = null));
 watch(open, () => {
   tried.value = false;

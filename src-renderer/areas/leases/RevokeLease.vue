@@ -40,7 +40,7 @@ const counted = shallowRef<{ readonly keys: number | null; readonly clusterId?: 
 );
 const changed = ref(false);
 const typed = ref('');
-const { busy, error, attempt, conflicted, sender } = useAttempt();
+const { busy, error, attempt, conflicted, sender } = useAttempt({ write: { does: 'revoke', name } });
 
 /** What the user must type: the number of keys to be deleted, or the lease when that is unknown; null for nothing. */
 const toType = computed(() => {

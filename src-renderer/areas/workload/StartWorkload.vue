@@ -30,7 +30,10 @@ const id = useId();
 const isConfirming = ref(false);
 const isMoreOpen = ref(false);
 
-const { busy, error, attempt, sender } = useAttempt(() => workload.asking);
+const { busy, error, attempt, sender } = useAttempt({
+  isOpen: () => workload.asking,
+  write: { does: 'workload' },
+});
 watch(
   () => workload.asking,
   () => (error.value = null),

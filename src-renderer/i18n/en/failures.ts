@@ -100,7 +100,7 @@ export default {
   },
   ETCD_IN_USE: {
     what: 'etcd {version} is in use by {clusters}.',
-    next: 'Change the etcd of these clusters or delete them first.',
+    next: 'Change the etcd of these clusters and start them once, or delete them first.',
   },
   VERSION_INVALID: {
     what: '“{version}” is not an etcd version.',
@@ -323,7 +323,7 @@ export default {
     next: 'Count again, then decide.',
   },
   NOT_SENT: {
-    what: 'Cancelled: {action}. Nothing was sent.',
+    what: 'The change was cancelled. Nothing was sent.',
     next: 'You can start it again at any time.',
   },
   CUT_SHORT: {

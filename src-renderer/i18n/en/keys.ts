@@ -224,14 +224,14 @@ export default {
     goneText: 'It was deleted, or expired with its lease. Its last value is below.',
     goneByLease: 'It was deleted because its lease {lease} ended. Its last value is below.',
     absent: 'No such key',
-    absentText: 'It was deleted, or expired with its lease, before it could be read.',
+    absentText:
+      'The cluster does not have this key. It may have been deleted, expired with its lease, or been lost in a restore.',
     again: 'Create it again…',
     saveAgain: 'Create it again',
   },
   unsaved: {
     title: 'Unsaved edits',
     saved: 'Saved {key}',
-    failed: 'Saving {key} ended with an error',
     count: '{n} unsaved edit | {n} unsaved edits',
     folder: 'Folder as YAML',
     deleted: 'Deleted since',

@@ -29,7 +29,9 @@ const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 const { connection: to, text, place, mistake, confirm } = useTarget({ connection, path: of.key });
-const { busy, error, attempt, conflicted, sender } = useAttempt();
+const { busy, error, attempt, conflicted, sender } = useAttempt({
+  write: { does: 'copy', name: toText(of.key) },
+});
 watch(place, () => (error.value = null));
 
 const refused = shallowRef<{ readonly target: KeyPlace; readonly current: KeyValue | null } | null>(null);

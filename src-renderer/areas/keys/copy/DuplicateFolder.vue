@@ -26,7 +26,7 @@ const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 const from = { connection, path: prefix };
 const { connection: to, text, place, mistake, confirm } = useTarget(from);
-const { busy, error, attempt } = useAttempt();
+const { busy, error, attempt } = useAttempt({ write: { does: 'copy', name: toText(prefix) } });
 const hint = computed(() => {
   const named = { from: toText(prefix), to: text.value };
   if (named.from === named.to) return '';

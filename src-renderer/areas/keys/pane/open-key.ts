@@ -27,7 +27,7 @@ import { decodedAhead } from '../../../values/decoded';
 import { autoMode, type ValueMode } from '../../../values/value-mode';
 import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
-import { announceConflict, announceFailure } from '../../../words/announce';
+import { announceConflict, announceFailedWrite } from '../../../words/announce';
 import { useValueView, type ValueView } from '../value/value-view';
 import { misfitText } from './value-check';
 
@@ -311,7 +311,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   function announce(outcome: SaveOutcome): void {
     if (outcome === 'saved') showToast({ tone: 'ok', title: t('keys.unsaved.saved', { key: toText(key) }) });
     if (outcome === 'conflict') announceConflict(toText(key));
-    if (saveError.value) announceFailure(saveError.value, t('keys.unsaved.failed', { key: toText(key) }));
+    if (saveError.value) announceFailedWrite(saveError.value, { does: 'save', name: toText(key) });
   }
 
   /** After a save, the key has what was written; later typing continues from there. */

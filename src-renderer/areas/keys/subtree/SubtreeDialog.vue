@@ -34,7 +34,9 @@ const { base, text, review, notice, isEdited, isSaving, restart, startReview, sa
   prefix,
   delimiter,
 );
-const { busy, error, attempt, conflicted, sender } = useAttempt();
+const { busy, error, attempt, conflicted, sender } = useAttempt({
+  write: { does: 'save', name: toText(prefix) },
+});
 if (!isEdited.value) void attempt(restart);
 // A save from before the dialog was reopened ends the edit, and the keys must then be read again.
 if (isSaving.value) watch(isEdited, () => attempt(restart), { once: true });

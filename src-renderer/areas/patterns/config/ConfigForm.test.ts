@@ -1,3 +1,4 @@
+import * as patternText from '@shared/patterns/text';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -80,10 +81,10 @@ it('a field stays while a password is typed into it, but one that is taken from 
 });
 
 it('a value is decoded once, however often it is shown', () => {
-  const decode = vi.spyOn(globalThis, 'decodeURIComponent');
+  const decode = vi.spyOn(patternText, 'plainOf');
   onTestFinished(() => decode.mockRestore());
   for (const other of ['1', '2']) formOf({ lines: 'one\\x0atwo', other });
-  expect(decode).toHaveBeenCalledTimes(1);
+  expect(decode.mock.calls.filter(([value]) => value.startsWith('one'))).toHaveLength(1);
 });
 
 it('an edit from before a restore does not blame somebody else', async () => {

@@ -53,7 +53,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   });
   const entries = computed(() => new Map(state().entries.map((entry) => [entry.name, entry])));
   const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
-  const { error, attempt, isClosed } = useAttempt();
+  const { error, attempt, isClosed } = useAttempt({ write: { does: 'save', name: prefix } });
   const busy = computed(() => saves.has(id));
 
   const saved = (name: string) => entries.value.get(name)?.value ?? null;

@@ -19,7 +19,7 @@ const { watch } = defineProps<{ watch: WatchInfo }>();
 const open = defineModel<boolean>('open', { required: true });
 const filter = useWatchFilter();
 const form = useId();
-const { busy, error, attempt } = useAttempt(() => open.value);
+const { busy, error, attempt } = useAttempt({ isOpen: () => open.value });
 
 const options = filePurposes.map((value) => ({
   value,
