@@ -158,6 +158,12 @@ it.each([
   await expect(unpacking).rejects.toMatchObject({ value: { data: { reason: { kind: 'too-many' } } } });
 });
 
+it('a .tar.gz with thousands of empty extended headers is refused', async () => {
+  const others = Array<ArchiveEntry>(10_000).fill({ name: 'x', body: Buffer.alloc(0), kind: 'pax' });
+  const unpacking = unpacked([...others, { name: 'etcd', body: program(LINUX, '') }], LINUX);
+  await expect(unpacking).rejects.toMatchObject({ value: { data: { reason: { kind: 'too-many' } } } });
+});
+
 it('a .zip with megabytes of names is refused', async () => {
   const others = Array.from({ length: 20 }, (_, at) => ({
     name: `${at}`.padEnd(60_000, 'a'),

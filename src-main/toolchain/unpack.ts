@@ -30,6 +30,8 @@ const MAX_DEPTH = 8;
 const MAX_ENTRIES = 2000;
 /** Of all extended headers in a tar, or all names, extra fields and comments in a zip. A tar with 90 MB of them took 23 s to read. */
 const MAX_HEADERS = 1024 * 1024;
+/** Of a tar's bytes that are not the content of a file. The library skips empty and unknown headers without telling us. */
+const MAX_OVERHEAD = 4 * MAX_HEADERS;
 /** The folder is ours and empty, so only the names in an archive can cause these errors. */
 const OF_NAMES: ReadonlySet<string | null> = new Set(['EEXIST', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
 
@@ -114,6 +116,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
   const refusals: unknown[] = [];
   let latest = '';
   let entries = 0;
+  let overhead = 0;
   const parser = extract({
     cwd: raw,
     strict: true,
@@ -126,6 +129,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
     filter: (path, entry) => {
       latest = path;
       entries++;
+      if ('remain' in entry) overhead -= entry.remain;
       if (refusals.length > 0) return false;
       try {
         const type = 'type' in entry ? entry.type : 'unknown';
@@ -147,7 +151,10 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
   // After an error it may never have room again.
   parser.on('error', (error) => refusals.push(error));
   // It would collect what follows the end of the archive, and copy all of that for each piece.
-  let write = (part: Buffer) => parser.write(part);
+  let write = (part: Buffer) => {
+    overhead += part.length;
+    return parser.write(part);
+  };
   parser.on('eof', () => (write = () => true));
   let headers = 0;
   parser.on('meta', (text: string) => {
@@ -165,7 +172,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
       bytes += part.length;
       if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead || headers > MAX_HEADERS)
         throw new ArchiveError({ kind: 'too-large', name: shown(basename(latest)) });
-      if (entries > MAX_ENTRIES) throw new ArchiveError({ kind: 'too-many' });
+      if (entries > MAX_ENTRIES || overhead > MAX_OVERHEAD) throw new ArchiveError({ kind: 'too-many' });
       const hasRoom = write(part);
       if (refusals.length > 0) throw refusals[0];
       if (!hasRoom) await once(parser, 'drain');
