@@ -36,3 +36,18 @@ it('shows the text of a link that is too long to open, without the link', async 
   expect(terminal.buffer.active.getLine(0)?.translateToString(true)).toBe('text');
   terminal.dispose();
 });
+
+it.each(['L', 'M', 'S', 'T'])(
+  'keeps links through a few of CSI %s, and drops them in a flood',
+  async (final) => {
+    const terminal = new Terminal({ allowProposedApi: true, scrollback: 10_000 });
+    limitLinks(terminal);
+    const print = (text: string) => new Promise<void>((resolve) => terminal.write(text, resolve));
+    const move = `\u001b[9${final}`;
+    await print(`${LINK}x\u001b]8;;\u0007\r\n`.repeat(1000) + '\n'.repeat(50) + move.repeat(10));
+    expect(terminal.markers).toHaveLength(1000);
+    await print(move.repeat(500));
+    expect(terminal.markers).toHaveLength(0);
+    terminal.dispose();
+  },
+);

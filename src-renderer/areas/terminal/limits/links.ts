@@ -4,6 +4,8 @@ import type { Terminal } from '@xterm/xterm';
 const MOST_MARKERS = 2000;
 /** Twice what common web servers accept as an address. Characters. */
 const LONGEST = 16_384;
+/** Xterm makes about 14 million visits to markers a second. */
+const MOST_VISITS = 4_000_000;
 
 /**
  * Makes the oldest links (OSC 8) lead nowhere when there are too many. Xterm visits all markers for each line that leaves the
@@ -26,4 +28,18 @@ export function limitLinks(terminal: Terminal): void {
     makeRoom();
     return link.length > LONGEST;
   });
+  limitVisits(terminal);
+}
+
+/** Each line that a sequence inserts, deletes or scrolls visits all markers, too. After too many visits, the markers go. */
+function limitVisits(terminal: Terminal): void {
+  let visits = 0;
+  for (const final of ['L', 'M', 'S', 'T'])
+    terminal.parser.registerCsiHandler({ final }, ([lines]) => {
+      visits += Math.min(Number(lines) || 1, terminal.rows) * terminal.markers.length;
+      if (visits < MOST_VISITS) return false;
+      visits = 0;
+      for (const marker of [...terminal.markers]) marker.dispose();
+      return false;
+    });
 }
