@@ -22,7 +22,6 @@ const hasEarlier = computed(() => !sent && !own.value && held.ownCount > 0);
 </script>
 
 <template>
-  <!-- The dialog covers the banner that says so. -->
   <p v-if="hasEarlier" class="mr-auto text-xs text-candidate" role="status">
     {{ t('ui.heldEarlier', { n: held.ownCount }, held.ownCount) }}
   </p>

@@ -13,6 +13,7 @@ vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fix
 
 const calls = fakeEngine.keys;
 const jobs = fakeLive(fakeEngine.jobs.watch);
+const status = fakeLive(calls.status);
 
 const prefix = new TextEncoder().encode('/app/');
 const connection = { kind: 'local', cluster: 'c1' } as const;
@@ -275,4 +276,19 @@ describe('the deletion of a folder', () => {
     expect(wrapper.find('[role="dialog"]').exists()).toBe(true);
     expect(button('Delete 2 keys')?.attributes('disabled')).toBeUndefined();
   });
+});
+
+it('a count from before a restore cannot be confirmed', async () => {
+  const listed = { phase: { kind: 'live' }, keys: 2, revision: '12', scope: { kind: 'all' } } as const;
+  status.send({ ...listed, relisted: null });
+  const { wrapper, button, submit } = await show(2);
+  status.send({ ...listed, relisted: { kind: 'other-history', from: '12', to: '5', at: 'now' } });
+  await flushPromises();
+  await submit();
+  expect(wrapper.text()).toContain('The cluster went back');
+  expect(calls.removePrefix).not.toHaveBeenCalled();
+  await button('Count again')?.trigger('click');
+  await flushPromises();
+  await submit();
+  expect(calls.removePrefix).toHaveBeenCalledOnce();
 });

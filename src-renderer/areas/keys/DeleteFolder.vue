@@ -24,6 +24,7 @@ import { formatNumber } from '../../words/format';
 import { useAttempt } from '../../actions/attempt';
 import { failureOf } from '../../rpc/failure';
 import { engine } from '../../rpc/engine';
+import { useLive } from '../../rpc/live';
 import { usePrefixCount } from './folder/prefix-count';
 import { useRemovalJob } from './removal-job';
 
@@ -153,6 +154,14 @@ async function again(): Promise<void> {
   forget();
   await count();
 }
+
+// A restored folder can hold just as many keys, but different ones, which would pass the engine's check.
+watch(useLive((signal) => engine.keys.status({ connection }, { signal })).state, (now, before) => {
+  if (!before || now?.relisted?.kind !== 'other-history' || now.relisted.at === before.relisted?.at) return;
+  if (busy.value || job.value) return;
+  counted.value = null;
+  countError.value = { code: 'WENT_BACK', data: { revision: now.relisted.from } };
+});
 
 const footer = useTemplateRef<HTMLElement>('footer');
 watch(
