@@ -100,3 +100,11 @@ it('notes a server name, which etcdctl cannot be told, where the certificate is 
   expect(notes(true, 'https://a:2379')).toEqual([]);
   expect(notes(false, 'http://a:2379')).toEqual([]);
 });
+
+it('leaves out a learner, unless the connection has no other endpoint', () => {
+  const rows = [{ ...answeredRow({ isLearner: true }), endpoint: 'http://b:2379' }];
+  const askedOf = (endpoints: string[]) =>
+    remoteShell({ ...plain, endpoints }, { ...asked, rows }).env['ETCDCTL_ENDPOINTS'];
+  expect(askedOf(plain.endpoints)).toBe('http://a:2379');
+  expect(askedOf(['http://b:2379'])).toBe('http://b:2379');
+});

@@ -196,7 +196,11 @@ function endpointsOf(
   member: string | null,
   rows: readonly MemberRow[],
 ): readonly string[] {
-  if (member === null) return endpoints;
+  // etcdctl picks an endpoint at random, and a learner refuses a watch.
+  const voters = endpoints.filter(
+    (each) => !rows.find(({ endpoint }) => endpoint === each)?.status?.isLearner,
+  );
+  if (member === null) return voters.length > 0 ? voters : endpoints;
   if (endpoints.includes(member)) return [member];
   const named = rows.filter(({ name }) => name === member).map(({ endpoint }) => endpoint);
   if (named.length === 0) throw new Failure('NOT_FOUND', { what: 'node', name: member });

@@ -55,6 +55,19 @@ describe('the shell for a cluster of ours', () => {
     });
   });
 
+  it.each([
+    [null, 'http://127.0.0.1:2379'],
+    ['n2', 'http://127.0.0.1:2380'],
+  ])('asks a learner only in its own shell: %s asks %s', async (member, asked) => {
+    const demo = cluster('3.6.14');
+    const state = { kind: 'up', pid: 1, since: '' } as const;
+    const nodes = demo.nodes.map((node) => ({ ...node, state, isLearner: node.name === 'n2' }));
+    const clusters = new LiveValue<ClustersState>({ clusters: [{ ...demo, nodes }], unreadable: [] });
+    const shells = localShells(clusters, { resolve: () => Promise.resolve({ etcdctl: null }) });
+    const { env, endpoints } = await shells({ kind: 'local', cluster: 'demo' }, member);
+    expect([env['ETCDCTL_ENDPOINTS'], endpoints?.value]).toEqual([asked, asked]);
+  });
+
   it('is none for a member that is not there', () => {
     expect(() => localShell(cluster('3.6.14'), 'n9', null)).toThrow(
       expect.objectContaining({ code: 'NOT_FOUND' }),

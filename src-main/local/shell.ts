@@ -44,7 +44,9 @@ export function localShell(cluster: Cluster, member: string | null, etcdctl: str
   return {
     env: {
       ...(isOld ? { ETCDCTL_API: '3' } : {}),
-      ETCDCTL_ENDPOINTS: nodes.map(({ clientUrl }) => clientUrl).join(','),
+      ETCDCTL_ENDPOINTS: withoutLearners(nodes)
+        .map(({ clientUrl }) => clientUrl)
+        .join(','),
     },
     etcdctl,
     notes: [
@@ -66,8 +68,8 @@ function liveEndpoints(clusters: Live<ClustersState>, id: string, member: string
   return {
     get value() {
       const cluster = clusters.value.clusters.find((each) => each.id === id);
-      const running = cluster ? runningUrls(askedOf(cluster, member)) : [];
-      return running.length > 0 ? running.join(',') : NOBODY;
+      const asked = cluster ? askedOf(cluster, member) : [];
+      return runningUrls(withoutLearners(asked)).join(',') || runningUrls(asked).join(',') || NOBODY;
     },
     onChange: (listener) => clusters.onChange(listener),
   };
@@ -75,6 +77,12 @@ function liveEndpoints(clusters: Live<ClustersState>, id: string, member: string
 
 function askedOf({ nodes }: Cluster, member: string | null): Cluster['nodes'] {
   return nodes.filter(({ name }) => member === null || name === member);
+}
+
+/** etcdctl picks an endpoint at random, and a learner refuses a watch. So learners are asked only when there are no voters. */
+function withoutLearners(nodes: Cluster['nodes']): Cluster['nodes'] {
+  const voters = nodes.filter(({ isLearner }) => !isLearner);
+  return voters.length > 0 ? voters : nodes;
 }
 
 /** Without the nodes whose port another program has, as long as there are others. */

@@ -147,7 +147,7 @@ export default {
   },
   LEARNER: {
     what: '{endpoint} is a learner: it receives the log, but answers hardly any calls until it is promoted.',
-    next: 'Add an endpoint of a voting member to the connection, or promote the learner.',
+    next: 'If the voting members are down, start them. If the connection has none of their endpoints, add one.',
   },
   LINKS_DIRECT: {
     what: '{node} reaches the other nodes without Quorate, so its links cannot be disturbed.',
