@@ -248,3 +248,11 @@ it('logs nothing for bytes that it cannot parse', async () => {
   await new Promise<void>((resolve) => made[0]?.write('\x7f\x1b[é', resolve));
   expect(logged).not.toHaveBeenCalled();
 });
+
+it('passes on what is typed or pasted while old output is shown, and answers none of its queries', async () => {
+  const [encoder, input] = [new TextEncoder(), ['a', '\u001b[200~b\u001b[201~']];
+  const showing = screen.show(encoder.encode('\u001b[c\u001b[6n'), true);
+  for (const text of input) made[0]?.input(text);
+  await showing;
+  expect(typed.mock.calls).toEqual(input.map((text) => [encoder.encode(text)]));
+});

@@ -67,6 +67,7 @@ const PIECE = 256;
  * questions would have megabytes of answers typed into the shell.
  */
 const MOST_ANSWERS = 50;
+const PASTE_START = '\u001b[200~';
 
 /**
  * The visible side of a terminal. It lives as long as its shell's tab, in an element of its own that moves
@@ -81,8 +82,6 @@ export class Screen implements OutputSink {
   readonly #text: ScreenText;
   readonly #allowRedraws: () => void;
   readonly #ends: (() => void)[] = [];
-  /** While old output is shown, queries that programs sent to the terminal back then are not answered again. */
-  #silent = false;
   /** How much xterm may still answer to the output that it takes; there is no limit while it takes none and only the user types. */
   #answersLeft = Infinity;
   #gpu: IDisposable | null = null;
@@ -159,12 +158,11 @@ export class Screen implements OutputSink {
   }
 
   async show(data: Uint8Array, past: boolean): Promise<void> {
-    this.#silent = past;
-    this.#answersLeft = MOST_ANSWERS;
+    // The queries in old output are not answered again.
+    this.#answersLeft = past ? 0 : MOST_ANSWERS;
     this.#allowRedraws();
     for (let at = 0; at < data.length; at += PIECE) this.#terminal.write(data.subarray(at, at + PIECE));
     await new Promise<void>((resolve) => this.#terminal.write('', resolve));
-    this.#silent = false;
     this.#answersLeft = Infinity;
   }
 
@@ -216,9 +214,13 @@ export class Screen implements OutputSink {
 
   #listen(): void {
     const encoder = new TextEncoder();
+    let pressed = '';
+    this.#terminal.onKey(({ key }) => (pressed = key));
     this.#terminal.onData((text) => {
-      if (text.startsWith('\u001b') && this.#answersLeft-- <= 0) return;
-      if (!this.#silent) this.#events.typed(encoder.encode(text));
+      // Each of xterm's answers starts with ESC, and so do some keys and a bracketed paste.
+      const isAnswer = text.startsWith('\u001b') && text !== pressed && !text.startsWith(PASTE_START);
+      pressed = '';
+      if (!isAnswer || this.#answersLeft-- > 0) this.#events.typed(encoder.encode(text));
     });
     // Mouse reports in an old format, whose bytes are not text.
     this.#terminal.onBinary((text) =>
