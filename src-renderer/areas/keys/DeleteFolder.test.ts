@@ -278,14 +278,17 @@ describe('the deletion of a folder', () => {
   });
 });
 
-it('a count from before a restore cannot be confirmed', async () => {
+it.each([
+  { kind: 'other-history', from: '12', to: '5' },
+  { kind: 'compacted', compactRevision: '1005' },
+] as const)('a count from before a restore cannot be confirmed: $kind', async (gap) => {
   const listed = { phase: { kind: 'live' }, keys: 2, revision: '12', scope: { kind: 'all' } } as const;
   status.send({ ...listed, relisted: null });
   const { wrapper, button, submit } = await show(2);
-  status.send({ ...listed, relisted: { kind: 'other-history', from: '12', to: '5', at: 'now' } });
+  status.send({ ...listed, relisted: { ...gap, at: 'now' } });
   await flushPromises();
   await submit();
-  expect(wrapper.text()).toContain('The cluster went back');
+  expect(wrapper.text()).toContain('perhaps by a restore');
   expect(calls.removePrefix).not.toHaveBeenCalled();
   await button('Count again')?.trigger('click');
   await flushPromises();

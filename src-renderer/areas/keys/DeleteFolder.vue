@@ -157,10 +157,12 @@ async function again(): Promise<void> {
 
 // A restored folder can hold just as many keys, but different ones, which would pass the engine's check.
 watch(useLive((signal) => engine.keys.status({ connection }, { signal })).state, (now, before) => {
-  if (!before || now?.relisted?.kind !== 'other-history' || now.relisted.at === before.relisted?.at) return;
-  if (busy.value || job.value) return;
+  const gap = now?.relisted;
+  if (!before || !gap || gap.at === before.relisted?.at || busy.value || job.value) return;
+  // A restore that raises the revision looks like a compaction.
+  if (gap.kind !== 'other-history' && gap.kind !== 'compacted') return;
   counted.value = null;
-  countError.value = { code: 'WENT_BACK', data: { revision: now.relisted.from } };
+  countError.value = { code: 'COUNT_OUTDATED', data: {} };
 });
 
 const footer = useTemplateRef<HTMLElement>('footer');

@@ -319,7 +319,7 @@ export default {
     next: 'Look at what it has now, then decide again.',
   },
   COUNT_OUTDATED: {
-    what: 'The folder has changed since its keys were counted, perhaps by a restore. Nothing was deleted.',
+    what: 'The folder may have changed since its keys were counted, perhaps by a restore. Nothing was deleted.',
     next: 'Count again, then decide.',
   },
   NOT_SENT: {
