@@ -12,6 +12,7 @@ import { find } from './find/find';
 import { hexFrame } from './hex';
 import { insertCrlf } from './line-ends';
 import { lineModes } from './line-modes';
+import { withLineLimit } from './many-lines';
 import { signs } from './signs';
 import { editorTheme } from './theme';
 import { unixTimes } from './unix-times';
@@ -42,7 +43,7 @@ export const editing: Extension = [
   highlightActiveLineGutter(),
   keymap.of([
     { key: 'Enter', run: insertCrlf, shift: insertCrlf },
-    ...defaultKeymap,
+    ...defaultKeymap.map(withLineLimit),
     ...historyKeymap,
     ...foldKeymap,
   ]),
