@@ -14,8 +14,11 @@ interface Attempt {
   readonly busy: Readonly<Ref<boolean>>;
   /** Why the last action failed, or any error the dialog set before it; null when there is none. */
   readonly error: ShallowRef<unknown>;
-  /** Runs `action` unless one is already running. Resolves when it has ended and never rejects. After OTHER_CLUSTER, `reread` updates what the dialog shows. */
-  readonly attempt: (action: () => Promise<void>, reread?: () => Promise<void>) => Promise<void>;
+  /**
+   * Runs `action` unless one is already running. Resolves when it has ended and never rejects. After OTHER_CLUSTER, `onOtherCluster`
+   * renews what the dialog has read. A dialog that deletes drops it instead, or a double click would delete in the new cluster.
+   */
+  readonly attempt: (action: () => Promise<void>, onOtherCluster?: () => unknown) => Promise<void>;
   /** Whether the dialog or page is no longer shown. */
   readonly isClosed: () => boolean;
   /** Call it when a guard refuses the write to this key, folder or lease. Only a closed dialog gets a toast. */
@@ -35,15 +38,14 @@ export function useAttempt({ isOpen = () => true, write }: AttemptOptions = {}):
   onScopeDispose(() => (gone = true), true);
   const isClosed = () => gone || !isOpen();
 
-  async function attempt(action: () => Promise<void>, reread?: () => Promise<void>): Promise<void> {
+  async function attempt(action: () => Promise<void>, onOtherCluster?: () => unknown): Promise<void> {
     if (busy.value) return;
     busy.value = true;
     error.value = null;
     try {
       await action();
     } catch (failure) {
-      // If the read fails, the next attempt is refused again and repeats it.
-      if (isOtherCluster(failure) && !isClosed()) await reread?.().catch(() => undefined);
+      if (isOtherCluster(failure) && !isClosed()) await onOtherCluster?.();
       error.value = failure;
       if (!isClosed()) return;
       if (write) announceFailedWrite(failure, write);

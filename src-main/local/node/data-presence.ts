@@ -32,7 +32,10 @@ export class DataPresence {
   }
 }
 
-/** Whether a data folder or its log was deleted. An empty folder or a dead link may be a disk that is not mounted, and does not count; nor does a folder that cannot be read. */
+/**
+ * Whether a data folder or its log was deleted. An empty folder or a dead link does not count, because its disk may not be mounted.
+ * Nor does a folder that cannot be read.
+ */
 export function isDeleted(dataFolder: string): boolean {
   try {
     if (lstatSync(dataFolder, { throwIfNoEntry: false }) === undefined) return true;

@@ -41,8 +41,8 @@ export function contentsOf(file: string): Promise<SnapshotContents> {
 }
 
 /**
- * Throws SNAPSHOT_UNUSABLE unless all pages of a database form a tree and match its checksum. etcd and its tools trust them: where they lead in a circle,
- * etcdutl takes 1 GB more every few seconds. Takes as long as reading the file twice.
+ * Throws SNAPSHOT_UNUSABLE unless a database matches its checksum and its pages form a tree. etcd and its tools trust the pages:
+ * where they lead in a circle, etcdutl takes 1 GB more every few seconds. Takes as long as reading the file twice.
  */
 export async function refuseDamaged(file: string): Promise<void> {
   await orUnusable(file, walk(file));

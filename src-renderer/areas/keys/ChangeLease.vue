@@ -66,10 +66,11 @@ async function submit(): Promise<void> {
   }, reread);
 }
 
+/** If this fails, the next attempt is refused too, and reads again. */
 async function reread(): Promise<void> {
-  const answer = await engine.keys.get({ connection, key: of.key, revision: null });
-  if (answer.current) current.value = answer.current;
-  else closeAsGone();
+  const answer = await engine.keys.get({ connection, key: of.key, revision: null }).catch(() => null);
+  if (answer?.current) current.value = answer.current;
+  else if (answer) closeAsGone();
 }
 
 function closeAsGone(): void {

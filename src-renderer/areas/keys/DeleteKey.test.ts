@@ -36,7 +36,7 @@ it.each([undefined, 'typed later'])(
   },
 );
 
-it('shows the key of the cluster that answers now, and deletes nothing there unasked', async () => {
+it('deletes nothing in another cluster until the user has reloaded the key', async () => {
   setActivePinia(createPinia());
   const { get, remove } = fakeEngine.keys;
   for (const modRevision of ['2', '1204'])
@@ -46,6 +46,14 @@ it('shows the key of the cluster that answers now, and deletes nothing there una
   await flushPromises();
   await dialog.get('form').trigger('submit');
   await flushPromises();
-  expect(dialog.text()).toMatch(/1,204.*Another cluster answers/);
+  expect(dialog.text()).toContain('Another cluster answers');
+  await dialog.get('form').trigger('submit');
   expect(remove).toHaveBeenCalledOnce();
+  await dialog
+    .findAll('button')
+    .find((each) => each.text() === 'Reload the key')
+    ?.trigger('click');
+  await flushPromises();
+  await dialog.get('form').trigger('submit');
+  expect(remove.mock.lastCall?.[0].guard).toMatchObject({ modRevision: '1204' });
 });

@@ -79,7 +79,12 @@ async function confirm(): Promise<void> {
       text: t('keys.remove.doneText', { revision: formatNumber(result.revision) }),
     });
     emit('removed', path);
-  }, load);
+  }, forget);
+}
+
+function forget(): void {
+  current.value = null;
+  read.value = false;
 }
 </script>
 
@@ -106,7 +111,11 @@ async function confirm(): Promise<void> {
         :title="t('keys.remove.changed', { revision: formatNumber(current.modRevision) })"
       />
       <p v-if="keys.draftOf(connection, path)" class="text-warn">{{ t('keys.remove.draft') }}</p>
-      <UiFailure v-if="error" :error="error" />
+      <UiFailure v-if="error" :error="error">
+        <template v-if="!read" #actions>
+          <UiButton size="sm" @click="load">{{ t('keys.remove.reload') }}</UiButton>
+        </template>
+      </UiFailure>
     </form>
     <template #footer>
       <WriteCancel :sender="sender" :sent="busy" :ended="read && !current" @leave="open = false" />

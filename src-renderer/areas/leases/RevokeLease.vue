@@ -56,8 +56,6 @@ const ready = computed(
 );
 
 async function count(): Promise<void> {
-  counted.value = null;
-  typed.value = '';
   error.value = null;
   try {
     const answer = await engine.leases.countKeys({ connection, id: lease }, { signal: abort.signal });
@@ -88,7 +86,12 @@ async function confirm(): Promise<void> {
       title: t('leases.revoke.done', { id: name }),
       text: keys === null ? undefined : t('leases.revoke.doneText', { n: formatNumber(keys) }, keys),
     });
-  }, count);
+  }, forget);
+}
+
+function forget(): void {
+  counted.value = null;
+  typed.value = '';
 }
 </script>
 

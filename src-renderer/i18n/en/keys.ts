@@ -295,6 +295,7 @@ export default {
     facts: '{size}, modified at revision {revision}',
     factsLease: '{size}, modified at revision {revision}, lease {lease}',
     draft: 'Your unsaved edit is lost, too.',
+    reload: 'Reload the key',
     changed: 'It changed in the meantime, at revision {revision}. Nothing was deleted.',
     gone: 'This key no longer exists.',
     submit: 'Delete',

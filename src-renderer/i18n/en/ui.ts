@@ -16,6 +16,7 @@ export default {
   failed: 'That did not work',
   failedWrite: {
     save: 'Saving {name} ended with an error',
+    edit: 'Editing {name} ended with an error',
     create: 'Creating {name} ended with an error',
     remove: 'Deleting {name} ended with an error',
     copy: 'Copying {name} ended with an error',

@@ -35,7 +35,7 @@ const { base, text, review, notice, isEdited, isSaving, restart, startReview, sa
   delimiter,
 );
 const { busy, error, attempt, conflicted, sender } = useAttempt({
-  write: { does: 'save', name: toText(prefix) },
+  write: { does: 'edit', name: toText(prefix) },
 });
 if (!isEdited.value) void attempt(restart);
 // A save from before the dialog was reopened ends the edit, and the keys must then be read again.
