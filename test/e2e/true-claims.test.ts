@@ -79,7 +79,7 @@ describe('the window', () => {
     await app.page.getByRole('contentinfo').getByText('no leader').waitFor();
     await keys.openNew({ key: '/held', value: 'later' });
     await keys.submitNew();
-    const held = app.page.getByText('Waiting for a leader.');
+    const held = app.page.getByText('Waiting for a leader.', { exact: true });
     await held.waitFor();
     // The bar is behind the dialog, so the dialog has a button of its own.
     await keys.newDialog.getByText('nothing was sent yet').waitFor();
@@ -120,7 +120,8 @@ describe('the window', () => {
     await new Keyboard(page).command('New key…');
     await keys.newDialog.getByRole('button', { name: 'Cancel' }).click();
     await keys.newDialog.getByText('Nothing was sent.').waitFor();
-    await keys.newDialog.getByRole('button', { name: 'Cancel' }).click();
+    await keys.newDialog.getByText('An earlier change is still waiting for a leader.').waitFor();
+    await keys.newDialog.getByText('Close', { exact: true }).click();
 
     await connect('healthy', healthy.endpoints);
     const held = page.getByRole('status').filter({ hasText: /1 change has not been sent yet.*“stuck”/ });
