@@ -95,7 +95,7 @@ export default {
     moreAccents: 'More accents, which are not drawn',
     loading: 'Loading the editor…',
     close: 'Close',
-    tooManyLines: 'Select at most {n} lines to indent or comment them',
+    tooManyLines: 'Select at most {n} lines to indent or comment them.',
     goToLine: 'Go to line',
     go: 'Go',
     controlCharacter: 'Control character {name}',

@@ -1,7 +1,6 @@
 import { indentLess, indentMore, indentSelection, toggleComment } from '@codemirror/commands';
-import type { Command, KeyBinding } from '@codemirror/view';
+import { type Command, type KeyBinding, showDialog } from '@codemirror/view';
 import { t } from '../../i18n/text';
-import { showToast } from '../overlays/toast';
 
 /** Indenting 490,000 lines blocked a busy machine's window for 12 s. */
 const MOST_LINES = 10_000;
@@ -15,7 +14,8 @@ export function withLineLimit(binding: KeyBinding): KeyBinding {
     const { doc, selection } = view.state;
     const { from, to } = selection.main;
     if (doc.lineAt(to).number - doc.lineAt(from).number < MOST_LINES) return run(view);
-    showToast({ tone: 'warn', title: t('ui.editor.tooManyLines', {}, MOST_LINES) });
+    const label = t('ui.editor.tooManyLines', {}, MOST_LINES);
+    showDialog(view, { label, submitLabel: t('ui.editor.close'), focus: true });
     return true;
   };
   return { ...binding, run: limited };
