@@ -36,10 +36,12 @@ describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd)
     return leads === 'n1' ? 'n2' : 'n1';
   }
 
-  it('that is deleted while it runs is missed at once, and a restart does not end the node for good', async () => {
-    const node = await follower();
-    const pid = pidOf(nodeOf(clusters, id, node));
-    for (const path of [join(dataOf(node), 'member', 'snap', 'db'), dataOf(node)]) {
+  it.each(['.', 'member/snap/db'])(
+    'that is deleted while it runs is missed at once, and a restart does not end the node for good: %s',
+    async (part) => {
+      const node = await follower();
+      const pid = pidOf(nodeOf(clusters, id, node));
+      const path = join(dataOf(node), part);
       await rm(path, { recursive: true });
       const { reason } = await nodeState(clusters, id, node, 'unhealthy');
       expect(reason.trouble).toBe('data-gone');
@@ -48,8 +50,8 @@ describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd)
         data: { path },
       });
       expect(pidOf(nodeOf(clusters, id, node))).toBe(pid);
-    }
-  });
+    },
+  );
 
   it('that is deleted while it runs does not end a node that is to keep running when the app closes', async () => {
     const node = await follower();
