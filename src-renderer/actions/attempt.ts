@@ -16,7 +16,7 @@ interface Attempt {
   readonly error: ShallowRef<unknown>;
   /**
    * Runs `action` unless one is already running. Resolves when it has ended and never rejects. After OTHER_CLUSTER, `onOtherCluster`
-   * renews what the dialog has read. A dialog that deletes drops it instead, or a double click would delete in the new cluster.
+   * reloads the dialog's data; it must not throw. A delete dialog clears its data instead, so a double click deletes nothing there.
    */
   readonly attempt: (action: () => Promise<void>, onOtherCluster?: () => unknown) => Promise<void>;
   /** Whether the dialog or page is no longer shown. */
