@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import * as http from 'node:http';
 import { isIP } from 'node:net';
 import { dialTarget } from '../../etcd/endpoint';
@@ -23,6 +24,7 @@ export async function hasV2Keys(
   const asked = endpoints.filter((endpoint) => !isAvoided(endpoint));
   // One for all endpoints: parsing the system's CAs blocks for about 150 ms.
   const security = openSecurity(tls ?? undefined);
+  setMaxListeners(0, signal);
   const starts = await Promise.all(asked.map((endpoint) => startOfRoot(endpoint, security, limitMs, signal)));
   return starts.some((start) => start.startsWith(WITH_CHILDREN));
 }
