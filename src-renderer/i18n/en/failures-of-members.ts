@@ -66,15 +66,15 @@ export default {
     next: 'End that process, then start the node again. Two etcd processes on one data folder would destroy it.',
   },
   NODE_DATA_OF_OTHER: {
-    what: 'The data of node {node} is a copy of the data of {other}: {path}. The node was not started: two nodes that are the same member would damage the cluster.',
+    what: 'The data of node {node} is a copy of the data of {other}: {path}. Quorate does not start a node on it: two nodes that are the same member would damage the cluster.',
     next: 'Put the node’s own data back, then start it again. If you no longer have it, delete this folder and start the node: Quorate then says how to replace it.',
   },
   NODE_DATA_OF_OTHER_CLUSTER: {
-    what: 'The data of node {node} belongs to another cluster: {path}. The node was not started: it would act as a member of that cluster.',
+    what: 'The data of node {node} belongs to another cluster: {path}. Quorate does not start the node on it, because it would act as a member of that cluster.',
     next: 'Put the node’s own data back, then start it again. If you no longer have it, choose “Replace…” in its menu.',
   },
   NODE_DATA_GONE: {
-    what: 'The data of node {node} is gone: there is no {path}. The node was not started: without its data it could fail, or begin an empty cluster.',
+    what: 'The data of node {node} is gone: {path} is missing or empty. Quorate does not start a node without its data, because it could fail or begin an empty cluster.',
     next: 'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Restore a snapshot…” in the cluster’s menu. Without a snapshot all keys are lost: delete the cluster, or duplicate it to get the same settings without data.',
     nextFew:
       'Put the data back (is its disk mounted?), then start the node again. Without it, too few members have data for a quorum. If it is lost for good, choose “Recover from one node…” in the cluster’s menu.',
