@@ -33,6 +33,16 @@ export class LiveValue<T> implements Live<T> {
   }
 }
 
+/** A view of `source`. It is computed at each read, and reports every change of `source`. */
+export function derived<S, T>(source: Live<S>, compute: (value: S) => T): Live<T> {
+  return {
+    get value() {
+      return compute(source.value);
+    },
+    onChange: (listener) => source.onChange(listener),
+  };
+}
+
 /**
  * At most 20 updates a second reach a window, and 10 a second of a state that has changed all the time for two
  * seconds. More would be invisible, and each costs engine and window time.

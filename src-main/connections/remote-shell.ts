@@ -3,7 +3,7 @@ import { connectionColours, ROUND_TRIP_MS } from '@shared/contract/connections';
 import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
 import { Failure } from '../base/failure';
-import type { Live } from '../base/live';
+import { derived, type Live } from '../base/live';
 import type { ClusterGroup } from '../etcd/links/lineage';
 import { Patience } from '../etcd/links/patience';
 import { compareVersions, type Etcdctl, isSameMinor } from './etcdctl-choice';
@@ -116,28 +116,16 @@ export function following(
   connection: Live<ConnectionNow>,
 ): ConnectionShell {
   const own = shell.env['ETCDCTL_ENDPOINTS'] ?? '';
-  const notes = (): EtcdctlNote[] => {
-    const { clusters, formerClusters } = connection.value;
-    const outdated = outdatedNote(shell, before, connection.value);
+  const liveNotes = derived(connection, (now): EtcdctlNote[] => {
+    const { clusters, formerClusters } = now;
+    const outdated = outdatedNote(shell, before, now);
     const isSplit = spans(own, clusters) || (outdated !== null && spans(own, formerClusters));
     return [...(isSplit ? [{ kind: 'differentClusters' } as const] : []), ...(outdated ? [outdated] : [])];
-  };
-  const onChange = (listener: () => void) => connection.onChange(listener);
-  return {
-    ...shell,
-    liveNotes: {
-      get value() {
-        return notes();
-      },
-      onChange,
-    },
-    endpoints: {
-      get value() {
-        return notes().some(({ kind }) => kind === 'differentClusters') ? NOBODY : own;
-      },
-      onChange,
-    },
-  };
+  });
+  const endpoints = derived(liveNotes, (notes) =>
+    notes.some(({ kind }) => kind === 'differentClusters') ? NOBODY : own,
+  );
+  return { ...shell, liveNotes, endpoints };
 }
 
 /** Whether endpoints, as in ETCDCTL_ENDPOINTS, lead to more than one of the clusters. */

@@ -68,6 +68,20 @@ describe('the shell for a cluster of ours', () => {
     expect([env['ETCDCTL_ENDPOINTS'], endpoints?.value]).toEqual([asked, asked]);
   });
 
+  it('says so while its cluster has another etcd than at its start', async () => {
+    const withEtcd = (version: string) => ({
+      clusters: [{ ...cluster(version), etcdPath: `/${version}/etcd` }],
+      unreadable: [],
+    });
+    const state = new LiveValue<ClustersState>(withEtcd('3.5.33'));
+    const shells = localShells(state, { resolve: () => Promise.resolve({ etcdctl: '/3.5.33/etcdctl' }) });
+    const { liveNotes } = await shells({ kind: 'local', cluster: 'demo' }, null);
+    state.value = withEtcd('3.6.14');
+    expect(liveNotes?.value).toEqual([{ kind: 'etcdChanged', cluster: '3.6.14' }]);
+    state.value = withEtcd('3.5.33');
+    expect(liveNotes?.value).toEqual([]);
+  });
+
   it('is none for a member that is not there', () => {
     expect(() => localShell(cluster('3.6.14'), 'n9', null)).toThrow(
       expect.objectContaining({ code: 'NOT_FOUND' }),

@@ -1,7 +1,7 @@
 import { colourNumber } from '@shared/connection-colour';
 import type { Cluster, ClustersState } from '@shared/contract/local';
 import { Failure } from '../base/failure';
-import type { Live } from '../base/live';
+import { derived, type Live } from '../base/live';
 import type { ConnectionShell } from '../connections/remote-shell';
 import type { TerminalsOptions } from '../terminal/terminals';
 import { runningUrls } from './running-urls';
@@ -25,7 +25,14 @@ export function localShells(
     // A shell is useful even without etcdctl.
     const found = await toolchain.resolve(cluster.etcdPath).catch(() => null);
     const shell = localShell(cluster, member, found?.etcdctl ?? null);
-    return { ...shell, endpoints: liveEndpoints(clusters, cluster.id, member) };
+    const live = derived(clusters, (state) => state.clusters.find(({ id }) => id === cluster.id));
+    return {
+      ...shell,
+      endpoints: derived(live, (now) => endpointsOf(now ? askedOf(now, member) : [])),
+      liveNotes: derived(live, (now) =>
+        now && now.etcdPath !== cluster.etcdPath ? [{ kind: 'etcdChanged', cluster: now.version }] : [],
+      ),
+    };
   };
 }
 
@@ -64,15 +71,8 @@ export function localShell(cluster: Cluster, member: string | null, etcdctl: str
  * The nodes that run. When none does, another etcd may have their ports: the next new cluster gets those of a deleted
  * one.
  */
-function liveEndpoints(clusters: Live<ClustersState>, id: string, member: string | null): Live<string> {
-  return {
-    get value() {
-      const cluster = clusters.value.clusters.find((each) => each.id === id);
-      const asked = cluster ? askedOf(cluster, member) : [];
-      return runningUrls(withoutLearners(asked)).join(',') || runningUrls(asked).join(',') || NOBODY;
-    },
-    onChange: (listener) => clusters.onChange(listener),
-  };
+function endpointsOf(asked: Cluster['nodes']): string {
+  return runningUrls(withoutLearners(asked)).join(',') || runningUrls(asked).join(',') || NOBODY;
 }
 
 function askedOf({ nodes }: Cluster, member: string | null): Cluster['nodes'] {

@@ -3,6 +3,7 @@ import { accessSync, constants } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../base/private';
 import {
@@ -198,7 +199,7 @@ export class Terminals implements Disposable {
       notes: [...(liveNotes?.value ?? []), ...info.notes],
       exit: terminal.exit.value,
     }));
-    this.#state.value = { terminals };
+    if (!isDeepStrictEqual(terminals, this.#state.value.terminals)) this.#state.value = { terminals };
   }
 }
 

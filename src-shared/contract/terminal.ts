@@ -28,6 +28,8 @@ export const etcdctlNote = v.variant('kind', [
   v.object({ kind: v.literal('missing'), cluster: v.nullable(v.string()) }),
   /** Its minor version differs from the cluster's. */
   v.object({ kind: v.literal('otherMinor'), etcdctl: v.string(), cluster: v.string() }),
+  /** Its local cluster has changed to this version of etcd since the terminal was opened. */
+  v.object({ kind: v.literal('etcdChanged'), cluster: v.string() }),
   /** The connection sets another server name than its endpoints have, for which etcdctl has no option. */
   v.object({ kind: v.literal('serverName'), name: v.string() }),
   /** Nodes whose port another program has; etcdctl does not ask there. */

@@ -24,6 +24,8 @@ export default {
       'No etcdctl is installed, so the terminal uses whatever is on your PATH. You can install one in Settings.',
     otherMinor:
       'This is etcdctl {etcdctl}, and the cluster runs etcd {cluster}: some commands differ. You can install the matching version in Settings.',
+    etcdChanged:
+      'The cluster changed to etcd {cluster} after this terminal was opened. Open a new terminal to get the matching etcdctl.',
     serverName:
       'etcdctl has no option for this connection’s server name, “{name}”, so it may reject the certificate.',
     portTaken:
