@@ -1,5 +1,5 @@
 import type { FailureValue } from '@shared/contract/base/failures';
-import { onScopeDispose, shallowRef } from 'vue';
+import { onScopeDispose, shallowReactive } from 'vue';
 
 /** What the user can do against a failure, as a button beside it. */
 export interface Remedy {
@@ -8,15 +8,16 @@ export interface Remedy {
 }
 type Remedies = (failure: FailureValue) => Remedy | null;
 
-const remedies = shallowRef<Remedies>(() => null);
+const remedies = shallowReactive(new Set<Remedies>());
 
 /** The remedy for a failure wherever it is shown; null when none is known. */
 export function remedyFor(failure: FailureValue | null): Remedy | null {
-  return failure && remedies.value(failure);
+  if (!failure) return null;
+  return [...remedies].map((offer) => offer(failure)).find(Boolean) ?? null;
 }
 
-/** Decides what is offered against failures, until the effect scope ends. */
+/** Adds what an area offers against failures, until the effect scope ends. */
 export function provideRemedies(provided: Remedies): void {
-  remedies.value = provided;
-  onScopeDispose(() => (remedies.value = () => null));
+  remedies.add(provided);
+  onScopeDispose(() => remedies.delete(provided));
 }

@@ -8,6 +8,7 @@ import { anySender, answerAlways, fakeEngine } from '../../rpc/fake-engine.fixtu
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import DeleteFolder from './DeleteFolder.vue';
 
+vi.mock('../../members/members', () => ({ useMembers: () => ({ state: null }) }));
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 

@@ -18,7 +18,7 @@ import { formatBytes, formatNumber } from '../../words/format';
 import { guardOf } from './state/drafts';
 import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
-import { readAgainWhenLinked } from '../../rpc/read-again';
+import { readAgainAfterOutage } from '../../members/outage';
 import { useKeys } from './state/store';
 
 /** Shows what will be deleted, and deletes it only if it is unchanged. Remounted for each question. */
@@ -48,7 +48,7 @@ async function load(): Promise<void> {
   }
 }
 void load();
-readAgainWhenLinked(() => (read.value ? null : error.value), load);
+readAgainAfterOutage(() => (read.value ? null : error.value), load);
 
 const facts = computed(() => {
   const now = current.value;

@@ -6,7 +6,7 @@ import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
 import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
-import { readAgainWhenLinked } from '../../rpc/read-again';
+import { readAgainAfterOutage } from '../../members/outage';
 import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -65,7 +65,7 @@ async function count(): Promise<void> {
   }
 }
 void count();
-readAgainWhenLinked(() => (counted.value ? null : error.value), count);
+readAgainAfterOutage(() => (counted.value ? null : error.value), count);
 
 async function confirm(): Promise<void> {
   if (!counted.value || !ready.value) return;

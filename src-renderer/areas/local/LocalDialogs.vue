@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { isVoter } from '../../members/role';
-import { registerLocalCommands } from './commands';
+import { provideLocalRemedies, registerLocalCommands } from './commands';
 import ChangeEtcd from './create/ChangeEtcd.vue';
 import { useClusters, type Question } from './state/clusters';
 import CreateCluster from './create/CreateCluster.vue';
@@ -21,6 +21,7 @@ import NameDialog from './NameDialog.vue';
 /** The dialogs and the commands of the area, there once for the window whatever area is shown. */
 const clusters = useClusters();
 registerLocalCommands();
+provideLocalRemedies();
 
 const asked = computed(() => clusters.clusters.find(({ id }) => id === clusters.asking?.cluster) ?? null);
 const { cluster: shown, nodes, quorum } = useNodes();

@@ -4,6 +4,7 @@ import { createPinia, setActivePinia } from 'pinia';
 import { describe, expect, it, vi } from 'vitest';
 import { effectScope } from 'vue';
 import { viewNodes } from '../../members/nodes';
+import { readAgainAfterOutage } from '../../members/outage';
 import {
   asksForUser,
   killed,
@@ -16,9 +17,11 @@ import {
 import { readAgainWhenServed } from '../../members/stopped';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import { remedyFor } from '../../ui/remedy';
 import { useClusterActions } from './cluster-actions';
 import { quorumWords } from './membership/quorum-words';
 import { useNodeActions } from './node/use-node-actions';
+import { provideLocalRemedies } from './commands';
 import { useClusters } from './state/clusters';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
@@ -119,4 +122,32 @@ it('no node can take the lead from a member that runs outside Quorate', async ()
   await flushPromises();
   const whyNot = viewNodes(cluster, state).map((view) => hindrance('lead', view));
   expect(whyNot).toEqual(Array(3).fill('hand leads, and it runs outside Quorate'));
+});
+
+it.each(['NO_LEADER', 'LEARNER'] as const)('%s has a button for the nodes that are missing', async (code) => {
+  const { nodes } = await shown([unhealthy('no-leader'), killed, killed]);
+  const scope = effectScope();
+  scope.run(provideLocalRemedies);
+  const offered = (endpoint = nodes[0]?.clientUrl ?? '') => remedyFor({ code, data: { endpoint } })?.label;
+  expect(offered()).toBe('Start stopped nodes');
+  expect(offered('http://another-cluster:2379')).toBeUndefined();
+  await becomes([up, { ...up, kind: 'paused' }, { ...up, kind: 'paused' }]);
+  expect(offered()).toMatch(/^Resume/);
+  await becomes([up, up, up]);
+  expect(offered()).toBeUndefined();
+  scope.stop();
+});
+
+it.each([
+  [{ code: 'NO_LEADER', data: { endpoint: 'http://e1' } }, 1],
+  [{ code: 'COUNT_OUTDATED', data: {} }, 0],
+])('a new leader repeats a read that failed with %j %i times', async (failure, times) => {
+  await shown([up, killed, killed]);
+  const [scope, read] = [effectScope(), vi.fn()];
+  scope.run(() => readAgainAfterOutage(() => failure, read));
+  await flushPromises();
+  members.send(sampleMembers());
+  await flushPromises();
+  scope.stop();
+  expect(read).toHaveBeenCalledTimes(times);
 });

@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Counted, KeyFolder } from '@shared/contract/keys';
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
 import { engine } from '../../../rpc/engine';
-import { readAgainWhenLinked } from '../../../rpc/read-again';
+import { readAgainAfterOutage } from '../../../members/outage';
 
 interface PrefixCount {
   readonly counted: ShallowRef<Counted | null>;
@@ -36,7 +36,7 @@ export function usePrefixCount(of: () => KeyFolder & { readonly connection: Conn
     }
   }
 
-  readAgainWhenLinked(() => error.value, count);
+  readAgainAfterOutage(() => error.value, count);
 
   return { counted, error, busy, count };
 }
