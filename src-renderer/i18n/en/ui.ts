@@ -95,6 +95,7 @@ export default {
     moreAccents: 'More accents, which are not drawn',
     loading: 'Loading the editor…',
     close: 'Close',
+    tooLongToDuplicate: 'You can duplicate at most {n} characters at a time.',
     tooManyLines: 'Select at most {n} lines to indent or comment them.',
     goToLine: 'Go to line',
     go: 'Go',

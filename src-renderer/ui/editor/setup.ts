@@ -1,4 +1,4 @@
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { history, historyKeymap } from '@codemirror/commands';
 import { jsonLanguage } from '@codemirror/lang-json';
 import { xmlLanguage } from '@codemirror/lang-xml';
 import { yamlLanguage } from '@codemirror/lang-yaml';
@@ -10,9 +10,9 @@ import type { Language } from '@shared/contract/values';
 import { forAnyDepth } from './any-depth';
 import { find } from './find/find';
 import { hexFrame } from './hex';
+import { limitedKeymap } from './keymap';
 import { insertCrlf } from './line-ends';
 import { lineModes } from './line-modes';
-import { withLineLimit } from './many-lines';
 import { signs } from './signs';
 import { editorTheme } from './theme';
 import { unixTimes } from './unix-times';
@@ -43,14 +43,14 @@ export const editing: Extension = [
   highlightActiveLineGutter(),
   keymap.of([
     { key: 'Enter', run: insertCrlf, shift: insertCrlf },
-    ...defaultKeymap.map(withLineLimit),
+    ...limitedKeymap,
     ...historyKeymap,
     ...foldKeymap,
   ]),
 ];
 
 /** For read-only text: navigable by keyboard. */
-export const reading: Extension = keymap.of([...defaultKeymap, ...foldKeymap]);
+export const reading: Extension = keymap.of([...limitedKeymap, ...foldKeymap]);
 
 const grammars: Record<Language, () => Extension> = {
   text: () => [],
