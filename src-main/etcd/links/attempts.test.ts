@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { Failure } from '../../base/failure';
 import { silentLog } from '../../base/log';
 import { attempts } from './attempts';
@@ -29,4 +29,25 @@ it('a write that is cancelled while a member refuses it does not wait for a lead
   );
   await expect(written).rejects.toMatchObject({ code: 'NOT_SENT' });
   link.dispose();
+});
+
+it('a waiting write says that it was not sent when all members go down', async () => {
+  const pick = vi
+    .fn<() => Promise<EndpointLink>>()
+    .mockRejectedValueOnce(new Failure('NO_LEADER', { endpoint: 'http://e1' }))
+    .mockRejectedValue(new Failure('NO_ENDPOINT', { endpoints: [], because: [] }));
+  const send = vi.fn();
+  const written = attempts(
+    {
+      pick,
+      held: new HeldWrites(),
+      leaderLost: () => false,
+      clock: () => 0,
+      retries: new Retries(silentLog),
+    },
+    { action: 'Put', read: false, deadlineMs: 5000, signal: undefined },
+    send,
+  );
+  await expect(written).rejects.toMatchObject({ code: 'WRITE_DROPPED' });
+  expect(send).not.toHaveBeenCalled();
 });

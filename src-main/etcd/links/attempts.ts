@@ -140,7 +140,7 @@ async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | nu
   }
 }
 
-/** The endpoint to send a write to, as soon as the cluster has a leader. Fails with CANCELLED, or when none answers. */
+/** The endpoint to send a write to, as soon as the cluster has a leader. Fails with CANCELLED, or WRITE_DROPPED when none answers. */
 function heldUntilLed(
   client: Attempting,
   { action, heldAs = action, signal, unsent, call }: Timed,
@@ -159,6 +159,7 @@ function heldUntilLed(
         if (!link.isLearner || !client.leaderLost()) return link;
       } catch (error) {
         const failure = asFailure(error);
+        if (NO_ANSWER.has(failure.code)) throw new Failure('WRITE_DROPPED', {}, { cause: failure });
         if (failure.code !== 'NO_LEADER') throw failure;
       }
     }

@@ -326,6 +326,10 @@ export default {
     what: 'The change was cancelled. Nothing was sent.',
     next: 'You can start it again at any time.',
   },
+  WRITE_DROPPED: {
+    what: 'The change was not sent: the cluster stopped answering while the change waited for a leader.',
+    next: 'Try again when the cluster is back.',
+  },
   CUT_SHORT: {
     what: 'Quorate was closed, or crashed, while this was under way.',
     next: 'Start it again to do the rest.',

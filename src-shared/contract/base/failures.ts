@@ -408,6 +408,8 @@ const single = {
   COUNT_OUTDATED: v.object({}),
   /** The user took back a write that was held, before any of it was sent. `action` is the call's name, such as Put. */
   NOT_SENT: v.object({ action: v.string() }),
+  /** A write waited for a leader until no endpoint answered any more. It was not sent. */
+  WRITE_DROPPED: v.object({}),
   /** The caller cancelled. `action` is a call of etcd, or a word of the engine's own, such as download. */
   CANCELLED: v.object({ action: v.string() }),
   /** The app was killed while a job ran. */
