@@ -3,6 +3,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, shallowReactive, watch } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
+import { type OrphanedEdit, useOrphanedEdits } from '../../../connection/orphaned-edits';
 import { t } from '../../../i18n/text';
 import { cancellableCalls } from '../../../rpc/cancellable';
 import { showToast } from '../../../ui/overlays/toast';
@@ -24,6 +25,8 @@ export interface KeptDraft {
   readonly form: string | null;
   /** Identifies the edit of a folder as YAML. The draft's key is then the folder's prefix. */
   readonly folder?: string;
+  /** Identifies an edit from another area; see `useOrphanedEdits`. */
+  readonly orphan?: string;
 }
 
 /** The unsaved edits of all connections, until they are saved or discarded. Says once when a connection that has some is removed. */
@@ -31,6 +34,7 @@ export function useKeptDrafts() {
   const current = useConnection();
   const forms = useCreateForms();
   const subtrees = useSubtreeDrafts();
+  const orphaned = useOrphanedEdits();
   const kept = shallowReactive(new Map<string, Pick<KeptDraft, 'connection' | 'draft'>>());
   const idOf = (connection: ConnectionRef, key: Uint8Array) => `${nameOf(connection)} ${toText(key)}`;
 
@@ -71,9 +75,10 @@ export function useKeptDrafts() {
     keepDraft(connection, key, null);
   }
   /** Drops an edit, whether of a key that exists, of a new one, or of a folder. */
-  function discard({ connection, draft, form, folder }: KeptDraft): void {
+  function discard({ connection, draft, form, folder, orphan }: KeptDraft): void {
     if (form !== null) forms.clear(form);
     else if (folder) subtrees.discard(folder);
+    else if (orphan) orphaned.all.delete(orphan);
     else discardDraft(connection, draft.key);
   }
 
@@ -105,7 +110,16 @@ export function useKeptDrafts() {
       folder,
     })),
   );
-  const drafts = computed(() => [...edits.value, ...folders.value, ...newKeys.value]);
+  const ofOtherAreas = computed<readonly KeptDraft[]>(() =>
+    [...orphaned.all].map(([orphan, edit]) => ({
+      connection: edit.connection,
+      connectionName: lastName(edit.connection),
+      draft: draftOfOrphan(edit),
+      form: null,
+      orphan,
+    })),
+  );
+  const drafts = computed(() => [...edits.value, ...folders.value, ...newKeys.value, ...ofOtherAreas.value]);
   /** The edits on removed connections, by connection. */
   const orphans = computed(() => {
     const found = new Map<string, KeptDraft[]>();
@@ -129,8 +143,24 @@ export function useKeptDrafts() {
   return { drafts, draftOf, keepDraft, saveDraft, isSaving, discardDraft, discard };
 }
 
-/** What was typed as a new key. A key that is not valid yet is taken as it stands there. */
+/** What was typed as a new key. */
 function draftOfNew({ key, value }: CreateInput): Draft | null {
-  const read = fromText(key);
-  return value && { ...value, key: read.ok ? read.bytes : new TextEncoder().encode(key) };
+  return value && { ...value, key: typedBytes(key) };
+}
+
+function draftOfOrphan({ key, value }: OrphanedEdit): Draft {
+  return {
+    key: typedBytes(key),
+    base: null,
+    mode: 'text',
+    text: value,
+    bytes: typedBytes(value),
+    reformats: false,
+  };
+}
+
+/** Escaped text that is not valid yet is taken literally. */
+function typedBytes(text: string): Uint8Array {
+  const read = fromText(text);
+  return read.ok ? read.bytes : new TextEncoder().encode(text);
 }

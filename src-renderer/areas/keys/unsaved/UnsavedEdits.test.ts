@@ -6,6 +6,7 @@ import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, disposePinia, type Pinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { useConnection } from '../../../connection/current';
+import { useOrphanedEdits } from '../../../connection/orphaned-edits';
 import { sampleCluster, up } from '../../../members/sample';
 import { answerAlways, fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
@@ -296,4 +297,17 @@ it('the edit of a folder opens on its connection, and can be copied and discarde
   for (const name of [/^1 unsaved edit$/, /^Show the edit$/, /^Copy value$/, /^Discard$/]) await press(name);
   expect(copyText).toHaveBeenCalledWith('a: 1');
   expect(asksToLeave()).toBe(false);
+});
+
+it('lists an edit that another area left when its connection was deleted', async () => {
+  await show();
+  await tell(['c1'], []);
+  useOrphanedEdits().all.set('id', { connection: PROD, key: 'config/a', value: 'typed' });
+  await flushPromises();
+  expect(asksToLeave()).toBe(true);
+  await press(/^1 unsaved edit$/);
+  await press(/^Show the edit$/);
+  expect(list()).toMatch(/config\/a.*Connection deleted: prod.*typed/s);
+  await press(/^Discard$/);
+  expect(line()).toBeNull();
 });

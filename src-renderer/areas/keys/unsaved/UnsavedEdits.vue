@@ -14,8 +14,8 @@ import UnsavedEdit from './UnsavedEdit.vue';
 /** How many edits are unsaved besides the open one, with a list of them. Not there while there are none. */
 const keys = useKeys();
 const open = ref(false);
-const idOf = ({ connection, draft, form, folder }: KeptDraft) =>
-  form ?? folder ?? `${nameOf(connection)} ${toText(draft.key)}`;
+const idOf = ({ connection, draft, form, folder, orphan }: KeptDraft) =>
+  form ?? folder ?? orphan ?? `${nameOf(connection)} ${toText(draft.key)}`;
 
 // The next edit must not open the list by itself.
 watch(

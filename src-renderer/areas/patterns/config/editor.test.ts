@@ -2,6 +2,7 @@ import type { ChangeResult } from '@shared/contract/patterns';
 import { createPinia, disposePinia, setActivePinia } from 'pinia';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { effectScope, shallowRef } from 'vue';
+import { useOrphanedEdits } from '../../../connection/orphaned-edits';
 import { toasts } from '../../../ui/overlays/toast';
 import { sampleEntry, sampleSite } from '../site/site.fixture';
 import { useConfigEditor } from './editor';
@@ -34,7 +35,7 @@ it.each(['old', 'other'])(
   },
 );
 
-it('the page asks about an edit before it goes, unless its connection is deleted', () => {
+it('the page asks about an edit before it goes; Keys gets the edit when its connection is deleted', () => {
   const pinia = setActivePinia(createPinia());
   onTestFinished(() => {
     isRemoved.value = false;
@@ -44,6 +45,7 @@ it('the page asks about an edit before it goes, unless its connection is deleted
   useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state).set('a', 'new');
   expect(asks()).toBe(true);
   isRemoved.value = true;
+  expect([...useOrphanedEdits().all.values()]).toMatchObject([{ key: 'config/a', value: 'new' }]);
   expect(asks()).toBe(false);
 });
 

@@ -2,8 +2,9 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
-import { computed, reactive, shallowReactive, shallowRef } from 'vue';
+import { computed, reactive, shallowReactive, shallowRef, watch } from 'vue';
 import { useConnection } from '../../../connection/current';
+import { useOrphanedEdits } from '../../../connection/orphaned-edits';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../actions/attempt';
 import { cancellableCalls } from '../../../rpc/cancellable';
@@ -29,12 +30,21 @@ interface Drafts {
 const useDrafts = defineStore('patterns.drafts', () => {
   const all = shallowReactive(new Map<string, Drafts>());
   const current = useConnection();
-  // A playground's settings are not worth a question, and the form of a deleted connection cannot be opened any more.
-  askBeforeLeaving(() =>
-    [...all.values()].some(
-      ({ connection, prefix, drafts }) =>
-        drafts.length > 0 && !prefix.startsWith(PLAYGROUND_PREFIX) && !current.isRemoved(connection),
-    ),
+  const orphaned = useOrphanedEdits();
+  // A playground's settings are not worth keeping.
+  const unsaved = () =>
+    [...all].filter(([, { prefix, drafts }]) => drafts.length > 0 && !prefix.startsWith(PLAYGROUND_PREFIX));
+  askBeforeLeaving(() => unsaved().length > 0);
+  watch(
+    () => unsaved().filter(([, { connection }]) => current.isRemoved(connection)),
+    (removed) => {
+      for (const [id, { connection, prefix, drafts }] of removed) {
+        for (const { name, value } of drafts)
+          if (value !== null) orphaned.all.set(id + name, { connection, key: prefix + name, value });
+        all.delete(id);
+      }
+    },
+    { flush: 'sync' },
   );
   /** The names of the drafts in the latest save. */
   const sentNames = new Map<string, readonly string[]>();
