@@ -24,7 +24,7 @@ registerLocalCommands();
 provideLocalRemedies();
 
 const asked = computed(() => clusters.clusters.find(({ id }) => id === clusters.asking?.cluster) ?? null);
-const { cluster: shown, nodes, quorum } = useNodes();
+const { cluster: shown, nodes, quorum, hasQuorum } = useNodes();
 const voters = computed(() =>
   shown.value?.id === asked.value?.id ? quorum.value.voters : (asked.value?.nodes.length ?? 0),
 );
@@ -78,6 +78,7 @@ const isOpen = (about: Question['about']) => ({
       v-bind="isOpen('recover')"
       :cluster="asked"
       :nodes="shown?.id === asked.id ? nodes : []"
+      :has-quorum="shown?.id === asked.id && hasQuorum"
     />
     <RestoreSnapshot v-bind="isOpen('restore')" :cluster="asked" :revision="revision" />
     <template v-if="ofNode">

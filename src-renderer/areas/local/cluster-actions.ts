@@ -60,9 +60,7 @@ const hasNodesToJoin = ({ nodes }: Cluster) => nodes.some((node) => node.joins !
 /** The actions on a local cluster as a whole. */
 export function useClusterActions(): Actions<Cluster> {
   const clusters = useClusters();
-  const { leader, named, quorum } = useNodes();
-  /** Where the voters are only assumed, it takes a leader to prove a quorum. */
-  const hasQuorum = () => quorum.value.kind === 'held' && (!quorum.value.isAssumed || named.value !== null);
+  const { leader, named, hasQuorum } = useNodes();
   const node = useNodeActions();
 
   const asks = (
@@ -157,8 +155,8 @@ export function useClusterActions(): Actions<Cluster> {
       title: () => t('local.header.recover'),
       icon: LifeBuoy,
       // A single node loses its quorum, too, when somebody adds a member that never starts.
-      applies: (cluster) => hasLinks(cluster) || (isRunning(cluster) && !hasQuorum()),
-      hindrance: () => (hasQuorum() ? t('local.recovery.node.notNeeded') : null),
+      applies: (cluster) => hasLinks(cluster) || (isRunning(cluster) && !hasQuorum.value),
+      hindrance: () => (hasQuorum.value ? t('local.recovery.node.notNeeded') : null),
     }),
     asks('restore', {
       section: 'members',

@@ -3,7 +3,7 @@ export default {
   stops:
     'All nodes stop. If you added a member with etcdctl, stop it yourself: it will not be in the new cluster, and would keep serving old data.',
   join: 'The others join as new members and copy its data. Each node’s old data is kept beside its new data.',
-  also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases.',
+  also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases, and drops changes that wait for a leader.',
   safe: 'If the first node does not start, every node gets its data back.',
   progress: '{up} of {n} nodes are members and up',
 
@@ -16,7 +16,7 @@ export default {
   inPart: 'The data is back, but nodes are missing',
   undone: {
     title: '{name} was not restored',
-    text: 'The restore or recovery did not finish, so every node has its old data back. Start the cluster as it was, or try again.',
+    text: 'The restore or recovery did not finish, so every node has its old data back. Start the cluster as it was, or try again. If Quorate was killed, anything written since then is only in a node’s folder “data-…-undone”.',
   },
 
   node: {
@@ -29,6 +29,9 @@ export default {
     removed: 'removed from the cluster; has none of the later writes',
     lastIndex: 'not running; had entries up to {index} at {at}',
     damaged: 'data damaged',
+    corrupt: 'its data differs from the others’ (alarm CORRUPT)',
+    quorumBack: 'The cluster has a quorum again',
+    quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',
     cutOff: 'cut off; {hint}',
     choose:

@@ -21,6 +21,8 @@ export interface ShownNodes {
   /** Who leads, also where that is none of the nodes. */
   readonly named: ComputedRef<Leader>;
   readonly quorum: ComputedRef<Quorum>;
+  /** Where the voters are only assumed, it takes a leader to prove a quorum. */
+  readonly hasQuorum: ComputedRef<boolean>;
   /** The node whose details are open: the chosen one, else the leader, else one in trouble, else the first. */
   readonly chosen: ComputedRef<NodeView | null>;
 }
@@ -42,5 +44,8 @@ export function useNodes(): ShownNodes {
   );
   const named = computed(() => leaderNamed(nodes.value, members.state));
   const quorum = computed(() => quorumOfNodes(nodes.value, members.state, cluster.value?.faults));
-  return { cluster, nodes, leader, named, quorum, chosen };
+  const hasQuorum = computed(
+    () => quorum.value.kind === 'held' && (!quorum.value.isAssumed || named.value !== null),
+  );
+  return { cluster, nodes, leader, named, quorum, hasQuorum, chosen };
 }

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
-import { awaitsDowngrade, keepsStatus } from '@shared/contract/members';
+import { awaitsDowngrade, keepsStatus, raisedAlarms } from '@shared/contract/members';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { isAlive, isDataDamaged, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
@@ -9,6 +9,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
+import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatClock, formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
@@ -17,7 +18,12 @@ import { asBefore } from './as-before';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Brings a cluster without a majority back from one of its nodes, and explains first what that costs. */
-const { cluster, nodes } = defineProps<{ cluster: Cluster; nodes: readonly NodeView[] }>();
+const { cluster, nodes, hasQuorum } = defineProps<{
+  cluster: Cluster;
+  nodes: readonly NodeView[];
+  /** It can come back while the dialog is open. */
+  hasQuorum?: boolean;
+}>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
 
@@ -26,10 +32,13 @@ function indexOf({ row, node: { state } }: NodeView): string | null {
   const isOlderCopy = state.kind === 'exited' && state.reason?.trouble === 'data-older';
   return isOlderCopy ? null : (row?.status?.raftIndex ?? null);
 }
+const alarms = computed(() => raisedAlarms(nodes.flatMap(({ row }) => row?.status ?? [])));
+const isCorrupt = ({ row }: NodeView) =>
+  alarms.value.some(({ kind, memberId }) => kind === 'corrupt' && memberId === row?.status?.memberId);
 /** Those that run come first: the data of the others may be gone. */
 const candidates = computed(() =>
   nodes
-    .filter(({ node }) => !isDataGone(node.state) && !isDataDamaged(node.state))
+    .filter((view) => !isDataGone(view.node.state) && !isDataDamaged(view.node.state) && !isCorrupt(view))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
 /** With authentication on, the last counts of the nodes say nothing about which one is ahead. */
@@ -68,6 +77,7 @@ watch(
 function hintOf(view: NodeView): string {
   if (isDataGone(view.node.state)) return t('members.state.dataGone');
   if (isDataDamaged(view.node.state)) return t('local.recovery.node.damaged');
+  if (isCorrupt(view)) return t('local.recovery.node.corrupt');
   if (view.node.isRemoved) return t('local.recovery.node.removed');
   const index = indexOf(view);
   if (index === null || !view.row?.at) return t('local.recovery.node.unknown');
@@ -93,6 +103,7 @@ const isDowngrading = computed(() => {
   return status ? awaitsDowngrade(status) : false;
 });
 const isDone = computed(() => isRecovered(failed.value));
+const isNeedless = computed(() => hasQuorum && open.value && !isBusy.value && !isDone.value);
 
 async function confirm(): Promise<void> {
   failed.value = null;
@@ -108,7 +119,13 @@ async function confirm(): Promise<void> {
     :title="t('local.recovery.node.title', { name: cluster.name })"
     :description="t('local.recovery.node.first')"
   >
-    <div class="flex flex-col gap-3">
+    <UiBanner
+      v-if="isNeedless"
+      tone="info"
+      :title="t('local.recovery.node.quorumBack')"
+      :text="t('local.recovery.node.quorumBackText')"
+    />
+    <div v-else class="flex flex-col gap-3">
       <UiRadios v-model="survivor" :label="t('local.recovery.node.from')" :options="options" />
       <RecoverySteps
         v-if="survivor"
@@ -128,7 +145,13 @@ async function confirm(): Promise<void> {
     </div>
     <template #footer>
       <UiDialogCancel :sent="isBusy" :ended="isDone" @leave="open = false" />
-      <UiButton v-if="!isDone" variant="danger" :busy="isBusy" :disabled="!survivor" @click="confirm">
+      <UiButton
+        v-if="!isDone"
+        variant="danger"
+        :busy="isBusy"
+        :disabled="!survivor || isNeedless"
+        @click="confirm"
+      >
         {{
           survivor ? t('local.recovery.node.submit', { node: survivor }) : t('local.recovery.node.submitNone')
         }}

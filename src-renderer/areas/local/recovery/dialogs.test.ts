@@ -193,3 +193,24 @@ describe('when two running nodes hide how far they have come', () => {
     expect(text.match(/cut off; /g)).toHaveLength(1);
   });
 });
+
+it('does not recover a cluster whose quorum came back while the dialog was open', async () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, up]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  await dialog.setProps({ hasQuorum: true });
+  expect(dialog.text()).toContain('The cluster has a quorum again');
+  expect(dialog.get('button:disabled').text()).toBe('Recover from n3');
+});
+
+it('does not suggest the node that a CORRUPT alarm names', () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([up, killed, killed]);
+  const errors = [`memberID:${BigInt(`0x${sampleStatus(0).memberId}`)} alarm:CORRUPT `];
+  const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { errors }) }));
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(rows), sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('Recover from n2');
+  expect(text.match(/alarm CORRUPT/g)).toHaveLength(1);
+});
