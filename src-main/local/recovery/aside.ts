@@ -25,6 +25,12 @@ export async function putAside(node: LocalNode, since: string): Promise<void> {
   await move(dataFolder, asideOf(node, since));
 }
 
+/** Keeps the data that `takeBack` would delete. A node that outlived the app may have acknowledged writes to it. */
+export async function keepUndone(node: LocalNode, since: string): Promise<void> {
+  const aside = asideOf(node, since);
+  if (existsSync(aside) && existsSync(node.dataFolder)) await move(node.dataFolder, `${aside}-undone`);
+}
+
 /** Puts the data back in the place of what is there now. Does nothing for a node whose data does not lie aside. */
 export async function takeBack(node: LocalNode, since: string): Promise<void> {
   const aside = asideOf(node, since);

@@ -10,7 +10,7 @@ import type { LocalNode } from '../node/node';
 import { refuseWithoutData } from '../node/without-data';
 import { untilServing } from '../node/until-serving';
 import type { ClusterRecord } from '../record/record';
-import { asideOf, forgetEmpty, putAside, takeBack, unusedStamp } from './aside';
+import { asideOf, forgetEmpty, keepUndone, putAside, takeBack, unusedStamp } from './aside';
 import { contentsOf, refuseDamaged } from './snapshot-contents';
 import { SnapshotTool } from './snapshot-tool';
 
@@ -140,10 +140,14 @@ export class Recovery {
    * do: what they write meanwhile would be lost.
    */
   async undoUnfinished(): Promise<void> {
-    const { during, nodes, record } = this.#cluster;
+    const { during, nodes, record, stop } = this.#cluster;
     const { aside } = record();
     if (aside === undefined) return;
-    await during('stopping', () => this.#putBack(aside, nodes()));
+    await during('stopping', async () => {
+      await stop();
+      for (const node of nodes()) await keepUndone(node, aside);
+      await this.#putBack(aside, nodes());
+    });
   }
 
   get #raisedTo(): bigint {

@@ -1,4 +1,4 @@
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { cp, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Failure } from '../../../src-main/base/failure';
@@ -78,4 +78,24 @@ it('data that could not be put back when the app started is put back before its 
   clusters = await fixture.open();
   await start();
   expect(await keys()).toEqual(['before']);
+});
+
+it('writes that a node took after the app was killed in a restore can still be restored', async () => {
+  await create(1);
+  const data = join(nodeOf(clusters, id, 'n1').folder, 'data');
+  const record = join(clusterOf(clusters, id).folder, 'cluster.json');
+  const since = '20260102030405';
+  await clusters.stop(id);
+  await cp(data, `${data}-${since}`, { recursive: true });
+  await start();
+  await etcdctl('put', 'meanwhile', '');
+  await fixture.close();
+  await writeFile(record, JSON.stringify({ ...JSON.parse(await readFile(record, 'utf8')), aside: since }));
+
+  clusters = await fixture.open();
+  await expect.poll(() => clusterOf(clusters, id)).toMatchObject({ recoveryUndone: true, busy: null });
+  await start();
+  expect(await keys()).toEqual(['before']);
+  await clusters.restore(id, join(`${data}-${since}-undone`, 'member', 'snap', 'db'));
+  expect(await keys()).toEqual(['before', 'meanwhile']);
 });
