@@ -7,7 +7,8 @@ export function maskedText(
   { content, fact }: Pick<DecodedValue, 'fact'> & { readonly content: Uint8Array },
   mode: ValueMode,
 ): string | null {
-  const text = textIn(content) ?? '';
+  // Latin-1 text and binary formats can hold a readable secret, too.
+  const text = textIn(content) ?? new TextDecoder().decode(content);
   const masked = maskSecrets(text);
   if (masked !== text) return mode === 'hex' ? MASK : showValue(new TextEncoder().encode(masked), mode).text;
   // In any other form than its YAML or JSON, all of a Secret is hidden.
