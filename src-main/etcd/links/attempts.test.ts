@@ -51,3 +51,19 @@ it('a waiting write says that it was not sent when all members go down', async (
   await expect(written).rejects.toMatchObject({ code: 'WRITE_DROPPED' });
   expect(send).not.toHaveBeenCalled();
 });
+
+it('a read that keeps failing at once says why, long before its deadline', async () => {
+  const endpoint = 'http://127.0.0.1:1';
+  const clock = () => performance.now();
+  const link = new EndpointLink(new EtcdChannel(endpoint), clock, () => undefined);
+  const pick = () => Promise.resolve(link);
+  const send = vi.fn(() => Promise.reject(new Failure('NO_LEADER', { endpoint })));
+  const read = attempts(
+    { pick, held: new HeldWrites(), leaderLost: () => false, clock, retries: new Retries(silentLog) },
+    { action: 'Range', read: true, deadlineMs: 60_000, signal: undefined },
+    send,
+  );
+  await expect(read).rejects.toMatchObject({ code: 'NO_LEADER' });
+  expect(send).toHaveBeenCalledTimes(50);
+  link.dispose();
+});

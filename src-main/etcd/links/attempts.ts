@@ -25,6 +25,8 @@ const AGAIN_PAUSE_MS = 100;
 const LEADERLESS_PAUSE_MS = 500;
 /** So many refusals in a row by learners show that no endpoint is of a voter. */
 const LEARNERS_MOST = 5;
+/** A read fails after this many attempts, which take as long as an election, even if its deadline is much later. */
+const READS_MOST = ELECTION_MS / AGAIN_PAUSE_MS;
 /** A channel whose dial was refused repeats that error for a while; after this time it dials again. Milliseconds. */
 const REDIAL_MS = REFUSED_REST_MS + 60;
 /** How a probe fails when no endpoint answers. */
@@ -86,7 +88,7 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
   let avoid: EndpointLink | null = null;
   let learners = 0;
   const refusals = new Backoff(client.clock);
-  for (;;) {
+  for (let tries = 1; ; tries++) {
     const picked = await pickFor(client, timed, avoid);
     const { link } = picked;
     if (picked.held) timed = { ...task, until: client.clock() + task.deadlineMs };
@@ -104,7 +106,7 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
         throw outcomeUnknown(failure, link.endpoint, task.action);
       if (verdict === 'final' || verdict === 'answered') throw failure;
       learners = failure.code === 'LEARNER' ? learners + 1 : 0;
-      if (learners >= LEARNERS_MOST) throw failure;
+      if (learners >= LEARNERS_MOST || (read && tries >= READS_MOST)) throw failure;
       const restMs = failure.code === 'ETCD_ERROR' ? refusals.next() : 0;
       await waitBefore(client, timed, failure, Math.max(AGAIN_PAUSE_MS, restMs));
       avoid = link;

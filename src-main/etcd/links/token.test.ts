@@ -1,9 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { create } from '@bufbuild/protobuf';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Failure } from '../../base/failure';
 import { AuthenticateResponseSchema } from '../gen/auth_pb';
 import { Patience } from './patience';
-import { UserTokens } from './token';
+import { SignIns, UserTokens } from './token';
 
 const fast = new Patience(0);
 const never = () => new Promise<never>(() => undefined);
@@ -47,4 +48,18 @@ it('an endpoint keeps the shared token when its own sign-in fails, and does not 
   for (const endpoint of ['a', 'b']) await tokens.separate(endpoint, answer('own'));
   expect(await tokens.at('a').get(never, fast)).toBe('shared');
   expect(await tokens.at('b').get(never, fast)).toBe('own');
+});
+
+it.each([
+  ['a token that expires at once', answer('short')],
+  ['no leader', () => Promise.reject(new Failure('NO_LEADER', { endpoint: 'a' }))],
+])('a member that answers with %s gets ten sign-ins, then two a second', async (_, answers) => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [signIns, signIn] = [new SignIns(), vi.fn(answers)];
+  for (const total of [10, 11, 12]) {
+    for (let call = 0; call < 100; call++) await signIns.try(signIn).catch(() => undefined);
+    expect(signIn).toHaveBeenCalledTimes(total);
+    vi.advanceTimersByTime(500);
+  }
 });

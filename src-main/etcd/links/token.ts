@@ -1,7 +1,9 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
+import { Allowance } from '../../base/allowance';
 import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { Backoff } from '../../base/pace/backoff';
+import { asFailure } from '../failures';
 import type { AuthenticateRequestSchema, AuthenticateResponse } from '../gen/auth_pb';
 import type { Patience } from './patience';
 import { showsLife } from './verdict';
@@ -121,27 +123,32 @@ export class UserTokens implements Tokens {
 
 /** Whether the member refused a sign-in. A missing leader does not count, because calls must go on as soon as there is one. */
 function isRefusal(failure: Failure): boolean {
-  return showsLife(failure) && !['CANCELLED', 'NO_LEADER'].includes(failure.code) && !isAuthOff(failure);
+  return showsLife(failure) && failure.code !== 'NO_LEADER' && !isAuthOff(failure);
 }
 
+/** After a burst of sign-ins, a member gets two a second, however it answers them. */
+const SIGN_INS = { burst: 10, everyMs: 500 };
+
 /**
- * The sign-ins at one member. After refusals in a row, the last one stands for up to a second: otherwise each call would make
- * the member hash a wrong password again.
+ * The sign-ins at one member. After refusals in a row, or after a burst, the last answer stands for up to a second: otherwise each
+ * call would make the member hash a password again.
  */
 export class SignIns {
   readonly #backoff = new Backoff();
-  #refused: { readonly failure: Failure; readonly until: number } | null = null;
+  readonly #allowance = new Allowance(SIGN_INS.burst, SIGN_INS.everyMs);
+  #last: { readonly answer: Promise<AuthenticateResponse>; readonly until: number } | null = null;
 
-  /** Fails as `signIn` does, or as it did last. */
-  async try<T>(signIn: () => Promise<T>): Promise<T> {
-    if (this.#refused && performance.now() < this.#refused.until) throw this.#refused.failure;
-    try {
-      return await signIn();
-    } catch (error) {
-      if (isFailure(error) && isRefusal(error))
-        this.#refused = { failure: error, until: performance.now() + this.#backoff.next() };
-      throw error;
-    }
+  /** Ends as `signIn` does, or as it did last. */
+  async try(signIn: () => Promise<AuthenticateResponse>): Promise<AuthenticateResponse> {
+    if (this.#last && performance.now() < this.#last.until) return this.#last.answer;
+    const answer = signIn();
+    const failure = await answer.then(() => null, asFailure);
+    // These depend on the caller, so they say nothing about the next sign-in.
+    if (failure?.code === 'CANCELLED' || failure?.code === 'DEADLINE_EXCEEDED') return answer;
+    const pacedMs = Math.min(this.#allowance.spend(), SIGN_INS.everyMs);
+    const refusedMs = failure && isRefusal(failure) ? this.#backoff.next() : 0;
+    this.#last = { answer, until: performance.now() + Math.max(pacedMs, refusedMs) };
+    return answer;
   }
 }
 
