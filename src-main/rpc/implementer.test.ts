@@ -60,3 +60,19 @@ it('only so many calls of one in the audience wait', async () => {
   expect(answers.filter(({ status }) => status === 'fulfilled')).toHaveLength(options.context.streams.limit);
   expect(await ask()).toBeNull();
 });
+
+it('does not read a value whose call is cancelled while a slow link is still busy', async () => {
+  const read: number[] = [];
+  const procedure = implementer(silentLog).watch.event.handler(({ input }) => {
+    read.push(input.seq);
+    return null;
+  });
+  const passed = new AbortController();
+  const caughtUp = () => nextTurn().then(() => passed.abort());
+  const options = { ...callContext({ receipts: { caughtUp } }), path: ['watch', 'event'] };
+  await Promise.allSettled([
+    call(procedure, { watch: 'a', seq: 1 }, { ...options, signal: passed.signal }),
+    call(procedure, { watch: 'a', seq: 2 }, options),
+  ]);
+  expect(read).toEqual([2]);
+});

@@ -11,6 +11,12 @@ import type { CallContext } from './open-streams';
 import { closing } from './streams';
 
 /**
+ * These answer with a whole value, and are called for each row that the arrow keys pass. They wait until a slow link is free,
+ * because an answer that was sent cannot be cancelled.
+ */
+const WHOLE_VALUES: ReadonlySet<string> = new Set(['keys.get', 'watch.event']);
+
+/**
  * The contract, ready for its procedures. Anything that a procedure throws, at once or in its stream, leaves as an
  * error of the contract. A stream is refused with TOO_MANY_STREAMS, before it is opened, when its transport has so many.
  * The audience's calls count as streams until they are answered, and each call and each value waits for `audienceTurn`.
@@ -32,6 +38,10 @@ export function implementer(log: Log) {
         if (streams || context.isAudience) ended = context.streams.add();
         if (context.isAudience) {
           await audienceTurn(signal);
+          signal?.throwIfAborted();
+        }
+        if (context.receipts && WHOLE_VALUES.has(path.join('.'))) {
+          await context.receipts.caughtUp(signal);
           signal?.throwIfAborted();
         }
         const result = await next();

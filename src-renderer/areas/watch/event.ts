@@ -11,7 +11,10 @@ export type EventState =
   | { readonly kind: 'gone' }
   | { readonly kind: 'failed'; readonly error: unknown };
 
-/** One whole event of a watch, until the effect scope ends. The previous event stays until the next has loaded. */
+/** The previous event stays this long while the next one loads, so the details do not flicker. Milliseconds. */
+const LINGER_MS = 300;
+
+/** One whole event of a watch, until the effect scope ends. */
 export function useEvent(which: () => { watch: string; seq: number }): Readonly<ShallowRef<EventState>> {
   const state = shallowRef<EventState>({ kind: 'loading' });
   let abort = new AbortController();
@@ -35,12 +38,14 @@ export function useEvent(which: () => { watch: string; seq: number }): Readonly<
 
   async function load(signal: AbortSignal): Promise<void> {
     let next: EventState;
+    const late = setTimeout(() => (state.value = { kind: 'loading' }), LINGER_MS);
     try {
       const event = await engine.watch.event(which(), { signal });
       next = event ? { kind: 'here', event } : { kind: 'gone' };
     } catch (error) {
       next = { kind: 'failed', error };
     }
+    clearTimeout(late);
     if (!signal.aborted) state.value = next;
   }
   return shallowReadonly(state);
