@@ -178,3 +178,16 @@ describe('the log panel', () => {
     expect(wrapper.text()).toContain('Reconnecting');
   });
 });
+
+it('opens the line that a new filter puts in the place of the chosen one', async () => {
+  rows.value = [line(0)];
+  const wrapper = panel();
+  await wrapper.get('[role="option"]').trigger('click');
+  dock.logNode.value = 'n2';
+  rows.value = [line(7)];
+  await flushPromises();
+  await wrapper.get('[role="option"]').trigger('click');
+  await flushPromises();
+  expect(wrapper.text()).not.toContain('message 0');
+  expect(wrapper.text().match(/message 7/g)).toHaveLength(2);
+});

@@ -51,6 +51,11 @@ const list = useList<LogQuery, LogRow>(
 const { length, dropped, version, stale, error } = list;
 const { active, selected, activate, close } = useSelection(list);
 watch(() => cluster.value?.id, close);
+// With a new filter, the active row's index belongs to another line.
+watch(
+  () => JSON.stringify(query.value),
+  () => activate(null),
+);
 const lines = useTemplateRef<{ readonly focus: () => void }>('lines');
 const toolbar = useTemplateRef<{ readonly focusSearch: () => void }>('toolbar');
 const columns = useLogColumns(() => node.value === null);

@@ -37,7 +37,7 @@ export function useSelection(list: Pick<ListWindow<LogRow>, 'row' | 'dropped'>):
     activate(index) {
       active.value = index;
       const number = index === null ? null : index + list.dropped.value;
-      if (number === null || (number === chosen && selected.value !== null)) return;
+      if (number === chosen && selected.value !== null) return;
       chosen = number;
       pending.value = index;
     },

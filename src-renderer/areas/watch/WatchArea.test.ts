@@ -393,3 +393,18 @@ describe('the watch area', () => {
     expect(wrapper.text()).toContain('This change was dropped from the log.');
   });
 });
+
+it('opens the change that comes after Clear in the place of the chosen one', async () => {
+  state.value = { watches: [watchOf('a')] };
+  calls.event.mockResolvedValue(null);
+  const wrapper = area();
+  for (const seq of [8, 9]) {
+    rows.value = [eventRow(seq)];
+    await flushPromises();
+    await wrapper.get('[role="option"]').trigger('click');
+    await flushPromises();
+    expect(calls.event).toHaveBeenLastCalledWith({ watch: 'a', seq }, expect.anything());
+    rows.value = [];
+    await flushPromises();
+  }
+});

@@ -59,6 +59,8 @@ watchEffect(() => {
   pending.value = null;
 });
 watch([() => info.id, () => watches.pane, () => filter.grouped], close);
+// After Clear or with a new filter, the active row's index belongs to another change.
+watch([() => filter.applied, () => length.value === 0], () => choose(null));
 
 function show(row: EventRow): void {
   selected.value = row.group?.first ?? row.seq;
