@@ -276,3 +276,11 @@ describe('the dialog of a connection', () => {
     expect(wrapper.text()).not.toContain('Your unsaved changes');
   });
 });
+
+it('asks before a reload only when something was typed', async () => {
+  const asks = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  const { wrapper } = show(staging);
+  expect(asks()).toBe(false);
+  await wrapper.get('input').setValue('other');
+  expect(asks()).toBe(true);
+});

@@ -8,6 +8,7 @@ import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import { failureOf } from '../../rpc/failure';
 import { openArea } from '../../navigation/shown-area';
+import { askBeforeLeaving } from '../../ui/form/unsaved';
 import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -68,6 +69,7 @@ const empty = shallowRef<ConnectionForm>(emptyForm(connectionColours[0]));
  */
 const base = computed(() => (connection ? formOf(connection) : empty.value));
 const form = computed<ConnectionForm>(() => ({ ...base.value, ...typed.value }));
+askBeforeLeaving(() => open.value && isChanged(base.value, typed.value));
 /** Whether another window has saved the connection since the dialog opened. */
 const changedElsewhere = ref(false);
 /** Whether the form contains unsaved input from before. */
