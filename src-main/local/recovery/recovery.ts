@@ -75,8 +75,8 @@ export class Recovery {
       await this.#begin(node, async (aside) => {
         await copy(asideOf(node, aside), node.dataFolder);
         // Its latest writes may stand in its log alone, which etcd adds to the database when it starts. A learner or a removed
-        // member cannot start alone, because etcd panics without a voter.
-        if (!node.record.isLearner && !node.isRemoved) {
+        // member cannot start alone, because etcd panics without a voter. A node that is still joining may be a learner.
+        if (!node.record.isLearner && !node.record.joins && !node.isRemoved) {
           await startAlone(node);
           await served(node);
           await stop();

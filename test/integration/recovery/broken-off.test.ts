@@ -99,3 +99,17 @@ it('writes that a node took after the app was killed in a restore can still be r
   await clusters.restore(id, join(`${data}-${since}-undone`, 'member', 'snap', 'db'));
   expect(await keys()).toEqual(['before', 'meanwhile']);
 });
+
+it('a cluster comes back from a node that ended while it joined, before it was known to be a learner', async () => {
+  await create(1);
+  const joiner = await clusters.addNode(id, false);
+  await expect.poll(() => nodeOf(clusters, id, joiner)).toMatchObject({ joins: null, isLearner: true });
+  const file = join(clusterOf(clusters, id).folder, 'cluster.json');
+  await fixture.close();
+  await writeFile(file, (await readFile(file, 'utf8')).replace(/"isLearner": *true/, '"joins": "voter"'));
+  clusters = await fixture.open();
+  expect(nodeOf(clusters, id, joiner).joins).toBe('voter');
+  await clusters.recoverFrom(id, joiner);
+  await allNodes(clusters, id, 'up');
+  expect(await keys()).toEqual(['before']);
+});
