@@ -204,6 +204,8 @@ export const cluster = v.object({
   dataVersion: v.nullable(v.string()),
   /** What it last ran well with, while another etcd is selected that has not served yet; null when there is no way back. */
   etcdBefore: v.nullable(v.object({ version: v.string(), path: v.string() })),
+  /** When the user last changed its etcd. A node that ended earlier did not run the present one. */
+  etcdChangedAt: v.optional(at),
   /** Whether a restore or recovery did not finish and was undone, and no node has started since. */
   recoveryUndone: v.boolean(),
   tuning: clusterTuning,

@@ -43,11 +43,11 @@ export class ChosenEtcd {
   }
 
   /** The fields of the record that select another etcd. Throws CLUSTER_RUNNING, and as `usable` for the data. */
-  changeTo(etcd: ClusterRecord['etcd']): ReturnType<typeof withEtcd> {
+  changeTo(etcd: ClusterRecord['etcd']): ReturnType<typeof withEtcd> & Pick<ClusterRecord, 'etcdChangedAt'> {
     const { nodes, record } = this.#cluster;
     if (nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: record().name });
     this.#refuse(etcd.version);
-    return withEtcd(record(), etcd, this.#written);
+    return { ...withEtcd(record(), etcd, this.#written), etcdChangedAt: new Date().toISOString() };
   }
 
   /** The etcd that is at the selected path now. Throws as `ownEtcd`. */

@@ -21,6 +21,7 @@ export function stateOf(record: ClusterRecord, { written, ...known }: Known): Cl
     version: etcd.version,
     etcdPath: etcd.path,
     dataVersion: written,
+    etcdChangedAt: record.etcdChangedAt,
     etcdBefore: canGoBack ? { version: before.etcd.version, path: before.etcd.path } : null,
     tuning,
     keepRunning,

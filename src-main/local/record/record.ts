@@ -151,6 +151,8 @@ const clusterRecord = v.object({
   raisedTo: v.optional(v.pipe(v.string(), v.digits())),
   /** What the cluster last ran well with, while another etcd is selected that has not served yet. */
   before: v.optional(v.object({ etcd: selectedEtcd, extraFlags })),
+  /** When the user last changed its etcd. */
+  etcdChangedAt: v.optional(v.pipe(v.string(), v.isoTimestamp())),
   tuning,
   keepRunning: v.boolean(),
   /**

@@ -52,6 +52,12 @@ describe('a cluster whose etcd was changed', () => {
     expect(show([exited]).text()).toContain('demo does not run with etcd 3.6.16');
   });
 
+  it('does not blame the new etcd for a node that ended before the change', () => {
+    const changed = (etcdChangedAt: string) => show([exited], { etcdBefore, etcdChangedAt }).text();
+    expect(changed('2026-11-28T01:00:01.000Z')).toContain('to finish the change');
+    expect(changed('2026-11-28T00:59:59.000Z')).toContain('does not run');
+  });
+
   it('goes back with one button, and says why when that is refused', async () => {
     calls.setEtcd.mockRejectedValueOnce({
       code: 'NOT_FOUND',

@@ -21,8 +21,9 @@ const named = computed(() => ({
   before: before.value?.version ?? '',
 }));
 const title = computed(() => {
-  const hasFailed = cluster.value?.nodes.some(({ state }) =>
-    state.kind === 'crashed' ? !state.byUs : state.kind !== 'stopped',
+  const since = cluster.value?.etcdChangedAt ?? '';
+  const hasFailed = cluster.value?.nodes.some(
+    ({ state }) => 'at' in state && state.at >= since && !(state.kind === 'crashed' && state.byUs),
   );
   return hasFailed ? t('local.etcd.failed', named.value) : t('local.etcd.notYet', named.value);
 });
