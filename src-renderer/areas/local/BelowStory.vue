@@ -28,7 +28,14 @@ const ways = computed(() => {
     :aria-label="t('local.recovery.lost.label')"
   >
     <span>{{ t('local.recovery.lost.text') }}</span>
-    <UiButton v-for="way in ways" :key="way.id" size="sm" :icon="way.icon" @click="way.run">
+    <UiButton
+      v-for="way in ways"
+      :key="way.id"
+      size="sm"
+      :icon="way.icon"
+      :disabled="way.disabled"
+      @click="way.run"
+    >
       {{ way.label }}
     </UiButton>
   </section>

@@ -70,6 +70,7 @@ export function useClusterActions(): Actions<Cluster> {
     ...action,
     id: about,
     command: t(`local.command.${about}`),
+    hindrance: (cluster) => clusters.whyWait(about, cluster.id) ?? action.hindrance?.(cluster) ?? null,
     run: ({ id }) => (clusters.asking = { about, cluster: id }),
   });
 

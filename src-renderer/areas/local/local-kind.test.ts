@@ -13,13 +13,14 @@ import type { useClusters } from './state/clusters';
 import { localKind } from './local-kind';
 
 const openFolder = vi.hoisted(() => vi.fn());
-type Parts = 'current' | 'state' | 'error' | 'selectedNode' | 'busy' | 'openFolder';
+type Parts = 'current' | 'state' | 'error' | 'selectedNode' | 'busy' | 'whyWait' | 'openFolder';
 const clusters: StorePart<typeof useClusters, Parts> = {
   current: null,
   state: null,
   error: null,
   selectedNode: null,
   busy: () => false,
+  whyWait: () => null,
   openFolder,
 };
 const shown: StorePart<typeof useConnection, 'remote' | 'ready'> = { remote: null, ready: true };

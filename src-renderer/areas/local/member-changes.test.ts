@@ -151,3 +151,13 @@ it.each([
   scope.stop();
   expect(read).toHaveBeenCalledTimes(times);
 });
+
+it('opens no dialog for a change of members while another change is under way', async () => {
+  const cluster = await shown([up, up, up]);
+  fakeEngine.local.recoverFrom.mockResolvedValue();
+  const hindrances = () => [useClusterActions().hindrance('restore', cluster), ...whyNotLeave(cluster)];
+  const recovering = useClusters().recoverFrom(cluster.id, 'n1');
+  expect(hindrances()).toEqual(Array(3).fill(expect.stringMatching(/^Wait until/)));
+  await recovering;
+  expect(hindrances()).toEqual([null, null, null]);
+});

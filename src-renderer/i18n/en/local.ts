@@ -222,6 +222,7 @@ export default {
       learnerHint: 'It keeps receiving the data, and the quorum stays as it is.',
       submit: 'Add node',
     },
+    underWay: 'Wait until the current change of members has finished',
     waits: 'etcd changes its members only once they have been connected for 5 seconds.',
     replace: {
       title: 'Replace {node}?',

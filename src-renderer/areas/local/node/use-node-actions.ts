@@ -70,6 +70,8 @@ export function useNodeActions(): NodeActions {
     ...action,
     id: about,
     section: 'member',
+    hindrance: (view) =>
+      clusters.whyWait(about, clusters.current?.id ?? '') ?? action.hindrance?.(view) ?? null,
     run: ({ node }) => {
       if (clusters.current) clusters.asking = { about, cluster: clusters.current.id, node: node.name };
     },

@@ -6,7 +6,11 @@ import { engine } from '../../../rpc/engine';
 import type { Outcome } from '../../../rpc/outcome';
 import { showToast } from '../../../ui/overlays/toast';
 
+/** The questions whose actions change the members. Only one of those runs at a time. */
+const OF_MEMBERS = ['addNode', 'removeNode', 'moveNode', 'replaceNode', 'recover', 'restore'];
+
 interface Runner {
+  readonly busy: (name: string) => boolean;
   readonly act: <T>(name: string, action: () => Promise<T>) => Promise<Outcome<T>>;
   readonly run: (name: string, action: () => Promise<unknown>, failed?: string) => Promise<boolean>;
   readonly select: (id: string) => void;
@@ -33,7 +37,7 @@ const nodeCalls = {
  * The actions of the store. Those for dialogs return their outcome; those for buttons show a failure
  * themselves and return whether they succeeded.
  */
-export function actions({ act, run, select, serves }: Runner) {
+export function actions({ busy, act, run, select, serves }: Runner) {
   /** Creates a cluster and starts it; the window shows it as soon as it exists. */
   async function create(input: CreateCluster): Promise<Outcome<{ cluster: string }>> {
     const outcome = await act('create', () => engine.local.create(input));
@@ -91,6 +95,9 @@ export function actions({ act, run, select, serves }: Runner) {
         () => Promise.all(nodes.map((node) => engine.local.startNode({ cluster, node }))),
         t('local.failed.startRest'),
       ),
+    /** Why that dialog must wait; null when it need not. It would show another change's progress as its own. */
+    whyWait: (about: string, cluster: string) =>
+      OF_MEMBERS.includes(about) && busy(`member ${cluster}`) ? t('local.members.underWay') : null,
     /** Adds a node to a running cluster. */
     addNode: (cluster: string, votes: boolean) =>
       act(`member ${cluster}`, () => engine.local.addNode({ cluster, votes })),

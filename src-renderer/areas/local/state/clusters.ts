@@ -101,6 +101,6 @@ export const useClusters = defineStore('clusters', () => {
     openCreate,
     asking,
     selectedNode,
-    ...actions({ act: actForDialog, run, select, serves }),
+    ...actions({ busy, act: actForDialog, run, select, serves }),
   };
 });
