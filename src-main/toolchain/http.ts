@@ -5,6 +5,7 @@ import type { Socket } from 'node:net';
 import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
 import { refuseBusywork } from '../etcd/tls/renegotiation';
+import { serverNameOf } from '../etcd/tls/server-name';
 import type { Environment } from '../base/programs/user-environment';
 import { proxyFor } from './proxy';
 import { isSafeBase } from './release';
@@ -66,7 +67,8 @@ async function getOnce(url: URL, environment: Environment, signal: AbortSignal):
       // Without an agent Node assumes the default port 80, and would send a wrong host.
       headers: { ...HEADERS, host: url.host },
       signal,
-      createConnection: () => connectSecure({ socket, servername: url.hostname }),
+      createConnection: () =>
+        connectSecure({ socket, host: url.hostname, servername: serverNameOf(url.hostname) }),
     }),
   );
 }

@@ -26,7 +26,7 @@ import type { Security } from '../tls/security';
 import { answerOf } from './answer';
 import { boundAnswers, MOST_BYTES } from './bounded-answers';
 import { detourTo } from './detour';
-import { grpcOptions } from './grpc-options';
+import { grpcOptions, withValidServerName } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
@@ -327,7 +327,9 @@ function tlsTo(dial: DialTarget, security: Security) {
   if (!dial.tls) return { credentials: credentials.createInsecure(), options: {} };
   const { context, serverName, skipVerify } = security.attempt();
   return {
-    credentials: credentials.createFromSecureContext(context, { rejectUnauthorized: !skipVerify }),
+    credentials: withValidServerName(
+      credentials.createFromSecureContext(context, { rejectUnauthorized: !skipVerify }),
+    ),
     options: serverName === null ? {} : { 'grpc.ssl_target_name_override': serverName },
   };
 }

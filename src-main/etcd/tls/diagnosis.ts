@@ -1,4 +1,4 @@
-import { isIP, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import * as net from 'node:net';
 import * as tls from 'node:tls';
 import type { FailureValue } from '@shared/contract/base/failures';
@@ -9,6 +9,7 @@ import { shown } from '../../base/large-parts';
 import { type Place, placeFor, type Route } from '../route';
 import { connectMetered, isAvoided } from '../waste';
 import { refuseRenegotiation } from './renegotiation';
+import { serverNameOf } from './server-name';
 
 /** The TLS settings to try a connection with. */
 export interface TlsAttempt {
@@ -156,7 +157,7 @@ function trySecure(place: Place, endpoint: string, attempt: TlsAttempt, tryMs: n
   const { context, serverName, skipVerify } = attempt;
   const name = serverName ?? dialTarget(endpoint).host;
   const socket = connectMetered(endpoint, place, {
-    servername: serverName === null && isIP(name) ? '' : name,
+    servername: serverNameOf(name),
     secureContext: context,
     ALPNProtocols: ['h2'],
     // Checked below, so that the reason can be reported.

@@ -1,10 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import * as http from 'node:http';
-import { isIP } from 'node:net';
 import { dialTarget } from '../../etcd/endpoint';
 import type { Access } from '../../etcd/links/credentials';
 import { refuseBusywork } from '../../etcd/tls/renegotiation';
 import { openSecurity, type Security } from '../../etcd/tls/security';
+import { serverNameOf } from '../../etcd/tls/server-name';
 import { connectMetered, isAvoided } from '../../etcd/waste';
 
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
@@ -63,7 +63,7 @@ function tlsOptions(security: Security, host: string) {
   return {
     secureContext: context,
     rejectUnauthorized: !skipVerify,
-    host,
-    servername: serverName ?? (isIP(host) ? '' : host),
+    host: serverName ?? host,
+    servername: serverNameOf(serverName ?? host),
   };
 }

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer as createTlsServer } from 'node:tls';
 import * as grpc from '@grpc/grpc-js';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
@@ -389,3 +389,32 @@ describe('what is no etcd', () => {
     }
   });
 });
+
+it.each([
+  [null, []],
+  ['10.0.0.8', []],
+  ['other.example', ['other.example']],
+])(
+  'with server name %s, it sends the names %j and still checks the certificate',
+  async (serverName, sent) => {
+    const files = ca.issue('elsewhere', { name: 'etcd', hosts: ['10.0.0.9', 'localhost'] });
+    const names = new Set<string>();
+    const server = createTlsServer({
+      cert: await readFile(files.certificate),
+      key: await readFile(files.key),
+      SNICallback: (name, done) => {
+        names.add(name);
+        done(null);
+      },
+    }).listen(0, '127.0.0.1');
+    server.on('secureConnection', (socket) => socket.on('error', () => undefined));
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const client = clientOf(`https://127.0.0.1:${(server.address() as AddressInfo).port}`, {
+      ca: ca.file,
+      serverName,
+    });
+    await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_OTHER_NAME' });
+    expect([...names]).toEqual(sent);
+  },
+);
