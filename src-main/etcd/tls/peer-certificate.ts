@@ -9,7 +9,9 @@ const PEER = 0xa3;
  * up to 1 MB for each connection (Node 20 and 24), so it is only the fallback.
  */
 export function peerCertificate(socket: TLSSocket): X509Certificate | undefined {
-  let fields = firstElement(socket.getSession() ?? Buffer.alloc(0)).content;
+  // The socket's own `getSession` puts a header before the DER in Node 26.
+  const handle = Reflect.get(socket, '_handle') as Pick<TLSSocket, 'getSession'> | null;
+  let fields = firstElement(handle?.getSession() ?? Buffer.alloc(0)).content;
   while (fields.length > 0) {
     const { tag, content, rest } = firstElement(fields);
     // X509Certificate tries PEM first, and would find one that is hidden inside the DER.
