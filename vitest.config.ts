@@ -75,6 +75,10 @@ export default defineConfig({
           name: 'renderer',
           include: ['src-renderer/**/*.test.ts'],
           environment: 'happy-dom',
+          // Node's own localStorage would hide the page's.
+          execArgv: ['--no-experimental-webstorage'].filter((flag) =>
+            process.allowedNodeEnvironmentFlags.has(flag),
+          ),
           isolate: false,
           setupFiles: ['src-renderer/fresh-page.fixture.ts'],
           ...DEADLINES,

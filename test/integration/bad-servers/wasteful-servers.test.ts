@@ -24,8 +24,11 @@ vi.mock(import('node:tls'), async (original) => ({
 }));
 
 const SETTINGS = Buffer.of(0, 0, 0, 4, 0, 0, 0, 0, 0);
-/** An empty frame of a type that HTTP/2 does not know, which a client must ignore (RFC 9113, 4.1). */
-const UNKNOWN_FRAME = Buffer.of(0, 0, 0, 0xf0, 0, 0, 0, 0, 0);
+/**
+ * A frame of a type that HTTP/2 does not know, which a client must ignore (RFC 9113, 4.1). It has 4 KiB, because Node 26 ends a
+ * flood of empty ones by itself.
+ */
+const UNKNOWN_FRAME = Buffer.concat([Buffer.of(0, 16, 0, 0xf0, 0, 0, 0, 0, 0), Buffer.alloc(4096)]);
 /** A TLS record with 4,096 HelloRequests, which a client ignores during a handshake (RFC 5246, 7.4.1.1). */
 const HELLO_REQUESTS = Buffer.concat([Buffer.of(22, 3, 3, 0x40, 0), Buffer.alloc(0x4000)]);
 const WASTEFUL = { value: { code: 'ENDPOINT_UNREACHABLE', data: { reason: { kind: 'wasteful' } } } };
@@ -65,9 +68,13 @@ it.each([
   const { endpoint, sockets } = await listen(server(), scheme);
   const channel = channelTo(endpoint);
   await expect(status(channel)).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
+  // When Node ends the connection itself, a second dial begins before the bytes are counted.
+  await until('the endpoint is avoided', () => isAvoided(endpoint));
+  const dials = sockets.length;
+  expect(dials).toBeLessThanOrEqual(2);
   await expect(status(channel)).rejects.toMatchObject(WASTEFUL);
   await expect(status(channelTo(endpoint))).rejects.toMatchObject(WASTEFUL);
-  expect(sockets).toHaveLength(1);
+  expect(sockets).toHaveLength(dials);
   await until('the connection is closed', () => sockets.every(({ destroyed }) => destroyed));
 });
 
@@ -124,8 +131,9 @@ it.each([
     handshakes++;
     socket.write(HELLO_REQUESTS.subarray(0, 100));
     await wait();
-    const before = process.cpuUsage();
-    while (process.cpuUsage(before).user < 600_000) randomBytes(2 ** 16);
+    // The processor time includes the garbage collector's threads, so it can pass faster than the clock.
+    const [before, end] = [process.cpuUsage(), performance.now() + 600];
+    while (process.cpuUsage(before).user < 600_000 || performance.now() < end) randomBytes(2 ** 16);
     socket.destroy();
   }
   // A diagnosis also tries without TLS.
