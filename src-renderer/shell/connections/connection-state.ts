@@ -1,19 +1,24 @@
 import { computed, type ComputedRef } from 'vue';
 import { isSameConnection } from '../../connection/choice';
 import { type Connection, useConnection } from '../../connection/current';
+import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
 import { conditionOf } from '../../members/remote-members';
 import { link } from '../../rpc/engine';
+import { shortened } from '../../words/format';
 import { clusterWord } from '../status/cluster-word';
 import { expectedOfRemote, summarise } from '../status/summary';
 
-/** The etcd version of the shown connection; '' while it is not known. */
+/** The etcd version of the shown connection, or several during a rolling upgrade; '' while it is not known. */
 export function useShownVersion(): ComputedRef<string> {
   const connection = useConnection();
   const members = useMembers();
-  const answered = () => members.state?.rows.find(({ status }) => status)?.status?.version;
-  return computed(() => connection.cluster?.version ?? answered() ?? '');
+  const answered = () =>
+    new Set(
+      members.state?.rows.flatMap(({ status, isUnlisted }) => (status && !isUnlisted ? status.version : [])),
+    );
+  return computed(() => connection.cluster?.version ?? shortened(formatList([...answered()].sort()), 40));
 }
 
 /** How a connection is, in a word or two; '' when it is not known: only the members of the shown one are polled. */
