@@ -3,7 +3,7 @@ import { keepsStatus, type MemberRow, type MembersState, votersOf } from '@share
 import { reachOf, worstTrouble } from '@shared/contract/links';
 import { isAlive, isDataGone } from '../connection/running';
 import type { Named, TextsIn, Words } from '../i18n/text';
-import { lag, leadingRow, type LeaderTrail } from './leader-trail';
+import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import { quorumOf } from '@shared/etcd/quorum';
 import { quorumState, type Quorum } from './quorum';
 import { isVoter, roleOf, rowOf, serves, type Leader, type NodeRole } from './role';

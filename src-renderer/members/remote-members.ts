@@ -1,6 +1,6 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
-import { lag, leadingRow, type LeaderTrail } from './leader-trail';
+import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import type { MemberView } from './nodes';
 import { remoteRoleOf, serves } from './role';
 

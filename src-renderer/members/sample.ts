@@ -1,6 +1,6 @@
 import { defaultTuning, type Cluster, type ClusterNode, type NodeState } from '@shared/contract/local';
 import type { ListedMember, MemberRow, MembersState, MemberStatus } from '@shared/contract/members';
-import type { LeaderTrail } from './leader-trail';
+import type { LeaderTrail } from './over-time/leader-trail';
 
 /* Clusters and members for tests, as the engine reports them: three nodes, with n1 leading in term 7. */
 

@@ -19,6 +19,7 @@ import UiEmpty from '../../ui/UiEmpty.vue';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import AlarmBanner from './alarm/AlarmBanner.vue';
+import DivergenceBanner from './alarm/DivergenceBanner.vue';
 import ClusterHeader from './ClusterHeader.vue';
 import MemberDetail from './MemberDetail.vue';
 import MemberRing from './MemberRing.vue';
@@ -75,6 +76,7 @@ const header = computed(() => {
       </div>
       <component :is="kind.faults" v-if="kind.faults" />
       <AlarmBanner :state="members.state" />
+      <DivergenceBanner v-if="members.divergence" :divergence="members.divergence" />
       <component :is="parts.instead" v-if="parts.instead" />
       <template v-else>
         <UiBanner

@@ -39,6 +39,7 @@ describe('a card says of', () => {
     ],
     ['a follower that lacks one entry, that', up, { raftIndex: '1203' }, 'follower / index 1,203, 1 behind'],
     ['a follower that lags, by how much', up, { raftIndex: '1100' }, 'follower / index 1,100, 104 behind'],
+    ['a follower with other data, its index alone', up, { revision: '3' }, 'follower / index 1,204'],
     ['a member of another term, that term', up, { raftTerm: '6' }, 'follower / term 6'],
     ['one that hears no leader, its index alone', up, { leader: null }, 'candidate / index 1,204'],
     ['an unhealthy one, nothing that its triangle says', unhealthy, {}, 'follower / index 1,204, in sync'],

@@ -56,7 +56,13 @@ export function figuresOf(view: MemberView, members: readonly MemberView[]): rea
   if (index === null) return [];
   const said = { index: formatNumber(index) };
   // One that hears no leader has all that was written only by chance.
-  return view.behind === 0n && serves(view.role)
+  return view.behind === 0n && serves(view.role) && !differsFromLeader(view, members)
     ? [t('members.ring.indexAnd', said), t('members.ring.inSync')]
     : [t('members.ring.index', said)];
+}
+
+/** Whether the same entries have brought it to another revision than the leader. */
+function differsFromLeader({ row }: MemberView, members: readonly MemberView[]): boolean {
+  const [own, leader] = [row?.status, members.find(({ role }) => role === 'leader')?.row?.status];
+  return own?.raftAppliedIndex === leader?.raftAppliedIndex && own?.revision !== leader?.revision;
 }

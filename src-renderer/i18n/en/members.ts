@@ -47,6 +47,12 @@ export default {
       'Authentication hides which member raised the alarm. Connect to this cluster as root to see that, and the steps that end it.',
   },
 
+  diverged: {
+    title: 'The members have different data',
+    text: 'They have applied the same Raft entries, but their revisions differ: {revisions}. What you read depends on which member answers. Stop writing, save a snapshot of the member that you trust, and restore all members from that one file.',
+    at: '{name} is at {revision}',
+  },
+
   ring: {
     label: 'Nodes of {name}',
     term: 'term',

@@ -64,6 +64,8 @@ export default {
       unknown: 'No member says who leads',
     },
     alarm: 'alarm {alarms}',
+    diverged: 'data differs',
+    divergedHint: 'The members have different data. See “Cluster” for what to do.',
     alarmHint: 'An alarm is raised: etcd refuses writes. The steps to end it are under Cluster.',
     clusters: 'different clusters',
     clustersHint: 'The endpoints of this connection lead to different clusters. Choose one under Cluster.',

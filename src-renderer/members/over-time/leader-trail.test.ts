@@ -1,7 +1,7 @@
 import type { MembersState } from '@shared/contract/members';
 import { describe, expect, it } from 'vitest';
 import { lag, leadingRow, type LeaderTrail, nextTrail } from './leader-trail';
-import { sampleMembers, sampleRow, sampleStatus } from './sample';
+import { sampleMembers, sampleRow, sampleStatus } from '../sample';
 
 const START = Date.parse('2026-11-23T15:00:00.000Z');
 const row = (index: number, seconds: number, raftIndex: number) =>

@@ -46,11 +46,11 @@ const alarms = computed(() => {
   return formatList([...new Set(kinds)].map((kind) => kind.toUpperCase()));
 });
 /**
- * Green: every member that is asked answers and follows a leader. Red: half of them or fewer answer, or an alarm is raised.
+ * Green: every member that is asked answers and follows a leader. Red: half of them or fewer answer, an alarm is raised, or their data differs.
  */
 const upTone = computed(() => {
   const { up, total, led } = summary.value ?? { up: 0, total: 0, led: false };
-  if (alarms.value) return 'text-danger';
+  if (alarms.value || members.divergence) return 'text-danger';
   if (up === total && led) return 'text-ok';
   return up > total / 2 ? 'text-warn' : 'text-danger';
 });
@@ -106,6 +106,9 @@ const db = computed(() => {
         </StatusFigure>
         <StatusFigure v-if="alarms" :hint="t('shell.status.alarmHint')">
           <b class="font-medium text-danger">{{ t('shell.status.alarm', { alarms }) }}</b>
+        </StatusFigure>
+        <StatusFigure v-if="members.divergence" :hint="t('shell.status.divergedHint')">
+          <b class="font-medium text-danger">{{ t('shell.status.diverged') }}</b>
         </StatusFigure>
         <StatusFigure v-if="members.state?.clusters" :hint="t('shell.status.clustersHint')">
           <b class="font-medium text-danger">{{ t('shell.status.clusters') }}</b>

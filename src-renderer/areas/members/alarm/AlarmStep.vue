@@ -14,7 +14,7 @@ const { text, detail = '', isTaken } = defineProps<{ text: string; detail?: stri
       :class="isTaken ? 'text-ok' : 'text-ink-faint'"
       aria-hidden="true"
     />
-    <span class="min-w-0 flex-1"
+    <span class="min-w-0 flex-1 break-words"
       >{{ text }} <span class="text-ink-muted">{{ detail }}</span></span
     >
     <span v-if="isTaken" class="sr-only">{{ t('members.alarm.taken') }}</span>
