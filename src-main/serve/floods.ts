@@ -20,6 +20,10 @@ export function refuseFloods(server: Server): void {
     response.once('finish', () => waiting.delete(response));
     if (waiting.size > MOST_UNANSWERED || 'transfer-encoding' in headers) end(socket);
   });
+  // Node 26 parses the body of an upgrade, too.
+  server.on('upgrade', ({ socket, headers }: IncomingMessage) => {
+    if ('transfer-encoding' in headers) end(socket);
+  });
   server.on('checkExpectation', ({ socket }: IncomingMessage) => end(socket));
 }
 

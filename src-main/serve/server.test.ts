@@ -107,12 +107,17 @@ it.each([
   expect(read).toBeLessThanOrEqual(MOST_UNANSWERED + 1);
 });
 
-it('whoever sends a body in chunks loses the connection without an answer', async () => {
+it.each([
+  ['a request', ''],
+  ['an upgrade', 'Connection: Upgrade\r\nUpgrade: websocket\r\n'],
+])('whoever sends %s in chunks loses the connection without an answer', async (_, headers) => {
   const server = await serve();
   onTestFinished(() => server.dispose());
   const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
   onTestFinished(() => void socket.destroy());
-  socket.resume().write('GET / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n');
+  socket
+    .resume()
+    .write(`GET / HTTP/1.1\r\nHost: a\r\n${headers}Transfer-Encoding: chunked\r\n\r\n1\r\na\r\n`);
   await until('the connection is closed', () => socket.closed);
   expect(socket.bytesRead).toBe(0);
 });
