@@ -394,6 +394,7 @@ it.each([
   [null, []],
   ['10.0.0.8', []],
   ['other.example', ['other.example']],
+  ['other.example.', ['other.example']],
 ])(
   'with server name %s, it sends the names %j and still checks the certificate',
   async (serverName, sent) => {
