@@ -268,6 +268,8 @@ export class EtcdClient implements Disposable {
       if (others.length === this.#links.length) throw error;
       return firstWithLeader(this.#links);
     });
+    // The probe's own answer may have shown different clusters, which has closed the link.
+    this.#refuseDivided();
     this.#current = found;
     return found;
   }
