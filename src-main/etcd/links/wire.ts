@@ -31,7 +31,7 @@ import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
 import { ENDPOINT, meterConnections } from './http2/metering';
-import { ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
+import { CLOSING_MS, ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
 import { type Patience, STRETCHED_MS, type Traffic } from './patience';
 
 const { CONNECTING, READY, TRANSIENT_FAILURE } = connectivityState;
@@ -82,6 +82,8 @@ export class Wire implements Disposable {
   readonly #lost = new Listeners();
   readonly #failures = new Backoff();
   readonly #sessions = new WeakMap<Client, ClientHttp2Session>();
+  /** Includes the sessions that a server has sent away, until they close. */
+  readonly #unclosed = new Set<ClientHttp2Session>();
   /** After a dial that failed, it only repeats that error: gRPC does not dial again by itself. */
   #client: Client;
   /** Of the last dial; null when it has not failed. */
@@ -217,6 +219,8 @@ export class Wire implements Disposable {
     this.#closed = true;
     this.#lost.clear();
     this.#client.close();
+    // gRPC waits for each stream to end, and one that its server has broken never does.
+    setTimeout(() => this.#unclosed.forEach((session) => session.destroy()), CLOSING_MS).unref();
   }
 
   /** The client for a call: another one when the dial of the last has failed, and it has rested. */
@@ -252,7 +256,10 @@ export class Wire implements Disposable {
         this.#movedBytes += bytes;
         traffic?.moved(this.#endpoint);
       },
-      [ON_SESSION]: (session: ClientHttp2Session) => this.#sessions.set(client, session),
+      [ON_SESSION]: (session: ClientHttp2Session) => {
+        this.#sessions.set(client, session);
+        this.#unclosed.add(session.once('close', () => this.#unclosed.delete(session)));
+      },
       ...way.options,
       ...tls.options,
     };

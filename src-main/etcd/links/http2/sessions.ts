@@ -47,7 +47,7 @@ export function prepareSessions(): void {
 }
 
 /** How long a server may take to close a connection that has ended. Milliseconds. */
-const CLOSING_MS = 1000;
+export const CLOSING_MS = 1000;
 
 /**
  * Closes a socket soon after its session has ended it, which it does after the last call. Node waits for the server to close it,
