@@ -1,11 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** How long a process that was told to end may take. */
 const GRACE_MS = 5000;
 const POLL_MS = 100;
+
+/** Newer versions of Node keep this in the temporary folder, for tools such as TypeScript. No test owns it. */
+const COMPILE_CACHE = 'node-compile-cache';
 
 /** TCP's state LISTEN in /proc/net/tcp. */
 const LISTEN = '0A';
@@ -41,7 +44,7 @@ export class Leftovers {
     if (this.folder === '') return [];
     await this.#within(() => this.#look().length === 0);
     const left = this.#look();
-    if (left.length === 0) rmdirSync(this.folder);
+    if (left.length === 0) rmSync(this.folder, { recursive: true });
     return left;
   }
 
@@ -71,7 +74,9 @@ export class Leftovers {
 
   /** @returns {string[]} */
   #look() {
-    const files = readdirSync(this.folder).map((name) => `temporary ${join(this.folder, name)}`);
+    const files = readdirSync(this.folder)
+      .filter((name) => name !== COMPILE_CACHE)
+      .map((name) => `temporary ${join(this.folder, name)}`);
     const processes = this.#processes().map((pid) => `process ${pid} (${commandOf(pid)})${portsText(pid)}`);
     return [...processes, ...files];
   }
