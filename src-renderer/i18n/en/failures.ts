@@ -342,7 +342,7 @@ export default {
   hosts: { desktop: 'the desktop app', serve: 'served to a browser' },
   linkLost: {
     what: 'The connection to Quorate was lost before it answered.',
-    next: 'Check whether the action took effect before you repeat it.',
+    next: 'If you were changing something, check whether that took effect before you repeat it.',
   },
   unexpected: {
     what: 'Something unexpected went wrong.',

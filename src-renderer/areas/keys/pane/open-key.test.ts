@@ -277,3 +277,14 @@ it('a key that is opened again while its save waits cannot be saved twice', asyn
   expect(second.saving.value).toBe(true);
   expect(await second.save()).toBe('nothing');
 });
+
+it('stops saying that the password is wrong once a read works, and keeps the edit', async () => {
+  const open = await opened();
+  calls.put.mockRejectedValue({ code: 'AUTH_FAILED', data: { endpoint: 'a', user: 'al' } });
+  open.type('new');
+  await open.save();
+  expect(open.saveError.value).not.toBeNull();
+  await hears({ kind: 'unknown', revision: '2', serial: 1 });
+  expect(open.saveError.value).toBeNull();
+  expect(open.draft.value?.text).toBe('new');
+});

@@ -20,6 +20,7 @@ import {
 } from '../state/drafts';
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
+import { ofUser } from '../../../members/remote-members';
 import { readAgainWhenServed, useStoppedCluster } from '../../../members/stopped';
 import { newSender, type Sender } from '../../../rpc/wire';
 import { useKeys } from '../state/store';
@@ -159,6 +160,9 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       try {
         const size = why === 'unsure' && (await isSame()) ? 0 : await get(why);
         readError.value = null;
+        // The read shows that the user has signed in.
+        const refusal = failureOf(saveError.value);
+        if (refusal && ofUser.has(refusal.code)) saveError.value = null;
         if (why === 'changed' && size > QUICK_TO_DRAW) await restAfterDrawing();
       } catch (error) {
         if (!abort.signal.aborted) readError.value = error;

@@ -99,3 +99,15 @@ it('promises no keys while the cluster has no quorum to read them', async () => 
   await wrapper.setProps({ held: false });
   expect(wrapper.text()).toBe('Loading keys…');
 });
+
+it('does not say that the keys were reloaded when the listing failed', () => {
+  const status: KeysStatus = {
+    phase: { kind: 'failed', failure: { code: 'NO_LEADER', data: { endpoint: 'a' } } },
+    keys: 3,
+    revision: '29',
+    scope: { kind: 'all' },
+    relisted: { kind: 'other-cluster', at: '2026-11-23T10:00:00.000Z' },
+  };
+  const wrapper = mount(TreeFooter, { props: { status, stale: false, stopped: false, held: false } });
+  expect(wrapper.text()).not.toContain('Reloaded');
+});

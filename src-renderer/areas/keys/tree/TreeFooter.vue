@@ -52,8 +52,10 @@ const granted = computed(() => {
   };
 });
 const relisted = computed(() => {
-  const { relisted: why } = status;
+  const { relisted: why, phase } = status;
   if (!why || why.kind === 'reloaded') return null;
+  // Until a listing succeeds, the tree may still have the old keys.
+  if (phase.kind === 'loading' || phase.kind === 'failed') return null;
   const at = formatClock(why.at);
   if (why.kind === 'compacted') {
     const revision = formatNumber(why.compactRevision);
