@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFile, readFile } from 'node:fs/promises';
+import { symlink, readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -138,7 +138,7 @@ describe.each(etcdFolders())('after the app was killed, with etcd $version, the 
       const given = entry?.command.kind === 'arguments' ? entry.command.all : [];
       process.kill(entry?.pid ?? 0, 'SIGKILL');
       const sleeper = join(fixture.folder, '.sleeper');
-      await copyFile(process.execPath, sleeper);
+      await symlink(process.execPath, sleeper);
       const script = 'setInterval(() => undefined, 1000)';
       const namesake = spawn(sleeper, ['-e', script, '--', ...given.slice(1)], { stdio: 'ignore' });
       try {
