@@ -41,7 +41,7 @@ export default {
     corruptUnnamedText:
       'The cluster refuses requests, and etcd does not say whose data is wrong. Compare the members with etcdctl endpoint hashkv --cluster, then replace those that you do not trust, or restore a snapshot. Disarm the alarm only after that.',
     corruptLeft:
-      'That member is no longer among the voting members. The cluster refuses requests until you disarm the alarm. If it was recovered or restored from that member’s data, all members now have that data.',
+      'That member is no longer among the voting members. The cluster refuses requests until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
     named: '{member}: {alarm}',
     hiddenText:
       'Authentication hides which member raised the alarm. Connect to this cluster as root to see that, and the steps that end it.',
