@@ -7,10 +7,12 @@ export function maskedText(
   { content, fact }: Pick<DecodedValue, 'fact'> & { readonly content: Uint8Array },
   mode: ValueMode,
 ): string | null {
-  // Latin-1 text and binary formats can hold a readable secret, too.
-  const text = textIn(content) ?? new TextDecoder().decode(content);
+  const exact = textIn(content);
+  // Latin-1 text and binary formats can hold a readable password, too. They are hidden whole.
+  const text = exact ?? new TextDecoder().decode(content);
   const masked = maskSecrets(text);
-  if (masked !== text) return mode === 'hex' ? MASK : showValue(new TextEncoder().encode(masked), mode).text;
+  if (masked !== text)
+    return mode === 'hex' || exact === null ? MASK : showValue(new TextEncoder().encode(masked), mode).text;
   // In any other form than its YAML or JSON, all of a Secret is hidden.
   return fact?.is === 'object' && fact.kind === 'Secret' ? MASK : null;
 }
