@@ -220,7 +220,7 @@ export class Wire implements Disposable {
     this.#lost.clear();
     this.#client.close();
     // gRPC waits for each stream to end, and one that its server has broken never does.
-    setTimeout(() => this.#unclosed.forEach((session) => session.destroy()), CLOSING_MS).unref();
+    for (const session of this.#unclosed) setTimeout(() => session.destroy(), CLOSING_MS).unref();
   }
 
   /** The client for a call: another one when the dial of the last has failed, and it has rested. */
