@@ -24,11 +24,12 @@ vi.mock(import('node:tls'), async (original) => ({
 }));
 
 const SETTINGS = Buffer.of(0, 0, 0, 4, 0, 0, 0, 0, 0);
-/**
- * A frame of a type that HTTP/2 does not know, which a client must ignore (RFC 9113, 4.1). It has 4 KiB, because Node 26 ends a
- * flood of empty ones by itself.
- */
-const UNKNOWN_FRAME = Buffer.concat([Buffer.of(0, 16, 0, 0xf0, 0, 0, 0, 0, 0), Buffer.alloc(4096)]);
+/** Newer versions can end a flood of frames by themselves, as Node 26 does. Only larger frames reach our limit there. */
+const IS_NODE_20 = process.version.startsWith('v20.');
+/** A frame of a type that HTTP/2 does not know, which a client must ignore (RFC 9113, 4.1). */
+const UNKNOWN_FRAME = IS_NODE_20
+  ? Buffer.of(0, 0, 0, 0xf0, 0, 0, 0, 0, 0)
+  : Buffer.concat([Buffer.of(0, 16, 0, 0xf0, 0, 0, 0, 0, 0), Buffer.alloc(4096)]);
 /** A TLS record with 4,096 HelloRequests, which a client ignores during a handshake (RFC 5246, 7.4.1.1). */
 const HELLO_REQUESTS = Buffer.concat([Buffer.of(22, 3, 3, 0x40, 0), Buffer.alloc(0x4000)]);
 const WASTEFUL = { value: { code: 'ENDPOINT_UNREACHABLE', data: { reason: { kind: 'wasteful' } } } };
@@ -69,9 +70,9 @@ it.each([
   const channel = channelTo(endpoint);
   await expect(status(channel)).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
   // When Node ends the connection itself, a second dial begins before the bytes are counted.
-  await until('the endpoint is avoided', () => isAvoided(endpoint));
-  const dials = sockets.length;
-  expect(dials).toBeLessThanOrEqual(2);
+  const mayRedial = scheme === 'http' && !IS_NODE_20;
+  if (mayRedial) await until('the endpoint is avoided', () => isAvoided(endpoint));
+  const dials = mayRedial ? Math.min(sockets.length, 2) : 1;
   await expect(status(channel)).rejects.toMatchObject(WASTEFUL);
   await expect(status(channelTo(endpoint))).rejects.toMatchObject(WASTEFUL);
   expect(sockets).toHaveLength(dials);
