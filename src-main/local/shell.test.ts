@@ -68,7 +68,7 @@ describe('the shell for a cluster of ours', () => {
     expect([env['ETCDCTL_ENDPOINTS'], endpoints?.value]).toEqual([asked, asked]);
   });
 
-  it('says so while its cluster has another etcd than at its start', async () => {
+  it('has a note when its cluster changes to a different etcd', async () => {
     const withEtcd = (version: string) => ({
       clusters: [{ ...cluster(version), etcdPath: `/${version}/etcd` }],
       unreadable: [],

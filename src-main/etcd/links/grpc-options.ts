@@ -26,7 +26,7 @@ export const grpcOptions: ClientOptions = {
   'grpc.enable_channelz': 0,
 };
 
-/** gRPC sends even an IP address as the TLS server name, and has no option against that. */
+/** gRPC sends even an IP address as the TLS server name, and has no option to turn that off. */
 export function withValidServerName(secure: ChannelCredentials): ChannelCredentials {
   const create = secure._createSecureConnector.bind(secure);
   secure._createSecureConnector = (...to) => {

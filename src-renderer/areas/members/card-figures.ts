@@ -61,7 +61,7 @@ export function figuresOf(view: MemberView, members: readonly MemberView[]): rea
     : [t('members.ring.index', said)];
 }
 
-/** Whether the same entries have brought it to another revision than the leader. */
+/** Whether it has applied the same entries as the leader, but is at a different revision. */
 function differsFromLeader({ row }: MemberView, members: readonly MemberView[]): boolean {
   const [own, leader] = [row?.status, members.find(({ role }) => role === 'leader')?.row?.status];
   return own?.raftAppliedIndex === leader?.raftAppliedIndex && own?.revision !== leader?.revision;

@@ -13,7 +13,7 @@ export interface Divergence {
 /** Members cannot be compared in the middle of a write. The last result holds this long. Milliseconds. */
 const HOLDS_MS = 10_000;
 
-/** What is known after another state of the members. A cluster that takes a write between any two polls is never found out. */
+/** What is known after another state of the members. Detection needs two polls with no write between them. */
 export function nextDivergence(before: Divergence | null, state: MembersState | null): Divergence | null {
   if (!state?.leader || state.clusters || state.isProxied) return null;
   const { term } = state.leader;

@@ -19,12 +19,12 @@ const FOR_EACH_LINE: readonly Command[] = [indentLess, indentMore, toggleComment
 /** The browser lays out all of a duplicated line at once: 27 s for 1.3 million tabs. Characters. */
 const MOST_DUPLICATED = 100_000;
 const DUPLICATING: readonly Command[] = [copyLineUp, copyLineDown];
-/** A move by word takes time with the square of the blank lines that it crosses: 9 s for 100,000. */
+/** A move by word is quadratic in the blank lines that it crosses: 9 s for 100,000. */
 const MOST_CROSSED = 1000;
 
 /**
- * CodeMirror's default keys, limited so that no value freezes the window. Reindenting is left out: it can turn 77 kB of YAML
- * into 450 MB.
+ * CodeMirror's default keys, limited so that no value freezes the window. Reindenting is left out: it froze the window for more
+ * than a minute on 77 kB of YAML.
  */
 export const limitedKeymap: readonly KeyBinding[] = defaultKeymap
   .filter(({ run }) => run !== indentSelection)
