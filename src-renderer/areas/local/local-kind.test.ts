@@ -4,7 +4,7 @@ import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { defineComponent } from 'vue';
 import type { ClusterParts } from '../../members/cluster-kind';
-import { sampleCluster } from '../../members/sample';
+import { sampleCluster, sampleNode } from '../../members/sample';
 import { fakeInfo, sampleInfo } from '../../rpc/fake-engine.fixture';
 import type { useMembers } from '../../members/members';
 import type { useConnection } from '../../connection/current';
@@ -63,6 +63,19 @@ describe('a cluster of this machine in the cluster view', () => {
   it('is not in error while it is deleted: that is what was asked for', () => {
     clusters.current = { ...sampleCluster(), busy: 'deleting' };
     expect(partsShown()?.error).toBeNull();
+  });
+
+  it('names the nodes that have not joined, unless an action is about to start them', () => {
+    const rest = [1, 2].map((index) => ({
+      ...sampleNode(index, { kind: 'stopped' }),
+      joins: 'voter' as const,
+    }));
+    const texts = () => partsShown()?.story.map(({ text }) => text);
+    const line = 'n2, n3 have not finished joining; start them to continue';
+    clusters.current = { ...sampleCluster(), nodes: [sampleNode(0), ...rest] };
+    expect(texts()).toContain(line);
+    clusters.current = { ...clusters.current, busy: 'starting' };
+    expect(texts()).not.toContain(line);
   });
 
   it('opens the folder of a node from beside it', () => {

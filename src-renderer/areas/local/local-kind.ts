@@ -19,7 +19,7 @@ import NodeLogButton from './node/NodeLogButton.vue';
 import NodeToolbar from './node/NodeToolbar.vue';
 import { useJustElected } from './just-elected';
 import { settled, type Story, tellStory } from './story';
-import { useStoryLines } from './story-lines';
+import { notJoinedLines, useStoryLines } from './story-lines';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
 
@@ -64,7 +64,9 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
       menuLabel: t('local.header.menu', { name }),
       menu: actions.menu(shown, menuOfCluster),
       badges: shown.keepRunning ? [kept] : [],
-      story: told.value ? linesOf(told.value, quorum.value, isApart(shown)) : [],
+      story: told.value
+        ? [...linesOf(told.value, quorum.value, isApart(shown)), ...notJoinedLines(shown)]
+        : [],
       ringLabel: t('members.ring.label', { name }),
       linkTrouble: (from: string, to: string) => linkTrouble(shown, from, to),
       vacancy: vacancy.value,

@@ -1,5 +1,7 @@
 import { CircleAlert, Crown, Hourglass, Moon, ShieldAlert, ShieldCheck, ShieldX, Vote } from '@lucide/vue';
-import type { LeaderChange } from '@shared/contract/local';
+import type { Cluster, LeaderChange } from '@shared/contract/local';
+import { isAlive, isRunning } from '../../connection/running';
+import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { StoryLine } from '../../members/cluster-kind';
 import type { Quorum } from '../../members/quorum';
@@ -123,6 +125,17 @@ export function useStoryLines(): (
     const stands = isLeaderless ? leaderless(quorum) : standing(quorum, isApart, obstacle);
     return [told(story), { ...stands, hint: t('members.ring.quorumHint') }, ...untold(quorum)];
   };
+}
+
+/** Names the nodes that wait for the user before they join, as after a restore that was cut short. The quorum leaves them out. */
+export function notJoinedLines(cluster: Cluster): readonly StoryLine[] {
+  if (cluster.busy !== null || !isRunning(cluster)) return [];
+  const waiting = cluster.nodes.filter((node) => node.joins !== null && !node.busy && !isAlive(node));
+  if (waiting.length === 0) return [];
+  const nodes = formatList(waiting.map(({ name }) => name));
+  return [
+    { icon: CircleAlert, tone: 'text-warn', text: t('local.quorum.notJoined', { nodes }, waiting.length) },
+  ];
 }
 
 /** What brings a lost quorum back, or why no start can. */

@@ -132,6 +132,8 @@ export default {
     tooFew: '{up} of {voters} up, {needed} needed: the nodes in Quorate are too few for a quorum',
     none: 'No voting member is up',
     leaderless: '{up} of {voters} up, enough to elect a leader once they reach each other in time',
+    notJoined:
+      '{nodes} has not finished joining; start it to continue | {nodes} have not finished joining; start them to continue',
     assumed: 'Authentication hides the member list, so only Quorate’s own nodes are counted',
     untold:
       '{n} more member runs outside Quorate, or not at all | {n} more members run outside Quorate, or not at all',
