@@ -154,3 +154,11 @@ test('a link opens another place, and Back returns', async () => {
   await moved(() => history.back());
   expect(shownArea.value).toBe('members');
 });
+
+test('an address that the browser has not reported yet is not overwritten', async () => {
+  start();
+  history.replaceState(null, '', '#/keys?local=one&key=a');
+  await known(one);
+  window.dispatchEvent(new Event('hashchange'));
+  expect([shownArea.value, key.value]).toEqual(['keys', 'a']);
+});

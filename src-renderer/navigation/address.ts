@@ -21,7 +21,10 @@ export function followAddress(): void {
 
   /** Whether a change comes from the address, so that it is no step of its own. */
   let isArrival = true;
+  /** The address as it was last read or written. The browser reports another one only a moment after it has changed. */
+  let seen = location.hash;
   function arrive(): void {
+    seen = location.hash;
     const to = placeAt(location.hash, areas);
     if (!to) return;
     isArrival = true;
@@ -34,12 +37,13 @@ export function followAddress(): void {
 
   /** Writes where the window is; not until the connections are known: the address may name the one that will be shown. */
   function tell(isStep: boolean): void {
-    if (!connection.ready) return;
+    if (!connection.ready || location.hash !== seen) return;
     const address = addressOf(place.value);
     if (address !== location.hash) {
       if (isStep && !isArrival) history.pushState(null, '', address);
       else history.replaceState(null, '', address);
     }
+    seen = location.hash;
     isArrival = false;
   }
 
