@@ -2,7 +2,7 @@
 import { X } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import { leaseText } from '@shared/lease-id';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { t } from '../../i18n/text';
 import PlaceLink from '../../navigation/PlaceLink.vue';
 import UiFailure from '../../ui/UiFailure.vue';
@@ -10,6 +10,7 @@ import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import { formatBytes, formatClockMs, formatNumber } from '../../words/format';
 import KeyText from '../../values/KeyText.vue';
 import { withMarks } from '../../values/key-text';
+import type { ValueMode } from '../../values/value-mode';
 import { useConnection } from '../../connection/current';
 import { useEvent } from './event';
 import EventValue from './EventValue.vue';
@@ -19,6 +20,8 @@ const { watch, seq, withPrevious } = defineProps<{ watch: string; seq: number; w
 const emit = defineEmits<{ close: [] }>();
 const current = useConnection();
 const state = useEvent(() => ({ watch, seq }));
+/** Kept here, because the value is unmounted while a slow event loads. */
+const view = ref<ValueMode | 'diff' | null>(null);
 
 const event = computed(() => (state.value.kind === 'here' ? state.value.event : null));
 const key = computed(() => (event.value ? toText(event.value.key) : ''));
@@ -85,6 +88,7 @@ const facts = computed(() => {
       </dl>
       <EventValue
         v-if="current.ref"
+        v-model:view="view"
         class="min-h-0 flex-1"
         :connection="current.ref"
         :event="event"

@@ -2,7 +2,7 @@
 import { Copy, Eye, KeyRound } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { WatchEvent } from '@shared/contract/watch';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, shallowRef } from 'vue';
 import { t } from '../../i18n/text';
 import { copyText } from '../../ui/clipboard';
 import { showToast } from '../../ui/overlays/toast';
@@ -26,7 +26,7 @@ const { connection, event, withPrevious } = defineProps<{
 
 type View = ValueMode | 'diff';
 /** The user's last choice; the best available view when that one is not possible. */
-const wanted = ref<View | null>(null);
+const wanted = defineModel<View | null>('view', { default: null });
 
 const value = computed(() => event.value ?? event.previous?.value ?? null);
 function decoded(bytes: () => Uint8Array | null | undefined) {
