@@ -117,7 +117,7 @@ test('what the engine names by a word of its own is said in words', () => {
     data: { endpoint: 'http://e1', action: 'Put', because: [unreachable('http://e1', 'lost')] },
   };
   expect(failureText(unknown).what).toBe(
-    'It is not known whether this took effect (write). http://e1 cannot be reached: connection lost.',
+    'It is not known whether this took effect (write a key). http://e1 cannot be reached: connection lost.',
   );
   const busy: FailureValue = { code: 'BUSY', data: { name: 'etcd 3.6.14', action: 'download' } };
   expect(failureText(busy).what).toBe('“etcd 3.6.14” is busy: downloading.');

@@ -2,10 +2,10 @@
 export default {
   /** What the engine was asked to do: etcd's calls, and actions of its own. */
   calls: {
-    Range: 'read',
-    Put: 'write',
-    Txn: 'change',
-    DeleteRange: 'delete',
+    Range: 'read keys',
+    Put: 'write a key',
+    Txn: 'change keys',
+    DeleteRange: 'delete keys',
     Compact: 'compact old revisions',
     Watch: 'watch',
     LeaseGrant: 'grant a lease',
@@ -24,7 +24,7 @@ export default {
     MoveLeader: 'move the leadership to another member',
     Downgrade: 'downgrade the cluster',
     Snapshot: 'download a snapshot',
-    RangeStream: 'read',
+    RangeStream: 'read keys',
     AuthEnable: 'enable authentication',
     AuthDisable: 'disable authentication',
     AuthStatus: 'look up whether authentication is enabled',

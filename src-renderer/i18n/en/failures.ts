@@ -84,7 +84,7 @@ export default {
   },
   ETCD_STEPWISE: {
     what: 'The data of this cluster was written by etcd {written}; etcd {version} cannot take it over in one step.',
-    next: 'etcd updates one minor version at a time. Change to {first} first (each can also be a later patch), start the cluster each time and wait until all nodes are up; then change to {version}.',
+    next: 'etcd updates one minor version at a time. First run the cluster with {first} (or a later patch), each time until all nodes are up. Then change to {version}.',
   },
   CLUSTER_RUNNING: {
     what: 'The cluster “{name}” is running.',
