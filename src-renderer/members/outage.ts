@@ -1,5 +1,7 @@
 import type { FailureCode } from '@shared/contract/base/failures';
+import { isServing } from '@shared/contract/local';
 import { watch } from 'vue';
+import { useConnection } from '../connection/current';
 import { failureOf } from '../rpc/failure';
 import { readAgainWhenLinked } from '../rpc/read-again';
 import { useMembers } from './members';
@@ -14,15 +16,20 @@ const OF_OUTAGE: ReadonlySet<FailureCode | undefined> = new Set<FailureCode>([
 
 /**
  * Repeats a read that failed in an outage, as soon as the cluster on show has a leader or the link to the engine is back.
- * Until the effect scope ends. Not for actions, which the user repeats.
+ * When a local cluster starts, any failed read is repeated. Until the effect scope ends. Not for actions, which the user repeats.
  */
 export function readAgainAfterOutage(error: () => unknown, read: () => unknown): void {
-  const members = useMembers();
+  const [connection, members] = [useConnection(), useMembers()];
   readAgainWhenLinked(error, read);
   watch(
-    () => members.state?.leader?.term,
-    (term) => {
-      if (term !== undefined && OF_OUTAGE.has(failureOf(error())?.code)) void read();
+    [
+      () => members.state?.leader?.term,
+      () => connection.cluster?.nodes.some(({ state }) => isServing(state)),
+    ],
+    ([term, serves], [termBefore, served]) => {
+      if (error() === null) return;
+      const hasNewLeader = term !== undefined && term !== termBefore;
+      if ((serves && !served) || (hasNewLeader && OF_OUTAGE.has(failureOf(error())?.code))) void read();
     },
   );
 }

@@ -13,6 +13,8 @@ vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
 const calls = fakeEngine.keys;
+fakeLive(fakeEngine.local.watch);
+fakeLive(fakeEngine.connections.watch);
 const jobs = fakeLive(fakeEngine.jobs.watch);
 const status = fakeLive(calls.status);
 

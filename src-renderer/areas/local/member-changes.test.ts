@@ -14,7 +14,6 @@ import {
   sampleStatus,
   up,
 } from '../../members/sample';
-import { readAgainWhenServed } from '../../members/stopped';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { remedyFor } from '../../ui/remedy';
@@ -71,7 +70,7 @@ describe.each(['alarm-corrupt', 'alarm-nospace'] as const)('under %s', (trouble)
   it('what could not be read is read when the cluster has started', async () => {
     await shown([killed]);
     const [scope, read] = [effectScope(), vi.fn()];
-    scope.run(() => readAgainWhenServed(() => new Error('stopped'), read));
+    scope.run(() => readAgainAfterOutage(() => new Error('stopped'), read));
     await becomes([alarmed]);
     scope.stop();
     expect(read).toHaveBeenCalledOnce();

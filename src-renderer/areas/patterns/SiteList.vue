@@ -7,7 +7,7 @@ import { useConnection } from '../../connection/current';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
-import { readAgainWhenServed } from '../../members/stopped';
+import { readAgainAfterOutage } from '../../members/outage';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiBadge from '../../ui/UiBadge.vue';
@@ -34,7 +34,7 @@ watch(
 
 const search = () => sites.search(connection);
 if (sites.known.search === 'none' || sites.known.search === 'failed') void search();
-readAgainWhenServed(() => sites.known.error, search);
+readAgainAfterOutage(() => sites.known.error, search);
 
 const groups = computed(() => {
   const { found, opened } = sites.known;

@@ -15,7 +15,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { formatNumber } from '../../../words/format';
 import { copyPrefix } from '../state/copy';
-import { readAgainWhenServed, useStoppedCluster } from '../../../members/stopped';
+import { useStoppedCluster } from '../../../members/stopped';
 import FolderTable from './FolderTable.vue';
 import LeasedCount from './LeasedCount.vue';
 import { usePrefixCount } from './prefix-count';
@@ -40,7 +40,6 @@ const actions = useKeyActions();
 const { counted, error, busy, count } = usePrefixCount(() => ({ connection, prefix: path }));
 void count();
 const stopped = useStoppedCluster();
-readAgainWhenServed(() => error.value, count);
 
 const { state: status } = useLiveOf(
   () => connection,

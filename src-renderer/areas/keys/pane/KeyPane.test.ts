@@ -27,6 +27,7 @@ const shown = reactive<
 withoutFormats();
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
+vi.mock('../../../members/members', () => ({ useMembers: () => ({ state: null }) }));
 
 const lostQuorum = shallowRef<FailureValue | null>(null);
 vi.mock('../../../members/lost-quorum', () => ({ useLostQuorum: () => lostQuorum }));

@@ -27,6 +27,7 @@ const changes = fakeLive(calls.changes);
 withoutFormats();
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
+vi.mock('../../../members/members', () => ({ useMembers: () => ({ state: null }) }));
 
 const now = {
   key: bytes('k'),

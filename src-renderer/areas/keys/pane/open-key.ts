@@ -21,7 +21,8 @@ import {
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
 import { ofUser } from '../../../members/remote-members';
-import { readAgainWhenServed, useStoppedCluster } from '../../../members/stopped';
+import { readAgainAfterOutage } from '../../../members/outage';
+import { useStoppedCluster } from '../../../members/stopped';
 import { newSender, type Sender } from '../../../rpc/wire';
 import { useKeys } from '../state/store';
 import { decodedAhead } from '../../../values/decoded';
@@ -233,7 +234,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     },
     { immediate: true },
   );
-  readAgainWhenServed(
+  readAgainAfterOutage(
     () => readError.value,
     () => refresh('changed'),
   );
