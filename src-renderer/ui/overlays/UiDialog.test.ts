@@ -76,3 +76,22 @@ test('a field gets the focus when it is refused just after the dialog has unlock
   await vi.waitUntil(() => document.activeElement instanceof HTMLInputElement);
   expect(document.activeElement?.id).toBe('port');
 });
+
+test.each([
+  ['closes an untouched dialog', false],
+  ['leaves a dialog open once the user has typed in it', true],
+])('a click outside %s', async (_name, types) => {
+  const dialog = mount(UiDialog, {
+    attachTo: document.body,
+    props: { open: true, title: 'Title' },
+    slots: { default: '<input />' },
+    global: { stubs: dialogInPlace },
+  });
+  await flushPromises();
+  // The library starts to listen in a timer, so that it misses the click that opened the dialog.
+  await new Promise((resolve) => setTimeout(resolve));
+  if (types) await dialog.get('input').setValue('a');
+  await dialog.get('.bg-shade').trigger('pointerdown');
+  await flushPromises();
+  expect(dialog.emitted('update:open')).toEqual(types ? undefined : [[false]]);
+});

@@ -9,7 +9,7 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui';
-import { useSlots, useTemplateRef } from 'vue';
+import { ref, useSlots, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import { buttonClass } from '../buttons/button-style';
 import { provideDialogLock } from '../buttons/dialog-lock';
@@ -17,6 +17,7 @@ import { provideDialogLock } from '../buttons/dialog-lock';
 /**
  * A modal dialog: moves the focus to its first control, traps it, closes with Escape, and returns the focus.
  * While one of its buttons is busy, all but its footer is locked, because what is typed then would be lost.
+ * Once the user has typed in it, a click beside it no longer closes it.
  * Slots: default, `footer`.
  */
 const {
@@ -32,6 +33,8 @@ const open = defineModel<boolean>('open', { required: true });
 const slots = useSlots();
 const fields = useTemplateRef<HTMLElement>('fields');
 const isLocked = provideDialogLock(() => fields.value?.closest<HTMLElement>('[role=dialog]'));
+const hasInput = ref(false);
+watch(open, () => (hasInput.value = false));
 
 const widths = {
   sm: 'max-w-[400px]',
@@ -51,6 +54,7 @@ const described = () => (description === undefined ? { 'aria-describedby': undef
         v-bind="described()"
         class="fixed top-1/2 left-1/2 z-50 flex max-h-[calc(var(--window-height)-48px)] w-[calc(var(--window-width)-48px)] -translate-x-1/2 -translate-y-1/2 animate-[fade-in_120ms] flex-col rounded-xl border border-line-strong bg-raised shadow-lift outline-none"
         :class="widths[size]"
+        @pointer-down-outside="hasInput && $event.preventDefault()"
       >
         <header
           class="max-h-[calc(var(--window-height)/4)] shrink-0 overflow-y-auto pt-4 pr-14 pb-3 pl-5 wrap-anywhere"
@@ -61,7 +65,9 @@ const described = () => (description === undefined ? { 'aria-describedby': undef
           }}</DialogDescription>
         </header>
         <div class="min-h-0 flex-1 overflow-y-auto px-5 pt-1 pb-5">
-          <fieldset ref="fields" class="contents" role="none" :disabled="isLocked"><slot /></fieldset>
+          <fieldset ref="fields" class="contents" role="none" :disabled="isLocked" @input="hasInput = true">
+            <slot />
+          </fieldset>
         </div>
         <footer
           v-if="slots['footer']"

@@ -7,7 +7,7 @@ import {
   MAX_QUIET_SECONDS,
   noCondition,
 } from '@shared/contract/watch-rules';
-import { computed, reactive, ref, useId } from 'vue';
+import { computed, useId } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../actions/attempt';
@@ -23,9 +23,10 @@ import { showToast } from '../../../ui/overlays/toast';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
-import { conditionOf, formOf, lengthMistake } from '../filter/condition-form';
+import { conditionOf, lengthMistake } from '../filter/condition-form';
 import ConditionFields from '../filter/ConditionFields.vue';
-import { changeChoiceNames, changeChoiceOf, changeChoices } from '../filter/filter';
+import { changeChoiceNames, changeChoices } from '../filter/filter';
+import { alertFormOf, useAlertForms } from './alert-form';
 import { mayNotify } from './signals';
 
 /** Edits the rule of an alert, or of a new one (`alert` null). Mounted for each edit. */
@@ -39,13 +40,21 @@ const emit = defineEmits<{ done: [] }>();
 const id = useId();
 const { busy, error, attempt } = useAttempt();
 
-const form = reactive({ ...rule, changes: changeChoiceOf(rule.changes), condition: formOf(rule.condition) });
-const quiet = ref<number | null>(rule.quietSeconds);
+const forms = useAlertForms();
+/** A new alert starts from the filter, so another filter gets another form. */
+const name = JSON.stringify([watch, alert, rule]);
+const form = (forms.of(name).typed ??= alertFormOf(rule));
+function finish(): void {
+  forms.clear(name);
+  emit('done');
+}
+
 const changes = computed(() =>
   choice(form, 'changes', changeChoiceNames, (each) => t(`watch.changeKinds.${each}`)),
 );
 const mistakes = computed(() => {
-  const isInRange = quiet.value !== null && quiet.value >= 1 && quiet.value <= MAX_QUIET_SECONDS;
+  const isInRange =
+    form.quietSeconds !== null && form.quietSeconds >= 1 && form.quietSeconds <= MAX_QUIET_SECONDS;
   const condition = conditionOf(form.condition) ?? noCondition;
   const spot = blindSpot({ changes: [...changeChoices[form.changes]], condition }, options);
   return {
@@ -70,7 +79,7 @@ async function askToNotify(): Promise<void> {
 
 async function save(): Promise<void> {
   const condition = conditionOf(form.condition);
-  if (!condition || quiet.value === null || Object.values(mistakes.value).some((each) => each !== null))
+  if (!condition || form.quietSeconds === null || Object.values(mistakes.value).some((each) => each !== null))
     return;
   if (form.notifies) void askToNotify();
   const typed = {
@@ -78,11 +87,11 @@ async function save(): Promise<void> {
     name: form.name.trim() || usualName.value,
     changes: [...changeChoices[form.changes]],
     condition,
-    quietSeconds: quiet.value,
+    quietSeconds: form.quietSeconds,
     command: form.command.trim(),
   };
   await engine.watch.setAlert({ watch, alert, rule: typed });
-  emit('done');
+  finish();
 }
 </script>
 
@@ -107,7 +116,13 @@ async function save(): Promise<void> {
           <UiSwitch v-model="form.sounds" :label="t('watch.alert.sounds')" />
         </div>
         <UiField v-slot="field" :label="t('watch.alert.quiet')" :error="mistakes.quiet">
-          <UiNumberInput v-bind="field" v-model="quiet" :min="1" :max="MAX_QUIET_SECONDS" suffix="s" />
+          <UiNumberInput
+            v-bind="field"
+            v-model="form.quietSeconds"
+            :min="1"
+            :max="MAX_QUIET_SECONDS"
+            suffix="s"
+          />
         </UiField>
       </div>
       <UiField v-slot="field" :label="t('watch.alert.command')" :hint="commandHint" :error="mistakes.command">
@@ -122,7 +137,7 @@ async function save(): Promise<void> {
       <UiFailure v-if="error !== null" :error="error" />
     </form>
     <template #footer>
-      <UiButton @click="emit('done')">{{ t('ui.cancel') }}</UiButton>
+      <UiButton @click="finish">{{ t('ui.cancel') }}</UiButton>
       <UiButton type="submit" :form="id" variant="primary" :busy="busy">{{
         t('watch.alert.submit')
       }}</UiButton>

@@ -120,3 +120,24 @@ it.each([
     ) !== null;
   expect([isRefused(false), isRefused(true)]).toEqual([needs, false]);
 });
+
+it('the dialog keeps what was typed until it is cancelled', async () => {
+  const UiDialog = { template: '<div><slot /><footer><slot name="footer" /></footer></div>' };
+  const opened = () =>
+    mount(AlertDialog, {
+      props: { watch: 'w', alert: null, rule: armed.rule, options: defaultOptions },
+      global: { stubs: { ConditionFields: true, UiDialog } },
+    });
+  const first = opened();
+  await first.get('input').setValue('rollbacks');
+  first.unmount();
+
+  const second = opened();
+  expect(second.get('input').element.value).toBe('rollbacks');
+  await second.get('footer button').trigger('click');
+  second.unmount();
+
+  const third = opened();
+  expect(third.get('input').element.value).toBe('deploys');
+  third.unmount();
+});
