@@ -11,7 +11,7 @@ import { readAgainAfterOutage } from '../../members/outage';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiBadge from '../../ui/UiBadge.vue';
-import { compareTexts } from '../../words/format';
+import { compareTexts, formatClock } from '../../words/format';
 import { patternIcons } from './state/icons';
 import { usePlaygrounds } from './state/playgrounds';
 import { isSame, useSites } from './state/sites';
@@ -33,7 +33,7 @@ watch(
 );
 
 const search = () => sites.search(connection);
-if (sites.known.search === 'none' || sites.known.search === 'failed') void search();
+sites.refresh(connection);
 readAgainAfterOutage(() => sites.known.error, search);
 
 const groups = computed(() => {
@@ -52,8 +52,9 @@ const groups = computed(() => {
 });
 const isBusy = computed(() => sites.known.search === 'busy');
 const status = computed(() => {
-  const { search: state, found } = sites.known;
-  return state === 'none' ? '' : t(`patterns.find.${state}`, {}, found.length);
+  const { search: state, found, searched } = sites.known;
+  const at = searched ? formatClock(searched.at) : '';
+  return state === 'none' ? '' : t(`patterns.find.${state}`, { at }, found.length);
 });
 </script>
 

@@ -24,8 +24,8 @@ export default {
     cancel: 'Cancel the search',
     busy: 'Searching the cluster…',
     cancelled: 'The search was cancelled',
-    done: 'No other patterns found | {n} found in this cluster | {n} found in this cluster',
-    partly: '{n} found; not all keys were checked',
+    done: 'No other patterns found at {at} | {n} found at {at} | {n} found at {at}',
+    partly: '{n} found at {at}; not all keys were checked',
     failed: 'The search failed',
   },
   open: {

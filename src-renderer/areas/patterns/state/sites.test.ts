@@ -44,3 +44,19 @@ it.each([
   await expect.poll(() => sites.known.search).toBe('done');
   expect(sites.known.found.map(({ prefix }) => prefix)).toEqual(prefixes);
 });
+
+it.each([
+  [10, 2],
+  [5000, 1],
+])('after a search of %i ms, a list that is shown again has searched %i times', async (tookMs, times) => {
+  setActivePinia(createPinia());
+  const sites = useSites();
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+  find.mockReset().mockResolvedValue({ sites: [], isWhole: true });
+  const searching = sites.search(connection);
+  clock.mockReturnValue(tookMs);
+  await searching;
+  clock.mockRestore();
+  sites.refresh(connection);
+  expect(find).toHaveBeenCalledTimes(times);
+});

@@ -30,8 +30,13 @@ interface Known {
   readonly opened: readonly Site[];
   readonly found: readonly FoundSite[];
   readonly search: 'none' | 'busy' | 'done' | 'partly' | 'cancelled' | 'failed';
+  /** When the last search that ended well began (ISO 8601), and how long it took. */
+  readonly searched: { readonly at: string; readonly tookMs: number } | null;
   readonly error: unknown;
 }
+
+/** A longer search is repeated only on request. Milliseconds. */
+const CHEAP_MS = 1000;
 
 const AT_FIRST: Known = {
   target: null,
@@ -39,6 +44,7 @@ const AT_FIRST: Known = {
   opened: [],
   found: [],
   search: 'none',
+  searched: null,
   error: null,
 };
 
@@ -65,6 +71,7 @@ export const useSites = defineStore('patterns.sites', () => {
   async function search(to: ConnectionRef): Promise<void> {
     if (of(to).search === 'busy') return;
     update(to, { search: 'busy', error: null });
+    const [at, began] = [new Date().toISOString(), performance.now()];
     try {
       const result = await searches.run(nameOf(to), (signal) =>
         engine.patterns.find({ connection: to }, { signal }),
@@ -76,11 +83,19 @@ export const useSites = defineStore('patterns.sites', () => {
       const { sites, isWhole } = result;
       update(to, {
         search: isWhole ? 'done' : 'partly',
+        searched: { at, tookMs: performance.now() - began },
         found: sites.filter(({ prefix }) => !prefix.startsWith(PLAYGROUND_PREFIX)),
       });
     } catch (error) {
       update(to, { search: 'failed', error });
     }
+  }
+
+  /** Call it when the list is shown. It searches, unless the user cancelled the last search or that took long. */
+  function refresh(to: ConnectionRef): void {
+    const { search: state, searched } = of(to);
+    const isCheap = (searched?.tookMs ?? 0) < CHEAP_MS;
+    if (state === 'failed' || (state !== 'cancelled' && isCheap)) void search(to);
   }
 
   /** Forgets what was found and searches again when the connection leads to another cluster than before. */
@@ -107,5 +122,5 @@ export const useSites = defineStore('patterns.sites', () => {
   });
 
   /** `isAsking`: whether the dialog that opens a prefix is open. */
-  return { known, choose, search, cancelSearch, noteTarget, isAsking: ref(false) };
+  return { known, choose, search, refresh, cancelSearch, noteTarget, isAsking: ref(false) };
 });
