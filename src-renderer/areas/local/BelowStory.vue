@@ -6,6 +6,7 @@ import { useClusterActions } from './cluster-actions';
 import FaultBar from './faults/FaultBar.vue';
 import { isApart } from './faults/words';
 import { useNodes } from './node/use-nodes';
+import { failsBySetup } from './obstacle';
 import { tellStory } from './story';
 
 /** What lasts and has a way back: the faults of links, and a lost majority whose data may be gone. */
@@ -14,6 +15,7 @@ const { menu } = useClusterActions();
 
 const ways = computed(() => {
   if (!cluster.value || isApart(cluster.value)) return [];
+  if (cluster.value.nodes.every(({ state }) => failsBySetup(state))) return [];
   const { kind } = tellStory(cluster.value, nodes.value, quorum.value, named.value);
   const isLost = kind === 'fallen' || (kind === 'no-leader' && quorum.value.kind !== 'held');
   return isLost ? menu(cluster.value, ['recover', 'restore']).filter((item) => item.kind === 'item') : [];

@@ -1,5 +1,5 @@
 import type { Cluster, NodeState, Trouble } from '@shared/contract/local';
-import { flushPromises } from '@vue/test-utils';
+import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { describe, expect, it, vi } from 'vitest';
 import { effectScope } from 'vue';
@@ -17,6 +17,7 @@ import {
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { remedyFor } from '../../ui/remedy';
+import BelowStory from './BelowStory.vue';
 import { useClusterActions } from './cluster-actions';
 import { quorumWords } from './membership/quorum-words';
 import { useNodeActions } from './node/use-node-actions';
@@ -159,4 +160,23 @@ it('opens no dialog for a change of members while another change is under way', 
   expect(hindrances()).toEqual(Array(3).fill(expect.stringMatching(/^Wait until/)));
   await recovering;
   expect(hindrances()).toEqual([null, null, null]);
+});
+
+it.each([
+  ['data-corrupt', true],
+  ['flag-unknown', false],
+  ['port-taken', false],
+] as const)('a recovery is suggested when every node ends with %s: %s', async (trouble, isSuggested) => {
+  const exited: NodeState = {
+    kind: 'exited',
+    how: 'itself',
+    code: 2,
+    at: killed.at,
+    reason: { trouble, detail: '' },
+    tail: [],
+  };
+  await shown([exited, exited, exited]);
+  const below = mount(BelowStory);
+  expect(below.text().includes('Restore a snapshot')).toBe(isSuggested);
+  below.unmount();
 });

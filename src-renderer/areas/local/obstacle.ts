@@ -1,5 +1,6 @@
+import type { FailureCode } from '@shared/contract/base/failures';
 import { groupsOf } from '@shared/contract/links';
-import type { Cluster } from '@shared/contract/local';
+import type { Cluster, NodeState, Trouble } from '@shared/contract/local';
 import { isAlive, isDataDamaged, isDataGone } from '../../connection/running';
 import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';
@@ -28,4 +29,20 @@ export function obstacleOf({ faults }: Cluster, nodes: readonly NodeView[], quor
     usable,
   );
   return groups.length > 1 ? { kind: 'links', missing } : null;
+}
+
+const OF_SETUP: ReadonlySet<Trouble | FailureCode | undefined> = new Set<Trouble | FailureCode>([
+  'flag-unknown',
+  'port-taken',
+  'binary-missing',
+  'binary-too-old',
+  'NODE_PORT_TAKEN',
+  'ETCD_GONE',
+  'ETCD_UNUSABLE',
+]);
+
+/** Whether a node cannot start because of its flags, its ports or its etcd. Other data would not help it. */
+export function failsBySetup(state: NodeState): boolean {
+  if (state.kind === 'failed') return OF_SETUP.has(state.failure.code);
+  return state.kind === 'exited' && OF_SETUP.has(state.reason?.trouble);
 }
