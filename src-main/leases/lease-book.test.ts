@@ -288,3 +288,19 @@ it('the term of another cluster tells of no election, and hides none', async () 
   expect([await see(1n, 2n), await see(2n, 9n), await see(1n, 2n)]).toEqual([null, null, null]);
   expect(await see(1n, 3n)).not.toBeNull();
 });
+
+it.each([
+  ['it answers again', () => (source.isUntold = () => false)],
+  ['the lease is gone', () => source.leases.clear()],
+])('a server that lists a lease but does not tell its time is failing, until %s', async (_, mend) => {
+  source.add(1n, 600);
+  source.isUntold = () => true;
+  open().look({}, [1n]);
+  await pass(2000);
+  expect(book.phase.value.kind).toBe('live');
+  await pass(3000);
+  expect(book.phase.value).toMatchObject({ kind: 'failing', failure: { code: 'NO_LEADER' } });
+  mend();
+  await pass(3000);
+  expect(book.phase.value.kind).toBe('live');
+});

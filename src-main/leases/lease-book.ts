@@ -22,6 +22,8 @@ const GATHERED = { above: 1000, ms: 1000 } as const;
 const KEPT_RAN_OUT = 3;
 /** A lease is reported as expired only if etcd answered about it within this time. Milliseconds. */
 const WITNESSED_MS = 5000;
+/** When every call for a lease's time has failed for this long, the window says why. An election is shorter. Milliseconds. */
+const UNTOLD_MS = 3000;
 
 export interface LeaseBookOptions {
   readonly source: LeaseSource;
@@ -60,6 +62,8 @@ export class LeaseBook implements Disposable {
   #withoutTtl = 0;
   #newLeaderAt: string | null = null;
   #ranOut: RanOutLease[] = [];
+  /** Set while the calls for the leases in sight fail: since when, and the latest of them. */
+  #untold: { readonly since: number; readonly id: bigint; readonly error: unknown } | null = null;
 
   constructor({ source, clock }: LeaseBookOptions) {
     this.#source = source;
@@ -166,9 +170,10 @@ export class LeaseBook implements Disposable {
         if (isAborted(signal)) return;
         took = this.#clock() - askedAt;
         await this.#apply(listing, askedAt, signal);
-        if (this.phase.value.kind !== 'live') this.phase.value = { kind: 'live' };
+        this.#listed();
       } catch (error) {
         if (isAborted(signal)) return;
+        this.#untold = null;
         this.#failed(error);
       }
       // A single slow listing may have waited for an election, which says nothing about its cost.
@@ -271,6 +276,7 @@ export class LeaseBook implements Disposable {
     try {
       const life = await this.#source.timeToLive(lease.id, { keys, signal: this.#end.signal });
       if (this.#leases.get(lease.id) !== lease) return;
+      this.#untold = null;
       const asked = { askedAt, answeredAt: this.#clock() };
       if (keys && lease.hearKeys(life.keys, asked)) this.#changed();
       this.hear(lease.id, asked, heardExpiry(life.ttl, asked), life.grantedTtl);
@@ -286,10 +292,20 @@ export class LeaseBook implements Disposable {
         lease.askedAt = before;
       } else {
         lease.missAnswer(askedAt);
+        if (this.#inSight.has(lease.id))
+          this.#untold = { since: this.#untold?.since ?? this.#clock(), id: lease.id, error };
         this.#asks.rest(this.#backoff.next());
       }
       this.#schedule(lease);
     }
+  }
+
+  /** A listing alone is not live: it has no times. */
+  #listed(): void {
+    if (this.#untold && !(this.#inSight.has(this.#untold.id) && this.#leases.has(this.#untold.id)))
+      this.#untold = null;
+    if (this.#untold && this.#clock() - this.#untold.since >= UNTOLD_MS) this.#failed(this.#untold.error);
+    else if (this.phase.value.kind !== 'live') this.phase.value = { kind: 'live' };
   }
 
   #failed(error: unknown): void {

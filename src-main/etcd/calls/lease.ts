@@ -44,19 +44,19 @@ export async function revokeLease(client: EtcdClient, id: bigint, options?: Call
   await client.call(Lease.method.leaseRevoke, { ID: id }, options);
 }
 
-/** LeaseTimeToLive, for which a negative granted TTL is a damaged answer. */
+/** Far longer than etcd grants. Seconds. */
+const UNCOUNTED_TTL = 9_200_000_000;
+
+/** LeaseTimeToLive, for which an impossible granted TTL is a damaged answer. */
 const checkedTimeToLive = {
   ...Lease.method.leaseTimeToLive,
   output: checkedOutput(Lease.method.leaseTimeToLive, ({ grantedTTL }) => {
-    if (grantedTTL < 0n) throw new Damaged('ttl');
+    if (grantedTTL < 0n || grantedTTL > UNCOUNTED_TTL) throw new Damaged('ttl');
   }),
 };
 
 /** The size limit for an answer without keys, which holds only a few numbers. Many such calls run at once. */
 const TIME_BYTES = 4096;
-
-/** Far longer than etcd grants. Seconds. */
-const UNCOUNTED_TTL = 9_200_000_000;
 
 /**
  * The remaining time of a lease, and its keys if asked for. Any member forwards the question to the leader, which
