@@ -102,6 +102,8 @@ describe('the etcdctl of a terminal', () => {
   it.each([
     [true, `echo '"PeerURL" : "http://b:2" "ClientURL" : "https://b:1"'`],
     [false, `echo '"ClientURL" : "https://a:1" "ClientURL" : "http://b:1"'`],
+    [false, `echo '"ClientURL" : "HTTP://b:1"'`],
+    [false, `echo '"ClientURL" : "unix://b:1"'`],
     [false, 'exit 1'],
   ])('passes the password on (%s) with --cluster when the member list is: %s', (passes, list) => {
     appendFileSync(join(folder, 'etcdctl'), `[ "$1" != member ] || ${list}\n`);

@@ -100,7 +100,8 @@ function keepingTls(etcdctl: string): string {
   [ -z "$asked" ] || export ETCDCTL_ENDPOINTS="$asked"
   unset ETCDCTL_WRITE_OUT ETCDCTL_CLUSTER
   members=$(${quote(etcdctl)} \${quorate_timeout-} member list --write-out=fields </dev/null) || exit 1
-  case $members in *'"ClientURL" : "http://'*) exit 1 ;; esac
+  plain=$(printf '%s\\n' "$members" | command -p sed 's|"ClientURL" : "https://||g') || exit 1
+  case $plain in *'"ClientURL"'*) exit 1 ;; esac
 `;
 }
 
