@@ -79,3 +79,8 @@ it('hides all of a text that has a Secret and is not quite JSON', () => {
   const secret = '{"kind":"Secret","data":{"pw":"hunter2"}}';
   expect([`\uFEFF${secret}`, `${secret}\n${secret}`].map(maskSecrets)).toEqual([MASK, MASK]);
 });
+
+it('does not repeat an overlong name of a Secret for each entry', () => {
+  const secret = { kind: 'Secret', metadata: { name: 'n'.repeat(100_000) }, data: { a: '' } };
+  expect(secretData(JSON.stringify([secret, secret])).map(({ name }) => name.length)).toEqual([255, 255]);
+});

@@ -119,6 +119,9 @@ function maskJson(text: string): string {
   return hidden.length > 0 ? JSON.stringify(whole) : text;
 }
 
+/** Kubernetes allows no longer name. Each entry repeats it. */
+const LONGEST_NAME = 253;
+
 /** The entries of `data`, still in base64: of all Secrets in JSON, or of one Secret in YAML as kubectl writes it. */
 export function secretData(text: string): { readonly name: string; readonly base64: string }[] {
   if (YAML_SECRET.test(text)) {
@@ -129,7 +132,7 @@ export function secretData(text: string): { readonly name: string; readonly base
   const secrets = secretsInJson(text)?.secrets ?? [];
   return secrets.flatMap(({ data, metadata }) => {
     const { name: owner } = fieldsOf(metadata);
-    const prefix = secrets.length > 1 && typeof owner === 'string' ? `${owner}/` : '';
+    const prefix = secrets.length > 1 && typeof owner === 'string' ? `${owner.slice(0, LONGEST_NAME)}/` : '';
     return Object.entries(fieldsOf(data)).flatMap(([name, base64]) =>
       typeof base64 === 'string' ? { name: prefix + name, base64 } : [],
     );
