@@ -80,6 +80,11 @@ export class DataFaults {
   }
 }
 
+/** A copy of a node's data has the old member list. A node started on it could wait for members that are gone, or elect itself alone. */
+export function retireCopies(nodes: readonly LocalNode[]): void {
+  for (const node of nodes) if (node.record.copiedAt) node.noteCopy(undefined);
+}
+
 function copyOf({ dataFolder }: LocalNode): string {
   return `${dataFolder}-copy`;
 }

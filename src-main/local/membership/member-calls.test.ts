@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 import { MemberCalls } from './member-calls';
-import type { MembersOf } from './membership';
+import type { MembersOf } from './members-of';
 
 const running = { name: 'n3', process: { pausedSince: null }, record: {} };
 const cutOff = (node: string): Pick<LastingFault, 'fault'> => ({ fault: { kind: 'cut-off', node } });

@@ -5,20 +5,14 @@ import { Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { memberList, type NamedMember } from '../../etcd/calls/cluster';
 import { EtcdChannel } from '../../etcd/links/channel';
-import type { MemberObserver } from '../../members/observer';
-import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { isElsewhere, memberOf } from '../node/member-of';
 import { clientUrl } from '../process/plan';
 import { awayElsewhere } from './elsewhere';
+import type { MembersOf } from './members-of';
 
-/** What it needs of its cluster. */
-interface Called {
-  readonly nodes: readonly LocalNode[];
-  readonly observer: () => MemberObserver;
-  readonly links: Pick<ClusterLinks, 'faults'>;
-}
+type Called = Pick<MembersOf, 'nodes' | 'observer' | 'links'>;
 
 /**
  * etcd changes who its members are only when they have been connected for 5 s, and while somebody leads, so that is waited for.

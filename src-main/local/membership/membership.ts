@@ -5,71 +5,22 @@ import { quorumOf } from '@shared/etcd/quorum';
 import { compareMinors } from '@shared/etcd/versions';
 import { errorText, Failure, isFailure, partsOf } from '../../base/failure';
 import { pause } from '../../base/live';
-import type { Log } from '../../base/log';
-import type { EtcdctlCommand } from '../../base/recorder';
 import type { NamedMember } from '../../etcd/calls/cluster';
-import {
-  addLearner,
-  memberList,
-  moveLeader,
-  promoteMember,
-  removeMember,
-  updateMember,
-} from '../../etcd/calls/cluster';
-import type { EtcdChannel } from '../../etcd/links/channel';
-import { Auth } from '../../etcd/gen/auth_pb';
+import { addLearner, memberList, moveLeader, promoteMember, removeMember } from '../../etcd/calls/cluster';
 import { hexId } from '../../etcd/ids';
-import type { MemberObserver } from '../../members/observer';
-import { databaseOf, hasAuthIn } from '../data/data-says';
 import { erase } from '../data/folders';
-import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { isElsewhere, memberOf } from '../node/member-of';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
-import type { NodeProcess } from '../process/node-process';
-import { checkPorts, consecutive, findPortsNear } from '../process/ports';
-import type { NodeRecord } from '../record/record';
+import { findPortsNear } from '../process/ports';
+import { retireCopies } from './data-faults';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { awayElsewhere, healthOf } from './elsewhere';
 import { AGAIN_MS, MemberCalls } from './member-calls';
+import type { MembersOf } from './members-of';
+import { Moves } from './moves';
 import { saveCommit, saveIndex } from './save-index';
-
-/** What it needs of its cluster. */
-export interface MembersOf {
-  /** Changes with `insert` and `drop`. */
-  readonly nodes: readonly LocalNode[];
-  readonly observer: () => MemberObserver;
-  readonly links: Pick<ClusterLinks, 'faults'>;
-  /** Adds a node to the cluster's record, unless that cannot be saved. */
-  readonly insert: (record: NodeRecord) => Promise<LocalNode>;
-  /** Takes a node that does not run out of the cluster's record. */
-  readonly drop: (node: LocalNode) => Promise<void>;
-  readonly start: (node: LocalNode) => Promise<void>;
-  /** Forgets what a node answered last. */
-  readonly forgetAnswers: (node: LocalNode) => void;
-  /** Stops a node and frees its ports. */
-  readonly stop: (node: LocalNode) => Promise<void>;
-  /** Throws for a node that could not start again if it ended now: it may still hold the last copy of its data. */
-  readonly refuseLastCopy: (node: LocalNode) => Promise<unknown>;
-  /** Throws when the cluster's etcd is gone or cannot read its data, so that no node could start. */
-  readonly refuseUnusableEtcd: () => Promise<unknown>;
-  /** The version of the cluster's etcd. A node that has just joined may not have told its own yet. */
-  readonly etcdVersion: () => string;
-  /** How many learners etcd allows at a time. */
-  readonly mostLearners: () => number;
-  /** Keeps other actions off a node. */
-  readonly during: (
-    node: string,
-    action: 'joining' | 'leaving' | 'restarting',
-    work: () => Promise<void>,
-  ) => Promise<void>;
-  /** The ports that our clusters reserve, this one's included. */
-  readonly reserved: () => ReadonlyMap<number, string>;
-  /** Called with what etcdctl would have done the same with. */
-  readonly did: (command: EtcdctlCommand) => void;
-  readonly log: Log;
-}
 
 /** Why a learner has to wait for its vote. */
 const waiting: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'MEMBERS_NEED_USER']);
@@ -79,16 +30,16 @@ const waiting: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'MEMBERS_NEED_US
  * caught up. What a node is to become stands in its record, so that a start of the app goes on where another one ended.
  */
 export class Membership {
+  readonly moves: Moves;
   readonly #cluster: MembersOf;
   readonly #members: MemberCalls;
   readonly #settling = new Set<LocalNode>();
-  /** Since whose start the members know where their node listens. */
-  readonly #placed = new WeakSet<NodeProcess>();
   #underWay: FailureData<'BUSY'> | null = null;
 
   constructor(cluster: MembersOf) {
     this.#cluster = cluster;
     this.#members = new MemberCalls(cluster);
+    this.moves = new Moves(cluster, this.#members);
   }
 
   /** Adds a node and starts it; returns its name. Leaves nothing behind when the members do not take it in. */
@@ -135,10 +86,10 @@ export class Membership {
     await this.#members.change(node, async (channel, member) => {
       const { rows } = this.#cluster.observer().state.value;
       await finishDowngrade(channel, rows, this.#cluster.did);
-      if (member) return this.#tellPort(channel, member, url);
+      if (member) return this.moves.tellPort(channel, member, url);
       refuseDowngrade(rows);
       await addLearner(channel, url);
-      this.#retireCopies();
+      retireCopies(this.#cluster.nodes);
       this.#cluster.did({
         words: ['member', 'add'],
         flags: ['--learner', `--peer-urls=${url}`],
@@ -207,31 +158,6 @@ export class Membership {
   }
 
   /**
-   * Gives a node two other ports, the first for clients, and restarts it if it runs. `look` then tells the members where it is:
-   * until then it reaches them, but they do not reach it. Throws PORT_TAKEN, NODE_DATA_GONE, NODE_NOT_JOINED,
-   * NODE_STILL_MOVING and MEMBERS_NEED_USER; then nothing has changed.
-   */
-  async move(node: LocalNode, clientPort: number): Promise<void> {
-    const { during, refuseLastCopy, refuseUnusableEtcd, reserved, start, stop } = this.#cluster;
-    await during(node.name, 'restarting', async () => {
-      const own = [node.record.clientPort, node.record.peerPort];
-      const ports = consecutive(clientPort, 2);
-      await checkPorts(
-        ports.filter((port) => !own.includes(port)),
-        { reserved: new Map([...reserved()].filter(([port]) => port !== node.record.movedFrom)) },
-      );
-      // A node that is still to join has nothing to lose, and a taken port may be what keeps it from joining.
-      if (node.lives || !node.record.joins) await refuseLastCopy(node);
-      if (node.lives) await refuseUnusableEtcd();
-      if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);
-      const ran = node.lives;
-      if (ran) await stop(node);
-      node.moveTo(clientPort);
-      if (ran) await start(node);
-    });
-  }
-
-  /**
    * Gives their votes to the nodes that wait for one and have caught up, and tells the members where a node listens since its
    * start. Called at each answer of the members.
    */
@@ -242,65 +168,8 @@ export class Membership {
       if (serves && status) node.noteLearner(status.isLearner);
       if (!process || this.#settling.has(node)) continue;
       if (serves && record.joins) void this.#settle(node);
-      // A node that moved may know only old ports of the others. It then serves only after they have learned its new one.
-      const isDue = record.movedFrom !== undefined || (serves && !record.joins);
-      if (isDue && !this.#placed.has(process)) void this.#place(node, process);
+      this.moves.look(node, process);
     }
-  }
-
-  /**
-   * Throws when the members might never learn a node's new ports. Two nodes that both moved do not reach each other, and without
-   * a quorum nobody can be told. With authentication on, only root may tell them.
-   */
-  async #refuseUntellable(node: LocalNode): Promise<void> {
-    const others = this.#cluster.nodes.filter((each) => each !== node);
-    const [first] = others;
-    if (!first) return;
-    try {
-      // Only root may list the users, too.
-      await this.#members.ask(null, (channel) => channel.unary(Auth.method.userList, {}));
-    } catch (error) {
-      if (!isFailure(error) || error.code === 'MEMBERS_NEED_USER') throw error;
-      // No member answered, so the data must tell.
-      if (this.#cluster.nodes.some(({ lives, dataFolder }) => !lives && hasAuthIn(databaseOf(dataFolder))))
-        throw new Failure('MEMBERS_NEED_USER', { endpoint: clientUrl(first.record) });
-    }
-    // This comes last: with authentication on, waiting for that node would not help.
-    const moving = others.find(({ record }) => record.movedFrom !== undefined);
-    if (moving) throw new Failure('NODE_STILL_MOVING', { node: moving.name });
-  }
-
-  async #place(node: LocalNode, process: NodeProcess): Promise<void> {
-    this.#placed.add(process);
-    const url = peerUrl(node.record);
-    try {
-      await this.#members.ask(null, async (channel) => {
-        const member = memberOf(node, await memberList(channel));
-        if (member) await this.#tellPort(channel, member, url);
-      });
-      if (node.record.movedFrom !== undefined) this.#retireCopies();
-      if (peerUrl(node.record) === url) node.notePlaced();
-    } catch (error) {
-      const waitsForUser =
-        isFailure(error) && error.code === 'MEMBERS_NEED_USER' && node.record.movedFrom !== undefined;
-      if (waitsForUser || (isFailure(error) && this.#members.mayPass(error, node)))
-        this.#placed.delete(process);
-      else
-        this.#cluster.log.warn('the members were not told a port', {
-          node: node.name,
-          reason: errorText(error),
-        });
-    }
-  }
-
-  async #tellPort(channel: EtcdChannel, member: NamedMember, url: string): Promise<void> {
-    if (member.peerUrls.includes(url)) return;
-    await updateMember(channel, member.ID, url);
-    this.#cluster.did({
-      words: ['member', 'update'],
-      flags: [`--peer-urls=${url}`],
-      args: [hexId(member.ID)],
-    });
   }
 
   /** The others know what a node is. A new one takes itself for a voter until it has read how it was added. */
@@ -314,7 +183,7 @@ export class Membership {
           this.#cluster.did({ words: ['member', 'promote'], args: [hexId(member.ID)] });
         }
         // An earlier try may have made the change and lost its answer.
-        this.#retireCopies();
+        retireCopies(this.#cluster.nodes);
         const version = this.#cluster.etcdVersion();
         if (member && compareMinors(version, '3.5') < 0) await saveIndex(channel, this.#cluster.did);
         if (member) node.joinAs(null);
@@ -379,15 +248,10 @@ export class Membership {
         await removeMember(channel, member.ID);
         this.#cluster.did({ words: ['member', 'remove'], args: [hexId(member.ID)] });
       } else if (wasRemoved) await check?.(members, channel.endpoint);
-      this.#retireCopies();
+      retireCopies(this.#cluster.nodes);
       await saveCommit(channel);
     });
     if (node.lives) await this.#cluster.stop(node);
-  }
-
-  /** A copy of a node's data has the old member list. A node started on it could wait for members that are gone, or elect itself alone. */
-  #retireCopies(): void {
-    for (const node of this.#cluster.nodes) if (node.record.copiedAt) node.noteCopy(undefined);
   }
 
   /** A leader that is to leave lets another one lead first: else the members would elect one only after a timeout. */

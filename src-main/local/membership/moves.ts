@@ -1,0 +1,116 @@
+import { errorText, Failure, isFailure } from '../../base/failure';
+import { memberList, type NamedMember, updateMember } from '../../etcd/calls/cluster';
+import { Auth } from '../../etcd/gen/auth_pb';
+import { hexId } from '../../etcd/ids';
+import type { EtcdChannel } from '../../etcd/links/channel';
+import { databaseOf, hasAuthIn } from '../data/data-says';
+import { memberOf } from '../node/member-of';
+import type { LocalNode } from '../node/node';
+import type { NodeProcess } from '../process/node-process';
+import { clientUrl, peerUrl } from '../process/plan';
+import { checkPorts, consecutive } from '../process/ports';
+import { retireCopies } from './data-faults';
+import type { MemberCalls } from './member-calls';
+import type { MembersOf } from './members-of';
+
+/** Moves nodes to other ports, and keeps their addresses in the member list up to date. */
+export class Moves {
+  readonly #cluster: MembersOf;
+  readonly #members: MemberCalls;
+  /** The processes whose ports the members know. */
+  readonly #placed = new WeakSet<NodeProcess>();
+
+  constructor(cluster: MembersOf, members: MemberCalls) {
+    this.#cluster = cluster;
+    this.#members = members;
+  }
+
+  /**
+   * Gives a node two other ports, the first for clients, and restarts it if it runs. `look` then tells the members where it is:
+   * until then it reaches them, but they do not reach it. Throws PORT_TAKEN, NODE_DATA_GONE, NODE_NOT_JOINED,
+   * NODE_STILL_MOVING and MEMBERS_NEED_USER; then nothing has changed.
+   */
+  async move(node: LocalNode, clientPort: number): Promise<void> {
+    const { during, refuseLastCopy, refuseUnusableEtcd, reserved, start, stop } = this.#cluster;
+    await during(node.name, 'restarting', async () => {
+      const own = [node.record.clientPort, node.record.peerPort];
+      const ports = consecutive(clientPort, 2);
+      await checkPorts(
+        ports.filter((port) => !own.includes(port)),
+        { reserved: new Map([...reserved()].filter(([port]) => port !== node.record.movedFrom)) },
+      );
+      // A node that is still to join has nothing to lose, and a taken port may be what keeps it from joining.
+      if (node.lives || !node.record.joins) await refuseLastCopy(node);
+      if (node.lives) await refuseUnusableEtcd();
+      if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);
+      const ran = node.lives;
+      if (ran) await stop(node);
+      node.moveTo(clientPort);
+      if (ran) await start(node);
+    });
+  }
+
+  /** Tells the members where a node listens, once for each of its processes. */
+  look(node: LocalNode, process: NodeProcess): void {
+    const { record, serves } = node;
+    // A node that moved may know only old ports of the others. It then serves only after they have learned its new one.
+    const isDue = record.movedFrom !== undefined || (serves && !record.joins);
+    if (isDue && !this.#placed.has(process)) void this.#place(node, process);
+  }
+
+  /** Sets a member's peer URL, unless it has that one already. */
+  async tellPort(channel: EtcdChannel, member: NamedMember, url: string): Promise<void> {
+    if (member.peerUrls.includes(url)) return;
+    await updateMember(channel, member.ID, url);
+    this.#cluster.did({
+      words: ['member', 'update'],
+      flags: [`--peer-urls=${url}`],
+      args: [hexId(member.ID)],
+    });
+  }
+
+  /**
+   * Throws when the members might never learn a node's new ports. Two nodes that both moved do not reach each other, and without
+   * a quorum nobody can be told. With authentication on, only root may tell them.
+   */
+  async #refuseUntellable(node: LocalNode): Promise<void> {
+    const others = this.#cluster.nodes.filter((each) => each !== node);
+    const [first] = others;
+    if (!first) return;
+    try {
+      // Only root may list the users, too.
+      await this.#members.ask(null, (channel) => channel.unary(Auth.method.userList, {}));
+    } catch (error) {
+      if (!isFailure(error) || error.code === 'MEMBERS_NEED_USER') throw error;
+      // No member answered, so the data must tell.
+      if (this.#cluster.nodes.some(({ lives, dataFolder }) => !lives && hasAuthIn(databaseOf(dataFolder))))
+        throw new Failure('MEMBERS_NEED_USER', { endpoint: clientUrl(first.record) });
+    }
+    // This comes last: with authentication on, waiting for that node would not help.
+    const moving = others.find(({ record }) => record.movedFrom !== undefined);
+    if (moving) throw new Failure('NODE_STILL_MOVING', { node: moving.name });
+  }
+
+  async #place(node: LocalNode, process: NodeProcess): Promise<void> {
+    this.#placed.add(process);
+    const url = peerUrl(node.record);
+    try {
+      await this.#members.ask(null, async (channel) => {
+        const member = memberOf(node, await memberList(channel));
+        if (member) await this.tellPort(channel, member, url);
+      });
+      if (node.record.movedFrom !== undefined) retireCopies(this.#cluster.nodes);
+      if (peerUrl(node.record) === url) node.notePlaced();
+    } catch (error) {
+      const waitsForUser =
+        isFailure(error) && error.code === 'MEMBERS_NEED_USER' && node.record.movedFrom !== undefined;
+      if (waitsForUser || (isFailure(error) && this.#members.mayPass(error, node)))
+        this.#placed.delete(process);
+      else
+        this.#cluster.log.warn('the members were not told a port', {
+          node: node.name,
+          reason: errorText(error),
+        });
+    }
+  }
+}
