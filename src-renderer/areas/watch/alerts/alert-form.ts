@@ -1,21 +1,19 @@
 import type { AlertRule } from '@shared/contract/watch-rules';
 import { reactive } from 'vue';
 import { defineKeptForm } from '../../../ui/form/kept-form';
-import { formOf } from '../filter/condition-form';
+import { type ConditionForm, formOf } from '../filter/condition-form';
 import { changeChoiceOf } from '../filter/filter';
 
+interface AlertForm extends Omit<AlertRule, 'changes' | 'condition' | 'quietSeconds'> {
+  changes: ReturnType<typeof changeChoiceOf>;
+  condition: ConditionForm;
+  quietSeconds: number | null;
+}
+
 /** The form that edits a rule. */
-export function alertFormOf(rule: AlertRule) {
-  return reactive({
-    ...rule,
-    changes: changeChoiceOf(rule.changes),
-    condition: formOf(rule.condition),
-    quietSeconds: rule.quietSeconds as number | null,
-  });
+export function alertFormOf(rule: AlertRule): AlertForm {
+  return reactive({ ...rule, changes: changeChoiceOf(rule.changes), condition: formOf(rule.condition) });
 }
 
 /** Keeps each edit of an alert until it is saved or cancelled. */
-export const useAlertForms = defineKeptForm<{ typed: ReturnType<typeof alertFormOf> | null }>(
-  'alert',
-  () => ({ typed: null }),
-);
+export const useAlertForms = defineKeptForm<{ typed: AlertForm | null }>('alert', () => ({ typed: null }));
