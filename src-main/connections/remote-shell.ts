@@ -4,8 +4,8 @@ import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
 import { Failure } from '../base/failure';
 import { derived, type Live } from '../base/live';
-import type { ClusterGroup } from '../etcd/links/lineage';
 import { Patience } from '../etcd/links/patience';
+import type { ClusterGroup } from '../etcd/sights';
 import { compareVersions, type Etcdctl, isSameMinor } from './etcdctl-choice';
 import type { ConnectionRecord } from './records';
 

@@ -56,7 +56,7 @@ export class SplitBrain implements Disposable {
     const isSplit = await haveOwnQuorums(this.#channels).catch(() => false);
     this.dispose();
     this.#notBefore = this.clock() + AGAIN_MS;
-    if (isSplit) this.credentials.lineage?.split(some, other);
+    if (isSplit) this.credentials.lineage?.sights.split(some, other);
   }
 }
 

@@ -17,6 +17,7 @@ import { LiveValue } from '../../base/live';
 import type { Log } from '../../base/log';
 import { Failure, isFailure } from '../../base/failure';
 import { mayRepeat, writes } from '../rpcs';
+import type { ClusterGroup } from '../sights';
 import { orCancelled } from '../signals';
 import { uploadMs } from './http2/uploads';
 import { type Attempting, attempts, FRESH_MS } from './attempts';
@@ -26,7 +27,7 @@ import type { Credentials } from './credentials';
 import { type EndpointHealth, EndpointLink } from './endpoint-link';
 import { exchange, type ExchangeOptions } from './exchange';
 import { HeldWrites } from './held-writes';
-import { type ClusterGroup, Lineage } from './lineage';
+import { Lineage } from './lineage';
 import { firstWithLeader } from './race';
 import { Retries } from './retries';
 import { admit } from './wire';
@@ -365,7 +366,8 @@ export class EtcdClient implements Disposable {
 
   #publish(): void {
     this.#health.value = this.#links.map((link) => link.health);
-    if (this.lineage.hasTwins) this.#comparing ??= this.#compare().finally(() => (this.#comparing = null));
+    if (this.lineage.sights.hasTwins)
+      this.#comparing ??= this.#compare().finally(() => (this.#comparing = null));
   }
 }
 

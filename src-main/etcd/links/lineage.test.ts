@@ -259,7 +259,7 @@ test('the sides of a split stay apart through an election, until all follow one 
   status(lineage, 'a', { memberId: 1n, leader: 1n });
   status(lineage, 'b', { memberId: 2n, leader: 2n });
   expect(groups(lineage)).toBeNull();
-  lineage.split('a', 'b');
+  lineage.sights.split('a', 'b');
   status(lineage, 'c', { memberId: 3n });
   expect(groups(lineage)).toEqual([['a'], ['b']]);
   status(lineage, 'c', { memberId: 3n, leader: 2n });
@@ -283,7 +283,7 @@ test.each([
   status(lineage, 'b', { memberId: 2n, leader: 2n });
   if (source === 'read') read(lineage, 5n);
   else lineage.accepts('a', { clusterId: 1n, revision: 5n });
-  lineage.split('a', 'b');
+  lineage.sights.split('a', 'b');
   // The connection and its client both restart it.
   lineage.restart([chosen]);
   lineage.restart([chosen]);

@@ -2,26 +2,18 @@ import type { DescMethod, Message } from '@bufbuild/protobuf';
 import { isMessage } from '@bufbuild/protobuf';
 import { BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { MAX_PATH } from '@shared/contract/keys';
-import { isDeepStrictEqual } from 'node:util';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
-import { type Live, LiveValue } from '../../base/live';
+import type { Live } from '../../base/live';
 import { Fields } from '../fields';
 import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
 import { KV, RangeRequestSchema } from '../gen/kv_pb';
-import { type StatusResponse, StatusResponseSchema } from '../gen/maintenance_pb';
-import { hexId } from '../ids';
+import { StatusResponseSchema } from '../gen/maintenance_pb';
 import { COUNT_LIMIT } from '../limits';
 import { RevisionTimes } from '../revision-times';
 import { rpcPath } from '../rpcs';
+import { type ClusterGroup, Sights } from '../sights';
 import { decoded } from './answer';
-
-/** Endpoints of one cluster, out of several that are behind one connection. */
-export interface ClusterGroup {
-  /** Hex. Two single etcds with default flags have the same one. */
-  readonly clusterId: string;
-  readonly endpoints: readonly string[];
-}
 
 /**
  * What was at revision `from` answers from revision `to`: the cluster went back to an earlier state, or another cluster
@@ -59,28 +51,8 @@ interface Claim {
   readonly order: number;
 }
 
-/** The last status of an endpoint. */
-interface Sight {
-  readonly clusterId: bigint;
-  readonly memberId: bigint;
-  /** 0 for none. */
-  readonly leader: bigint;
-  readonly term: bigint;
-  readonly index: bigint;
-  readonly version: string;
-  /** Calls sent later have a higher `order`. */
-  readonly order: number;
-}
-
-/** So many steps back in a row, between two endpoints of one member ID, prove two members: a restart makes only one. Another version counts as a step. */
-const PROOF = 2;
-
 /**
  * Which cluster the endpoints of a connection lead to, and which history that cluster has, as told by every answer.
- *
- * Endpoints lead to different clusters when their cluster IDs differ. Two etcds that were started with default flags
- * have the same IDs; then their Raft term or index goes back from one endpoint to the other, or their version differs, again and again. Other members of
- * one cluster ID are different clusters once `split` says so.
  *
  * A linearizable answer is never older than what was proven when its call was sent. One that is comes from another
  * history, as after the restore of a snapshot. So does any answer with another cluster ID, as when a port is forwarded to
@@ -92,17 +64,10 @@ const PROOF = 2;
 export class Lineage {
   /** When the present history was seen at which revision. */
   readonly times = new RevisionTimes();
-  readonly #clusters = new LiveValue<readonly ClusterGroup[] | null>(null);
+  /** Whether the endpoints lead to more than one cluster. */
+  readonly sights = new Sights(() => ++this.#order);
   readonly #wentBack = new Listeners<[WentBack]>();
   readonly #moved = new Listeners();
-  #endpoints: readonly string[] = [];
-  #sights: ReadonlyMap<string, Sight> = new Map();
-  /** Steps back in a row, by the two endpoints in their order. One answer of the first counts for one step. */
-  #steps = new Map<string, { readonly count: number; readonly order: number }>();
-  /** Pairs that are proved to be two members. */
-  #apart: readonly (readonly [string, string])[] = [];
-  /** After `split`: the side of each endpoint, named by the leader that it had then. */
-  readonly #sides = new Map<string, bigint>();
   #order = 0;
   #history = 0;
   #clusterId = 0n;
@@ -119,7 +84,7 @@ export class Lineage {
 
   /** The clusters behind the endpoints; null as long as there is no sign of more than one. */
   get clusters(): Live<readonly ClusterGroup[] | null> {
-    return this.#clusters;
+    return this.sights.clusters;
   }
 
   /** The newest revision that the cluster has reached as far as is known; 0 before the first answer. */
@@ -145,12 +110,6 @@ export class Lineage {
     return clusterId !== 0n && this.#clusterId !== 0n && clusterId !== this.#clusterId;
   }
 
-  /** Whether two endpoints answer with the same member ID: two addresses of one member, or two clusters. */
-  get hasTwins(): boolean {
-    const ids = [...this.#sights.values()].map(({ clusterId, memberId }) => `${clusterId} ${memberId}`);
-    return new Set(ids).size < ids.length;
-  }
-
   /** Calls `listener` when the cluster turns out to have another history. */
   onWentBack(listener: (told: WentBack) => void): Disposable {
     return this.#wentBack.add(listener);
@@ -163,14 +122,8 @@ export class Lineage {
 
   /** From now on, only these endpoints count. */
   keep(endpoints: readonly string[]): void {
-    this.#endpoints = endpoints;
-    this.#sights = new Map([...this.#sights].filter(([endpoint]) => endpoints.includes(endpoint)));
-    this.#apart = this.#apart.filter((pair) => pair.every((endpoint) => endpoints.includes(endpoint)));
-    this.#steps.clear();
-    for (const endpoint of this.#sides.keys())
-      if (!endpoints.includes(endpoint)) this.#sides.delete(endpoint);
     this.#claim([...this.#claims].filter(([endpoint]) => endpoints.includes(endpoint)));
-    this.#judge();
+    this.sights.keep(endpoints);
   }
 
   /** Forgets all, since these endpoints may be those of another cluster. */
@@ -189,7 +142,7 @@ export class Lineage {
 
   /** Whether these endpoints leave out a cluster that was read from. Neither its ID nor its revision has to differ. */
   #leavesSource(kept: readonly string[]): boolean {
-    return (this.#clusters.value ?? [])
+    return (this.clusters.value ?? [])
       .filter(({ endpoints }) => !endpoints.some((endpoint) => kept.includes(endpoint)))
       .some(({ endpoints }) => endpoints.some((endpoint) => this.#sources.has(endpoint)));
   }
@@ -202,12 +155,12 @@ export class Lineage {
   heard(endpoint: string, asked: Asked, method: DescMethod, request: Message, answer: Message): void {
     const header = headerOf(answer);
     if (!header) return;
-    if (isMessage(answer, StatusResponseSchema)) this.#sighted(endpoint, asked, header, answer);
+    if (isMessage(answer, StatusResponseSchema)) this.sights.note(endpoint, asked.order, header, answer);
     if (asked.history !== this.#history) return;
     const { clusterId, revision } = header;
     const isOther = this.isOther(clusterId);
     const isProof = isLinearizable(method, request);
-    if (isOther ? isProof || this.#hasMoved(endpoint, clusterId) : isProof && revision < asked.proven) {
+    if (isOther ? isProof || this.sights.hasMoved(endpoint, clusterId) : isProof && revision < asked.proven) {
       this.#goBack(clusterId, revision);
       return;
     }
@@ -244,7 +197,7 @@ export class Lineage {
     const { clusterId, revision } = header;
     const isOwn = !this.isOther(clusterId);
     if (isOwn) this.#sources.add(endpoint);
-    else if (this.#hasMoved(endpoint, clusterId)) this.#goBack(clusterId, revision);
+    else if (this.sights.hasMoved(endpoint, clusterId)) this.#goBack(clusterId, revision);
     return isOwn;
   }
 
@@ -269,31 +222,6 @@ export class Lineage {
     if (history !== this.#history || this.isOther(clusterId)) return;
     this.#former = null;
     this.#goBack(clusterId, revision, modRevision);
-  }
-
-  /** The leaders that these two endpoints name are proved to have a quorum each. */
-  split(some: string, other: string): void {
-    const leaders = [some, other].map((endpoint) => this.#sights.get(endpoint)?.leader ?? 0n);
-    if (leaders.includes(0n)) return;
-    for (const [endpoint, { leader }] of this.#sights)
-      if (leaders.includes(leader)) this.#sides.set(endpoint, leader);
-    this.#judge();
-  }
-
-  /** An endpoint is on the side of those that follow the same leader in the same term, or else on its own. */
-  #takeSide(endpoint: string, { leader, term }: Sight): void {
-    if (leader === 0n || this.#sides.size === 0) return;
-    if (!this.#sides.has(endpoint)) this.#sides.set(endpoint, leader);
-    for (const [other, side] of this.#sides) {
-      const its = this.#sights.get(other);
-      if (its?.leader === leader && its.term === term) this.#sides.set(endpoint, side);
-    }
-  }
-
-  /** Whether no other endpoint still tells another ID than this one. */
-  #hasMoved(endpoint: string, clusterId: bigint): boolean {
-    const others = [...this.#sights].filter(([other]) => other !== endpoint);
-    return this.#endpoints.includes(endpoint) && others.every(([, sight]) => sight.clusterId === clusterId);
   }
 
   #goBack(clusterId: bigint, to: bigint, from = this.#proven): void {
@@ -333,71 +261,6 @@ export class Lineage {
     this.#claims = new Map(claims);
     if (this.newest !== before) this.#moved.tell();
   }
-
-  #sighted(
-    endpoint: string,
-    { order }: Asked,
-    header: ResponseHeader,
-    { leader, raftIndex: index, version }: StatusResponse,
-  ): void {
-    if (!this.#endpoints.includes(endpoint)) return;
-    const { clusterId, memberId, raftTerm: term } = header;
-    const sight: Sight = { clusterId, memberId, leader, term, index, version, order: ++this.#order };
-    for (const [other, before] of this.#sights) {
-      if (other !== endpoint && isSameMember(before, sight) && order > before.order)
-        this.#compare(other, before, endpoint, sight);
-    }
-    this.#sights = new Map([...this.#sights, [endpoint, sight]]);
-    this.#takeSide(endpoint, sight);
-    this.#judge();
-  }
-
-  /** `sight` was asked for after `before` was known. */
-  #compare(other: string, before: Sight, endpoint: string, sight: Sight): void {
-    const pair = `${other} ${endpoint}`;
-    const last = this.#steps.get(pair);
-    if (last?.order === before.order) return;
-    const isBack = sight.term < before.term || (sight.term === before.term && sight.index < before.index);
-    const count = isBack || sight.version !== before.version ? (last?.count ?? 0) + 1 : 0;
-    this.#steps.set(pair, { count, order: before.order });
-    if (count >= PROOF && !this.#areApart(other, endpoint)) this.#apart = [...this.#apart, [other, endpoint]];
-  }
-
-  #areApart(some: string, other: string): boolean {
-    return this.#apart.some((pair) => pair.includes(some) && pair.includes(other));
-  }
-
-  /** Whether two endpoints are proved to be two members of one ID, which both still tell. */
-  #areTwins(some: string, other: string): boolean {
-    const [one, two] = [this.#sights.get(some), this.#sights.get(other)];
-    return one !== undefined && two !== undefined && isSameMember(one, two) && this.#areApart(some, other);
-  }
-
-  #judge(): void {
-    if (new Set(this.#sides.values()).size < 2) this.#sides.clear();
-    const groups: { readonly first: Sight; readonly clusterId: string; readonly endpoints: string[] }[] = [];
-    for (const endpoint of this.#endpoints) {
-      const sight = this.#sights.get(endpoint);
-      const isOnNoSide = this.#sides.size > 0 && !this.#sides.has(endpoint);
-      if (!sight || isOnNoSide) continue;
-      const own = groups.find(
-        ({ first, endpoints }) =>
-          first.clusterId === sight.clusterId &&
-          !endpoints.some(
-            (each) => this.#areTwins(each, endpoint) || this.#sides.get(each) !== this.#sides.get(endpoint),
-          ),
-      );
-      if (own) own.endpoints.push(endpoint);
-      else groups.push({ first: sight, clusterId: hexId(sight.clusterId), endpoints: [endpoint] });
-    }
-    const clusters =
-      groups.length < 2 ? null : groups.map(({ clusterId, endpoints }) => ({ clusterId, endpoints }));
-    if (!isDeepStrictEqual(clusters, this.#clusters.value)) this.#clusters.value = clusters;
-  }
-}
-
-function isSameMember(some: Sight, other: Sight): boolean {
-  return some.clusterId === other.clusterId && some.memberId === other.memberId;
 }
 
 /** Calls of which every answer is at least as new as any that came before they were sent. */

@@ -1,0 +1,166 @@
+import { isDeepStrictEqual } from 'node:util';
+import { type Live, LiveValue } from '../base/live';
+import type { ResponseHeader } from './gen/header_pb';
+import type { StatusResponse } from './gen/maintenance_pb';
+import { hexId } from './ids';
+
+/** Endpoints of one cluster, out of several that are behind one connection. */
+export interface ClusterGroup {
+  /** Hex. Two single etcds with default flags have the same one. */
+  readonly clusterId: string;
+  readonly endpoints: readonly string[];
+}
+
+/** The last status of an endpoint. */
+interface Sight {
+  readonly clusterId: bigint;
+  readonly memberId: bigint;
+  /** 0 for none. */
+  readonly leader: bigint;
+  readonly term: bigint;
+  readonly index: bigint;
+  readonly version: string;
+  /** Calls sent later have a higher `order`. */
+  readonly order: number;
+}
+
+/** So many steps back in a row, between two endpoints of one member ID, prove two members: a restart makes only one. Another version counts as a step. */
+const PROOF = 2;
+
+/**
+ * The last status of each endpoint of a connection, and whether they are all of one cluster.
+ *
+ * Endpoints lead to different clusters when their cluster IDs differ. Two etcds that were started with default flags
+ * have the same IDs; then their Raft term or index goes back from one endpoint to the other, or their version differs, again and again. Other members of
+ * one cluster ID are different clusters once `split` says so.
+ */
+export class Sights {
+  readonly #clusters = new LiveValue<readonly ClusterGroup[] | null>(null);
+  readonly #nextOrder: () => number;
+  #endpoints: readonly string[] = [];
+  #sights: ReadonlyMap<string, Sight> = new Map();
+  /** Steps back in a row, by the two endpoints in their order. One answer of the first counts for one step. */
+  #steps = new Map<string, { readonly count: number; readonly order: number }>();
+  /** Pairs that are proved to be two members. */
+  #apart: readonly (readonly [string, string])[] = [];
+  /** After `split`: the side of each endpoint, named by the leader that it had then. */
+  readonly #sides = new Map<string, bigint>();
+
+  /** `nextOrder` numbers calls and answers in the order in which they happen. */
+  constructor(nextOrder: () => number) {
+    this.#nextOrder = nextOrder;
+  }
+
+  /** The clusters behind the endpoints; null as long as there is no sign of more than one. */
+  get clusters(): Live<readonly ClusterGroup[] | null> {
+    return this.#clusters;
+  }
+
+  /** Whether two endpoints answer with the same member ID: two addresses of one member, or two clusters. */
+  get hasTwins(): boolean {
+    const ids = [...this.#sights.values()].map(({ clusterId, memberId }) => `${clusterId} ${memberId}`);
+    return new Set(ids).size < ids.length;
+  }
+
+  /** From now on, only these endpoints count. */
+  keep(endpoints: readonly string[]): void {
+    this.#endpoints = endpoints;
+    this.#sights = new Map([...this.#sights].filter(([endpoint]) => endpoints.includes(endpoint)));
+    this.#apart = this.#apart.filter((pair) => pair.every((endpoint) => endpoints.includes(endpoint)));
+    this.#steps.clear();
+    for (const endpoint of this.#sides.keys())
+      if (!endpoints.includes(endpoint)) this.#sides.delete(endpoint);
+    this.#judge();
+  }
+
+  /** Notes the answer to a Status call that was sent at `order`. */
+  note(
+    endpoint: string,
+    order: number,
+    header: ResponseHeader,
+    { leader, raftIndex: index, version }: StatusResponse,
+  ): void {
+    if (!this.#endpoints.includes(endpoint)) return;
+    const { clusterId, memberId, raftTerm: term } = header;
+    const sight: Sight = { clusterId, memberId, leader, term, index, version, order: this.#nextOrder() };
+    for (const [other, before] of this.#sights) {
+      if (other !== endpoint && isSameMember(before, sight) && order > before.order)
+        this.#compare(other, before, endpoint, sight);
+    }
+    this.#sights = new Map([...this.#sights, [endpoint, sight]]);
+    this.#takeSide(endpoint, sight);
+    this.#judge();
+  }
+
+  /** The leaders that these two endpoints name are proved to have a quorum each. */
+  split(some: string, other: string): void {
+    const leaders = [some, other].map((endpoint) => this.#sights.get(endpoint)?.leader ?? 0n);
+    if (leaders.includes(0n)) return;
+    for (const [endpoint, { leader }] of this.#sights)
+      if (leaders.includes(leader)) this.#sides.set(endpoint, leader);
+    this.#judge();
+  }
+
+  /** Whether no other endpoint still tells another ID than this one. */
+  hasMoved(endpoint: string, clusterId: bigint): boolean {
+    const others = [...this.#sights].filter(([other]) => other !== endpoint);
+    return this.#endpoints.includes(endpoint) && others.every(([, sight]) => sight.clusterId === clusterId);
+  }
+
+  /** An endpoint is on the side of those that follow the same leader in the same term, or else on its own. */
+  #takeSide(endpoint: string, { leader, term }: Sight): void {
+    if (leader === 0n || this.#sides.size === 0) return;
+    if (!this.#sides.has(endpoint)) this.#sides.set(endpoint, leader);
+    for (const [other, side] of this.#sides) {
+      const its = this.#sights.get(other);
+      if (its?.leader === leader && its.term === term) this.#sides.set(endpoint, side);
+    }
+  }
+
+  /** `sight` was asked for after `before` was known. */
+  #compare(other: string, before: Sight, endpoint: string, sight: Sight): void {
+    const pair = `${other} ${endpoint}`;
+    const last = this.#steps.get(pair);
+    if (last?.order === before.order) return;
+    const isBack = sight.term < before.term || (sight.term === before.term && sight.index < before.index);
+    const count = isBack || sight.version !== before.version ? (last?.count ?? 0) + 1 : 0;
+    this.#steps.set(pair, { count, order: before.order });
+    if (count >= PROOF && !this.#areApart(other, endpoint)) this.#apart = [...this.#apart, [other, endpoint]];
+  }
+
+  #areApart(some: string, other: string): boolean {
+    return this.#apart.some((pair) => pair.includes(some) && pair.includes(other));
+  }
+
+  /** Whether two endpoints are proved to be two members of one ID, which both still tell. */
+  #areTwins(some: string, other: string): boolean {
+    const [one, two] = [this.#sights.get(some), this.#sights.get(other)];
+    return one !== undefined && two !== undefined && isSameMember(one, two) && this.#areApart(some, other);
+  }
+
+  #judge(): void {
+    if (new Set(this.#sides.values()).size < 2) this.#sides.clear();
+    const groups: { readonly first: Sight; readonly clusterId: string; readonly endpoints: string[] }[] = [];
+    for (const endpoint of this.#endpoints) {
+      const sight = this.#sights.get(endpoint);
+      const isOnNoSide = this.#sides.size > 0 && !this.#sides.has(endpoint);
+      if (!sight || isOnNoSide) continue;
+      const own = groups.find(
+        ({ first, endpoints }) =>
+          first.clusterId === sight.clusterId &&
+          !endpoints.some(
+            (each) => this.#areTwins(each, endpoint) || this.#sides.get(each) !== this.#sides.get(endpoint),
+          ),
+      );
+      if (own) own.endpoints.push(endpoint);
+      else groups.push({ first: sight, clusterId: hexId(sight.clusterId), endpoints: [endpoint] });
+    }
+    const clusters =
+      groups.length < 2 ? null : groups.map(({ clusterId, endpoints }) => ({ clusterId, endpoints }));
+    if (!isDeepStrictEqual(clusters, this.#clusters.value)) this.#clusters.value = clusters;
+  }
+}
+
+function isSameMember(some: Sight, other: Sight): boolean {
+  return some.clusterId === other.clusterId && some.memberId === other.memberId;
+}
