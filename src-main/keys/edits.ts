@@ -18,6 +18,7 @@ import type { RangeResponse, ResponseOp, TxnResponse } from '../etcd/gen/kv_pb';
 import { Compare_CompareResult, Compare_CompareTarget } from '../etcd/gen/kv_pb';
 import type { KeyValue as EtcdKeyValue } from '../etcd/gen/mvcc_pb';
 import { hexId } from '../etcd/ids';
+import { meantFor } from '../etcd/meant';
 import {
   type Compare,
   deleteOperation,
@@ -169,7 +170,7 @@ export async function countPrefix(
     if (revision === 0n) revision = header?.revision ?? 0n;
     cluster = clusterOf(header);
   }
-  return { count: Number(total), revision: String(revision), ...cluster };
+  return { count: Number(total), revision: String(revision), ...cluster, epoch: client.lineage.epoch };
 }
 
 /**
@@ -223,7 +224,7 @@ export async function removePrefix(
   const revision = String(answer.header?.revision ?? 0n);
   if (answer.succeeded) return { kind: 'removed', revision, deleted: deletedBy(answer) };
   const count = answer.responses.map(rangeIn).reduce((sum, each) => sum + Number(each?.count ?? 0n), 0);
-  return { kind: 'changed', count, revision, ...clusterOf(answer.header) };
+  return { kind: 'changed', count, revision, ...clusterOf(answer.header), epoch: client.lineage.epoch };
 }
 
 /** `header` is the one of the answer that has it. VALUE_TOO_LARGE. */
@@ -243,11 +244,6 @@ export function asKeyValue(kv: EtcdKeyValue, header?: ResponseHeader): KeyValue 
 /** The cluster that an answer tells; some proxies leave its ID out. */
 function clusterOf(header: ResponseHeader | undefined): { clusterId?: string } {
   return header?.clusterId ? { clusterId: hexId(header.clusterId) } : {};
-}
-
-/** A write over what was read in one cluster is not sent to another one. */
-export function meantFor({ clusterId }: Pick<Counted, 'clusterId'>): Pick<CallOptions, 'clusterId'> {
-  return clusterId === undefined ? {} : { clusterId: BigInt(`0x${clusterId}`) };
 }
 
 function comparesOf(key: Uint8Array, guard: Exclude<Guard, { kind: 'none' }>): Compare[] {

@@ -3,11 +3,13 @@ import { Failure } from '../base/failure';
 import { Damaged } from '../etcd/fields';
 import type { RangeResponse } from '../etcd/gen/kv_pb';
 import type { EtcdClient } from '../etcd/links/client';
+import { meantFor } from '../etcd/meant';
 import { nextKey } from '../etcd/ranges';
 import { fewerThan, isTooLarge, LEAST_PAGE, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
-import { checkCount, countPrefix, createdUpTo, deletedBy, meantFor, PREFIX_DEADLINE_MS } from './edits';
+import { checkLandmarks } from '../etcd/watch/watch-start';
+import { checkCount, countPrefix, createdUpTo, deletedBy, PREFIX_DEADLINE_MS } from './edits';
 import { rangesOf } from './folder';
 
 /**
@@ -67,9 +69,11 @@ export async function removeInBatches(
     const options = { deadlineMs: PREFIX_DEADLINE_MS, unsent: signal, ...ofCluster };
     const compare: Compare[] = upTo === null ? [] : [createdUpTo(span, upTo)];
     const since = { key: span.key, revision: reached };
+    const asked = client.lineage.ask();
     const answer = await txnSince(client, since, { compare, success: [deleteOperation(span)] }, options);
     reached = answer.header?.revision ?? reached;
     if (!answer.succeeded) return false;
+    client.lineage.saw(asked, { kind: 'delete', key: span.key, modRevision: reached });
     count += deletedBy(answer);
     deleted(count);
     return true;
@@ -94,6 +98,8 @@ export async function removeInBatches(
         continue;
       }
       limit = Math.min(nextLimit(limit, performance.now() - askedAt), mostKeys);
+      // A read is repeated when its connection breaks, so another history may have sent this page.
+      await checkLandmarks(client, await client.pick(), signal);
       const spans = upTo === null ? allSpans(page, whole, batch) : spansUpTo(page, upTo, batch);
       for (const span of spans)
         if (!(await remove(span)) && batch > 1) await removeWithin(span, Math.ceil(batch / 2));

@@ -14,7 +14,8 @@ import {
 import { readSmallRange } from '../etcd/calls/small-range';
 import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
-import { asKeyValue, meantFor } from './edits';
+import { meantFor } from '../etcd/meant';
+import { asKeyValue } from './edits';
 import { some } from './folder';
 
 /** Pages are small, because each value may have megabytes. */

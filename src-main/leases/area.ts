@@ -49,10 +49,10 @@ export function leasesRouter(os: Implementer['leases'], leases: Leases) {
     ),
     countKeys: os.countKeys.handler(async ({ input: { connection, id }, signal }) => ({
       keys: await leases.countKeys(connection, id, { signal }),
-      clusterId: leases.clusterOf(connection),
+      ...leases.readFrom(connection),
     })),
-    revoke: os.revoke.handler(({ input: { connection, id, confirmed, clusterId }, signal }) =>
-      leases.revoke(connection, id, confirmed, { signal, clusterId }),
+    revoke: os.revoke.handler(({ input: { connection, id, confirmed, ...from }, signal }) =>
+      leases.revoke(connection, id, confirmed, { signal, ...from }),
     ),
     mark: os.mark.handler(({ input }) => ({ count: leases.mark(input.list) })),
     countMarked: os.countMarked.handler(({ input, signal }) => leases.countMarked(input.list, signal)),

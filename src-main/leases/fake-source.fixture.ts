@@ -77,8 +77,8 @@ export class FakeLeases implements LeaseSource {
     }, signal);
   }
 
-  clusterId() {
-    return 1n;
+  present() {
+    return { clusterId: 1n };
   }
 
   revoke(id: bigint, signal?: AbortSignal) {

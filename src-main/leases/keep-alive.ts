@@ -65,13 +65,13 @@ export class KeepAlive implements Disposable {
     // By the time of day, because the monotonic clock stands still while the machine sleeps.
     let renewedOn = Date.now();
     let refused = 0;
-    const clusterId = this.#options.source.clusterId();
+    const meant = this.#options.source.present();
     await pause(renewalWait(ttl), signal);
     while (!signal.aborted) {
       const { source, id, clock, renewed, log } = this.#options;
       const askedAt = clock();
       try {
-        const renew = (over: AbortSignal) => source.keepAlive(id, over, clusterId);
+        const renew = (over: AbortSignal) => source.keepAlive(id, over, meant);
         ttl = await renewUntilAnswered(renew, renewalWait(ttl), signal);
         if (isAborted(signal)) return;
         renewed(ttl, { askedAt, answeredAt: clock() });

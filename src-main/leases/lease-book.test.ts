@@ -280,7 +280,7 @@ it('the term of another cluster tells of no election, and hides none', async () 
   source.add(1n, 600);
   open();
   const see = async (cluster: bigint, term: bigint) => {
-    source.clusterId = () => cluster;
+    source.present = () => ({ clusterId: cluster });
     source.term = term;
     await pass(2000);
     return book.status.newLeaderAt;

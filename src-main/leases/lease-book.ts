@@ -205,7 +205,7 @@ export class LeaseBook implements Disposable {
       lease.listedAt = askedAt;
       listed.push(lease);
     });
-    const clusterId = this.#source.clusterId();
+    const { clusterId = 0n } = this.#source.present();
     if (clusterId !== this.#clusterId) {
       [this.#clusterId, this.#term, this.#newLeaderAt] = [clusterId, 0n, null];
       isChanged = true;

@@ -8,6 +8,7 @@ import type {
 } from '@shared/contract/leases';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { ReadFrom } from '@shared/contract/base/read-from';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
@@ -15,6 +16,7 @@ import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
 import { hexId } from '../etcd/ids';
+import { asReadFrom, type Meant, meantFor } from '../etcd/meant';
 import type { CallOptions } from '../etcd/links/channel';
 import type { Jobs } from '../jobs/jobs';
 import { AttachedKeys } from './attached-keys';
@@ -46,13 +48,12 @@ export interface LeasesOptions {
 interface OpenList {
   readonly connection: ConnectionRef;
   readonly view: LeaseView;
-  marked: { readonly ids: readonly bigint[]; readonly clusterId: bigint } | null;
+  marked: { readonly ids: readonly bigint[]; readonly meant: Meant } | null;
 }
 
-interface AskOptions {
+/** In another cluster or history, the same ID may be another lease. */
+interface AskOptions extends ReadFrom {
   readonly signal?: AbortSignal | undefined;
-  /** In hex. OTHER_CLUSTER when another cluster answers, where the same ID is another lease. */
-  readonly clusterId?: string | undefined;
 }
 
 /** The etcdctl log gets only the first revocations of a job; thousands would push everything else out. */
@@ -147,20 +148,19 @@ export class Leases implements Disposable {
     this.#of(connection).stopKeepAlive(idOf(id));
   }
 
-  /** The ID of the cluster that answers, in hex; undefined while that is not known. */
-  clusterOf(connection: ConnectionRef): string | undefined {
-    const clusterId = this.#of(connection).source.clusterId();
-    return clusterId === 0n ? undefined : hexId(clusterId);
+  /** The cluster and history that answer now. */
+  readFrom(connection: ConnectionRef): ReadFrom {
+    return asReadFrom(this.#of(connection).source.present());
   }
 
   /** The number of attached keys; null when the user may not read them all. LEASE_NOT_FOUND. */
   async countKeys(
     connection: ConnectionRef,
     id: string,
-    { clusterId, ...how }: AskOptions & Pick<CallOptions, 'heldAs'> = {},
+    { clusterId, epoch, ...how }: AskOptions & Pick<CallOptions, 'heldAs'> = {},
   ): Promise<number | null> {
     try {
-      const options = { ...how, keys: true, clusterId: clusterIdOf(clusterId) };
+      const options = { ...how, keys: true, ...meantFor({ clusterId, epoch }) };
       const life = await this.#of(connection).source.timeToLive(idOf(id), options);
       return life.keys.length;
     } catch (error) {
@@ -184,7 +184,7 @@ export class Leases implements Disposable {
     if (keys !== null && keys > (confirmed ?? 0)) return { kind: 'changed', keys };
     const leases = this.#of(connection);
     await this.#recorded(connection, revokeCommand(id), () =>
-      leases.source.revoke(idOf(id), options.signal, clusterIdOf(options.clusterId)),
+      leases.source.revoke(idOf(id), options.signal, meantFor(options)),
     );
     leases.stopKeepAlive(idOf(id));
     leases.ended(idOf(id));
@@ -195,7 +195,7 @@ export class Leases implements Disposable {
   mark(list: string): number {
     const open = this.#views.get(list);
     if (!open) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    open.marked = { ids: open.view.ids, clusterId: this.#of(open.connection).source.clusterId() };
+    open.marked = { ids: open.view.ids, meant: this.#of(open.connection).source.present() };
     return open.marked.ids.length;
   }
 
@@ -215,7 +215,7 @@ export class Leases implements Disposable {
     const leases = this.#of(connection);
     const told = new Set(marked.ids.slice(0, RECORDED_REVOKES));
     const revoke = async (id: bigint, signal: AbortSignal) => {
-      const send = () => leases.source.revoke(id, signal, marked.clusterId);
+      const send = () => leases.source.revoke(id, signal, marked.meant);
       await (told.has(id) ? this.#recorded(connection, revokeCommand(hexId(id)), send) : send());
       leases.stopKeepAlive(id);
       leases.ended(id);
@@ -270,9 +270,4 @@ export class Leases implements Disposable {
 /** A signed 64-bit number, as in etcd. */
 function idOf(hex: string): bigint {
   return BigInt.asIntN(64, BigInt(`0x${hex}`));
-}
-
-/** An unsigned 64-bit number; 0 stands for any cluster. */
-function clusterIdOf(hex = '0'): bigint {
-  return BigInt(`0x${hex}`);
 }

@@ -1,6 +1,7 @@
 import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
 import type { EtcdClient } from '../etcd/links/client';
+import type { Meant } from '../etcd/meant';
 import { range } from '../etcd/calls/kv';
 import { grantLease, keepAliveOnce, type LeaseLife, leaseTimeToLive, revokeLease } from '../etcd/calls/lease';
 import { type LeaseListing, leaseLister } from './listing';
@@ -14,18 +15,18 @@ export interface LeaseSource {
   /** LEASE_NOT_FOUND; with `keys` also PERMISSION_DENIED; OTHER_CLUSTER as for `revoke`. */
   timeToLive(
     id: bigint,
-    options: { keys: boolean; signal?: AbortSignal | undefined; clusterId?: bigint; heldAs?: string },
+    options: Meant & { keys: boolean; signal?: AbortSignal | undefined; heldAs?: string },
   ): Promise<LeaseLife>;
   grant(
     lease: { ttl: number; id: bigint },
     signal?: AbortSignal,
   ): Promise<{ readonly id: bigint; readonly ttl: number }>;
   /** Returns the new TTL in seconds. LEASE_NOT_FOUND, and OTHER_CLUSTER as for `revoke`. */
-  keepAlive(id: bigint, signal?: AbortSignal, clusterId?: bigint): Promise<number>;
-  /** OTHER_CLUSTER when another cluster answers than `clusterId`, if that is given. */
-  revoke(id: bigint, signal?: AbortSignal, clusterId?: bigint): Promise<void>;
-  /** The cluster that answers; 0 while that is not known. */
-  clusterId(): bigint;
+  keepAlive(id: bigint, signal?: AbortSignal, meant?: Meant): Promise<number>;
+  /** OTHER_CLUSTER when another cluster or history answers than the one that is meant. */
+  revoke(id: bigint, signal?: AbortSignal, meant?: Meant): Promise<void>;
+  /** See `Lineage.present`. */
+  present(): Meant;
 }
 
 /**
@@ -40,11 +41,9 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
     timeToLive: async (id, { signal, ...options }) =>
       leaseTimeToLive(client(), id, { ...options, ...(signal && { signal }) }),
     grant: (lease, unsent) => grantLease(client(), lease, { unsent }),
-    keepAlive: (id, signal, clusterId = 0n) =>
-      keepAliveOnce(client(), id, { clusterId, ...(signal && { signal }) }),
-    revoke: (id, unsent, clusterId) =>
-      revokeLease(client(), id, { unsent, ...(clusterId ? { clusterId } : {}) }),
-    clusterId: () => client().lineage.clusterId,
+    keepAlive: (id, signal, meant) => keepAliveOnce(client(), id, { ...meant, ...(signal && { signal }) }),
+    revoke: (id, unsent, meant) => revokeLease(client(), id, { unsent, ...meant }),
+    present: () => client().lineage.present,
   };
 }
 

@@ -2,7 +2,9 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
 import type { HeldWrites } from '@shared/contract/members';
 import type { Live } from '../base/live';
+import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
+import { meantFor } from '../etcd/meant';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import {
@@ -32,21 +34,21 @@ const refreshCommand: EtcdctlCommand = { words: ['endpoint', 'status'], flags: [
 export function membersArea({ connections, commands }: Needs, os: Implementer['members']) {
   const router = {
     held: os.held.handler(({ signal }) => serveLive(connections.held, signal)),
-    compact: os.compact.handler(async ({ input: { connection }, signal }) => {
+    compact: os.compact.handler(async ({ input: { connection, clusterId }, signal }) => {
       const client = connections.client(connection);
-      const revision = await presentRevision(client, { ...(signal && { signal }) });
+      const revision = await presentRevision(client, stepOptions(clusterId, signal));
       const action = { connection, area: 'members', command: compactCommand(revision) } as const;
-      await recorded(commands, action, () => compactTo(client, revision, { ...(signal && { signal }) }));
+      await recorded(commands, action, () => compactTo(client, revision, stepOptions(clusterId, signal)));
       return { revision: String(revision) };
     }),
-    defragment: os.defragment.handler(({ input: { connection, endpoint }, signal }) =>
+    defragment: os.defragment.handler(({ input: { connection, clusterId, endpoint }, signal }) =>
       recorded(commands, { connection, area: 'members', command: defragmentCommand(endpoint) }, () =>
-        defragment(connections.client(connection), endpoint, { ...(signal && { signal }) }),
+        defragment(connections.client(connection), endpoint, stepOptions(clusterId, signal)),
       ),
     ),
-    disarm: os.disarm.handler(({ input: { connection, alarm }, signal }) =>
+    disarm: os.disarm.handler(({ input: { connection, clusterId, alarm }, signal }) =>
       recorded(commands, { connection, area: 'members', command: disarmCommand }, () =>
-        disarm(connections.client(connection), alarm, { ...(signal && { signal }) }),
+        disarm(connections.client(connection), alarm, stepOptions(clusterId, signal)),
       ),
     ),
     cancelHeld: os.cancelHeld.handler(({ input }) =>
@@ -62,4 +64,8 @@ export function membersArea({ connections, commands }: Needs, os: Implementer['m
     ),
   };
   return { router };
+}
+
+function stepOptions(clusterId: string | undefined, signal: AbortSignal | undefined): CallOptions {
+  return { ...meantFor({ clusterId }), ...(signal && { signal }) };
 }

@@ -4,6 +4,7 @@ import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
+import { clusterId, readFrom } from './base/read-from';
 import { folderParts, keyRange } from './base/key-range';
 import { search } from './search';
 import { contents, sortColumn, sorting } from './contents';
@@ -18,9 +19,6 @@ const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 /** Any bytes make a key, except for none: KEY_EMPTY. */
 const key = bytes;
 const ofKey = { connection: connectionRef, key };
-
-/** The cluster that a key was read from: its ID in hex. Omitted when it is not known. */
-const clusterId = v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]+$/)));
 
 export const keyValue = v.object({
   key: bytes,
@@ -213,7 +211,7 @@ export type RemoveResult = v.InferOutput<typeof removeResult>;
 export const MAX_CHECKED_KEYS = 10_000;
 
 /** How many keys a folder had at a revision of a cluster. */
-const counted = v.object({ count, revision: decimal, clusterId });
+const counted = v.object({ count, revision: decimal, ...readFrom.entries });
 export type Counted = v.InferOutput<typeof counted>;
 
 export const removePrefixResult = v.variant('kind', [

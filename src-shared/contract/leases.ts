@@ -3,14 +3,13 @@ import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
+import { readFrom } from './base/read-from';
 
 /** A lease's ID as etcd prints it: lower-case hex without leading zeros. */
 const leaseId = v.pipe(v.string(), v.regex(/^[1-9a-f][0-9a-f]{0,15}$/));
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 /** ISO 8601, UTC. */
 const at = v.string();
-/** The cluster that answered: its ID in hex. Omitted when it is not known. */
-const clusterId = v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]+$/)));
 
 /** The longest TTL that etcd grants, in seconds (lease.MaxLeaseTTL). */
 export const MAX_TTL = 9_000_000_000;
@@ -173,13 +172,15 @@ export const leases = {
   /** Stops keeping a lease alive, or acknowledges that this has ended. The lease lives on for its remaining time. */
   stopKeepAlive: procedure.input(v.object(ofLease)).output(v.void()),
   /** How many keys are attached now; null when the user may not read them all. LEASE_NOT_FOUND. */
-  countKeys: procedure.input(v.object(ofLease)).output(v.object({ keys: v.nullable(count), clusterId })),
+  countKeys: procedure
+    .input(v.object(ofLease))
+    .output(v.object({ keys: v.nullable(count), ...readFrom.entries })),
   /**
    * Revokes a lease and deletes its keys, unless more are attached than were confirmed (null: any number).
    * LEASE_NOT_FOUND; OTHER_CLUSTER when another cluster answers than the one where the keys were counted.
    */
   revoke: procedure
-    .input(v.object({ ...ofLease, confirmed: v.nullable(count), clusterId }))
+    .input(v.object({ ...ofLease, confirmed: v.nullable(count), ...readFrom.entries }))
     .output(revokeResult),
   /** Marks the leases that a list shows now, in place of those marked before, and counts them. NOT_FOUND. */
   mark: procedure.input(v.object(ofList)).output(v.object({ count })),

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { compareMinors } from '../etcd/versions';
 import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
+import { clusterId } from './base/read-from';
 import { failureValue } from './base/failures';
 
 /** A 64-bit count or index, decimal. */
@@ -162,6 +163,9 @@ const heldWrite = v.object({
 export const heldWrites = v.array(v.object({ connection: connectionRef, writes: v.array(heldWrite) }));
 export type HeldWrites = v.InferOutput<typeof heldWrites>;
 
+/** `clusterId` names the cluster that raised the alarm; OTHER_CLUSTER when another one would get the call. */
+const ofAlarm = { connection: connectionRef, clusterId };
+
 export const members = {
   /** The writes of all connections that wait for a leader. */
   held: live(v.object({}), heldWrites),
@@ -169,14 +173,14 @@ export const members = {
    * Discards the history of all keys up to the present revision, which it returns. Keeps the current values. Waits until
    * the space is free for reuse.
    */
-  compact: procedure.input(v.object({ connection: connectionRef })).output(v.object({ revision: decimal })),
+  compact: procedure.input(v.object(ofAlarm)).output(v.object({ revision: decimal })),
   /**
    * Gives the free space of one member's database back to its disk; the member does not answer meanwhile. NOT_FOUND
    * when the connection has no such endpoint.
    */
-  defragment: procedure.input(v.object({ connection: connectionRef, endpoint: v.string() })).output(v.void()),
+  defragment: procedure.input(v.object({ ...ofAlarm, endpoint: v.string() })).output(v.void()),
   /** Ends an alarm. */
-  disarm: procedure.input(v.object({ connection: connectionRef, alarm })).output(v.void()),
+  disarm: procedure.input(v.object({ ...ofAlarm, alarm })).output(v.void()),
   /** Cancels those writes if they still wait: each fails with NOT_SENT. */
   cancelHeld: procedure
     .input(v.object({ connection: connectionRef, ids: v.array(v.string()) }))

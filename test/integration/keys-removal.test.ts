@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { deleteRange, put, putOperation, range, txn } from '../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../src-main/etcd/links/client';
@@ -87,17 +87,18 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     const confirmed = await countPrefix(client, { prefix: folder });
     // The listing is answered before the key is created, and the guard of the whole batch then fails.
     let listed = false;
-    const call: EtcdClient['call'] = async (method, request, options) => {
-      const answer = await client.call(method, request, options);
-      if (method.name === 'Range' && !listed) {
+    const call = client.call.bind(client);
+    const racing = vi.spyOn(client, 'call').mockImplementation(async (method, request, options) => {
+      const answer = await call(method, request, options);
+      if ('limit' in request && !listed) {
         listed = true;
         await put(client, { key: text(`${nameOf(4)}+`) });
       }
       return answer;
-    };
-    const racing = Object.create(client, { call: { value: call } }) as EtcdClient;
+    });
+    onTestFinished(() => racing.mockRestore());
     const { report, told } = reporting();
-    const done = await removeInBatches(racing, { prefix: folder, confirmed, scope: 'existing' }, report);
+    const done = await removeInBatches(client, { prefix: folder, confirmed, scope: 'existing' }, report);
     expect(done).toEqual({ deleted: 10, left: 1 });
     expect(told.length).toBeGreaterThan(2);
     expect(await left()).toEqual([`${nameOf(4)}+`]);

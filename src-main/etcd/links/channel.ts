@@ -15,6 +15,7 @@ import { callFailure, wantsNewToken } from '../failures';
 import { Damaged } from '../fields';
 import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
+import type { Meant } from '../meant';
 import { direct, type Route } from '../route';
 import { type Subject, subjectOf } from '../subject';
 import { TRY_MS } from '../tls/diagnosis';
@@ -46,7 +47,8 @@ export interface EtcdChannelOptions {
   readonly traffic?: Traffic;
 }
 
-export interface CallOptions {
+/** A call that is meant for another cluster or history is not sent: OTHER_CLUSTER. */
+export interface CallOptions extends Meant {
   /** Cancels the call on both sides. */
   readonly signal?: AbortSignal;
   /** Cancels the call only while it was not sent, so that the outcome of a write is always known. */
@@ -62,8 +64,6 @@ export interface CallOptions {
   readonly stretches?: boolean;
   /** A longer answer to a unary call is refused at its first bytes, before it crosses the link; see `isOverLimit`. */
   readonly mostBytes?: number | undefined;
-  /** The only cluster that the call may be sent to: OTHER_CLUSTER when another one is known to answer. Any when omitted. */
-  readonly clusterId?: bigint;
 }
 
 export interface ChannelCallOptions extends CallOptions {
@@ -147,7 +147,7 @@ export class EtcdChannel implements Disposable {
     const message = create(method.input, request);
     this.#wire.admit(method, message);
     const token = await this.#token(options);
-    if (this.#lineage.isOther(options.clusterId ?? 0n))
+    if (this.#lineage.hasLeft(options))
       throw new Failure('OTHER_CLUSTER', { endpoint: this.endpoint, action: method.name });
     try {
       return await this.#once(method, message, options, token);

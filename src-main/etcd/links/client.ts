@@ -53,7 +53,7 @@ const TURNS = 4;
  * Calls to a cluster whose endpoints may be dead or hung. Each call goes to an endpoint that answers and knows a
  * leader. A read moves to another member when its member fails or hangs, within a second and a half. A write is held
  * while the cluster has no leader, or only one that is known to be dead. It is sent once, and only to an endpoint that
- * is known to answer; if its outcome cannot be known, it fails with OUTCOME_UNKNOWN. It goes only to the cluster that was
+ * is known to answer; if its outcome cannot be known, it fails with OUTCOME_UNKNOWN. It goes only to the cluster and history that were
  * known when it began, unless its caller names another: an address may lead elsewhere meanwhile. When the endpoints turn out to be different clusters, nothing is sent
  * any more: every call fails with DIFFERENT_CLUSTERS until there are other endpoints.
  */
@@ -156,7 +156,7 @@ export class EtcdClient implements Disposable {
     request: MessageInitShape<I>,
     { signal, unsent, heldAs, deadlineMs, stretches = deadlineMs === undefined, ...meant }: CallOptions = {},
   ): Promise<MessageShape<O>> {
-    const { clusterId } = this.lineage;
+    const { present } = this.lineage;
     const message = await this.#prepared(method, request, signal);
     deadlineMs ??= this.#deadlineMs();
     if (writes(method, message)) deadlineMs += uploadMs(toBinary(method.input, message).length);
@@ -164,7 +164,7 @@ export class EtcdClient implements Disposable {
     return attempts(this.#attempting, task, (link, attempt, leftMs) =>
       link.call((channel) =>
         channel.unary(method, message, {
-          ...(writes(method, message) && { clusterId }),
+          ...(writes(method, message) && present),
           ...meant,
           signal: attempt,
           deadlineMs: leftMs,
@@ -188,15 +188,17 @@ export class EtcdClient implements Disposable {
       deadlineMs,
       stretches = deadlineMs === undefined,
       needsLeader = false,
-    }: Omit<ChannelCallOptions, 'clusterId'> = {},
+      ...meant
+    }: ChannelCallOptions = {},
   ): Promise<MessageShape<O>> {
-    const { clusterId } = this.lineage;
+    const { present } = this.lineage;
     const message = await this.#prepared(method, request, signal);
     this.#refuseDivided();
     const link = this.#links.find((each) => each.endpoint === endpoint);
     if (!link) throw new Failure('NOT_FOUND', { what: 'node', name: endpoint });
     const options = {
-      ...(writes(method, message) && { clusterId }),
+      ...(writes(method, message) && present),
+      ...meant,
       ...(signal && { signal }),
       deadlineMs: deadlineMs ?? this.#deadlineMs(),
     };
@@ -212,7 +214,7 @@ export class EtcdClient implements Disposable {
       deadlineMs,
       stretches = deadlineMs === undefined,
       subject = {},
-      clusterId = 0n,
+      ...meant
     }: ExchangeOptions = {},
   ): Promise<MessageShape<O>> {
     this.#admit(method, null);
@@ -220,7 +222,7 @@ export class EtcdClient implements Disposable {
     const task = { action: method.name, read: mayRepeat(method), deadlineMs, signal };
     return attempts(this.#attempting, task, (link, attempt, leftMs) =>
       link.call(async (channel) => {
-        if (this.lineage.isOther(clusterId))
+        if (this.lineage.hasLeft(meant))
           throw new Failure('OTHER_CLUSTER', { endpoint: link.endpoint, action: method.name });
         return exchange(channel, method, request, {
           signal: attempt,

@@ -10,6 +10,7 @@ import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
 import { KV, RangeRequestSchema } from '../gen/kv_pb';
 import { StatusResponseSchema } from '../gen/maintenance_pb';
 import { COUNT_LIMIT } from '../limits';
+import type { Meant } from '../meant';
 import { RevisionTimes } from '../revision-times';
 import { rpcPath } from '../rpcs';
 import { type ClusterGroup, Sights } from '../sights';
@@ -70,6 +71,7 @@ export class Lineage {
   readonly #moved = new Listeners();
   #order = 0;
   #history = 0;
+  #epoch = 0;
   #clusterId = 0n;
   #proven = 0n;
   /** They outlast `restart`, because the same cluster ID at other endpoints may be a restored one. */
@@ -98,6 +100,21 @@ export class Lineage {
   /** The ID of the cluster that answers; 0 before the first answer. */
   get clusterId(): bigint {
     return this.#clusterId;
+  }
+
+  /** How often the cluster has turned out to have another history. Its ID may stay the same. */
+  get epoch(): number {
+    return this.#epoch;
+  }
+
+  /** Binds later calls to the cluster and history that answer now; to none before the first answer. */
+  get present(): Meant {
+    return this.#clusterId === 0n ? {} : { clusterId: this.#clusterId, epoch: this.#epoch };
+  }
+
+  /** Whether another cluster or history is known to answer than the one that is meant. */
+  hasLeft({ clusterId = 0n, epoch = this.#epoch }: Meant): boolean {
+    return this.isOther(clusterId) || epoch !== this.#epoch;
   }
 
   /** The newest put and the newest deletion that were seen in the present history. */
@@ -186,6 +203,7 @@ export class Lineage {
     if (!isOther && to >= from) return;
     this.#landmarks.clear();
     this.#sources.clear();
+    this.#epoch++;
     this.#wentBack.tell({ kind: isOther ? 'other-cluster' : 'earlier', from, to });
   }
 
@@ -227,6 +245,7 @@ export class Lineage {
   #goBack(clusterId: bigint, to: bigint, from = this.#proven): void {
     const kind = this.isOther(clusterId) ? 'other-cluster' : 'earlier';
     this.#history++;
+    this.#epoch++;
     this.#clusterId = clusterId;
     this.#proven = to;
     this.#landmarks.clear();

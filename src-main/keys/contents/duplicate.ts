@@ -3,6 +3,7 @@ import { Failure, isFailure } from '../../base/failure';
 import { putOperation, rangeOperation, txn, unchangedSince } from '../../etcd/calls/kv';
 import type { CallOptions } from '../../etcd/links/channel';
 import type { EtcdClient } from '../../etcd/links/client';
+import type { Meant } from '../../etcd/meant';
 import type { ScanPage } from '../source/scan';
 
 /** By default etcd takes 128 operations and 1.5 MiB in one transaction. A larger value travels alone. */
@@ -35,7 +36,7 @@ export async function duplicate(
   { from, to, isInside = false, signal, progress }: Duplication,
 ): Promise<{ readonly copied: number; readonly skipped: number }> {
   let [done, copied] = [0, 0];
-  let cluster = {};
+  let meant: Meant | undefined;
   let most = BATCH_KEYS;
   for await (const { kvs } of pages) {
     const originals = isInside ? kvs.filter(({ key }) => !startsWith(key, to)) : kvs;
@@ -47,9 +48,8 @@ export async function duplicate(
       if (signal.aborted) throw new Failure('CANCELLED', { action: 'duplicateFolder' });
       const batch = firstBatch(copies, most);
       try {
-        const { count, clusterId } = await create(target, batch, { unsent: signal, ...cluster });
-        if (clusterId) cluster = { clusterId };
-        copied += count;
+        copied += await create(target, batch, { unsent: signal, ...meant });
+        meant ??= target.lineage.present;
       } catch (error) {
         if (batch.length === 1 || !isTooMuch(error)) throw error;
         most = batch.length >> 1;
@@ -64,17 +64,13 @@ export async function duplicate(
 }
 
 /**
- * Puts the pairs whose keys do not exist. A nested transaction for each would take one call, but older servers check neither
+ * Puts the pairs whose keys do not exist, and counts them. A nested transaction for each would take one call, but older servers check neither
  * permissions (3.4.23) nor the quota (3.5.30) inside it.
  */
-async function create(
-  target: EtcdClient,
-  pairs: readonly Pair[],
-  options: CallOptions,
-): Promise<{ readonly count: number; readonly clusterId: bigint | undefined }> {
+async function create(target: EtcdClient, pairs: readonly Pair[], options: CallOptions): Promise<number> {
   const compare = pairs.map(({ key }) => unchangedSince(key, 0n));
   const failure = pairs.map(({ key }) => rangeOperation({ key, countOnly: true }));
-  const { header, succeeded, responses } = await txn(
+  const { succeeded, responses } = await txn(
     target,
     { compare, success: pairs.map(putOperation), failure },
     options,
@@ -84,7 +80,7 @@ async function create(
     return answer?.case === 'responseRange' && answer.value.count === 0n;
   });
   if (absent.length > 0 && absent.length < pairs.length) return create(target, absent, options);
-  return { count: succeeded ? pairs.length : 0, clusterId: header?.clusterId };
+  return succeeded ? pairs.length : 0;
 }
 
 /** Whether the server has lower limits than the default. It has written nothing then. */

@@ -6,6 +6,7 @@ import { range } from '../../etcd/calls/kv';
 import { isOverLimit, keysFor, roomAfter } from '../../etcd/calls/value-pages';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import type { EtcdClient } from '../../etcd/links/client';
+import type { Meant } from '../../etcd/meant';
 import { endOf, nextKey } from '../../etcd/ranges';
 import { allKeys, END } from './source';
 
@@ -44,7 +45,7 @@ const PAGE_DEADLINE_MS = 30_000;
 /**
  * Reads the keys of ranges (merged, in order) with their values and leases, all at one revision. Holds one page at a
  * time, and asks for the next when the caller does. PERMISSION_DENIED; SCAN_COMPACTED, also between two pages;
- * ANSWER_UNREADABLE when a server sends more keys than it has counted or listed; OTHER_CLUSTER when another cluster sends a page.
+ * ANSWER_UNREADABLE when a server sends more keys than it has counted or listed; OTHER_CLUSTER when another cluster or history sends a page.
  */
 export async function* scan(
   client: EtcdClient,
@@ -52,7 +53,7 @@ export async function* scan(
   { signal, index, count, revision = 0n, keysOnly = false }: ScanOptions,
 ): AsyncGenerator<ScanPage, void, void> {
   let { limit, room } = FIRST_SIZE;
-  let clusterId = 0n;
+  let meant: Meant | undefined;
   let [read, known] = [0, index?.size ?? 0];
   for (const whole of ranges) {
     const end = endOf(whole);
@@ -74,10 +75,8 @@ export async function* scan(
         limit = 1;
         continue;
       }
-      // Some proxies leave the ID out.
-      const answering = page.header?.clusterId ?? 0n;
-      clusterId ||= answering;
-      if (answering !== 0n && answering !== clusterId)
+      meant ??= client.lineage.present;
+      if (client.lineage.hasLeft(meant))
         throw new Failure('OTHER_CLUSTER', { endpoint: client.endpoints.join(', '), action: 'Range' });
       const most: bigint = left && bytesEqual(left.rangeEnd, rangeEnd) ? left.count : page.count;
       left = { rangeEnd, count: most - BigInt(page.kvs.length) };

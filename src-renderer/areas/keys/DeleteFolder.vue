@@ -129,9 +129,9 @@ async function remove(confirmed: Counted): Promise<void> {
   });
   emit('removed', prefix);
 }
-async function removeInBatches({ count, revision, clusterId }: Counted): Promise<void> {
+async function removeInBatches({ count, revision, clusterId, epoch }: Counted): Promise<void> {
   const wanted = scope.value === 'all' ? 'all' : 'existing';
-  await start({ ...folder(), confirmed: { count, revision, clusterId }, scope: wanted });
+  await start({ ...folder(), confirmed: { count, revision, clusterId, epoch }, scope: wanted });
   typed.value = '';
   changed.value = false;
 }

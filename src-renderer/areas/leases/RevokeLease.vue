@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { leaseText } from '@shared/lease-id';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { ReadFrom } from '@shared/contract/base/read-from';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
@@ -35,9 +36,7 @@ const abort = new AbortController();
 onScopeDispose(() => abort.abort());
 
 /** null while counting. */
-const counted = shallowRef<{ readonly keys: number | null; readonly clusterId?: string | undefined } | null>(
-  null,
-);
+const counted = shallowRef<(ReadFrom & { readonly keys: number | null }) | null>(null);
 const changed = ref(false);
 const typed = ref('');
 const { busy, error, attempt, conflicted, sender } = useAttempt({ write: { does: 'revoke', name } });
@@ -69,12 +68,12 @@ readAgainAfterOutage(() => (counted.value ? null : error.value), count);
 
 async function confirm(): Promise<void> {
   if (!counted.value || !ready.value) return;
-  const { keys, clusterId } = counted.value;
+  const { keys, ...from } = counted.value;
   await attempt(async () => {
-    const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys, clusterId }, sender);
+    const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys, ...from }, sender);
     if (result.kind === 'changed') {
       conflicted(name);
-      counted.value = { keys: result.keys, clusterId };
+      counted.value = { keys: result.keys, ...from };
       changed.value = true;
       typed.value = '';
       return;

@@ -311,7 +311,7 @@ export default {
     next: 'Use a connection that allows writes.',
   },
   OTHER_CLUSTER: {
-    what: 'Another cluster answers at {endpoint} now, as after a restore. Nothing was changed there.',
+    what: 'Another cluster answers at {endpoint} now, or this one was restored. Nothing was changed there.',
     next: 'Check what this cluster holds before you try again.',
   },
   WENT_BACK: {

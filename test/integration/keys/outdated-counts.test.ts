@@ -33,7 +33,8 @@ describe.each(etcdFolders())('in etcd $version,', ({ folder }) => {
     for (let n = 0; n < 10; n++) await put(client, { key: bytes('other'), value: bytes('') });
     const counted = {
       prefix: bytes('f/'),
-      confirmed: await edits.countPrefix(client, { prefix: bytes('f/') }),
+      // Without the epoch, only etcd's own checks are left, as after a restore that nobody noticed.
+      confirmed: { ...(await edits.countPrefix(client, { prefix: bytes('f/') })), epoch: undefined },
     };
 
     await node.kill();

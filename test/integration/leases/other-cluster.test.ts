@@ -30,7 +30,7 @@ it('a lease is not revoked in another cluster than the one where its keys were c
   const { client, leases } = await startWithLease();
   const { cluster: other } = await startWithLease();
   await other.etcdctl(['put', '/theirs', 'kept', '--lease=7b']);
-  const clusterId = leases.clusterOf(connection);
+  const { clusterId } = leases.readFrom(connection);
   client.reconnect({ endpoints: other.endpoints });
   for (const confirmed of [1, 0, null])
     await expect(leases.revoke(connection, '7b', confirmed, { clusterId })).rejects.toMatchObject({

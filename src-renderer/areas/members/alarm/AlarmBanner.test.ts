@@ -10,6 +10,7 @@ import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import AlarmBanner from './AlarmBanner.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+const { clusterId } = sampleStatus(0);
 const ref = { kind: 'local', cluster: 'c1' } as const;
 const connection: StorePart<typeof useConnection, 'ref'> = shallowReactive({ ref });
 vi.mock('../../../connection/current', () => ({ useConnection: () => connection }));
@@ -73,18 +74,18 @@ test('a full database names the member, and each step is one button that says wh
   fakeEngine.members.refresh.mockResolvedValue();
   await buttons[0]?.trigger('click');
   await flushPromises();
-  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref });
+  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId });
   expect(wrapper.findAll('li')[0]?.text()).toContain('Done');
   await buttons[2]?.trigger('click');
   await flushPromises();
   const endpoint = 'http://127.0.0.1:2381';
-  expect(fakeEngine.members.defragment).toHaveBeenCalledWith({ connection: ref, endpoint });
+  expect(fakeEngine.members.defragment).toHaveBeenCalledWith({ connection: ref, clusterId, endpoint });
   expect(wrapper.findAll('li')[1]?.text()).not.toContain('Done');
   expect(wrapper.findAll('li')[2]?.text()).toContain('Done');
   await buttons[4]?.trigger('click');
   await flushPromises();
   const alarm = { memberId: memberIds[1], kind: 'nospace' };
-  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, alarm });
+  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm });
 });
 
 test('the steps name the members that no endpoint leads to, which need their space back as well', async () => {
@@ -180,7 +181,7 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
   await wrapper.get('button').trigger('click');
   await flushPromises();
   const alarm = { memberId: '0', kind: 'corrupt' };
-  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, alarm });
+  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm });
 });
 
 test('the steps for a full database do not disarm the alarm of data that differs', async () => {
@@ -214,6 +215,6 @@ test('a step that ends after the user has switched connections is not marked as 
   });
   await wrapper.get('button').trigger('click');
   await flushPromises();
-  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref });
+  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId });
   expect(wrapper.text()).not.toContain('Done');
 });

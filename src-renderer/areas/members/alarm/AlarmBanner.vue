@@ -68,9 +68,10 @@ const space = computed(() => {
     : t('members.alarm.inUseOf', { inUse: formatBytes(inUse), quota: formatQuota(quota) });
 });
 
-function step(id: string, action: (to: NonNullable<typeof connection.ref>) => Promise<unknown>): void {
-  const to = connection.ref;
-  if (!to) return;
+type Target = Parameters<typeof engine.members.compact>[0];
+function step(id: string, action: (to: Target) => Promise<unknown>): void {
+  if (!connection.ref) return;
+  const to = { connection: connection.ref, clusterId: members.value[0]?.clusterId };
   const name = nameOf(id);
   void underWay
     .run(name, () => action(to))
@@ -78,14 +79,14 @@ function step(id: string, action: (to: NonNullable<typeof connection.ref>) => Pr
       if (done && name === nameOf(id)) taken.add(id);
     });
 }
-const compact = () => step('compact', (to) => engine.members.compact({ connection: to }));
+const compact = () => step('compact', (to) => engine.members.compact(to));
 const defragment = (endpoint: string) =>
-  step(`defragment ${endpoint}`, (to) => engine.members.defragment({ connection: to, endpoint }));
+  step(`defragment ${endpoint}`, (to) => engine.members.defragment({ ...to, endpoint }));
 function disarm(): void {
   const raised = alarms.value.map(({ alarm }) => alarm);
   step('disarm', async (to) => {
-    for (const alarm of raised) await engine.members.disarm({ connection: to, alarm });
-    await engine.members.refresh({ connection: to });
+    for (const alarm of raised) await engine.members.disarm({ ...to, alarm });
+    await engine.members.refresh({ connection: to.connection });
     showToast({ tone: 'ok', title: t('members.alarm.disarmed') });
   });
 }
