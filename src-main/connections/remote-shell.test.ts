@@ -108,3 +108,15 @@ it('leaves out a learner, unless the connection has no other endpoint', () => {
   expect(askedOf(plain.endpoints)).toBe('http://a:2379');
   expect(askedOf(['http://b:2379'])).toBe('http://b:2379');
 });
+
+it.each([
+  [null, 'https://b:2379', [{ kind: 'onlyTls' }]],
+  ['http://a:2379', 'http://a:2379', []],
+])('never mixes http and https, for the member %s', (member, endpoint, notes) => {
+  const record = { ...plain, endpoints: ['http://a:2379', 'https://b:2379'], user: 'al' };
+  expect(remoteShell(record, { ...asked, member })).toMatchObject({
+    env: { ETCDCTL_ENDPOINTS: endpoint },
+    signsInAt: [endpoint],
+    notes,
+  });
+});

@@ -50,10 +50,13 @@ export function remoteShell(
   { name, colour, endpoints, user, tls, roundTripMs }: ConnectionRecord,
   { member, password, etcdctl, version, rows }: RemoteShellOptions,
 ): ConnectionShell {
-  const secure = endpoints.some((endpoint) => endpoint.startsWith('https:'));
+  const secure = endpoints.some(hasTls);
+  // etcdctl uses the first endpoint's scheme for all of them, which would send the password to an https one in the clear.
+  const wanted = endpointsOf(endpoints, member, rows);
+  const fits = (endpoint: string) => hasTls(endpoint) === wanted.some(hasTls);
   const env = {
     ...(needsApiVersion(etcdctl) && { ETCDCTL_API: '3' }),
-    ETCDCTL_ENDPOINTS: endpointsOf(endpoints, member, rows).join(','),
+    ETCDCTL_ENDPOINTS: wanted.filter(fits).join(','),
     // Otherwise etcdctl takes a missing CA as "no TLS".
     ...(secure && { ETCDCTL_INSECURE_TRANSPORT: 'false' }),
     ...(secure && tls.ca !== null && { ETCDCTL_CACERT: tls.ca }),
@@ -69,14 +72,19 @@ export function remoteShell(
     colour: connectionColours.indexOf(colour),
   };
   const notes = [...versionNotes(etcdctl, version), ...(secure ? nameNotes(tls) : [])];
+  if (!wanted.every(fits)) notes.push({ kind: 'onlyTls' });
   return {
     env,
     etcdctl: etcdctl?.path ?? null,
     notes,
     prompt,
-    ...(user !== null && { signsInAt: endpoints }),
+    ...(user !== null && { signsInAt: endpoints.filter(fits) }),
     ...timeoutFor(roundTripMs, rows),
   };
+}
+
+function hasTls(endpoint: string): boolean {
+  return endpoint.startsWith('https:');
 }
 
 /** etcdctl has 2 s to connect and sign in, which takes up to five round trips. Milliseconds. */

@@ -86,6 +86,9 @@ describe('the etcdctl of a terminal', () => {
     [true, ['--endpoints', 'a:1', 'put', '--', '--endpoints=b'], {}],
     [false, ['get'], { ETCDCTL_ENDPOINTS: 'b', ETCDCTL_USER: 'another' }],
     [false, ['--endpoints=http://a:1', 'get'], {}],
+    [false, ['--endpoints=a:1', '--insecure-transport', 'get'], {}],
+    [false, ['--endpoints=a:1', 'get'], { ETCDCTL_INSECURE_TRANSPORT: 'true' }],
+    [true, ['--endpoints=a:1', '--insecure-transport=false', 'get'], {}],
     [false, ['get', '--endpoints', 'b:1'], {}],
     [false, ['--endpoints=b:1', '--endpoints=a:1'], {}],
     [false, ['--endpoints=*'], {}],
@@ -93,7 +96,7 @@ describe('the etcdctl of a terminal', () => {
     [false, ['get'], { ETCDCTL_ENDPOINTS: 'a:1,b:1' }],
     [false, ['get'], { ETCDCTL_ENDPOINTS: '' }],
   ])('passes the password on (%s) with %j and %j', (passes, args, own) => {
-    const given = { ...env, ETCDCTL_ENDPOINTS: 'https://a:1', ...own };
+    const given = { ...env, ETCDCTL_ENDPOINTS: 'https://a:1', ETCDCTL_INSECURE_TRANSPORT: 'false', ...own };
     const { stdout, stderr } = spawnSync(join(folder, 'secret'), args, { env: given, encoding: 'utf8' });
     expect(stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
     expect(stderr).toMatch(passes ? /^$/ : /^Quorate sends the password only/);

@@ -58,13 +58,13 @@ ${forSnapshot(etcdctl)}exec ${quote(etcdctl)} "$@"
 `;
 }
 
-/** Anybody may listen at another address, and `http://` would send the password in the clear. An address without a scheme keeps the connection's TLS. */
+/** Anybody may listen at another address, and `http://` would send the password in the clear. An address without a scheme has TLS only while `--insecure-transport` is false. */
 function keepingPassword(etcdctl: string, endpoints: readonly string[]): string {
-  const own = endpoints.flatMap((endpoint) => [endpoint, endpoint.replace(/^https?:\/\//, '')]);
+  const bare = endpoints.map((endpoint) => endpoint.replace(/^https?:\/\//, ''));
   const hasTls = endpoints.every((endpoint) => endpoint.startsWith('https://'));
   return `# The password of the connection goes only to its own endpoints.
 quorate_keeps_password() (
-  asked= last= everywhere=\${ETCDCTL_CLUSTER-} elsewhere=\${ETCDCTL_DISCOVERY_SRV-}
+  asked= last= everywhere=\${ETCDCTL_CLUSTER-} elsewhere=\${ETCDCTL_DISCOVERY_SRV-} insecure=\${ETCDCTL_INSECURE_TRANSPORT-}
   for word do
     [ "$last" != --endpoints ] || asked=$asked\${asked:+,}$word
     case $word in
@@ -72,6 +72,7 @@ quorate_keeps_password() (
     ${patterns('user')} | ${patterns('password')}) exit 0 ;;
     ${patterns('discovery-srv', 'd')}) elsewhere=yes ;;
     ${patterns('cluster')}) everywhere=yes ;;
+    ${patterns('insecure-transport')}) insecure=\${word#*=} ;;
     --endpoints=*) asked=$asked\${asked:+,}\${word#*=} ;;
     esac
     last=$word
@@ -80,7 +81,8 @@ quorate_keeps_password() (
   IFS=,
   for endpoint in \${asked:-\${ETCDCTL_ENDPOINTS:-127.0.0.1:2379}}; do
     case \${endpoint%/} in
-    ${own.map(quote).join(' | ')}) ;;
+    ${endpoints.map(quote).join(' | ')}) ;;
+    ${bare.map(quote).join(' | ')}) ${hasTls ? '[ "$insecure" = false ] || elsewhere=yes' : ''} ;;
     *) elsewhere=yes ;;
     esac
   done

@@ -32,6 +32,8 @@ export const etcdctlNote = v.variant('kind', [
   v.object({ kind: v.literal('etcdChanged'), cluster: v.string() }),
   /** The connection sets another server name than its endpoints have, for which etcdctl has no option. */
   v.object({ kind: v.literal('serverName'), name: v.string() }),
+  /** The connection has endpoints with and without TLS; etcdctl cannot mix them. */
+  v.object({ kind: v.literal('onlyTls') }),
   /** Nodes whose port another program has; etcdctl does not ask there. */
   v.object({ kind: v.literal('portTaken'), nodes: v.array(v.string()) }),
   /** Its endpoints lead to different clusters; etcdctl asks none of them, except on Windows. */

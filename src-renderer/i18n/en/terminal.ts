@@ -28,6 +28,7 @@ export default {
       'The cluster changed to etcd {cluster} after this terminal was opened. Open a new terminal to get the matching etcdctl.',
     serverName:
       'etcdctl has no option for this connection’s server name, “{name}”, so it may reject the certificate.',
+    onlyTls: 'etcdctl cannot mix endpoints with and without TLS, so it asks only the https ones.',
     portTaken:
       'Another program has a port of {nodes}, so etcdctl does not ask there. Open a new terminal once it runs.',
     differentClusters:
