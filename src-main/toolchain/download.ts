@@ -24,8 +24,8 @@ export const STALL_MS = 30_000;
 const MAX_TEXT_BYTES = 1024 * 1024;
 const MAX_FILE_BYTES = 512 * 1024 * 1024;
 
-/** The reason when we end a stalled transfer. */
-const STALLED = 'stalled';
+/** Headers and framing may take this much more than the content. Node would read any number of empty lines or one-byte chunks. */
+const MAX_OVERHEAD_BYTES = 1024 * 1024;
 
 export interface Downloaded {
   /** SHA-256 of the received data, lower-case hex. */
@@ -104,17 +104,21 @@ async function transfer<T>(
 ): Promise<T | null> {
   const stop = new AbortController();
   const end = () => stop.abort();
-  let brought = 0;
+  let [brought, raw] = [0, 0];
+  const read = (bytes: number) => {
+    raw += bytes;
+    if (raw > 2 * brought + MAX_OVERHEAD_BYTES) stop.abort(new DownloadError({ kind: 'too-long' }));
+  };
   const waiting = whenIdle(
     () => brought,
     stallMs,
-    () => stop.abort(STALLED),
+    () => stop.abort(new DownloadError({ kind: 'stalled', seconds: stallMs / 1000 })),
   );
   if (signal.aborted) end();
   signal.addEventListener('abort', end);
   let response: IncomingMessage | null = null;
   try {
-    response = await get(new URL(url), environment, stop.signal);
+    response = await get(new URL(url), environment, stop.signal, read);
     const status = response.statusCode ?? 0;
     if (status === 404 || status === 410) return null;
     if (status !== 200)
@@ -129,10 +133,7 @@ async function transfer<T>(
   } catch (error) {
     if (signal.aborted) throw new Failure('CANCELLED', { action: 'download' }, { cause: error });
     if (error instanceof Failure) throw error;
-    const stalled = stop.signal.reason === STALLED;
-    const reason: DownloadReason = stalled
-      ? { kind: 'stalled', seconds: stallMs / 1000 }
-      : downloadReasonOf(error);
+    const reason = downloadReasonOf(stop.signal.aborted ? stop.signal.reason : error);
     throw new Failure('DOWNLOAD_FAILED', { url: withoutLogin(url), reason }, { cause: error });
   } finally {
     void waiting.dispose();

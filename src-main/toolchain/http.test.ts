@@ -166,3 +166,15 @@ it('a server that switches to another protocol fails the download, and leaves no
   });
   await until('the connection is closed', () => isClosed);
 });
+
+const CHUNKED = 'HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n';
+it.each([
+  ['empty lines', '', '\r\n'],
+  ['zeros in the size of a chunk', CHUNKED, '00'],
+  ['chunks of one byte', CHUNKED, '1\r\na\r\n'],
+])('a download ends when the server sends megabytes of %s', async (_, head, filler) => {
+  const host = await serve(createServer(({ socket }) => socket.write(head + filler.repeat(1_000_000))));
+  await expect(downloadText(`http://${host}/`, network(), signal)).rejects.toMatchObject({
+    data: { reason: { kind: 'too-long' } },
+  });
+});

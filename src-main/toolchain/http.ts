@@ -30,12 +30,17 @@ const HEADERS = { 'user-agent': 'quorate', accept: '*/*', 'accept-encoding': 'id
  * Requests `url` and resolves when the headers of the answer are there; the caller reads or destroys the body.
  * Follows redirects, but never from https to http. Uses the proxy named in `environment`, which Node's own `fetch`
  * cannot do before Node 24. `signal` aborts the request at any time, including its body. Throws a
- * `DownloadError`, or what Node throws; see `transfer`.
+ * `DownloadError`, or what Node throws; see `transfer`. `read` is told of all bytes that arrive, with headers and framing.
  */
-export async function get(url: URL, environment: Environment, signal: AbortSignal): Promise<IncomingMessage> {
+export async function get(
+  url: URL,
+  environment: Environment,
+  signal: AbortSignal,
+  read: (bytes: number) => void,
+): Promise<IncomingMessage> {
   let at = url;
   for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-    const response = await getOnce(at, environment, signal);
+    const response = await getOnce(at, environment, signal, read);
     const { location } = response.headers;
     const status = response.statusCode ?? 0;
     if (![301, 302, 303, 307, 308].includes(status) || location === undefined) return response;
@@ -48,18 +53,24 @@ export async function get(url: URL, environment: Environment, signal: AbortSigna
   throw new DownloadError({ kind: 'redirects', most: MAX_REDIRECTS });
 }
 
-async function getOnce(url: URL, environment: Environment, signal: AbortSignal): Promise<IncomingMessage> {
+async function getOnce(
+  url: URL,
+  environment: Environment,
+  signal: AbortSignal,
+  read: (bytes: number) => void,
+): Promise<IncomingMessage> {
   if (url.protocol !== 'https:' && url.protocol !== 'http:')
     throw new DownloadError({ kind: 'scheme', scheme: url.protocol });
   const proxy = proxyFor(url, environment);
   if (proxy === null) {
     const send = url.protocol === 'https:' ? requestSecure : requestPlain;
-    return answer(send(url, { headers: HEADERS, agent: false, signal }));
+    return answer(send(url, { headers: HEADERS, agent: false, signal }), read);
   }
   const via = proxyUrl(proxy);
   if (url.protocol === 'http:')
     return answer(
       requestPlain({ ...proxyOptions(via, signal, { ...HEADERS, host: url.host }), path: url.href }),
+      read,
     );
   const socket = await tunnel(via, url, signal);
   return answer(
@@ -70,6 +81,7 @@ async function getOnce(url: URL, environment: Environment, signal: AbortSignal):
       createConnection: () =>
         connectSecure({ socket, host: url.hostname, servername: serverNameOf(url.hostname) }),
     }),
+    read,
   );
 }
 
@@ -119,9 +131,10 @@ function proxyOptions(proxy: URL, signal: AbortSignal, headers: Record<string, s
   };
 }
 
-function answer(request: ClientRequest): Promise<IncomingMessage> {
+function answer(request: ClientRequest, read: (bytes: number) => void): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     refuseBusywork(request);
+    request.once('socket', (socket) => socket.on('data', (data: Buffer) => read(data.length)));
     request.once('response', resolve);
     // Without a listener Node drops the connection at status 101, and reports neither an answer nor an error.
     request.once('upgrade', (response, socket) => {

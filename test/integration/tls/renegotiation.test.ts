@@ -70,7 +70,9 @@ it('a download ends when its server repeats the TLS handshake', async () => {
   const { endpoint, ended } = await renegotiating(new Uint8Array(), 'http/1.1');
   vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
   ends.push(() => vi.unstubAllEnvs());
-  await expect(get(new URL(endpoint), {}, AbortSignal.timeout(30_000))).rejects.toMatchObject({
+  await expect(
+    get(new URL(endpoint), {}, AbortSignal.timeout(30_000), () => undefined),
+  ).rejects.toMatchObject({
     code: 'ECONNRESET',
   });
   await until('the connection is closed', () => ended.length > 0);
