@@ -81,7 +81,9 @@ export class Remote implements Disposable {
       clusters,
       formerClusters: clusters.length > 0 ? clusters : formerClusters,
     };
-    if (password === null && isDeepStrictEqual(whatConnects(before), whatConnects(record))) return;
+    const isSame = password === null && isDeepStrictEqual(whatConnects(before), whatConnects(record));
+    // Only new connections can show that an endpoint no longer leads to several clusters.
+    if (isSame && !this.#lineage.sights.isMixed) return;
     const { endpoints } = record;
     this.#lineage.restart(endpoints);
     this.#client?.reconnect({ endpoints, credentials: this.#credentials() });

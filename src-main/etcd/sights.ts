@@ -1,4 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Disposable } from '../base/lifecycle';
+import { Listeners } from '../base/listeners';
 import { type Live, LiveValue } from '../base/live';
 import type { ResponseHeader } from './gen/header_pb';
 import type { StatusResponse } from './gen/maintenance_pb';
@@ -26,6 +28,8 @@ interface Sight {
 
 /** So many steps back in a row, between two endpoints of one member ID, prove two members: a restart makes only one. Another version counts as a step. */
 const PROOF = 2;
+/** Two jumps of one endpoint within this time prove two clusters. Restarts behind a proxy are further apart. Milliseconds. */
+const JUMPS_WITHIN_MS = 15_000;
 
 /**
  * The last status of each endpoint of a connection, and whether they are all of one cluster.
@@ -33,6 +37,9 @@ const PROOF = 2;
  * Endpoints lead to different clusters when their cluster IDs differ. Two etcds that were started with default flags
  * have the same IDs; then their Raft term or index goes back from one endpoint to the other, or their version differs, again and again. Other members of
  * one cluster ID are different clusters once `split` says so.
+ *
+ * One endpoint is _mixed_ when it leads to several clusters, as through a load balancer. Its answers then _jump_: they change their
+ * cluster ID or step back, although no connection was lost.
  */
 export class Sights {
   readonly #clusters = new LiveValue<readonly ClusterGroup[] | null>(null);
@@ -45,6 +52,13 @@ export class Sights {
   #apart: readonly (readonly [string, string])[] = [];
   /** After `split`: the side of each endpoint, named by the leader that it had then. */
   readonly #sides = new Map<string, bigint>();
+  /** The endpoints that have lost a connection since their last status. */
+  readonly #interrupted = new Set<string>();
+  /** When each endpoint last jumped, by the monotonic clock. */
+  readonly #jumpedAt = new Map<string, number>();
+  /** The two cluster IDs of each mixed endpoint. */
+  readonly #mixed = new Map<string, readonly bigint[]>();
+  readonly #doubts = new Listeners();
 
   /** `nextOrder` numbers calls and answers in the order in which they happen. */
   constructor(nextOrder: () => number) {
@@ -62,14 +76,31 @@ export class Sights {
     return new Set(ids).size < ids.length;
   }
 
+  /** Whether a single endpoint leads to several clusters. */
+  get isMixed(): boolean {
+    return this.#mixed.size > 0;
+  }
+
+  /** Calls `listener` at an endpoint's first jump. It takes another status over each connection to tell more. */
+  onDoubt(listener: () => void): Disposable {
+    return this.#doubts.add(listener);
+  }
+
+  /** A connection to the endpoint was lost, so another process may answer next. */
+  interrupt(endpoint: string): void {
+    this.#interrupted.add(endpoint);
+    this.#jumpedAt.delete(endpoint);
+    if (this.#mixed.delete(endpoint)) this.#judge();
+  }
+
   /** From now on, only these endpoints count. */
   keep(endpoints: readonly string[]): void {
     this.#endpoints = endpoints;
     this.#sights = new Map([...this.#sights].filter(([endpoint]) => endpoints.includes(endpoint)));
     this.#apart = this.#apart.filter((pair) => pair.every((endpoint) => endpoints.includes(endpoint)));
     this.#steps.clear();
-    for (const endpoint of this.#sides.keys())
-      if (!endpoints.includes(endpoint)) this.#sides.delete(endpoint);
+    for (const known of [this.#sides, this.#interrupted, this.#jumpedAt, this.#mixed])
+      for (const endpoint of known.keys()) if (!endpoints.includes(endpoint)) known.delete(endpoint);
     this.#judge();
   }
 
@@ -87,6 +118,7 @@ export class Sights {
       if (other !== endpoint && isSameMember(before, sight) && order > before.order)
         this.#compare(other, before, endpoint, sight);
     }
+    if (!this.#interrupted.delete(endpoint)) this.#lookForJump(endpoint, order, sight);
     this.#sights = new Map([...this.#sights, [endpoint, sight]]);
     this.#takeSide(endpoint, sight);
     this.#judge();
@@ -117,13 +149,23 @@ export class Sights {
     }
   }
 
+  #lookForJump(endpoint: string, order: number, sight: Sight): void {
+    const before = this.#sights.get(endpoint);
+    if (!before || this.#mixed.has(endpoint)) return;
+    const isTwin = isSameMember(before, sight) && order > before.order && stepsBack(before, sight);
+    if (before.clusterId === sight.clusterId && !isTwin) return;
+    const [last, now] = [this.#jumpedAt.get(endpoint) ?? -Infinity, performance.now()];
+    this.#jumpedAt.set(endpoint, now);
+    if (now - last > JUMPS_WITHIN_MS) this.#doubts.tell();
+    else this.#mixed.set(endpoint, [before.clusterId, sight.clusterId]);
+  }
+
   /** `sight` was asked for after `before` was known. */
   #compare(other: string, before: Sight, endpoint: string, sight: Sight): void {
     const pair = `${other} ${endpoint}`;
     const last = this.#steps.get(pair);
     if (last?.order === before.order) return;
-    const isBack = sight.term < before.term || (sight.term === before.term && sight.index < before.index);
-    const count = isBack || sight.version !== before.version ? (last?.count ?? 0) + 1 : 0;
+    const count = stepsBack(before, sight) ? (last?.count ?? 0) + 1 : 0;
     this.#steps.set(pair, { count, order: before.order });
     if (count >= PROOF && !this.#areApart(other, endpoint)) this.#apart = [...this.#apart, [other, endpoint]];
   }
@@ -144,7 +186,7 @@ export class Sights {
     for (const endpoint of this.#endpoints) {
       const sight = this.#sights.get(endpoint);
       const isOnNoSide = this.#sides.size > 0 && !this.#sides.has(endpoint);
-      if (!sight || isOnNoSide) continue;
+      if (!sight || isOnNoSide || this.#mixed.has(endpoint)) continue;
       const own = groups.find(
         ({ first, endpoints }) =>
           first.clusterId === sight.clusterId &&
@@ -155,12 +197,20 @@ export class Sights {
       if (own) own.endpoints.push(endpoint);
       else groups.push({ first: sight, clusterId: hexId(sight.clusterId), endpoints: [endpoint] });
     }
-    const clusters =
-      groups.length < 2 ? null : groups.map(({ clusterId, endpoints }) => ({ clusterId, endpoints }));
+    const all = groups.map(({ clusterId, endpoints }) => ({ clusterId, endpoints }));
+    for (const [endpoint, ids] of this.#mixed)
+      all.push(...ids.map((id) => ({ clusterId: hexId(id), endpoints: [endpoint] })));
+    const clusters = all.length < 2 ? null : all;
     if (!isDeepStrictEqual(clusters, this.#clusters.value)) this.#clusters.value = clusters;
   }
 }
 
 function isSameMember(some: Sight, other: Sight): boolean {
   return some.clusterId === other.clusterId && some.memberId === other.memberId;
+}
+
+/** Whether one process cannot have answered with `sight` after `before`. */
+function stepsBack(before: Sight, sight: Sight): boolean {
+  const isBack = sight.term < before.term || (sight.term === before.term && sight.index < before.index);
+  return isBack || sight.version !== before.version;
 }

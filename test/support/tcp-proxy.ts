@@ -62,6 +62,11 @@ export class TcpProxy {
     for (const pair of this.#pairs) for (const socket of pair) socket.destroy();
   }
 
+  /** Keeps open connections, and leads new ones to another port, as a load balancer does. */
+  balanceTo(target: number): void {
+    this.#target = target;
+  }
+
   heal(): void {
     this.#refuses = false;
     this.#held = false;

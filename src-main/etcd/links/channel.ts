@@ -132,6 +132,7 @@ export class EtcdChannel implements Disposable {
     this.#route = route;
     this.#tokens = tokens;
     this.#lineage = lineage;
+    this.#wire.onLost(() => lineage.sights.interrupt(endpoint));
   }
 
   /**

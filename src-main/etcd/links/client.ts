@@ -48,6 +48,8 @@ export interface EtcdClientOptions {
 const DEADLINE_MS = 5000;
 /** Endpoints that answer with one member ID are asked in turn so many times, to tell one member from two. */
 const TURNS = 4;
+/** After a doubt, the members' own connections get this long to bring another status. Milliseconds. */
+const DOUBT_MS = 1500;
 
 /**
  * Calls to a cluster whose endpoints may be dead or hung. Each call goes to an endpoint that answers and knows a
@@ -72,6 +74,8 @@ export class EtcdClient implements Disposable {
   readonly #reconnected = new Listeners();
   readonly #redirected = new Listeners();
   readonly #clusters: Disposable;
+  readonly #doubts: Disposable;
+  #recheck: NodeJS.Timeout | undefined;
   #comparing: Promise<void> | null = null;
   #disposed = false;
 
@@ -84,6 +88,10 @@ export class EtcdClient implements Disposable {
     const pick: Attempting['pick'] = (picked) => this.pick(picked);
     this.#attempting = { pick, held: this.held, leaderLost, clock, retries: new Retries(log) };
     this.#clusters = this.lineage.clusters.onChange(() => this.#clustersChanged());
+    this.#doubts = this.lineage.sights.onDoubt(() => {
+      clearTimeout(this.#recheck);
+      this.#recheck = setTimeout(() => void this.check(), DOUBT_MS);
+    });
     this.setEndpoints(endpoints);
   }
 
@@ -292,6 +300,8 @@ export class EtcdClient implements Disposable {
   dispose(): void {
     this.#disposed = true;
     void this.#clusters.dispose();
+    void this.#doubts.dispose();
+    clearTimeout(this.#recheck);
     for (const link of this.#links) link.dispose();
   }
 

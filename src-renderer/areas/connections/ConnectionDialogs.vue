@@ -9,6 +9,7 @@ import { useConnection } from '../../connection/current';
 import { useRemotes, type Question } from '../../connection/remotes';
 import { t } from '../../i18n/text';
 import { ofUser } from '../../members/remote-members';
+import { openArea, shownArea } from '../../navigation/shown-area';
 import { provideRemedies } from '../../ui/remedy';
 
 /** The dialogs and commands for connections, mounted once per window whatever area is shown. */
@@ -39,6 +40,8 @@ provideRemedies((failure) => {
       label: t('connections.remote.signIn'),
       run: () => (remotes.asking = { about: 'signIn', id: remote.id }),
     };
+  if (remote && failure.code === 'DIFFERENT_CLUSTERS' && shownArea.value !== 'members')
+    return { label: t('connections.remote.clusters.show'), run: () => openArea('members') };
   if (failure.code !== 'AUTH_REQUIRED' || !cluster) return null;
   return {
     label: t('connections.command.new'),

@@ -16,23 +16,30 @@ const { connection, state } = defineProps<{ connection: RemoteConnection; state:
 const remotes = useRemotes();
 const { busy, run } = useUnderWay();
 
+/** The endpoints that lead to several clusters by themselves, and so cannot be chosen. */
+const mixed = computed(() => {
+  const all = (state.clusters ?? []).flatMap(({ endpoints }) => endpoints);
+  return all.filter((endpoint, at) => all.indexOf(endpoint) < at);
+});
 const clusters = computed(() =>
-  (state.clusters ?? []).map(({ clusterId, endpoints }, index) => {
-    const rows = state.rows.filter(({ endpoint }) => endpoints.includes(endpoint));
-    const status = rows.find((row) => row.status !== null)?.status;
-    return {
-      key: `${index} ${clusterId}`,
-      title: t('connections.remote.clusters.id', { id: clusterId }),
-      endpoints,
-      facts: status
-        ? t('connections.remote.clusters.facts', {
-            members: formatList([...new Set(rows.map(({ name }) => name))]),
-            revision: figureText(status.revision),
-            version: status.version,
-          })
-        : '',
-    };
-  }),
+  (state.clusters ?? [])
+    .filter(({ endpoints }) => !endpoints.some((each) => mixed.value.includes(each)))
+    .map(({ clusterId, endpoints }, index) => {
+      const rows = state.rows.filter(({ endpoint }) => endpoints.includes(endpoint));
+      const status = rows.find((row) => row.status !== null)?.status;
+      return {
+        key: `${index} ${clusterId}`,
+        title: t('connections.remote.clusters.id', { id: clusterId }),
+        endpoints,
+        facts: status
+          ? t('connections.remote.clusters.facts', {
+              members: formatList([...new Set(rows.map(({ name }) => name))]),
+              revision: figureText(status.revision),
+              version: status.version,
+            })
+          : '',
+      };
+    }),
 );
 /** Whether the IDs do not tell them apart, which needs an explanation. */
 const isSame = computed(() => {
@@ -40,15 +47,17 @@ const isSame = computed(() => {
   return new Set(ids).size < ids.length;
 });
 
-async function use(endpoints: readonly string[]): Promise<void> {
+function save(endpoints: readonly string[]): Promise<boolean> {
   const { id, name, colour, user, tls, roundTripMs } = connection;
   const draft = { name, colour, user, tls, roundTripMs, endpoints: [...endpoints], password: null };
-  const done = await run(`use ${id}`, async () => {
+  return run(`use ${id}`, async () => {
     const outcome = await remotes.save(id, draft);
     if (!outcome.ok) throw outcome.error;
   });
-  if (!done) return;
-  const named = { name, endpoints: formatList(endpoints) };
+}
+async function use(endpoints: readonly string[]): Promise<void> {
+  if (!(await save(endpoints))) return;
+  const named = { name: connection.name, endpoints: formatList(endpoints) };
   showToast({ tone: 'ok', title: t('connections.remote.clusters.used', named) });
 }
 </script>
@@ -57,13 +66,23 @@ async function use(endpoints: readonly string[]): Promise<void> {
   <section class="flex flex-col items-center justify-center gap-4 overflow-y-auto p-6">
     <div class="w-full max-w-[640px]">
       <UiBanner
+        v-if="mixed.length > 0"
+        tone="danger"
+        :title="t('connections.remote.clusters.mixed', { endpoints: formatList(mixed) }, mixed.length)"
+        :text="t('connections.remote.clusters.mixedText')"
+      />
+      <UiBanner
+        v-else
         tone="danger"
         :title="t('connections.remote.clusters.title')"
         :text="t('connections.remote.clusters.text')"
       >
         <p v-if="isSame" class="text-ink-muted">{{ t('connections.remote.clusters.same') }}</p>
       </UiBanner>
-      <ul class="mt-3 divide-y divide-line rounded-lg border border-line bg-surface">
+      <ul
+        v-if="clusters.length > 0"
+        class="mt-3 divide-y divide-line rounded-lg border border-line bg-surface"
+      >
         <li v-for="each in clusters" :key="each.key" class="flex items-center gap-3 px-3 py-2.5">
           <div class="min-w-0 flex-1">
             <p class="font-medium break-all">{{ each.title }}</p>
@@ -82,6 +101,14 @@ async function use(endpoints: readonly string[]): Promise<void> {
         </li>
       </ul>
     </div>
-    <slot />
+    <div class="flex gap-2">
+      <UiButton
+        v-if="mixed.length > 0"
+        :busy="busy(`use ${connection.id}`)"
+        @click="save(connection.endpoints)"
+        >{{ t('connections.remote.clusters.reconnect') }}</UiButton
+      >
+      <slot />
+    </div>
   </section>
 </template>

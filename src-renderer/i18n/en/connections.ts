@@ -131,6 +131,9 @@ export default {
     unnamed: 'unnamed member',
     clusters: 'These endpoints belong to different clusters.',
     clustersNext: 'A connection is for one cluster: remove the endpoints of the others.',
+    twins: 'Several endpoints answer with the same member ID.',
+    twinsNext:
+      'They are either addresses of one member, or different clusters that started with the same flags. Quorate compares them once you connect.',
     leaders: 'More than one member says it is the leader.',
     leadersNext:
       'That can happen briefly during an election, so test again. If it lasts, these are different clusters: keep the endpoints of one.',
@@ -174,6 +177,11 @@ export default {
       title: 'These endpoints lead to different clusters',
       text: 'A connection is to one cluster. Quorate neither reads nor writes anything through this one until you choose.',
       same: 'They have the same cluster ID, but their histories differ. That happens when they start with the same flags, or one starts with --force-new-cluster.',
+      mixed: '{endpoints} leads to more than one cluster | {endpoints} each lead to more than one cluster',
+      mixedText:
+        'A load balancer or proxy probably sends connections to different clusters, so Quorate neither reads nor writes. Fix that and reconnect, or edit the connection to use the members’ own addresses.',
+      reconnect: 'Reconnect',
+      show: 'Show the clusters',
       id: 'Cluster {id}',
       facts: '{members} · revision {revision} · etcd {version}',
       use: 'Use only this one',

@@ -12,7 +12,7 @@ import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { LoggedWatch } from '../../../src-main/watch/logged-watch';
 import { sessionSource } from '../../../src-main/watch/session-feed';
-import { type ClusterOptions, etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { type ClusterOptions, etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
 
@@ -55,13 +55,6 @@ async function logOf(client: EtcdClient, from: bigint) {
 }
 
 describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ folder, version }) => {
-  /** The IDs of an etcd that was started without flags. */
-  const twin = [
-    '--name=default',
-    '--initial-cluster=default=http://localhost:2380',
-    '--initial-advertise-peer-urls=http://localhost:2380',
-  ];
-
   it.each([
     ['two that have the same IDs', twin],
     ['two that have IDs of their own', []],

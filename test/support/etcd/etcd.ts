@@ -137,3 +137,10 @@ function versionOf(binary: string): string {
   if (version === undefined) throw new Error(`${binary} prints no version`);
   return version;
 }
+
+/** Flags that give a single node the IDs of an etcd that was started without flags. */
+export const twin = [
+  '--name=default',
+  '--initial-cluster=default=http://localhost:2380',
+  '--initial-advertise-peer-urls=http://localhost:2380',
+];

@@ -20,4 +20,5 @@ it.each([
   }));
   const text = mount(EndpointReports, { props: { reports, running: false } }).text();
   expect(text.includes('More than one member says it is the leader.')).toBe(warns);
+  expect(text.includes('the same member ID')).toBe(!warns);
 });

@@ -16,10 +16,13 @@ const box = useTemplateRef<HTMLElement>('box');
 onMounted(() => box.value?.scrollIntoView({ block: 'nearest' }));
 
 const answers = computed(() => reports.flatMap(({ outcome }) => (outcome.kind === 'ok' ? [outcome] : [])));
-const mixed = computed(() => new Set(answers.value.map(({ clusterId }) => clusterId)).size > 1);
-const leaders = computed(
-  () => new Set(answers.value.filter(({ leads }) => leads).map(({ memberId }) => memberId)).size,
-);
+const warning = computed(() => {
+  const all = answers.value;
+  const members = (some: typeof all) => new Set(some.map(({ memberId }) => memberId)).size;
+  if (new Set(all.map(({ clusterId }) => clusterId)).size > 1) return 'clusters';
+  if (members(all.filter(({ leads }) => leads)) > 1) return 'leaders';
+  return members(all) < all.length ? 'twins' : null;
+});
 const summary = computed(() => {
   if (running) return t('connections.test.running');
   if (reports.length === 0) return t('connections.test.cancelled');
@@ -101,11 +104,11 @@ const rows = computed(() =>
         </div>
       </li>
     </ul>
-    <div v-if="mixed || leaders > 1" class="border-t border-line p-2">
+    <div v-if="warning" class="border-t border-line p-2">
       <UiBanner
         tone="warn"
-        :title="t(mixed ? 'connections.test.clusters' : 'connections.test.leaders')"
-        :text="t(mixed ? 'connections.test.clustersNext' : 'connections.test.leadersNext')"
+        :title="t(`connections.test.${warning}`)"
+        :text="t(`connections.test.${warning}Next`)"
       />
     </div>
   </section>
