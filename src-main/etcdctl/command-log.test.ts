@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../base/failure';
 import { recorded, type RecordedAction } from '../base/recorder';
+import { operation } from '../base/txn-text';
 import { CommandLog } from './command-log';
 import { CommandView } from './command-view';
 
@@ -73,4 +74,19 @@ describe('the command log', () => {
     expect(told).toBe(1);
     void subscription.dispose();
   });
+});
+
+it.each([
+  'postgres://app:hunter2@db/x',
+  '{"data":{"pw":"hunter2"},"kind":"Secret"}',
+  'data:\n  pw: hunter2\nkind: Secret',
+])('a row hides the secret in %j, and the line that is copied keeps it', (value) => {
+  const log = new CommandLog();
+  const args = [Buffer.from('k'), Buffer.from(value)];
+  log.record(put('k', { command: { words: ['put'], args } }), null);
+  log.record(put('k', { command: { words: ['txn'], stdin: `\n${operation('put', [], args)}\n\n\n` } }), null);
+  const [plain, guarded] = new CommandView(log, everything).rows(0, 2);
+  expect(plain?.start).toBe("etcdctl put k '••••••••'");
+  expect(guarded?.start).toContain('put "k" "••••••••"');
+  expect(log.entries.map(({ line }) => line.includes('hunter2'))).toEqual([true, true]);
 });

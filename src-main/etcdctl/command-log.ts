@@ -5,8 +5,12 @@ import type { Disposable } from '../base/lifecycle';
 import { withoutLargeParts } from '../base/large-parts';
 import { Listeners } from '../base/listeners';
 import type { EtcdctlCommand, RecordedAction, Recorder } from '../base/recorder';
+import { masked } from './masked';
 import { bytesOf } from './quote';
 import { type ShellLine, shellLine } from './shell-line';
+
+/** How many characters of a line a row shows; the rest is fetched on demand. */
+const START = 400;
 
 /** A recorded action. */
 export interface Entry extends ShellLine {
@@ -15,6 +19,8 @@ export interface Entry extends ShellLine {
   readonly connection: ConnectionRef;
   readonly area: CommandArea;
   readonly command: EtcdctlCommand;
+  /** The start of its line, without secrets. */
+  readonly start: string;
   readonly failure: FailureValue | null;
   /** Approximate memory that it takes, in bytes. */
   readonly size: number;
@@ -51,6 +57,8 @@ export class CommandLog implements Recorder {
       connection,
       area,
       command,
+      // A slice would keep the whole line in memory.
+      start: structuredClone(shellLine(masked(command)).line.slice(0, START)),
       failure,
       ...line,
       size: sizeOf(command) + 2 * line.line.length,

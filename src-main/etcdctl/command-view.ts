@@ -5,9 +5,6 @@ import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';
 import type { CommandLog, Entry } from './command-log';
 
-/** How many characters of a line a row shows; the rest is fetched on demand. */
-const START = 400;
-
 /** The commands that match a query, oldest first; follows the log. Does not own the log. */
 export class CommandView implements ListSource<CommandRow> {
   readonly #log: CommandLog;
@@ -67,11 +64,11 @@ export class CommandView implements ListSource<CommandRow> {
     this.#listeners.tell();
   }
 
-  #matches({ connection, area, line }: Entry): boolean {
+  #matches({ connection, area, start }: Entry): boolean {
     const wanted = this.#query;
     if (wanted.connection && !isSame(wanted.connection, connection)) return false;
     if (wanted.area && wanted.area !== area) return false;
-    return this.#search === '' || line.slice(0, START).toLowerCase().includes(this.#search);
+    return this.#search === '' || start.toLowerCase().includes(this.#search);
   }
 }
 
@@ -79,13 +76,13 @@ function isSame(one: ConnectionRef, other: ConnectionRef): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
-function rowOf({ seq, at, connection, area, line, hindrance, failure }: Entry): CommandRow {
+function rowOf({ seq, at, connection, area, line, start, hindrance, failure }: Entry): CommandRow {
   return {
     seq,
     at,
     connection,
     area,
-    start: line.slice(0, START),
+    start,
     length: line.length,
     hindrance,
     failure,

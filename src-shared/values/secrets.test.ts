@@ -23,6 +23,7 @@ it.each([
   ],
   ['a URL whose password is a long token', `mysql://app:${'hunter2'.repeat(200)}@db`, '@db'],
   ['a URL whose password has slashes', 'postgres://app:3x/hunter2+/y==@db/x', '@db/x'],
+  ['a URL whose password has slashes and dashes', 'postgres://app:hunter2-a/b@db/x', '@db/x'],
   ['a SecretList', '{"kind":"SecretList","items":[{"metadata":{"annotations":{"last":"hunter2"}}}]}', 'last'],
   ['YAML with a byte order mark', '\uFEFFkind: Secret\ndata:\n  pw: hunter2', 'pw: '],
   ['a List in YAML', 'items:\n- data:\n    pw: hunter2\n  kind: Secret\nkind: List', 'kind: Secret'],

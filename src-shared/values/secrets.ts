@@ -7,7 +7,7 @@ const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----)[^]*?(?
  * A password may be a long token, or base64 with slashes; digits before a slash are a port. Each try ends at the next "://", so the
  * search stays linear.
  */
-const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]*:)(?:[^\s/"]+|(?!\d+\\?\/)[\w+=/\\]+)@/g;
+const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]*:)(?:[^\s/"]+|(?!\d+\\?\/)[\w+=/\\.~!$%*-]+)@/g;
 /** The fields of a Kubernetes Secret that hold its data. kubectl keeps a copy of it in an annotation. */
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 /** With more entries or lines, a text is hidden whole: masking would take seconds, and make it several times as long. */
@@ -31,7 +31,7 @@ const ENCODED_SECRET = /^k8s.{5}v1..Secret|kind[Ff]Secret/s;
  * one begins, so the search stays linear.
  */
 const CUT_SECRET =
-  /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*?(\bkind\b|apiVersion\W+v1\W+data\W))/s;
+  /kind"?\s*:\s*["']?Secret(List)?\b|apiVersion\W+v1\W+data\W(?!.*?(\bkind\W+ConfigMap|apiVersion\W+v1\W+data\W))/s;
 
 /** As `maskSecrets`, for a value that is not decoded. A cut value must be a few kB at most. It may hide all of a Secret. */
 export function maskStored(text: string, isCut: boolean): string {

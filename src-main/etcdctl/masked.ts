@@ -1,0 +1,38 @@
+import { MASK, maskStored } from '@shared/values/secrets';
+import type { EtcdctlCommand } from '../base/recorder';
+import { bytesOf } from './quote';
+
+/** How much of a value is searched for secrets; a row shows far less. Bytes. */
+const SEARCHED = 4096;
+/** A Go string literal, as in the text of a transaction. */
+const LITERAL = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
+
+/** The command as a screen may show it: a value with a secret in it is hidden whole. */
+export function masked({ args = [], stdin, ...rest }: EtcdctlCommand): EtcdctlCommand {
+  const hidden = { ...rest, args: args.map(hide) };
+  if (stdin === undefined) return hidden;
+  if (typeof stdin !== 'string') return { ...hidden, stdin: hide(stdin) };
+  return {
+    ...hidden,
+    stdin: stdin.replace(LITERAL, (word) => (hasSecret(unquoted(word)) ? `"${MASK}"` : word)),
+  };
+}
+
+function hide(word: string | Uint8Array): string | Uint8Array {
+  return hasSecret(word) ? MASK : word;
+}
+
+function hasSecret(word: string | Uint8Array): boolean {
+  const bytes = bytesOf(word);
+  const start = Buffer.from(bytes.subarray(0, SEARCHED)).toString();
+  return maskStored(start, bytes.length > SEARCHED) !== start;
+}
+
+function unquoted(literal: string): string {
+  return literal
+    .slice(1, -1)
+    .replace(
+      /\\x(..)|\\(.)/g,
+      (_, hex?: string, sign?: string) => sign ?? String.fromCharCode(parseInt(hex ?? '', 16)),
+    );
+}
