@@ -1,6 +1,7 @@
 import { toText } from '@shared/bytes';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionReason, HostAction } from '@shared/contract/base/reasons';
+import { mixedEndpoints } from '@shared/contract/members';
 import { failureOf, LinkLost } from '../rpc/failure';
 import { namedOf } from './failure-words';
 import { compareMinors, minorOf } from '@shared/etcd/versions';
@@ -58,6 +59,7 @@ function bytesAsText(_name: string, value: unknown): unknown {
 
 /** What happened: the sentence of its code, or one of several where its data changes the wording. */
 function whatKey(failure: FailureValue): TextKey {
+  if (isMixed(failure)) return 'failures.DIFFERENT_CLUSTERS.mixed';
   if (failure.code === 'NOT_FOUND') return `failures.NOT_FOUND.${failure.data.what}`;
   if (failure.code === 'ALERT_BLIND') return `failures.ALERT_BLIND.${failure.data.spot}`;
   if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.${failure.data.why}`;
@@ -99,6 +101,7 @@ function whatKey(failure: FailureValue): TextKey {
 
 /** What to do next: the advice of its code, or one of several where its data changes it. */
 function nextKey(failure: FailureValue): TextKey {
+  if (isMixed(failure)) return 'failures.DIFFERENT_CLUSTERS.nextMixed';
   if (isStatusKept(failure)) return 'failures.PERMISSION_DENIED.nextStatus';
   if (failure.code === 'PERMISSION_DENIED' && failure.data.permitted)
     return failure.data.permitted.length > 0
@@ -120,6 +123,10 @@ function nextKey(failure: FailureValue): TextKey {
   if (failure.code === 'ETCD_DOWNGRADE' && canStepBack(failure.data))
     return 'failures.ETCD_DOWNGRADE.nextDown';
   return `failures.${failure.code}.next`;
+}
+
+function isMixed(failure: FailureValue): boolean {
+  return failure.code === 'DIFFERENT_CLUSTERS' && mixedEndpoints(failure.data.clusters).length > 0;
 }
 
 /** etcd 3.6 and later can take their data back by one minor version. */

@@ -192,3 +192,9 @@ export const members = {
 
 /** etcd's default quota. Bytes; see `etcd --help`. */
 export const DEFAULT_QUOTA = 2 * 1024 ** 3;
+
+/** The endpoints that lead to more than one of the clusters, as through a load balancer. */
+export function mixedEndpoints(clusters: NonNullable<MembersState['clusters']>): readonly string[] {
+  const all = clusters.flatMap(({ endpoints }) => endpoints);
+  return all.filter((endpoint, at) => all.indexOf(endpoint) < at);
+}

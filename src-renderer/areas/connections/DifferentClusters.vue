@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { RemoteConnection } from '@shared/contract/connections';
-import type { MembersState } from '@shared/contract/members';
+import { type MembersState, mixedEndpoints } from '@shared/contract/members';
 import { computed } from 'vue';
 import { useUnderWay } from '../../actions/under-way';
 import { useRemotes } from '../../connection/remotes';
@@ -16,11 +16,8 @@ const { connection, state } = defineProps<{ connection: RemoteConnection; state:
 const remotes = useRemotes();
 const { busy, run } = useUnderWay();
 
-/** The endpoints that lead to several clusters by themselves, and so cannot be chosen. */
-const mixed = computed(() => {
-  const all = (state.clusters ?? []).flatMap(({ endpoints }) => endpoints);
-  return all.filter((endpoint, at) => all.indexOf(endpoint) < at);
-});
+const mixed = computed(() => mixedEndpoints(state.clusters ?? []));
+/** Those that can be chosen. */
 const clusters = computed(() =>
   (state.clusters ?? [])
     .filter(({ endpoints }) => !endpoints.some((each) => mixed.value.includes(each)))

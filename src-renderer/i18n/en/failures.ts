@@ -170,6 +170,8 @@ export default {
   DIFFERENT_CLUSTERS: {
     what: 'The endpoints of this connection lead to different clusters: {clusters}.',
     next: 'Choose one of them. Until then, Quorate neither reads nor writes.',
+    mixed: 'One address of this connection leads to more than one cluster.',
+    nextMixed: 'Check its load balancer or proxy. Quorate neither reads nor writes until you reconnect.',
   },
   NOT_ETCD: {
     what: '{endpoint} is not etcd: {found}.',
