@@ -82,7 +82,7 @@ const rows = computed(() => Math.min(8, Math.max(3, form.endpoints.split('\n').l
 const passwordHint = computed(() => {
   if (form.user.trim() === '') return undefined;
   const hints = [
-    usesKept(form) ? t('connections.form.passwordKept') : '',
+    !form.isElsewhere && usesKept(form) ? t('connections.form.passwordKept') : '',
     secretsKept ? '' : t('connections.form.passwordInMemory'),
     anyInTheOpen(form.endpoints, bareScheme(form)) ? t('connections.form.inTheOpen') : '',
   ];

@@ -136,3 +136,10 @@ describe('a failure', () => {
     expect(fieldOf(failure)).toBe(field);
   });
 });
+
+it('the saved password does not go to other endpoints that were pasted', () => {
+  const pasted = (endpoint: string) => withPasted(formOf(prod), { endpoints: [endpoint], user: 'root' });
+  expect(problemsOf(pasted('https://a:2379'))).toEqual({});
+  expect(Object.keys(problemsOf(pasted('http://a:2379')))).toEqual(['password']);
+  expect(problemsOf({ ...pasted('https://c:2379'), password: 'typed' })).toEqual({});
+});

@@ -11,7 +11,7 @@ import * as v from 'valibot';
 import type { Words } from '../../i18n/text';
 import { formatNumber } from '../../words/format';
 import { defineKeptForm } from '../../ui/form/kept-form';
-import { anyBare, anySecure, readEndpoints } from './endpoints';
+import { anyBare, anySecure, readEndpoints, splitEndpoints } from './endpoints';
 import type { PastedConnection } from './pasted/pasted';
 
 /** The dialog's input, as typed. */
@@ -25,6 +25,8 @@ export interface ConnectionForm {
   readonly password: string;
   /** The user whose password the engine keeps; '' for none. */
   readonly keptFor: string;
+  /** Set once other endpoints were pasted, which must not get that password. */
+  readonly isElsewhere?: true;
   readonly ca: string;
   readonly certificate: string;
   readonly key: string;
@@ -33,7 +35,7 @@ export interface ConnectionForm {
   /** null while the field is empty. */
   readonly roundTripMs: number | null;
 }
-export type FormField = Exclude<keyof ConnectionForm, 'keptFor'>;
+export type FormField = Exclude<keyof ConnectionForm, 'keptFor' | 'isElsewhere'>;
 
 /** What is wrong with some of the fields. */
 export type FormProblems = Readonly<Partial<Record<FormField, Words>>>;
@@ -88,8 +90,12 @@ export function formOf({
 export function withPasted(form: ConnectionForm, pasted: PastedConnection): ConnectionForm {
   const { endpoints, user, password, ...tls } = pasted;
   const { name, colour, keptFor } = form;
+  const known = splitEndpoints(form.endpoints);
+  const isElsewhere =
+    form.isElsewhere ?? (keptFor !== '' && endpoints?.some((each) => !known.includes(each)));
   return {
     ...(endpoints ? { ...emptyForm(colour), name, keptFor } : form),
+    ...(isElsewhere && { isElsewhere }),
     ...tls,
     ...(endpoints && { endpoints: endpoints.join('\n') }),
     ...(user !== undefined && { user, password: password ?? '' }),
@@ -108,6 +114,8 @@ export function problemsOf(form: ConnectionForm): FormProblems {
   }
   if (form.user.trim() === '' && form.password !== '')
     problems.user = { key: 'connections.form.userMissing', named: {} };
+  if (form.isElsewhere && usesKept(form))
+    problems.password = { key: 'connections.form.passwordElsewhere', named: {} };
   const { certificate, key } = tlsOf(form);
   if (certificate !== null && key === null) problems.key = { key: 'connections.form.keyMissing', named: {} };
   if (key !== null && certificate === null)

@@ -35,6 +35,7 @@ export default {
     userMissing: 'Type the user this password belongs to.',
     password: 'Password',
     passwordKept: 'The saved password is used unless you type another.',
+    passwordElsewhere: 'Type the password: the saved one is for other endpoints.',
     passwordInMemory: 'This system has no secure storage, so it is kept only until Quorate closes.',
     inTheOpen: 'With http://, it crosses the network unencrypted.',
     advanced: 'Advanced',

@@ -371,3 +371,19 @@ it.each([
 ])('%j describes no connection', (text) => {
   expect(readPasted(text)).toBeNull();
 });
+
+it.each([
+  'etcdctl --cacert=$CA --endpoints=a:2379 get x',
+  'etcdctl --cacert=/ca.pem --insecure-transport=true --endpoints=a:2379 get x',
+  'etcd+ssl://root:pw@a:2379',
+])('%s keeps its TLS', (text) => {
+  expect(said(text)?.endpoints).toEqual(['https://a:2379']);
+});
+
+it.each([
+  ['etcd://root:a/b#c@a:2379/path', { user: 'root', password: 'a/b#c' }],
+  ['http://root:a/b@a:2379', { user: 'root', password: 'a/b' }],
+  ['etcd://a:2379/mail@b', {}],
+])('%s keeps its host', (text, login) => {
+  expect(said(text)).toEqual({ endpoints: ['http://a:2379'], ...login });
+});

@@ -114,18 +114,19 @@ function pastedOf(settings: Settings): Pasted | null {
   const isServer = withFiles === 'server';
   const isPairAsked = !isServer || asksForCertificates(settings);
   const [user, ofUser] = splitLogin(value('user'));
+  const missingBefore = missing.length;
   const [ca, certificate, key] = [
     file('ca'),
     isPairAsked ? file('certificate') : undefined,
     isPairAsked ? file('key') : undefined,
   ];
+  const namesFile = Boolean(ca ?? certificate ?? key) || missing.length > missingBefore;
   const skip = value('skipVerify');
   const insecure = value('insecureTransport');
+  // As for etcdctl, a file means TLS whatever `--insecure-transport` says. So does one whose path is not known.
   const secure =
-    insecure === undefined
-      ? Boolean(ca ?? certificate ?? key ?? (skip !== undefined && isTrue(skip))) ||
-        value('protocol') === 'https'
-      : !isTrue(insecure);
+    namesFile ||
+    (insecure === undefined ? isTrue(skip ?? '') || value('protocol') === 'https' : !isTrue(insecure));
   const isOfServers = !origins.some((each) => each !== 'server' && settings.of(each).has('endpoints'));
   const servers = isOfServers && origins.includes('server') ? settings.servers : [];
   missing.push(...servers.flatMap((server) => server.missing));

@@ -9,6 +9,7 @@ import {
 } from './names';
 import { Container, containersOf } from './containers';
 import { END, Scope, shellWords, type Word } from './shell-words';
+import { userOfUrl } from './url';
 import { type Entry, yamlEntries } from './yaml';
 
 /** The names that lead to a scalar, together. Each item of a list repeats them, so longer ones are left out. Characters. */
@@ -266,7 +267,7 @@ class ShellReader {
   #assignment({ text, missing }: Word): null {
     const [, name, value = ''] = /^(?:\$env:|Environment=|--env=|-e)?([A-Za-z_]\w*)=([^]*)$/.exec(text) ?? [];
     if (name !== undefined) this.assign(name, { text: value, missing });
-    else if (/^[a-z0-9+]+:\/\/[^\s/@]+@/i.test(text) || /^etcd[3s]?(\+\w+)?:\/\//i.test(text))
+    else if (userOfUrl(text)?.user !== undefined || /^etcd[3s]?(\+\w+)?:\/\//i.test(text))
       this.#settings.urls.push({ text, missing });
     return null;
   }

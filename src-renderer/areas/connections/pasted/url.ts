@@ -6,16 +6,19 @@ export interface AddressParts {
   readonly password?: string;
 }
 
+/** People rarely escape a slash in a password. Digits before one are a port. */
+const ADDRESS = /^([a-z0-9+]+):\/\/(?:([^/?#]*|[^/?#:[]*:(?!\d+[/?#,])[^@]*)@)?([^/?#@]+)/i;
+
 /**
  * The parts of `etcd://user:password@a:2379,b:2379/path?option`, as etcd's clients write it in other languages, and
- * of `http://user:password@a:2379`. `etcds:` and `etcd3+https:` speak TLS. null for another text.
+ * of `http://user:password@a:2379`. `etcds:`, `etcd+ssl:` and `etcd3+https:` speak TLS. null for another text.
  */
 export function userOfUrl(url: string): AddressParts | null {
-  const [, scheme = '', login, hosts] = /^([a-z0-9+]+):\/\/(?:([^/?#]*)@)?([^/?#@]+)/i.exec(url) ?? [];
+  const [, scheme = '', login, hosts] = ADDRESS.exec(url) ?? [];
   if (hosts === undefined) return null;
   const endpoints = hosts
     .split(',')
-    .map((host) => `${/s$/i.test(scheme) ? 'https' : 'http'}://${host}`)
+    .map((host) => `${/s(sl)?$/i.test(scheme) ? 'https' : 'http'}://${host}`)
     .join(',');
   if (login === undefined || login === '') return { endpoints };
   const colon = login.indexOf(':');
