@@ -3,6 +3,7 @@ import type { Disposable } from '../base/lifecycle';
 import { causeText, isFailure } from '../base/failure';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
+import { fromOwnStore } from '../etcd/calls/kv';
 import { EtcdChannel } from '../etcd/links/channel';
 import type { Credentials } from '../etcd/links/credentials';
 import type { Security } from '../etcd/tls/security';
@@ -102,7 +103,7 @@ async function unlessDenied<T>(call: Promise<T>): Promise<T | null> {
 function readNothing(channel: EtcdChannel, options: { readonly deadlineMs: number }): Promise<unknown> {
   return channel.unary(
     KV.method.range,
-    { key: Uint8Array.of(0), countOnly: true, serializable: true },
+    { key: Uint8Array.of(0), countOnly: true, ...fromOwnStore() },
     options,
   );
 }

@@ -23,6 +23,7 @@ import {
   type Compare,
   deleteOperation,
   deleteRange,
+  fromOwnStore,
   hasValue,
   put as putKey,
   putOperation,
@@ -66,7 +67,7 @@ export async function getAtMember(
   key: Uint8Array,
   options?: CallOptions,
 ): Promise<{ current: KeyValue | null; revision: string; endpoint: string }> {
-  const request = { key: some(key), serializable: true };
+  const request = { key: some(key), ...fromOwnStore() };
   const reads = await Promise.allSettled(
     client.endpoints.map(async (endpoint) => {
       const { kvs, header } = await client.callAt(endpoint, kvCalls.range, request, options);

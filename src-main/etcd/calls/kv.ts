@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { Failure } from '../../base/failure';
 import type {
@@ -65,6 +66,14 @@ export function deleteRange(
   options?: CallOptions,
 ): Promise<DeleteRangeResponse> {
   return client.call(kvCalls.deleteRange, request, options);
+}
+
+/**
+ * The fields of a read of one key that the member answers from its own store. etcd's gRPC proxy caches such reads, so each gets
+ * another limit.
+ */
+export function fromOwnStore(): { readonly serializable: true; readonly limit: bigint } {
+  return { serializable: true, limit: BigInt(randomInt(1, 2 ** 31)) };
 }
 
 /** If all of `compare` hold, runs all of `success`, else all of `failure`, at one revision. */

@@ -3,7 +3,7 @@ import { pause } from '../../base/live';
 import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
-import { range } from '../calls/kv';
+import { fromOwnStore, range } from '../calls/kv';
 import { kvCalls } from '../calls/kv-answers';
 
 /** The start of a watch at a member. */
@@ -53,7 +53,7 @@ export async function checkLandmarks(
   const options = { signal, deadlineMs: client.limitMs(LANDMARK_MS) };
   const checks = lineage.landmarks.map(async (landmark) => {
     const { kind, key, value, modRevision: revision } = landmark;
-    const request = { key, revision, keysOnly: !value, serializable: true };
+    const request = { key, revision, keysOnly: !value, ...fromOwnStore() };
     const answer = await link.channel.unary(kvCalls.range, request, options).catch(() => null);
     const found = answer?.kvs[0]?.modRevision ?? 0n;
     // A server that ignores the revision proves nothing either.
