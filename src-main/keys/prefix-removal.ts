@@ -6,7 +6,7 @@ import type { EtcdClient } from '../etcd/links/client';
 import { meantFor } from '../etcd/meant';
 import { nextKey } from '../etcd/ranges';
 import { fewerThan, isTooLarge, LEAST_PAGE, nextLimit, unreadable } from '../etcd/calls/key-pages';
-import { type Compare, deleteOperation, range } from '../etcd/calls/kv';
+import { type Compare, deleteOperation, range, unchangedSince } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
 import { checkLandmarks } from '../etcd/watch/watch-start';
 import { checkCount, countPrefix, createdUpTo, deletedBy, PREFIX_DEADLINE_MS } from './edits';
@@ -58,21 +58,33 @@ export async function removeInBatches(
   const upTo = scope === 'existing' ? BigInt(confirmed.revision) : null;
   const ofCluster = meantFor(confirmed);
   let reached = BigInt(confirmed.revision);
+  /** A key of the last batch. When it is there again, somebody has put it, or the cluster was restored. */
+  let gone: Uint8Array | null = null;
   let count = 0;
   let pagesLeft = 2 * confirmed.count + SPARE_PAGES;
   let mostKeys = PAGE;
   deleted(count);
+
+  /** Once this has found another history, no batch is sent any more. */
+  const checkHistory = async () => checkLandmarks(client, await client.pick(), signal);
 
   /** Deletes one span; false when a newer key is in it, and nothing was deleted. */
   async function remove(span: KeyRange): Promise<boolean> {
     if (signal.aborted) throw new Failure('CANCELLED', { action: 'removePrefix' });
     const options = { deadlineMs: PREFIX_DEADLINE_MS, unsent: signal, ...ofCluster };
     const compare: Compare[] = upTo === null ? [] : [createdUpTo(span, upTo)];
+    if (gone) compare.push(unchangedSince(gone, 0n));
     const since = { key: span.key, revision: reached };
     const asked = client.lineage.ask();
     const answer = await txnSince(client, since, { compare, success: [deleteOperation(span)] }, options);
+    if (!answer.succeeded && gone) {
+      gone = null;
+      await checkHistory();
+      return remove(span);
+    }
     reached = answer.header?.revision ?? reached;
     if (!answer.succeeded) return false;
+    gone = span.key;
     client.lineage.saw(asked, { kind: 'delete', key: span.key, modRevision: reached });
     count += deletedBy(answer);
     deleted(count);
@@ -99,7 +111,7 @@ export async function removeInBatches(
       }
       limit = Math.min(nextLimit(limit, performance.now() - askedAt), mostKeys);
       // A read is repeated when its connection breaks, so another history may have sent this page.
-      await checkLandmarks(client, await client.pick(), signal);
+      await checkHistory();
       const spans = upTo === null ? allSpans(page, whole, batch) : spansUpTo(page, upTo, batch);
       for (const span of spans)
         if (!(await remove(span)) && batch > 1) await removeWithin(span, Math.ceil(batch / 2));

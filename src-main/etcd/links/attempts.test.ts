@@ -67,3 +67,23 @@ it('a read that keeps failing at once says why, long before its deadline', async
   expect(send).toHaveBeenCalledTimes(50);
   link.dispose();
 });
+
+it('a write that waited for a leader is not sent when its recheck fails', async () => {
+  const endpoint = 'http://127.0.0.1:1';
+  const clock = () => 0;
+  const link = new EndpointLink(new EtcdChannel(endpoint), clock, () => undefined);
+  const pick = vi
+    .fn<() => Promise<EndpointLink>>()
+    .mockRejectedValueOnce(new Failure('NO_LEADER', { endpoint }))
+    .mockResolvedValue(link);
+  const recheck = () => Promise.reject(new Failure('WENT_BACK', { revision: '9' }));
+  const send = vi.fn();
+  const written = attempts(
+    { pick, held: new HeldWrites(), leaderLost: () => false, clock, retries: new Retries(silentLog) },
+    { action: 'Txn', read: false, recheck, deadlineMs: 5000, signal: undefined },
+    send,
+  );
+  await expect(written).rejects.toMatchObject({ code: 'WENT_BACK' });
+  expect(send).not.toHaveBeenCalled();
+  link.dispose();
+});

@@ -39,6 +39,8 @@ export interface Task {
   readonly read: boolean;
   /** Makes a read wait for a leader as every write does, under this name. */
   readonly heldAs?: string | undefined;
+  /** See `CallOptions`. */
+  readonly recheck?: (() => Promise<void>) | undefined;
   /** Milliseconds. The time that a write is held does not count. */
   readonly deadlineMs: number;
   readonly signal: AbortSignal | undefined;
@@ -91,6 +93,7 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
   for (let tries = 1; ; tries++) {
     const picked = await pickFor(client, timed, avoid);
     const { link } = picked;
+    if (picked.held || tries > 1) await task.recheck?.();
     if (picked.held) timed = { ...task, until: client.clock() + task.deadlineMs };
     try {
       const leftMs = Math.max(1, timed.until - client.clock());

@@ -55,6 +55,8 @@ export interface CallOptions extends Meant {
   readonly unsent?: AbortSignal | undefined;
   /** For a read that prepares a write: that write's name, such as Txn. A client holds the read under it while nobody leads. */
   readonly heldAs?: string;
+  /** A client runs this before it sends a call that had to wait. When it throws, the call is not sent. */
+  readonly recheck?: () => Promise<void>;
   /** Milliseconds; the channel's default when omitted. Every call has a deadline. */
   readonly deadlineMs?: number;
   /**

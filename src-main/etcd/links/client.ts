@@ -162,13 +162,29 @@ export class EtcdClient implements Disposable {
   async call<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     request: MessageInitShape<I>,
-    { signal, unsent, heldAs, deadlineMs, stretches = deadlineMs === undefined, ...meant }: CallOptions = {},
+    {
+      signal,
+      unsent,
+      heldAs,
+      recheck,
+      deadlineMs,
+      stretches = deadlineMs === undefined,
+      ...meant
+    }: CallOptions = {},
   ): Promise<MessageShape<O>> {
     const { present } = this.lineage;
     const message = await this.#prepared(method, request, signal);
     deadlineMs ??= this.#deadlineMs();
     if (writes(method, message)) deadlineMs += uploadMs(toBinary(method.input, message).length);
-    const task = { action: method.name, read: mayRepeat(method), heldAs, deadlineMs, signal, unsent };
+    const task = {
+      action: method.name,
+      read: mayRepeat(method),
+      heldAs,
+      recheck,
+      deadlineMs,
+      signal,
+      unsent,
+    };
     return attempts(this.#attempting, task, (link, attempt, leftMs) =>
       link.call((channel) =>
         channel.unary(method, message, {

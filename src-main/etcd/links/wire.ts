@@ -8,7 +8,7 @@ import type {
   Message,
   MessageShape,
 } from '@bufbuild/protobuf';
-import { toBinary } from '@bufbuild/protobuf';
+import { isMessage, toBinary } from '@bufbuild/protobuf';
 import type { ClientDuplexStream, ClientOptions, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
 import { Client, connectivityState, credentials, Metadata, status } from '@grpc/grpc-js';
 import { asBuffer } from '../../base/memory/buffer';
@@ -21,6 +21,8 @@ import { Listeners } from '../../base/listeners';
 import { type DialTarget, dialTarget } from '../endpoint';
 import { neverConnected, ranOutOfTime } from '../failures';
 import type { Route } from '../route';
+import { mayDiverge } from '../divergent-txn';
+import { TxnRequestSchema } from '../gen/kv_pb';
 import { rpcPath, writes } from '../rpcs';
 import type { Security } from '../tls/security';
 import { answerOf } from './answer';
@@ -310,9 +312,12 @@ export class Wire implements Disposable {
   }
 }
 
-/** The guard of read-only connections. Fails with READ_ONLY. */
+/** The guard of read-only connections: fails with READ_ONLY. It also stops what no caller may send; see `mayDiverge`. */
 export function admit(readOnly: boolean, method: DescMethod, request: Message | null): void {
-  if (readOnly && writes(method, request)) throw new Failure('READ_ONLY', { action: method.name });
+  if (!writes(method, request)) return;
+  if (readOnly) throw new Failure('READ_ONLY', { action: method.name });
+  if (isMessage(request, TxnRequestSchema) && mayDiverge(request))
+    throw new Error('This transaction could leave the members with different data.');
 }
 
 /** The answer, or the error that gRPC gives when it cannot decode one. */

@@ -83,8 +83,10 @@ export async function createKey(
   const key = Buffer.from(path);
   const putting = (text: string) => putOperation({ key, value: Buffer.from(text), lease });
   // A key that is there already, from a try whose answer was lost or from before a restart, keeps its create revision.
+  const putAndRead = [putting(value), rangeOperation({ key })];
+  // The compare is there only for `mayDiverge`.
   const answer = await self.insist(() =>
-    txn(self.etcd, { success: [putting(value), rangeOperation({ key })] }),
+    txn(self.etcd, { compare: [createdAt(key, 0n)], success: putAndRead, failure: putAndRead }),
   );
   const read = answer?.responses[1]?.response;
   const token = read?.case === 'responseRange' ? read.value.kvs[0]?.createRevision : undefined;

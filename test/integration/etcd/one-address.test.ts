@@ -6,10 +6,11 @@ import { grantLease } from '../../../src-main/etcd/calls/lease';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { countPrefix, removePrefix } from '../../../src-main/keys/edits';
+import { countPrefix, getAtMember, removePrefix } from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { leaseSource } from '../../../src-main/leases/source';
-import { startCluster, twin } from '../../support/etcd/etcd';
+import { etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
+import { startProxy } from '../../support/etcd/proxies';
 import { putAll } from '../../support/etcd/put-all';
 import { TcpProxy } from '../../support/tcp-proxy';
 
@@ -30,7 +31,7 @@ async function start(flags: readonly string[], firstKeys: number, secondKeys: nu
   }
   const [first, second] = await Promise.all([filled(firstKeys), filled(secondKeys)]);
   const proxy = store.add(await TcpProxy.open(first.port));
-  return { store, first, second, proxy, client: clientOf(proxy.url) };
+  return { store, first, second, proxy, clientOf, client: clientOf(proxy.url) };
 }
 
 it.each([
@@ -66,17 +67,20 @@ it('a forwarded port that is switched back and forth leads to one cluster at a t
   expect(client.lineage.clusters.value).toBeNull();
 });
 
-it('a running deletion ends when a cluster with the same ID and a higher revision takes over', async () => {
-  const { second, proxy, client } = await start(twin, 1500, 1600);
+it.each([
+  ['two pages', 1000],
+  ['two batches of a page', 2000],
+])('a deletion ends when a cluster with its ID takes over between %s', async (_, after) => {
+  const { second, proxy, client } = await start(twin, 2500, 2600);
   const confirmed = await countPrefix(client, folder);
   const deleted = (count: number) => {
-    if (count === 1000) proxy.redirect(second.port);
+    if (count === after) proxy.redirect(second.port);
   };
   const report = { signal: new AbortController().signal, deleted };
   await expect(
     removeInBatches(client, { ...folder, confirmed, scope: 'existing' }, report),
   ).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
-  expect(await countPrefix(second.client, folder)).toMatchObject({ count: 1600 });
+  expect(await countPrefix(second.client, folder)).toMatchObject({ count: 2600 });
 });
 
 it('nothing that was confirmed is done in another history of the same cluster ID', async () => {
@@ -94,4 +98,13 @@ it('nothing that was confirmed is done in another history of the same cluster ID
   await expect(leases.keepAlive(7n, undefined, meant)).rejects.toMatchObject(refused);
   await expect(leases.revoke(7n, undefined, meant)).rejects.toMatchObject(refused);
   expect(await removePrefix(client, folder, again)).toMatchObject({ deleted: 3 });
+});
+
+it('a read from a member’s own store does not come from the cache of etcd’s gRPC proxy', async () => {
+  const { first, clientOf } = await start([], 0, 0);
+  const address = await startProxy(etcdFolders()[0]?.folder ?? '', 'grpc-proxy', first.client.endpoints);
+  const [client, key] = [clientOf(`http://${address}`), Buffer.from('k')];
+  await expect.poll(() => getAtMember(client, key), { timeout: 20_000 }).toMatchObject({ current: null });
+  await put(first.client, { key, value: key });
+  expect(await getAtMember(client, key)).toMatchObject({ current: { version: '1' } });
 });
