@@ -229,7 +229,7 @@ export class Keyspace implements Disposable {
     this.#tell({ phase: { kind: 'failed', failure } });
     // To find out whether the keys fit by now, the cluster would have to send them all.
     if (failure.code === 'KEYS_TOO_LARGE') await aborted(signal);
-    else if (refusals.has(failure.code)) await pause(refusedWait(failures, failure.code), signal);
+    else if (refusals.has(failure.code)) await pause(refusedWait(failures), signal);
     else await pause(WAITS_MS[Math.min(failures, WAITS_MS.length - 1)] ?? 0, signal);
   }
 

@@ -94,10 +94,7 @@ export class KeepAlive implements Disposable {
         }
         const since = this.#state.kind === 'trying' ? this.#state.since : now();
         this.#set({ kind: 'trying', since, failure });
-        await pause(
-          isRefused ? Math.min(refusedWait(refused++, failure.code), renewalWait(ttl)) : AGAIN_MS,
-          signal,
-        );
+        await pause(isRefused ? Math.min(refusedWait(refused++), renewalWait(ttl)) : AGAIN_MS, signal);
       }
     }
   }

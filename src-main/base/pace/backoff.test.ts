@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Backoff, refusedWait } from './backoff';
+import { Backoff } from './backoff';
 
 describe('the wait before another try', () => {
   it('is none at first, then doubles up to a second', () => {
@@ -23,9 +23,4 @@ describe('the wait before another try', () => {
     now += 50 + 1000;
     expect(backoff.next()).toBe(0);
   });
-});
-
-it('the wait after a refusal grows, except while etcd only asks for a user', () => {
-  expect([0, 1, 9].map((before) => refusedWait(before, 'PERMISSION_DENIED'))).toEqual([5000, 10_000, 30_000]);
-  expect(refusedWait(9, 'AUTH_REQUIRED')).toBe(5000);
 });

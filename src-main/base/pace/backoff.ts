@@ -1,5 +1,3 @@
-import type { FailureCode } from '@shared/contract/base/failures';
-
 /** The longest wait, and the first that is not 0. Milliseconds. */
 const LAST_MS = 1000;
 const FIRST_MS = 50;
@@ -14,9 +12,7 @@ const LAST_REFUSED_MS = 30_000;
  * How long to wait before something is tried again that only a person can mend, after so many refusals in a row before
  * this one: nobody tells us that a password, a role or a certificate was changed. Milliseconds.
  */
-export function refusedWait(refusals: number, code: FailureCode | undefined): number {
-  // This refusal costs etcd no password check, and the member table shows at once when authentication is off again.
-  if (code === 'AUTH_REQUIRED') return REFUSED_MS;
+export function refusedWait(refusals: number): number {
   return Math.min(REFUSED_MS * 2 ** refusals, LAST_REFUSED_MS);
 }
 

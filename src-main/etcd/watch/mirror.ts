@@ -124,10 +124,7 @@ export class Mirror implements Disposable {
       const code = this.failure?.code ?? '';
       const restMs =
         code === 'PREFIX_TOO_LARGE' ? Math.min(restAfter(performance.now() - startedAt), LONGEST_REST_MS) : 0;
-      await pause(
-        LASTING.has(code) ? Math.max(refusedWait(refusals++, this.failure?.code), restMs) : backoff.next(),
-        signal,
-      );
+      await pause(LASTING.has(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next(), signal);
     }
   }
 

@@ -167,7 +167,7 @@ export class WatchSession implements Disposable {
           this.#log.info('a watch has ended', told);
           this.#state.value = state;
         }
-        await this.#mended(refusedWait(refusals, failure.code));
+        await this.#mended(refusals);
         avoid = null;
         continue;
       }
@@ -177,14 +177,14 @@ export class WatchSession implements Disposable {
     }
   }
 
-  /** Resolves when a refused watch may be tried again, after `waitMs` at the latest. Each try costs one refused call. */
-  async #mended(waitMs: number): Promise<void> {
+  /** Resolves when a refused watch may be tried again, after so many refusals before. Each try costs one refused call. */
+  async #mended(refusals: number): Promise<void> {
     const wait = linkedAbort(this.#ended.signal);
     const reconnects = this.#client.onReconnect(() => {
       this.#state.value = { kind: 'connecting', failure: null };
       wait.abort();
     });
-    await pause(waitMs, wait.signal);
+    await pause(refusedWait(refusals), wait.signal);
     void reconnects.dispose();
     void wait.dispose();
   }
