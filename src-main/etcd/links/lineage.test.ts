@@ -290,3 +290,12 @@ test.each([
   status(lineage, chosen, { revision: 9n });
   expect(told.map(({ kind }) => kind)).toEqual(kinds);
 });
+
+test('behind a proxy, a member that is cut off does not lower the revision that another one told', () => {
+  const lineage = lineageOf('a');
+  status(lineage, 'a', { memberId: 1n, revision: 9n });
+  status(lineage, 'a', { memberId: 2n, revision: 5n });
+  expect(lineage.newest).toBe(9n);
+  read(lineage, 6n);
+  expect(lineage.newest).toBe(6n);
+});

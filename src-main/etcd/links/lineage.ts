@@ -47,6 +47,7 @@ const LONGEST_VALUE = 4096;
 
 /** The revision that the last answer of an endpoint told, when nothing proves it. */
 interface Claim {
+  readonly memberId: bigint;
   readonly revision: bigint;
   /** Calls sent later have a higher `order`. */
   readonly order: number;
@@ -183,7 +184,7 @@ export class Lineage {
     }
     if (isOther) return;
     if (this.#clusterId === 0n) this.#clusterId = clusterId;
-    if (!isProof) this.#claimed(endpoint, asked, revision);
+    if (!isProof) this.#claimed(endpoint, asked, header);
     else {
       this.#sources.add(endpoint);
       this.reached(revision);
@@ -257,14 +258,15 @@ export class Lineage {
   }
 
   /** An endpoint tells a revision; 0 is what answers have that tell none. */
-  #claimed(endpoint: string, { order }: Asked, revision: bigint): void {
+  #claimed(endpoint: string, { order }: Asked, { memberId, revision }: ResponseHeader): void {
     if (revision <= 0n || revision >= COUNT_LIMIT) return;
     const last = this.#claims.get(endpoint);
-    if (last && order < last.order && revision < last.revision) return;
+    // Behind a proxy the members answer in turn, and one that lags takes back nothing of another.
+    if (last && revision < last.revision && (order < last.order || memberId !== last.memberId)) return;
     const refuted = this.#refuted.get(endpoint) ?? 0n;
     if (refuted > this.#proven && revision >= refuted) return;
     this.#refuted.delete(endpoint);
-    this.#claim([...this.#claims, [endpoint, { revision, order: ++this.#order }]]);
+    this.#claim([...this.#claims, [endpoint, { memberId, revision, order: ++this.#order }]]);
   }
 
   /** A linearizable answer is at least as new as all that was true when its call was sent. */
