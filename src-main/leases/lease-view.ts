@@ -134,7 +134,8 @@ export class LeaseView implements ListSource<LeaseRow> {
       // After a failure the list keeps what was found; the status says when nobody answers.
       const tookMs = await this.#findKeys(prefix).then(
         () => this.#leases.clock() - askedAt,
-        () => 0,
+        // A pass that failed later than this has waited for an outage to end, which says nothing about its cost.
+        () => Math.min(this.#leases.clock() - askedAt, KEYS_AGAIN_MS / 2),
       );
       await pause(Math.max(KEYS_AGAIN_MS, SHARE * tookMs), signal);
     }

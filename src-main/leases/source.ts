@@ -4,6 +4,7 @@ import type { EtcdClient } from '../etcd/links/client';
 import type { Meant } from '../etcd/meant';
 import { range } from '../etcd/calls/kv';
 import { grantLease, keepAliveOnce, type LeaseLife, leaseTimeToLive, revokeLease } from '../etcd/calls/lease';
+import { keysFor } from '../etcd/calls/value-pages';
 import { type LeaseListing, leaseLister } from './listing';
 
 /** A source of leases: a cluster, or a test's. Failures are `Failure`s. */
@@ -50,6 +51,9 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
 /** Keys that one search reads at most, and in one call. */
 const SEARCHED_KEYS = 10_000;
 const PAGE = 250;
+/** The same in bytes, roughly: etcd does not tell the size of a value in advance. */
+const SEARCHED_BYTES = 32 * 2 ** 20;
+const PAGE_BYTES = 2 ** 20;
 
 /** Reads the values, too, when the keys alone show no lease: with `keys_only`, etcd 3.7 answers from its index, which has no leases. */
 async function leasesOfKeys(
@@ -62,12 +66,17 @@ async function leasesOfKeys(
   const counted = await range(client, { ...all, countOnly: true }, { signal });
   const count = Number(counted.count);
   if (count > SEARCHED_KEYS) throw new Failure('LEASE_SEARCH_TOO_WIDE', { count, limit: SEARCHED_KEYS });
-  const page = { ...all, limit: BigInt(PAGE), revision: counted.header?.revision ?? 0n };
+  const asked = { ...all, keysOnly, revision: counted.header?.revision ?? 0n };
   const leases = new Set<bigint>();
-  for (let read = 0, key = prefix; read < count; read += PAGE) {
-    const { kvs } = await range(client, { ...page, key, keysOnly }, { signal });
+  for (let read = 0, brought = 0, key = prefix, limit = keysOnly ? PAGE : 1; read < count;) {
+    if (brought > SEARCHED_BYTES) throw new Failure('LEASE_SEARCH_TOO_WIDE', { count, limit: read });
+    const { kvs } = await range(client, { ...asked, key, limit: BigInt(limit) }, { signal });
     for (const { lease } of kvs) if (lease !== 0n) leases.add(lease);
+    const bytes = kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
+    [read, brought] = [read + limit, brought + bytes];
     key = Buffer.concat([kvs.at(-1)?.key ?? key, Uint8Array.of(0)]);
+    if (kvs.length === 0) break;
+    limit = Math.min(keysFor(PAGE_BYTES, limit, { keys: kvs.length, bytes }), PAGE);
   }
   return keysOnly && count > 0 && leases.size === 0 ? leasesOfKeys(client, prefix, signal, false) : leases;
 }
