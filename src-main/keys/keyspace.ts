@@ -4,7 +4,7 @@ import { Backoff, refusedWait } from '../base/pace/backoff';
 import { errorText, Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
-import { LiveValue, pause } from '../base/live';
+import { aborted, LiveValue, pause } from '../base/live';
 import type { Log } from '../base/log';
 import { isRefusal } from '../etcd/calls/grants';
 import { Following } from './following';
@@ -263,13 +263,6 @@ function relistedAfter(missed: Missed): NonNullable<KeysStatus['relisted']> {
 /** A function, because the compiler would otherwise assume that the flag cannot change during an await. */
 function isAborted(signal: AbortSignal): boolean {
   return signal.aborted;
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    else signal.addEventListener('abort', () => resolve(), { once: true });
-  });
 }
 
 /** `promise`, or a rejection when `signal` aborts first. */

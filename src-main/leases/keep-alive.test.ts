@@ -106,3 +106,10 @@ it('a renewal that gets through only after the lease ran out says that it was to
     failure: { code: 'LEASE_RENEWED_TOO_LATE', data: { ttl: 6, seconds: 9 } },
   });
 });
+
+it('an answer with only the time that is left is not a renewal', async () => {
+  source.keepAlive = async (id) => (await source.timeToLive(id, { keys: false })).ttl;
+  await pass(4500);
+  expect(renewals).toBe(0);
+  expect(keepAlive.state).toMatchObject({ kind: 'trying', failure: { code: 'LEASE_NOT_RENEWED' } });
+});

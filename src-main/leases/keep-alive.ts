@@ -1,5 +1,5 @@
 import type { KeepAliveState } from '@shared/contract/leases';
-import { causeText, failureOf } from '../base/failure';
+import { causeText, Failure, failureOf } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { pause } from '../base/live';
 import { refusedWait } from '../base/pace/backoff';
@@ -72,8 +72,10 @@ export class KeepAlive implements Disposable {
       const askedAt = clock();
       try {
         const renew = (over: AbortSignal) => source.keepAlive(id, over, meant);
-        ttl = await renewUntilAnswered(renew, renewalWait(ttl), signal);
+        const answered = await renewUntilAnswered(renew, renewalWait(ttl), signal);
         if (isAborted(signal)) return;
+        if (answered < ttl) throw new Failure('LEASE_NOT_RENEWED', { seconds: answered });
+        ttl = answered;
         renewed(ttl, { askedAt, answeredAt: clock() });
         [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
         this.#set({ kind: 'kept', renewedAt: now() });

@@ -111,6 +111,8 @@ function nextKey(failure: FailureValue): TextKey {
     return 'failures.REVISION_COMPACTED.nextFrom';
   if (failure.code === 'NO_ENDPOINT' && failure.data.endpoints.length === 0)
     return 'failures.NO_ENDPOINT.nextNone';
+  if (failure.code === 'ANSWER_TOO_LARGE' && failure.data.action === 'Watch')
+    return 'failures.ANSWER_TOO_LARGE.nextWatch';
   if (failure.code === 'ENDPOINT_UNREACHABLE') return nextOf(failure.data.reason);
   if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.next-${failure.data.why}`;
   if (failure.code === 'SCHEMA_REFUSED') return `failures.SCHEMA_REFUSED.next-${failure.data.why}`;

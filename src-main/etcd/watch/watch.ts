@@ -4,7 +4,7 @@ import { Backoff, refusedWait } from '../../base/pace/backoff';
 import { causeText, type Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
-import { LiveValue, pause } from '../../base/live';
+import { aborted, LiveValue, pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import { asFailure, isTokenStale } from '../failures';
 import { type Event, Event_EventType } from '../gen/mvcc_pb';
@@ -63,7 +63,7 @@ export type WatchState =
   | { readonly kind: 'connecting'; readonly failure: FailureValue | null }
   /** `behind` is a revision that the cluster has reached and this watch has not, for some time; null for none. */
   | { readonly kind: 'open'; readonly endpoint: string; readonly behind: bigint | null }
-  /** The user is unknown or may not read the range. Lasts until that is fixed. */
+  /** The user is unknown or may not read the range, or a revision is too large. Lasts until that is fixed. */
   | { readonly kind: 'failed'; readonly failure: FailureValue };
 
 /**
@@ -153,6 +153,9 @@ export class WatchSession implements Disposable {
       this.#wasInterrupted = failure !== null;
       if (this.#ended.signal.aborted || this.#client.disposed) return;
       avoid = failure ? link : null;
+      // Another try would only move the same bytes again.
+      const isHopeless =
+        failure?.code === 'REQUEST_TOO_LARGE' || (failure?.code === 'ANSWER_TOO_LARGE' && this.#inParts);
       if (failure?.code === 'ANSWER_TOO_LARGE') this.#inParts = true;
       if (!failure) {
         // After a gap, or in another history.
@@ -160,14 +163,14 @@ export class WatchSession implements Disposable {
         continue;
       }
       const told = { revision: String(this.revision), ...failure.value, cause: causeText(failure) };
-      if (isFinal(failure)) {
+      if (isHopeless || isFinal(failure)) {
         refusals = this.#state.value.kind === 'failed' ? refusals + 1 : 0;
         const state = { kind: 'failed', failure: failure.value } as const;
         if (!isDeepStrictEqual(this.#state.value, state)) {
           this.#log.info('a watch has ended', told);
           this.#state.value = state;
         }
-        await this.#mended(refusals);
+        await this.#mended(isHopeless ? null : refusedWait(refusals));
         avoid = null;
         continue;
       }
@@ -177,14 +180,14 @@ export class WatchSession implements Disposable {
     }
   }
 
-  /** Resolves when a refused watch may be tried again, after so many refusals before. Each try costs one refused call. */
-  async #mended(refusals: number): Promise<void> {
+  /** Resolves when a refused watch may be tried again: when the client reconnects, or after `waitMs`. Each try costs one refused call. */
+  async #mended(waitMs: number | null): Promise<void> {
     const wait = linkedAbort(this.#ended.signal);
     const reconnects = this.#client.onReconnect(() => {
       this.#state.value = { kind: 'connecting', failure: null };
       wait.abort();
     });
-    await pause(refusedWait(refusals), wait.signal);
+    await (waitMs === null ? aborted(wait.signal) : pause(waitMs, wait.signal));
     void reconnects.dispose();
     void wait.dispose();
   }

@@ -188,6 +188,8 @@ export default {
   ANSWER_TOO_LARGE: {
     what: '{endpoint} sent an answer of more than {limitMib} MiB ({action}). It was dropped.',
     next: 'Ask for less at once, such as a narrower prefix.',
+    nextWatch:
+      'One revision is too large. Start a watch after it, without previous values, or on fewer keys.',
   },
   ...access,
   KEY_EMPTY: {
@@ -237,6 +239,10 @@ export default {
   LEASE_EXISTS: {
     what: 'A lease with the ID {lease} already exists.',
     next: 'Choose another ID, or leave it empty to let etcd choose.',
+  },
+  LEASE_NOT_RENEWED: {
+    what: 'The server answered, but did not renew the lease: only {seconds} s are left.',
+    next: 'Connect to the members directly. etcd’s gRPC proxy renews no leases while authentication is on.',
   },
   LEASE_RENEWED_TOO_LATE: {
     what: 'The renewal came too late: none got through for {seconds} s, and the lease lasted {ttl} s. Its keys are deleted.',

@@ -44,13 +44,20 @@ async function watchesOf(count: number, part: Uint8Array, parts: number) {
   );
   ends.push(() => watches.forEach((watch) => watch.dispose()));
   const failures = () =>
-    watches.flatMap(({ state: { value } }) => (value.kind === 'connecting' ? (value.failure ?? []) : []));
+    watches.flatMap(({ state: { value } }) => (value.kind === 'open' ? [] : (value.failure ?? [])));
   await until('a watch has failed', () => failures().length > 0, { deadlineMs: 20_000 });
   expect(failures()[0]).toEqual({
     code: 'ANSWER_TOO_LARGE',
     data: { endpoint: server.endpoint, action: 'Watch', limitMib: 512 },
   });
+  return { server, watches };
 }
+
+it('a watch ends at a revision that is too large even in parts', async () => {
+  const { server, watches } = await watchesOf(1, partOf(1), 5000);
+  await until('it has ended', () => watches[0]?.state.value.kind === 'failed', { deadlineMs: 20_000 });
+  expect(server.calls.get('Watch')).toBe(2);
+});
 
 it.each([
   ['small', 1, 5000],
