@@ -90,3 +90,10 @@ it.each([
   expect(guarded?.start).toContain('put "k" "••••••••"');
   expect(log.entries.map(({ line }) => line.includes('hunter2'))).toEqual([true, true]);
 });
+
+it('a row hides a Secret that was cut before its kind', () => {
+  const log = new CommandLog();
+  const value = `apiVersion: v1\ndata:\n  pw: ${'hunter2'.repeat(20_000)}\nkind: Secret`;
+  log.record(put('k', { command: { words: ['put'], args: ['k', value] } }), null);
+  expect(log.entries[0]?.start).toBe("etcdctl put k '••••••••'");
+});

@@ -9,23 +9,21 @@ const LITERAL = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
 
 /** The command as a screen may show it: a value with a secret in it is hidden whole. */
 export function masked({ args = [], stdin, ...rest }: EtcdctlCommand): EtcdctlCommand {
+  const isCut = rest.hindrance === 'cut';
+  const hide = (word: string | Uint8Array) => (hasSecret(word, isCut) ? MASK : word);
   const hidden = { ...rest, args: args.map(hide) };
   if (stdin === undefined) return hidden;
   if (typeof stdin !== 'string') return { ...hidden, stdin: hide(stdin) };
   return {
     ...hidden,
-    stdin: stdin.replace(LITERAL, (word) => (hasSecret(unquoted(word)) ? `"${MASK}"` : word)),
+    stdin: stdin.replace(LITERAL, (word) => (hasSecret(unquoted(word), isCut) ? `"${MASK}"` : word)),
   };
 }
 
-function hide(word: string | Uint8Array): string | Uint8Array {
-  return hasSecret(word) ? MASK : word;
-}
-
-function hasSecret(word: string | Uint8Array): boolean {
+function hasSecret(word: string | Uint8Array, isCut: boolean): boolean {
   const bytes = bytesOf(word);
   const start = Buffer.from(bytes.subarray(0, SEARCHED)).toString();
-  return maskStored(start, bytes.length > SEARCHED) !== start;
+  return maskStored(start, isCut || bytes.length > SEARCHED) !== start;
 }
 
 function unquoted(literal: string): string {

@@ -30,7 +30,7 @@ interface Known {
   readonly opened: readonly Site[];
   readonly found: readonly FoundSite[];
   readonly search: 'none' | 'busy' | 'done' | 'partly' | 'cancelled' | 'failed';
-  /** When the last search that ended well began (ISO 8601), and how long it took. */
+  /** When the last successful search began (ISO 8601), and how long it took. */
   readonly searched: { readonly at: string; readonly tookMs: number } | null;
   readonly error: unknown;
 }
