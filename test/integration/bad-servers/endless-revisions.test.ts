@@ -43,10 +43,13 @@ async function watchesOf(count: number, part: Uint8Array, parts: number) {
     () => new WatchSession(client, { key, startRevision: 6n }, listener, silentLog),
   );
   ends.push(() => watches.forEach((watch) => watch.dispose()));
-  const failures = () =>
-    watches.flatMap(({ state: { value } }) => (value.kind === 'open' ? [] : (value.failure ?? [])));
-  await until('a watch has failed', () => failures().length > 0, { deadlineMs: 20_000 });
-  expect(failures()[0]).toEqual({
+  const failures: unknown[] = [];
+  for (const { state } of watches)
+    state.onChange(() => {
+      if (state.value.kind === 'connecting' && state.value.failure) failures.push(state.value.failure);
+    });
+  await until('a watch has failed', () => failures.length > 0, { deadlineMs: 20_000 });
+  expect(failures[0]).toEqual({
     code: 'ANSWER_TOO_LARGE',
     data: { endpoint: server.endpoint, action: 'Watch', limitMib: 512 },
   });
