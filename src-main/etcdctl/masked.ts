@@ -1,3 +1,4 @@
+import { fromText } from '@shared/bytes';
 import { MASK, maskStored } from '@shared/values/secrets';
 import type { EtcdctlCommand } from '../base/recorder';
 import { bytesOf } from './quote';
@@ -26,11 +27,7 @@ function hasSecret(word: string | Uint8Array, isCut: boolean): boolean {
   return maskStored(start, isCut || bytes.length > SEARCHED) !== start;
 }
 
-function unquoted(literal: string): string {
-  return literal
-    .slice(1, -1)
-    .replace(
-      /\\x(..)|\\(.)/g,
-      (_, hex?: string, sign?: string) => sign ?? String.fromCharCode(parseInt(hex ?? '', 16)),
-    );
+function unquoted(literal: string): string | Uint8Array {
+  const read = fromText(literal.slice(1, -1).replaceAll('\\"', '"'));
+  return read.ok ? read.bytes : literal;
 }
