@@ -7,6 +7,7 @@ import { type EtcdctlCommand, recorded, type Recorder } from '../../base/recorde
 import { operation, quoted } from '../../base/txn-text';
 import { deleteOperation, putOperation, txn, unchangedSince } from '../../etcd/calls/kv';
 import type { EtcdClient } from '../../etcd/links/client';
+import { meantFor } from '../../etcd/meant';
 import { readKeys, refuseTooMuch } from '../../etcd/watch/mirror';
 import { rangeOf } from '../sites/range';
 import { timeLeft } from '../sites/time-left';
@@ -36,7 +37,7 @@ export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
   { client, commands, lease: usualLease, threads, unsent }: Needs,
 ): Promise<ChangeResult> {
-  const options = { clusterId: BigInt(`0x${clusterId}`), unsent };
+  const options = { ...meantFor({ clusterId }), unsent };
   const range = rangeOf({ pattern: 'config', prefix });
   const { keys } = await readKeys(client, range, { ...options, heldAs: 'Txn' });
   const config = new Map(
