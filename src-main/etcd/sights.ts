@@ -81,7 +81,7 @@ export class Sights {
     return this.#mixed.size > 0;
   }
 
-  /** Calls `listener` at an endpoint's first jump. It takes another status over each connection to tell more. */
+  /** Calls `listener` at an endpoint's first jump. Confirming it takes a new status from each connection. */
   onDoubt(listener: () => void): Disposable {
     return this.#doubts.add(listener);
   }
@@ -133,7 +133,7 @@ export class Sights {
     this.#judge();
   }
 
-  /** Whether no other endpoint still tells another ID than this one. */
+  /** Whether all other endpoints report this cluster ID too. */
   hasMoved(endpoint: string, clusterId: bigint): boolean {
     const others = [...this.#sights].filter(([other]) => other !== endpoint);
     return this.#endpoints.includes(endpoint) && others.every(([, sight]) => sight.clusterId === clusterId);

@@ -119,7 +119,7 @@ function maskJson(text: string): string {
   return hidden.length > 0 ? JSON.stringify(whole) : text;
 }
 
-/** Kubernetes allows no longer name. Each entry repeats it. */
+/** The longest name that Kubernetes allows. Each entry repeats it. */
 const LONGEST_NAME = 253;
 
 /** The entries of `data`, still in base64: of all Secrets in JSON, or of one Secret in YAML as kubectl writes it. */

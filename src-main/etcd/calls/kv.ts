@@ -70,7 +70,7 @@ export function deleteRange(
 
 /**
  * The fields of a read of one key that the member answers from its own store. etcd's gRPC proxy caches such reads, so each gets
- * another limit.
+ * a different limit.
  */
 export function fromOwnStore(): { readonly serializable: true; readonly limit: bigint } {
   return { serializable: true, limit: BigInt(randomInt(1, 2 ** 31)) };

@@ -261,7 +261,7 @@ export class Lineage {
   #claimed(endpoint: string, { order }: Asked, { memberId, revision }: ResponseHeader): void {
     if (revision <= 0n || revision >= COUNT_LIMIT) return;
     const last = this.#claims.get(endpoint);
-    // Behind a proxy the members answer in turn, and one that lags takes back nothing of another.
+    // Behind a proxy the members answer in turn, and one that lags must not lower what another has reported.
     if (last && revision < last.revision && (order < last.order || memberId !== last.memberId)) return;
     const refuted = this.#refuted.get(endpoint) ?? 0n;
     if (refuted > this.#proven && revision >= refuted) return;

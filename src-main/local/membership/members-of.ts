@@ -5,7 +5,7 @@ import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 import type { NodeRecord } from '../record/record';
 
-/** What a change of the members needs of their cluster. */
+/** What a membership change needs from the cluster. */
 export interface MembersOf {
   /** Changes with `insert` and `drop`. */
   readonly nodes: readonly LocalNode[];
@@ -36,7 +36,7 @@ export interface MembersOf {
   ) => Promise<void>;
   /** The ports that our clusters reserve, this one's included. */
   readonly reserved: () => ReadonlyMap<number, string>;
-  /** Called with what etcdctl would have done the same with. */
+  /** Called with the equivalent etcdctl command. */
   readonly did: (command: EtcdctlCommand) => void;
   readonly log: Log;
 }
