@@ -16,6 +16,7 @@ import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
 import type { Ended, Intent } from './node-fate';
 import { endedAs, fateOf, lackedPort, saysRemoved } from './node-fate';
+import { endProcess } from '../process/end-process';
 import type { ProcessEnd } from '../process/node-process';
 import { NodeProcess } from '../process/node-process';
 import { clientUrl } from '../process/plan';
@@ -43,10 +44,9 @@ export interface NodeEvents {
 
 /** SIGKILL follows SIGTERM after this time. Without open calls, etcd ends in well under a second. */
 const STOP_GRACE_MS = 4000;
-/** How long the system may take to end a process after SIGKILL. */
-const KILL_LIMIT_MS = 10_000;
 /** A node of a new cluster serves only after an election, which takes up to two timeouts. */
 const START_MS = 5000;
+
 /** One node of a local cluster: its process, if any, and its true state. */
 export class LocalNode {
   readonly name: string;
@@ -392,32 +392,13 @@ export class LocalNode {
     if (this.#intent.kind !== 'kill') this.#intent = intent;
     this.#stoppingSince ??= new Date().toISOString();
     this.#events.changed();
-    const poll = new AbortController();
-    void this.#watchEnd(process, poll.signal);
     try {
-      if (graceMs > 0 && (await process.signal('SIGTERM'))) {
-        // A paused process handles the signal only after it resumes.
-        if (process.pausedSince !== null) await process.signal('SIGCONT');
-        if (await endsWithin(process, graceMs)) return;
-      }
-      await process.signal('SIGKILL');
-      if (await endsWithin(process, KILL_LIMIT_MS)) return;
-      throw new Failure('NODE_NOT_ENDED', { node: this.name, pid: process.pid });
+      if (!(await endProcess(process, graceMs)))
+        throw new Failure('NODE_NOT_ENDED', { node: this.name, pid: process.pid });
     } catch (error) {
       this.#stoppingSince = null;
       this.#events.changed();
       throw error;
-    } finally {
-      poll.abort();
-    }
-  }
-
-  /** The system does not report the end of a process that is not our child, so poll while waiting. */
-  async #watchEnd(process: NodeProcess, signal: AbortSignal): Promise<void> {
-    while (!signal.aborted && process.adopted && process.end === null) {
-      // The table may be readable again in a moment; the caller has its own time limit.
-      await process.look().catch(() => undefined);
-      await pause(20, signal);
     }
   }
 
@@ -470,13 +451,6 @@ export class LocalNode {
     if (kind === 'unhealthy' && reason) return { kind, pid, since, reason, failure };
     return { kind: kind === 'up' ? 'up' : 'starting', pid, since: process.startedAt };
   }
-}
-
-async function endsWithin(process: NodeProcess, ms: number): Promise<boolean> {
-  const waiting = new AbortController();
-  await Promise.race([process.ended, pause(ms, waiting.signal)]);
-  waiting.abort();
-  return process.end !== null;
 }
 
 function spawnFailure(error: unknown, { identity, version }: Launch): unknown {
