@@ -8,7 +8,6 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { create, toBinary } from '@bufbuild/protobuf';
-import type { FailureValue } from '@shared/contract/base/failures';
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { callFailure, wantsNewToken } from '../failures';
@@ -18,6 +17,7 @@ import { Maintenance } from '../gen/maintenance_pb';
 import type { Meant } from '../meant';
 import { direct, type Route } from '../route';
 import { type Subject, subjectOf } from '../subject';
+import { withCertificateUser } from '../tls/certificate-user';
 import { TRY_MS } from '../tls/diagnosis';
 import { plainSecurity, type Security } from '../tls/security';
 import { checkedOutput, checkOf } from './answer';
@@ -396,43 +396,25 @@ export class EtcdChannel implements Disposable {
   async #why(failure: Failure): Promise<Failure> {
     const tryMs = this.patience.answerMs(TRY_MS);
     const explained = await this.#security.explain(this.endpoint, failure, this.#route, tryMs);
-    const name = this.#tokens.user === null ? this.#security.certificateUser : null;
-    return name === null ? explained : this.#aboutUser(name, explained);
+    const user = this.#tokens.user === null ? this.#security.certificateUser : null;
+    if (user === null) return explained;
+    return withCertificateUser(explained, { endpoint: this.endpoint, user }, () => this.#lookUp(user));
   }
 
-  /** Names the user of our certificate, and says so when there is no such user: users may look themselves up. */
-  async #aboutUser(user: string, failure: Failure): Promise<Failure> {
-    const { endpoint } = this;
-    const { value } = failure;
-    if (!isAboutUser(value)) return failure;
+  /** Not `unary`, which would look the user up again when this call is refused, without end. */
+  #lookUp(name: string): Promise<Failure | null> {
     const { userGet } = Auth.method;
-    try {
-      // Not `unary`, which would look the user up again when this call is refused, without end.
-      await this.#once(userGet, create(userGet.input, { name: user }), {}, null);
-    } catch (error) {
-      const call = { endpoint, method: userGet.name, deadlineMs: this.#deadlineMs, cancelled: false };
-      if (saysNoSuchUser(callFailure(error, call)))
-        return new Failure('CERTIFICATE_USER_UNKNOWN', { endpoint, user }, { cause: failure });
-    }
-    if (value.code !== 'PERMISSION_DENIED') return failure;
-    return new Failure('PERMISSION_DENIED', { ...value.data, user }, { cause: failure.cause });
+    const call = {
+      endpoint: this.endpoint,
+      method: userGet.name,
+      deadlineMs: this.#deadlineMs,
+      cancelled: false,
+    };
+    return this.#once(userGet, create(userGet.input, { name }), {}, null).then(
+      () => null,
+      (error: unknown) => callFailure(error, call),
+    );
   }
-}
-
-/**
- * Whether the user of a certificate is worth looking up. Not for Status, which is asked every second, and which many
- * users may not see; and not for the calls that ask for users and roles.
- */
-function isAboutUser(failure: FailureValue): boolean {
-  if (failure.code === 'AUTH_REQUIRED') return true;
-  return (
-    failure.code === 'PERMISSION_DENIED' &&
-    !['Status', 'UserGet', 'UserList', 'RoleGet'].includes(failure.data.action)
-  );
-}
-
-export function saysNoSuchUser({ value }: Failure): boolean {
-  return value.code === 'ETCD_ERROR' && value.data.message === 'user name not found';
 }
 
 function toError(error: unknown): Error {

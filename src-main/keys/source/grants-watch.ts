@@ -4,7 +4,7 @@ import { Failure, isFailure } from '../../base/failure';
 import { type Disposable, toDisposable } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import { Maintenance } from '../../etcd/gen/maintenance_pb';
-import { saysNoSuchUser } from '../../etcd/links/channel';
+import { saysNoSuchUser } from '../../etcd/tls/certificate-user';
 import type { EtcdClient } from '../../etcd/links/client';
 import { grantsOf, isRefusal } from '../../etcd/calls/grants';
 import { listUsers } from '../../etcd/calls/users';
