@@ -50,7 +50,7 @@ export const localTasks = {
   },
   'remove n3': (clusters, id) => clusters.removeNode(id, 'n3'),
   'replace n3': (clusters, id) => clusters.replaceNode(id, 'n3'),
-  'recover from n2': (clusters, id) => clusters.recoverFrom(id, 'n2'),
+  'recover from n2': (clusters, id) => clusters.stop(id).then(() => clusters.recoverFrom(id, 'n2')),
   'restore a snapshot': async (clusters, id) => {
     await clusters.onData(id, 'n1', 'keepCopy');
     const folder = nodesOf(clusters)[0]?.folder ?? '';

@@ -11,6 +11,7 @@ import { refuseWithoutData } from '../node/without-data';
 import { untilServing } from '../node/until-serving';
 import type { ClusterRecord } from '../record/record';
 import { asideOf, forgetEmpty, keepUndone, putAside, takeBack, unusedStamp } from './aside';
+import { hasQuorum } from './quorum';
 import { contentsOf, refuseDamaged } from './snapshot-contents';
 import { SnapshotTool } from './snapshot-tool';
 
@@ -64,13 +65,15 @@ export class Recovery {
 
   /**
    * Goes on with the data of one node. Writes that only the others had are not in the cluster any more, nor are those of the
-   * node's last 100 ms if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, and RECOVERY_UNDONE
-   * when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE when the version of its data explains that.
+   * node's last 100 ms if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, RECOVERY_NOT_NEEDED, and
+   * RECOVERY_UNDONE when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE when the version of its data explains that.
    */
   async fromNode(node: LocalNode): Promise<void> {
     const { during, nodes, record, refuseData, startAlone, stop } = this.#cluster;
     await during('starting', async () => {
       refuseWithoutData(node, nodes());
+      await this.#cluster.refuseWithoutEtcd();
+      if (await hasQuorum(nodes())) throw new Failure('RECOVERY_NOT_NEEDED', {});
       const tool = new SnapshotTool(record().etcd);
       await this.#begin(node, async (aside) => {
         await copy(asideOf(node, aside), node.dataFolder);
@@ -123,6 +126,7 @@ export class Recovery {
       try {
         if (fingerprint !== undefined && fingerprint !== (await fingerprintOf(file)))
           throw new Failure('SNAPSHOT_CHANGED', { path: file });
+        await this.#cluster.refuseWithoutEtcd();
         await this.#begin(first, () => move(made, first.dataFolder));
       } finally {
         await erase(made);
@@ -188,12 +192,11 @@ export class Recovery {
 
   /** `prepare` makes the data of the first node; what it had before lies aside then. Throws RECOVERED_ALONE, RECOVERED_IN_PART. */
   async #begin(first: LocalNode, prepare: (aside: string) => Promise<void>): Promise<void> {
-    const { forgetAnswers, nodes, noteAside, refuseWithoutEtcd, roleOf, start, stop } = this.#cluster;
+    const { forgetAnswers, nodes, noteAside, roleOf, start, stop } = this.#cluster;
     const others = nodes().filter((node) => node !== first);
     const roles = others.map(roleOf);
     const joined = nodes().map((node) => [node, node.record.joins ?? null] as const);
     const aside = unusedStamp(nodes());
-    await refuseWithoutEtcd();
     await stop();
     await noteAside(aside);
     try {

@@ -93,6 +93,10 @@ export default {
     what: 'The cluster has authentication on, so only its user root may change its members.',
     next: 'Open a terminal and type: etcdctl --user root auth disable. Then try again. To switch it on again, type: etcdctl auth enable.',
   },
+  RECOVERY_NOT_NEEDED: {
+    what: 'The cluster has a quorum again, so nothing was changed.',
+    next: 'A recovery could lose acknowledged writes. If you still want one, stop the cluster first.',
+  },
   RECOVERY_UNDONE: {
     what: '{node} did not come up with this data. All nodes are stopped, and each has its old data back.',
     next: 'The log of {node} says why. Try the data of another node or another snapshot, or start the cluster as it was.',

@@ -84,6 +84,8 @@ const single = {
   NODE_STILL_MOVING: v.object({ node: v.string() }),
   /** The cluster has authentication on, where only root may change its members; for its own clusters the app has no user. */
   MEMBERS_NEED_USER: v.object({ endpoint: v.string() }),
+  /** The cluster has a quorum, so a recovery could only lose writes. */
+  RECOVERY_NOT_NEEDED: v.object({}),
   /** The first node of a recovery or a restore did not serve, so all nodes have their old data back. */
   RECOVERY_UNDONE: v.object({ node: v.string() }),
   /** A recovery or a restore is done, and its first node serves. Authentication keeps the other nodes from joining it. */

@@ -84,6 +84,7 @@ describe.each(etcdFolders().filter(isLast))('a node that etcdctl removes; etcd $
     const name = await until('one leads', () => clusters.observer(id).state.value.leader?.name);
     await remove(name);
     await nodeState(clusters, id, name, 'exited');
+    await clusters.stop(id);
     await clusters.recoverFrom(id, name);
     await allNodes(clusters, id, 'up');
     expect(await etcdctl('get', 'k')).toBe('k\nv\n');

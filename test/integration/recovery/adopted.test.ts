@@ -13,6 +13,7 @@ it.each(etcdFolders())(
     const tuning = { ...defaultTuning, heartbeatMs: 40, electionMs: 200 };
     const id = await first.create(plan(1, { tuning }));
     await leader(first, id);
+    await first.stop(id);
     await first.recoverFrom(id, 'n1');
     await first.setKeepRunning(id, true);
     await first.close();

@@ -31,6 +31,7 @@ it.each(etcdFolders())(
   async (etcd) => {
     const { clusters, id, file, billions } = await withSnapshot(etcd);
     const seen = [await billions()];
+    await clusters.stop(id);
     await clusters.recoverFrom(id, 'n1');
     seen.push(await billions());
     for (let time = 0; time < 2; time++) {
