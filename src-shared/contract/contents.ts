@@ -3,11 +3,10 @@ import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
 import { folderParts } from './base/key-range';
+import { count, decimal } from './base/numbers';
 import { procedure } from './base/procedures';
 import { valuePreview } from './values';
 
-const count = v.pipe(v.number(), v.integer(), v.minValue(0));
-const decimal = v.pipe(v.string(), v.digits());
 const ofConnection = { connection: connectionRef };
 
 /** `kubernetes`: an API server keeps its objects here. `v2`: there is data, but only in the old store of the v2 API. */

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { MAX_DELIMITERS } from '../delimiters';
+import { count, decimal, int64 } from './base/numbers';
 import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
@@ -10,11 +11,8 @@ import { search } from './search';
 import { contents, sortColumn, sorting } from './contents';
 import { decodedValue } from './values';
 
-/** A 64-bit revision, version or count, decimal. */
-const decimal = v.pipe(v.string(), v.digits());
 /** A lease's ID as etcd prints it: lower-case hex without leading zeros. */
 const leaseId = v.pipe(v.string(), v.regex(/^[0-9a-f]{1,16}$/));
-const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 /** Any bytes make a key, except for none: KEY_EMPTY. */
 const key = bytes;
@@ -157,9 +155,9 @@ const row = v.object({ row: count });
  * values; what else is given is compared, too.
  */
 const asRead = {
-  modRevision: decimal,
-  createRevision: v.optional(decimal),
-  version: v.optional(decimal),
+  modRevision: int64,
+  createRevision: v.optional(int64),
+  version: v.optional(int64),
   clusterId,
 };
 const unchanged = v.object({ kind: v.literal('unchanged'), ...asRead, value: v.optional(bytes) });
@@ -211,7 +209,7 @@ export type RemoveResult = v.InferOutput<typeof removeResult>;
 export const MAX_CHECKED_KEYS = 10_000;
 
 /** How many keys a folder had at a revision of a cluster. */
-const counted = v.object({ count, revision: decimal, ...readFrom.entries });
+const counted = v.object({ count, revision: int64, ...readFrom.entries });
 export type Counted = v.InferOutput<typeof counted>;
 
 export const removePrefixResult = v.variant('kind', [
@@ -242,7 +240,7 @@ export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
 const subtreeChange = v.object({
   key: bytes,
   value: v.nullable(bytes),
-  modRevision: decimal,
+  modRevision: int64,
   read: v.optional(bytes),
 });
 const subtreeEdit = v.object({
@@ -251,7 +249,7 @@ const subtreeEdit = v.object({
   changes: v.pipe(v.array(subtreeChange), v.maxLength(MAX_SUBTREE.changes)),
   /** The lists or items that the edit changes, with all their keys as they were read. Any change in one of them refuses the save. */
   guarded: v.optional(
-    v.array(v.object({ prefix: bytes, keys: v.array(v.object({ key: bytes, modRevision: decimal })) })),
+    v.array(v.object({ prefix: bytes, keys: v.array(v.object({ key: bytes, modRevision: int64 })) })),
   ),
 });
 export type SubtreeEdit = v.InferOutput<typeof subtreeEdit>;
@@ -337,7 +335,7 @@ export const keys = {
     .input(
       v.object({
         ...ofKey,
-        revision: v.nullable(decimal),
+        revision: v.nullable(int64),
         unasked: v.optional(v.boolean(), false),
         decode: v.optional(v.boolean(), false),
       }),

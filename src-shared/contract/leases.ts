@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { count } from './base/numbers';
 import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
@@ -7,7 +8,6 @@ import { readFrom } from './base/read-from';
 
 /** A lease's ID as etcd prints it: lower-case hex without leading zeros. */
 const leaseId = v.pipe(v.string(), v.regex(/^[1-9a-f][0-9a-f]{0,15}$/));
-const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 /** ISO 8601, UTC. */
 const at = v.string();
 

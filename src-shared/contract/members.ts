@@ -1,12 +1,11 @@
 import * as v from 'valibot';
 import { compareMinors } from '../etcd/versions';
+import { decimal } from './base/numbers';
 import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { clusterId } from './base/read-from';
 import { failureValue } from './base/failures';
 
-/** A 64-bit count or index, decimal. */
-const decimal = v.pipe(v.string(), v.digits());
 /** A 64-bit ID as etcd prints it: lower-case hex without leading zeros. */
 const hexId = v.pipe(v.string(), v.regex(/^[0-9a-f]+$/));
 

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { count } from './base/numbers';
 import { live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
@@ -8,7 +9,6 @@ export const MAX_TERMINALS = 16;
 /** Maximum bytes of one `read` and one `write`. */
 export const MAX_TERMINAL_BYTES = 256 * 1024;
 
-const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const size = {
   columns: v.pipe(v.number(), v.integer(), v.minValue(2), v.maxValue(1000)),
   rows: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000)),

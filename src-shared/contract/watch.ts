@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { count, decimal, int64 } from './base/numbers';
 import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { type FailureData, failureValue } from './base/failures';
@@ -6,11 +7,8 @@ import { connectionRef } from './base/connection-ref';
 import { keyRange } from './base/key-range';
 import { alertInfo, type AlertRule, alertRule, condition, isNarrowing, keyChange } from './watch-rules';
 
-/** A 64-bit revision, version or count, decimal. */
-const decimal = v.pipe(v.string(), v.digits());
 /** A lease's ID as etcd prints it: lower-case hex without leading zeros. */
 const leaseId = v.pipe(v.string(), v.regex(/^[0-9a-f]{1,16}$/));
-const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 /** ISO 8601, UTC. For an event: when the app received it, since etcd does not store the time of changes. */
 const at = v.string();
 
@@ -25,7 +23,7 @@ export const watchRange = v.variant('kind', [
 export type WatchRange = v.InferOutput<typeof watchRange>;
 
 /** Where a watch begins: at a revision, some minutes ago as far as that is known, or now (null). */
-const watchFrom = v.nullable(v.union([decimal, v.object({ minutes: v.pipe(v.number(), v.minValue(0)) })]));
+const watchFrom = v.nullable(v.union([int64, v.object({ minutes: v.pipe(v.number(), v.minValue(0)) })]));
 export type WatchFrom = v.InferOutput<typeof watchFrom>;
 
 /** What a log holds at most: events, and bytes of their keys and values. */

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
+import { count } from './base/numbers';
 import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
 
-const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const within = ({ least, most }: Limit) =>
   v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
 

@@ -138,6 +138,13 @@ describe.each(transports)('watches over %s', (_name, serve) => {
       code: 'REVISION_FUTURE',
       data: { revision: '99999' },
     });
+    await expect(start(String(2n ** 63n))).rejects.toMatchObject({ code: 'BAD_INPUT' });
+    for (const rangeEnd of [Uint8Array.of(1), Uint8Array.of(2)]) {
+      const range = { kind: 'range', key: Uint8Array.of(2), rangeEnd } as const;
+      await expect(client.watch.start({ connection, range, from: null })).rejects.toMatchObject({
+        code: 'BAD_INPUT',
+      });
+    }
     await start('1');
     expect(commands.entries.at(-1)?.line).toBe("etcdctl watch --prev-kv --prefix --rev=1 ''");
   });

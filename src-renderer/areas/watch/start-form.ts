@@ -1,11 +1,9 @@
 import { fromText } from '@shared/bytes';
 import type { FailureValue } from '@shared/contract/base/failures';
+import { MAX_INT64 } from '@shared/contract/base/numbers';
 import { defaultOptions, type WatchFrom, type WatchOptions, type WatchRange } from '@shared/contract/watch';
 import type { TextKey } from '../../i18n/text';
 import { defineKeptForm } from '../../ui/form/kept-form';
-
-/** etcd's revisions are signed 64-bit integers. */
-const MAX_REVISION = 2n ** 63n - 1n;
 
 /** The input of the form for a new watch. */
 export interface StartInput {
@@ -55,7 +53,7 @@ export function checkStart({ from, minutes, revision, ...keys }: StartInput): Ch
 
 function wrongWith(digits: string): TextKey | null {
   if (!/^0*[1-9]\d*$/.test(digits)) return 'watch.start.notARevision';
-  return BigInt(digits) > MAX_REVISION ? 'watch.start.noSuchRevision' : null;
+  return BigInt(digits) > MAX_INT64 ? 'watch.start.noSuchRevision' : null;
 }
 
 function rangeOf({ kind, ...typed }: Pick<StartInput, 'kind' | 'key' | 'end'>): WatchRange | Mistake {
