@@ -171,7 +171,8 @@ describe('a change of etcd', () => {
     await expect(clusters.setEtcd(id, binaryOf(from))).rejects.toMatchObject({ code: 'ETCD_DOWNGRADE' });
   });
 
-  it.for(of('stepwise').filter(([from, to]) => from.startsWith('3.4.') && to.startsWith('3.6.')))(
+  const from34To36 = of('stepwise').filter(([from, to]) => from.startsWith('3.4.') && to.startsWith('3.6.'));
+  it.for(from34To36)(
     'from %s to %s keeps a member that joined after the last write',
     async ([, , from, to]) => {
       const id = await made(from, 3);
@@ -183,6 +184,13 @@ describe('a change of etcd', () => {
       expect(await etcdctl('get', 'kept', '--write-out=fields')).toContain('"Revision" : 2\n');
     },
   );
+
+  it.for(from34To36)('from %s to %s keeps a member that was still joining', async ([, , from, to]) => {
+    const id = await made(from, 3);
+    await clusters.replaceNode(id, 'n2');
+    await clusters.killNode(id, 'n2');
+    await updateInSteps(id, from, to);
+  });
 
   it.for(of('stepwise'))('from %s to %s works by way of the versions between', async ([, , from, to]) => {
     await updateInSteps(await made(from, 3), from, to);

@@ -2,7 +2,6 @@ import type { FailureData } from '@shared/contract/base/failures';
 import { MOST_NODES, withoutRemoved } from '@shared/contract/local';
 import { keepsStatus } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
-import { compareMinors } from '@shared/etcd/versions';
 import { errorText, Failure, isFailure, partsOf } from '../../base/failure';
 import { pause } from '../../base/live';
 import type { NamedMember } from '../../etcd/calls/cluster';
@@ -95,6 +94,8 @@ export class Membership {
         flags: ['--learner', `--peer-urls=${url}`],
         args: [node.name],
       });
+      // The cluster may be stopped and updated before the node has caught up.
+      await saveIndex(channel, this.#cluster);
     });
   }
 
@@ -184,8 +185,7 @@ export class Membership {
         }
         // An earlier try may have made the change and lost its answer.
         retireCopies(this.#cluster.nodes);
-        const version = this.#cluster.etcdVersion();
-        if (member && compareMinors(version, '3.5') < 0) await saveIndex(channel, this.#cluster.did);
+        if (member) await saveIndex(channel, this.#cluster);
         if (member) node.joinAs(null);
       });
       await this.#cluster.observer().refresh(node.name);

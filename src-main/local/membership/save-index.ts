@@ -1,8 +1,9 @@
+import { compareMinors } from '@shared/etcd/versions';
 import { isFailure } from '../../base/failure';
-import type { EtcdctlCommand } from '../../base/recorder';
 import { alarms } from '../../etcd/calls/maintenance';
 import { Auth } from '../../etcd/gen/auth_pb';
 import type { EtcdChannel } from '../../etcd/links/channel';
+import type { MembersOf } from './members-of';
 
 const ROLE = 'quorate-save-index';
 
@@ -11,7 +12,8 @@ const ROLE = 'quorate-save-index';
  * that, 3.5 (seen with 3.5.30) applies the change again and marks the new member as removed, and 3.6 then shuts it out for good.
  * Adding and deleting a role forces the save, and changes no key or revision. Failed calls are ignored.
  */
-export async function saveIndex(channel: EtcdChannel, did: (command: EtcdctlCommand) => void): Promise<void> {
+export async function saveIndex(channel: EtcdChannel, { etcdVersion, did }: MembersOf): Promise<void> {
+  if (compareMinors(etcdVersion(), '3.5') >= 0) return;
   const calls = {
     add: () => channel.unary(Auth.method.roleAdd, { name: ROLE }),
     delete: () => channel.unary(Auth.method.roleDelete, { role: ROLE }),
