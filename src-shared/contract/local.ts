@@ -61,6 +61,7 @@ export const trouble = v.picklist([
   'already-bootstrapped',
   'removed-from-cluster',
   'version-mismatch',
+  'downgrade-enabled',
   /** Another program has the port where the other nodes would reach it. */
   'peer-port-taken',
   'no-answer',

@@ -25,6 +25,7 @@ const SIGNS: readonly (readonly [Trouble, RegExp])[] = [
   ['already-bootstrapped', /has already been bootstrapped/],
   // A removed member serves for up to a second more, and panics if anybody asks for its status in that time.
   ['removed-from-cluster', /member has been permanently removed from the cluster|failed to find local ID/],
+  ['downgrade-enabled', /not allowed to join when downgrade is enabled/],
   [
     'version-mismatch',
     /invalid downgrade|incompatible with current running cluster|version "?[\d.]+"? is not supported|unmarshal should never fail/,

@@ -56,6 +56,10 @@ export default {
     what: 'Its version does not match the cluster’s.',
     next: 'Stop the cluster, then choose the etcd that wrote its data in the cluster’s menu: “Change etcd…”.',
   },
+  'downgrade-enabled': {
+    what: 'etcd 3.5 does not start while a downgrade to 3.4 is enabled.',
+    next: 'Stop the cluster and start it with etcd 3.6 (“Change etcd…” in its menu). Then open a terminal and type: etcdctl downgrade cancel',
+  },
   'peer-port-taken': {
     what: 'Another program is using its peer port, so the other nodes cannot reach it.',
     next: 'End that program. Quorate then takes the port back by itself.',
