@@ -44,8 +44,7 @@ export class LocalCluster implements Disposable {
   readonly recovery = new Recovery({
     nodes: () => this.nodes,
     record: () => this.record,
-    noteAside: (aside) => this.change({ aside }),
-    noteRaised: (raisedTo) => this.change({ raisedTo }),
+    note: (change) => this.change(change),
     roleOf: (node) => this.membership.roleOf(node),
     during: (action, work) => this.#busy.onCluster(action, work),
     forgetAnswers: (nodes) => this.watch.forgetAnswers(nodes),
@@ -385,7 +384,7 @@ export class LocalCluster implements Disposable {
   ): Promise<Failure[]> {
     if (!this.nodes.some((node) => node.lives)) this.watch.begin(new Date());
     for (const node of nodes) this.watch.nodeStarts(node);
-    this.recovery.wasUndone = false;
+    this.#record = { ...this.#record, recoveryUndone: undefined };
     const { table } = this.#around;
     const record = () => this.record;
     const save = () => this.#saver.save();
@@ -476,7 +475,7 @@ export class LocalCluster implements Disposable {
       busy: this.#busy.cluster,
       faults: [...this.links.faults],
       leaderChange: this.watch.leaderChange,
-      recoveryUndone: this.recovery.wasUndone,
+      recoveryUndone: this.#record.recoveryUndone ?? false,
     });
   }
 

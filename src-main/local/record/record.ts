@@ -160,6 +160,8 @@ const clusterRecord = v.object({
    * back. Missing otherwise.
    */
   aside: v.optional(v.pipe(v.string(), v.regex(/^\d{14}$/))),
+  /** Set when that data was put back, until a node starts. */
+  recoveryUndone: v.optional(v.boolean()),
   nodes: nodeRecords,
 });
 /** The saved state of a cluster: `cluster.json` in its folder. */

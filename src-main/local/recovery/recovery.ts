@@ -25,10 +25,8 @@ const MOST_RAISED = 2n ** 62n;
 export interface Recovered {
   readonly nodes: () => readonly LocalNode[];
   readonly record: () => ClusterRecord;
-  /** Saves where the data of before lies; undefined once it is not to be put back any more. */
-  readonly noteAside: (aside: string | undefined) => Promise<void>;
-  /** Saves `raisedTo` in the record. */
-  readonly noteRaised: (raisedTo: string) => Promise<void>;
+  /** Saves these fields of the record. */
+  readonly note: (change: Pick<ClusterRecord, 'aside' | 'raisedTo' | 'recoveryUndone'>) => Promise<void>;
   /** What a node was when it answered last. */
   readonly roleOf: (node: LocalNode) => 'voter' | 'learner';
   /** Keeps other actions off the cluster. */
@@ -55,8 +53,6 @@ export interface Recovered {
  * new one.
  */
 export class Recovery {
-  /** Set when the old data was put back; the next start of a node resets it. */
-  wasUndone = false;
   readonly #cluster: Recovered;
 
   constructor(cluster: Recovered) {
@@ -182,7 +178,8 @@ export class Recovery {
     try {
       const token = `quorate-${this.#cluster.record().id}-${randomUUID()}`;
       const begins = await tool.restore(file, { node: record, token, dataFolder: made, behind });
-      if (begins > this.#raisedTo && begins < MOST_RAISED) await this.#cluster.noteRaised(String(begins));
+      if (begins > this.#raisedTo && begins < MOST_RAISED)
+        await this.#cluster.note({ raisedTo: String(begins) });
     } catch (error) {
       await erase(made);
       throw error;
@@ -192,13 +189,13 @@ export class Recovery {
 
   /** `prepare` makes the data of the first node; what it had before lies aside then. Throws RECOVERED_ALONE, RECOVERED_IN_PART. */
   async #begin(first: LocalNode, prepare: (aside: string) => Promise<void>): Promise<void> {
-    const { forgetAnswers, nodes, noteAside, roleOf, start, stop } = this.#cluster;
+    const { forgetAnswers, nodes, note, roleOf, start, stop } = this.#cluster;
     const others = nodes().filter((node) => node !== first);
     const roles = others.map(roleOf);
     const joined = nodes().map((node) => [node, node.record.joins ?? null] as const);
     const aside = unusedStamp(nodes());
     await stop();
-    await noteAside(aside);
+    await note({ aside });
     try {
       for (const node of nodes()) await putAside(node, aside);
       await prepare(aside);
@@ -210,7 +207,7 @@ export class Recovery {
       // With authentication on, it never says so itself.
       first.noteLearner(false);
       for (const [index, node] of others.entries()) node.joinAnew(roles[index]);
-      await noteAside(undefined);
+      await note({ aside: undefined });
     } catch (error) {
       for (const [node, role] of joined) node.joinAs(role);
       await this.#putBack(aside, [first]);
@@ -230,12 +227,11 @@ export class Recovery {
 
   /** `ran`: the nodes that may have answered with other data meanwhile. */
   async #putBack(aside: string, ran: readonly LocalNode[]): Promise<void> {
-    const { forgetAnswers, nodes, noteAside, stop } = this.#cluster;
+    const { forgetAnswers, nodes, note, stop } = this.#cluster;
     await stop();
     forgetAnswers(ran);
     for (const node of nodes()) await takeBack(node, aside);
-    await noteAside(undefined);
-    this.wasUndone = true;
+    await note({ aside: undefined, recoveryUndone: true });
   }
 }
 

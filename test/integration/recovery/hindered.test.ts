@@ -48,6 +48,13 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
     });
   });
 
+  it('is still reported as undone after a restart of the app', async () => {
+    await takePortOf('n1');
+    await expect(clusters.recoverFrom(id, 'n1')).rejects.toThrow();
+    await fixture.close();
+    expect(clusterOf(await fixture.open(), id).recoveryUndone).toBe(true);
+  });
+
   it('ends when its first node dies while another one joins, and the cluster can be started', async () => {
     const recovered = clusters.recoverFrom(id, 'n1').catch((error: unknown) => error);
     await until('n2 has a process', () => 'pid' in nodeOf(clusters, id, 'n2').state, { everyMs: 5 });
