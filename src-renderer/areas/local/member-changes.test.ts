@@ -180,3 +180,13 @@ it.each([
   expect(below.text().includes('Restore a snapshot')).toBe(isSuggested);
   below.unmount();
 });
+
+it('a question about a node that another window removes does not come back for a new node of that name', async () => {
+  const { id } = await shown([up, up, up]);
+  useClusters().asking = { about: 'removeNode', cluster: id, node: 'n3' };
+  await becomes([up, up, killed]);
+  expect(useClusters().asking).not.toBeNull();
+  await becomes([up, up]);
+  await becomes([up, up, up]);
+  expect(useClusters().asking).toBeNull();
+});

@@ -33,6 +33,7 @@ export default {
     quorumBack: 'The cluster has a quorum again',
     quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',
+    behind: '{node} is behind {ahead}. Choose {ahead} to keep more writes.',
     cutOff: 'cut off; {hint}',
     choose:
       'Quorate does not know which node has the most entries. Choose the one that ran last and was not cut off.',

@@ -64,16 +64,14 @@ const best = computed(() => {
   const current = hadAuth.value ? running.filter(({ row }) => row?.failure === null) : candidates.value;
   return furthest(current) ?? only(candidates.value);
 });
-const survivor = ref('');
+/** Until the user picks a node, the choice follows the best one. */
+const picked = ref<string | null>(null);
+const survivor = computed({
+  get: () => picked.value ?? best.value?.name ?? '',
+  set: (name) => (picked.value = name),
+});
+const chosen = computed(() => nodes.find(({ name }) => name === survivor.value));
 const failed = shallowRef<unknown>(null);
-watch(
-  open,
-  () => {
-    survivor.value = best.value?.name ?? '';
-    failed.value = null;
-  },
-  { immediate: true },
-);
 function hintOf(view: NodeView): string {
   if (isDataGone(view.node.state)) return t('members.state.dataGone');
   if (isDataDamaged(view.node.state)) return t('local.recovery.node.damaged');
@@ -99,13 +97,25 @@ const options = asBefore(
   isBusy,
 );
 const isDowngrading = computed(() => {
-  const status = nodes.find(({ name }) => name === survivor.value)?.row?.status;
+  const status = chosen.value?.row?.status;
   return status ? awaitsDowngrade(status) : false;
 });
 const isDone = computed(() => isRecovered(failed.value));
 const isNeedless = computed(() => hasQuorum && open.value && !isBusy.value && !isDone.value);
+/** The best node, if it is known to have more entries than the chosen one. */
+const ahead = computed(() => {
+  const [own, most] = [chosen.value, best.value].map((view) => view && indexOf(view));
+  const isKnown = own && most && !hadAuth.value && !isBusy.value && !isDone.value;
+  return isKnown && BigInt(most) > BigInt(own) ? best.value?.name : undefined;
+});
+// A quorum that is lost again is another outage, which an earlier choice does not fit.
+watch([open, isNeedless], () => {
+  picked.value = null;
+  failed.value = null;
+});
 
 async function confirm(): Promise<void> {
+  picked.value = survivor.value;
   failed.value = null;
   const outcome = await clusters.recoverFrom(cluster.id, survivor.value);
   if (outcome.ok) open.value = false;
@@ -133,7 +143,10 @@ async function confirm(): Promise<void> {
         :begins="t('local.recovery.node.begins', { node: survivor })"
         :lost="t('local.recovery.node.lost', { node: survivor })"
         :busy="isBusy"
-        ><p v-if="isDowngrading && nodes.length > 1" class="text-warn">
+        ><p v-if="ahead" class="text-warn">
+          {{ t('local.recovery.node.behind', { node: survivor, ahead }) }}
+        </p>
+        <p v-if="isDowngrading && nodes.length > 1" class="text-warn">
           {{ t('local.recovery.node.isDowngrading') }}
         </p>
         <p v-if="hasAuth && nodes.length > 1" class="text-warn">

@@ -36,6 +36,26 @@ it('suggests a node that runs, and does not claim that the others still have the
   expect(text.match(/ha[sd] entries/g)).toEqual(['had entries', 'had entries', 'has entries']);
 });
 
+it('follows the best node until the user picks one, warns of a worse one, and forgets it in the next outage', async () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, up]);
+  const withIndexes = (...indexes: string[]) => {
+    const rows = indexes.map((raftIndex, at) => sampleRow(at, { status: sampleStatus(at, { raftIndex }) }));
+    return viewNodes(cluster, sampleMembers(rows), sampleTrail);
+  };
+  const props = { open: true, cluster, nodes: withIndexes('41', '40', '40') };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  expect(dialog.text()).toContain('Recover from n1');
+  await dialog.setProps({ nodes: withIndexes('41', '40', '84') });
+  expect(dialog.text()).toContain('Recover from n3');
+  expect(dialog.text()).not.toContain('is behind');
+  await dialog.get('[role=radio]').trigger('click');
+  expect(dialog.text()).toContain('n1 is behind n3');
+  await dialog.setProps({ hasQuorum: true });
+  await dialog.setProps({ hasQuorum: false });
+  expect(dialog.text()).toContain('Recover from n3');
+});
+
 it('says when a node had its entries, unless it tells them now', () => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([killed, killed, up]);

@@ -46,6 +46,16 @@ export const useClusters = defineStore('clusters', () => {
   }
   /** The dialog that asks about a cluster before an action; null when none is open. */
   const asking = shallowRef<Question | null>(null);
+  // A later node can get the name of a removed one, so a question ends with its node.
+  watch(
+    () => feed.clusters,
+    (all) => {
+      const question = asking.value;
+      if (!question || !('node' in question)) return;
+      const nodes = all.find(({ id }) => id === question.cluster)?.nodes ?? [];
+      if (!nodes.some(({ name }) => name === question.node)) asking.value = null;
+    },
+  );
 
   /** A dialog shows why its action failed. When it was closed meanwhile, a toast does. */
   async function actForDialog<T>(name: string, action: () => Promise<T>): Promise<Outcome<T>> {
