@@ -37,6 +37,8 @@ describe('endpoints that were typed', () => {
     ['http:/db1:2379', 'scheme', 'http:/db1:2379'],
     // A message never repeats a password.
     ['http://root:p:w@db1:2379', 'user', 'http://root:•••@db1:2379'],
+    ['http://root:se,cret@db1:2379', 'user', '•••@db1:2379'],
+    ['root:12 3:4@db1:2379', 'user', '•••@db1:2379'],
     ['root:pw@db1:2379', 'user', 'root:•••@db1:2379'],
     ['etcd://root:p/w@db1:2379/x', 'user', 'etcd://root:•••@db1:2379/x'],
     ['http://db1:2379/v3', 'path', 'http://db1:2379/v3'],

@@ -36,11 +36,13 @@ export function readEndpoints(
   const typed = splitEndpoints(text);
   if (typed.length === 0) return { problem: { key: 'none', endpoint: '' } };
   if (typed.length > MAX_ENDPOINTS) return { problem: { key: 'many', endpoint: '' } };
+  // Checked first, because a comma or a space in a password makes its parts look like endpoints.
+  if (text.includes('@')) return { problem: { key: 'user', endpoint: withoutPassword(typed) } };
   const endpoints: string[] = [];
   for (const each of typed) {
     const url = urlOf(each, bare);
     const key = endpoints.includes(url) ? 'twice' : problemOf(url);
-    if (key) return { problem: { key, endpoint: withoutPassword(each) } };
+    if (key) return { problem: { key, endpoint: each } };
     endpoints.push(url);
   }
   return { endpoints };
@@ -61,8 +63,11 @@ export function anyBare(text: string): boolean {
   return splitEndpoints(text).some(isHostAndPort);
 }
 
-/** A message must not repeat a password: it may be read out, or be in a screenshot. */
-function withoutPassword(endpoint: string): string {
+/** The last endpoint with a user. A message must not repeat a password: it may be read out, or be in a screenshot. */
+function withoutPassword(typed: readonly string[]): string {
+  const endpoint = typed.findLast((each) => each.includes('@')) ?? '';
+  const isWhole = endpoint === typed[0] || /^[a-z0-9+.-]+:\/\//i.test(endpoint);
+  if (!isWhole) return `•••${endpoint.slice(endpoint.lastIndexOf('@'))}`;
   return endpoint.replace(/^([a-z0-9+.-]+:\/\/)?([^/@:]*):.*@/i, '$1$2:•••@');
 }
 
@@ -92,7 +97,6 @@ export function anyInTheOpen(
 function problemOf(url: string): EndpointProblem['key'] | null {
   if (v.safeParse(endpointUrl, url).success) return null;
   const [, scheme, rest = ''] = /^([a-z][a-z0-9+.-]*):\/\/(.*)$/i.exec(url) ?? [];
-  if (url.includes('@')) return 'user';
   if (scheme === undefined && /^[a-z][a-z0-9+.-]*:\//i.test(url)) return 'scheme';
   if (scheme === undefined) return /^[^/]+$/.test(url) ? 'noPort' : 'noScheme';
   if (/^unixs?$/i.test(scheme)) return 'unix';
