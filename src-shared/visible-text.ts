@@ -59,7 +59,8 @@ const MOST_SLOW = 3000;
 /** After one such letter, each number is a change of direction, so it counts too. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
-function quickToDraw(text: string): string {
+/** The text, or its beginning and an ellipsis when all of it would be slow to draw. */
+export function quickToDraw(text: string): string {
   if (text.length <= MOST_SLOW) return text;
   let count = 0;
   const slow = RIGHT_TO_LEFT.test(text) ? /\P{ASCII}|\d+/gu : /\P{ASCII}/gu;

@@ -34,6 +34,11 @@ describe.each<[string, Component, object]>([
     expect([model.value, field.element.value, field.element.placeholder]).toEqual(['b', 'b', 'Key']);
   });
 
+  it('leaves out a shorter text only if it is slow to draw', () => {
+    expect(show('אa'.repeat(9000)).field.element.value).toHaveLength(0);
+    expect(show('ba'.repeat(9000)).field.element.value).toHaveLength(18_000);
+  });
+
   it('shows all that the user pastes', async () => {
     const { model, field } = show('');
     await field.setValue(LONG);

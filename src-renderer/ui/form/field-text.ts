@@ -1,3 +1,4 @@
+import { quickToDraw } from '@shared/visible-text';
 import { computed, type Ref, shallowRef, type WritableComputedRef } from 'vue';
 import { t } from '../../i18n/text';
 
@@ -19,7 +20,7 @@ interface FieldText {
  */
 export function useFieldText(model: Ref<string>): FieldText {
   const typed = shallowRef('');
-  const isLeftOut = computed(() => model.value.length > LONGEST && model.value !== typed.value);
+  const isLeftOut = computed(() => model.value !== typed.value && isTooLong(model.value));
   return {
     text: computed({
       get: () => (isLeftOut.value ? '' : model.value),
@@ -27,4 +28,8 @@ export function useFieldText(model: Ref<string>): FieldText {
     }),
     note: computed(() => (isLeftOut.value ? t('ui.tooLongForField') : undefined)),
   };
+}
+
+function isTooLong(text: string): boolean {
+  return text.length > LONGEST || quickToDraw(text) !== text;
 }
