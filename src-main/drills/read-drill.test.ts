@@ -9,3 +9,11 @@ it('a drill cannot make its nodes keep their whole Raft log', async () => {
   const yaml = 'title: T\nabout: A\ncluster: { snapshotCount: 100000000 }\nsteps: [{ title: T, say: S }]';
   expect((await readDrill(yaml)).problems).toMatchObject([{ kind: 'value', field: 'snapshotCount' }]);
 });
+
+it('a drill has 2,000 actions at most, counting its repeats', async () => {
+  const step = '\n  - { title: T, say: S, repeat: 100, do: [{ heal: all }] }';
+  const problems = async (steps: number) =>
+    (await readDrill(`title: T\nabout: A\nsteps:${step.repeat(steps)}`)).problems;
+  expect(await problems(20)).toEqual([]);
+  expect(await problems(21)).toMatchObject([{ kind: 'too-many-actions' }]);
+});

@@ -1,5 +1,6 @@
-import { drillScript } from '@shared/contract/drill-script';
+import { type DrillScript, drillScript, type DrillStep } from '@shared/contract/drill-script';
 import type { DrillProblem, DrillReading } from '@shared/contract/drills';
+import { MOST_NODES } from '@shared/contract/local';
 import * as v from 'valibot';
 import { errorText } from '../base/failure';
 
@@ -8,6 +9,8 @@ const MOST_PROBLEMS = 20;
 const [MOST_TOKENS, MOST_ALIASES] = [6500, 20];
 /** Levels of nesting. A drill has fewer than ten. */
 const DEEPEST = 50;
+/** With all repeats. Each action leaves notes in the run's live state. */
+const MOST_ACTIONS = 2000;
 
 /** Reads a drill's YAML, or says what is wrong and where. Loads the parser at the first call. */
 export async function readDrill(yaml: string): Promise<DrillReading> {
@@ -22,11 +25,15 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
     script: null,
     problems: [{ kind: 'syntax', field: '', detail, ...placed(at) }],
   });
+  const tooMuch = (kind: DrillProblem['kind'], detail = ''): DrillReading => ({
+    script: null,
+    problems: [{ kind, field: '', detail, ...placed([]) }],
+  });
   try {
     const tokens = [...new Lexer().lex(yaml)].filter((token) => token !== CST.SCALAR && token.trim() !== '');
     const aliases = tokens.filter((token) => token.startsWith('*'));
     if (tokens.length > MOST_TOKENS || aliases.length > MOST_ALIASES || tooDeepAt(yaml, DEEPEST) !== null)
-      return { script: null, problems: [{ kind: 'too-complex', field: '', detail: '', ...placed([]) }] };
+      return tooMuch('too-complex');
     const document = parseDocument(yaml, {
       prettyErrors: false,
       uniqueKeys: true,
@@ -38,6 +45,7 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
     const { success, output, issues } = v.safeParse(drillScript, document.toJS() ?? {}, {
       abortPipeEarly: true,
     });
+    if (success && actionsIn(output) > MOST_ACTIONS) return tooMuch('too-many-actions', String(MOST_ACTIONS));
     if (success) return { script: output, problems: [] };
     const problems = issues.slice(0, MOST_PROBLEMS).map((issue) => {
       const path = issue.path?.map(({ key }) => key) ?? [];
@@ -58,6 +66,11 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
     // Aliases that multiply, or that lead nowhere.
     return unreadable(errorText(error), []);
   }
+}
+
+function actionsIn({ steps }: DrillScript): number {
+  const times = ({ repeat }: DrillStep) => (repeat === 'per-follower' ? MOST_NODES - 1 : repeat);
+  return steps.reduce((sum, step) => sum + step.do.length * times(step), 0);
 }
 
 function kindOf({ type, expected, input }: v.BaseIssue<unknown>): DrillProblem['kind'] {

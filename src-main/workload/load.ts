@@ -124,8 +124,10 @@ class Load {
     const answering = (await this.#client.check()).flatMap((each) =>
       each.state === 'fails' ? [] : each.endpoint,
     );
-    // A drill may fill its own cluster.
-    const room = isAudited ? MOST_WRITTEN : await roomAt(this.#client, answering, quota);
+    // A drill may fill its own cluster, but all its nodes write to one disk.
+    const room = isAudited
+      ? MOST_WRITTEN / access.endpoints.length
+      : await roomAt(this.#client, answering, quota);
     this.#writesLeft = Math.floor(room / (plan.valueBytes + WRITE_BYTES));
     if (this.#writesLeft <= 0 && plan.readPercent < 100) this.end({ kind: 'size' });
     this.#answerMs = this.#client.limitMs(PATIENCE_MS);

@@ -95,7 +95,7 @@ const [tuning, plan] = [clusterTuning.entries, workloadPlan.entries];
 export const drillCluster = v.strictObject({
   heartbeatMs: v.optional(tuning.heartbeatMs, defaultTuning.heartbeatMs),
   electionMs: v.optional(between(50, 5000), defaultTuning.electionMs),
-  /** At most etcd's default, so that a drill from somebody else cannot fill the disk. */
+  /** At most etcd's default, because a drill can come from somebody else. */
   quotaBytes: v.optional(between(0, 2 ** 31), defaultTuning.quotaBytes),
   /** At most the default of etcd 3.5: a node keeps that many entries in memory. */
   snapshotCount: v.optional(v.nullable(between(1, 100_000)), null),

@@ -11,7 +11,16 @@ export const LONGEST_DRILL = 32_000;
 
 /** What is wrong in a drill's YAML. `from` and `to` count characters, `line` counts from 1; `detail` is the parser's text, or what is allowed. */
 const drillProblem = v.object({
-  kind: v.picklist(['syntax', 'unknown', 'missing', 'value', 'length', 'one-action', 'too-complex']),
+  kind: v.picklist([
+    'syntax',
+    'unknown',
+    'missing',
+    'value',
+    'length',
+    'one-action',
+    'too-complex',
+    'too-many-actions',
+  ]),
   field: v.string(),
   detail: v.string(),
   from: count,

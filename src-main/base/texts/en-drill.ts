@@ -36,6 +36,7 @@ Built in: ${ids.join(', ')}`,
         length: `The length of “${field}” must be ${detail}.`,
         'one-action': 'Each action needs a line of its own, which begins with a dash.',
         'too-complex': 'The drill has too many entries, levels or aliases.',
+        'too-many-actions': `With its repeats, the drill has more than ${detail} actions. Lower a “repeat”.`,
       }[kind]
     }`,
   failed: (failure: FailureValue | null) => {

@@ -36,6 +36,7 @@ export default {
     length: 'Line {line}: the length of “{field}” must be {detail}.',
     'one-action': 'Line {line}: each action needs a line of its own, which begins with a dash.',
     'too-complex': 'The drill has too many entries, levels or aliases.',
+    'too-many-actions': 'With its repeats, the drill has more than {detail} actions. Lower a “repeat”.',
   },
   next: 'Next: {title}',
   forward: 'Forward',
