@@ -17,13 +17,22 @@ const binaryOf = ({ folder }: EtcdFolder) => join(folder, 'etcd');
 let fixture: LocalFixture;
 let clusters: LocalClusters;
 
-async function made(etcd: EtcdFolder, size: number, extraFlags: readonly string[] = []): Promise<string> {
+async function madeEmpty(
+  etcd: EtcdFolder,
+  size: number,
+  extraFlags: readonly string[] = [],
+): Promise<string> {
   fixture = await LocalFixture.make(etcd);
   for (const each of folders) fixture.versions.set(binaryOf(each), each.version);
   clusters = await fixture.open();
   const id = await clusters.create(plan(size, { tuning: { ...defaultTuning, extraFlags: [...extraFlags] } }));
   await allNodes(clusters, id, 'up');
   await dataOf(id, etcd.version);
+  return id;
+}
+
+async function made(...asked: Parameters<typeof madeEmpty>): Promise<string> {
+  const id = await madeEmpty(...asked);
   await fixture.etcdctl(clusterOf(clusters, id), 'put', 'kept', 'yes');
   return id;
 }
@@ -191,6 +200,25 @@ describe('a change of etcd', () => {
     await clusters.killNode(id, 'n2');
     await updateInSteps(id, from, to);
   });
+
+  it.for(from34To36)(
+    'from %s to %s keeps the members of a cluster that never had a key',
+    async ([, , from, to]) => {
+      const id = await madeEmpty(from, 3);
+      const over = folders.find(({ version }) => version.startsWith('3.5.')) ?? to;
+      for (const name of ['n1', 'n2', 'n3']) await clusters.stopNode(id, name);
+      await expect(clusters.setEtcd(id, binaryOf(over))).rejects.toMatchObject({
+        code: 'ETCD_UPDATE_TOO_EARLY',
+      });
+      for (const step of [from, over, to]) {
+        await clusters.setEtcd(id, binaryOf(step));
+        await clusters.start(id);
+        await allNodes(clusters, id, 'up');
+        await updatedTo(id, step.version);
+        await clusters.stop(id);
+      }
+    },
+  );
 
   it.for(of('stepwise'))('from %s to %s works by way of the versions between', async ([, , from, to]) => {
     await updateInSteps(await made(from, 3), from, to);

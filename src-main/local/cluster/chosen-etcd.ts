@@ -2,7 +2,7 @@ import { withoutRemoved } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';
-import { databaseOf, dataSays, minorIn } from '../data/data-says';
+import { databaseOf, dataSays, hasUnsavedMembers, minorIn } from '../data/data-says';
 import type { LocalNode } from '../node/node';
 import type { ClusterRecord } from '../record/record';
 import { refuseFor, servedVersion, withData, withEtcd, withOther, writtenBy } from './data-version';
@@ -56,7 +56,7 @@ export class ChosenEtcd {
     return ownEtcd(record().etcd, resolve);
   }
 
-  /** As `find`, and throws ETCD_DOWNGRADE, ETCD_STEPWISE or ETCD_UPDATE_UNFINISHED when that etcd cannot read the data. */
+  /** As `find`, and throws ETCD_DOWNGRADE, ETCD_STEPWISE, ETCD_UPDATE_TOO_EARLY or ETCD_UPDATE_UNFINISHED when that etcd cannot read the data. */
   async usable(): Promise<ClusterRecord['etcd']> {
     const etcd = await this.find();
     this.#refuse(etcd.version);
@@ -98,8 +98,11 @@ export class ChosenEtcd {
     const [{ nodes }, written] = [this.#cluster, this.#written];
     refuseFor(written, version);
     if (written === null || compareMinors(version, written) <= 0 || nodes.some(({ lives }) => lives)) return;
-    // A node that skips a version can end up with other members than the rest.
     for (const { dataFolder } of withoutRemoved(nodes)) {
+      // See `saveIndex`.
+      if (compareMinors(written, '3.5') < 0 && hasUnsavedMembers(databaseOf(dataFolder)))
+        throw new Failure('ETCD_UPDATE_TOO_EARLY', { version, written });
+      // A node that skips a version can end up with other members than the rest.
       const older = minorIn(databaseOf(dataFolder));
       if (older !== null && updateOf(older, version).kind === 'stepwise')
         throw new Failure('ETCD_UPDATE_UNFINISHED', { version, written, older });

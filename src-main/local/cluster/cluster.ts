@@ -205,6 +205,7 @@ export class LocalCluster implements Disposable {
   /** Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. Throws NODE_NOT_ENDED when one survives. */
   async stop(): Promise<void> {
     await this.#busy.onCluster('stopping', async () => {
+      await this.membership.prepareUpdate();
       await this.#stop();
       await Promise.all(this.nodes.map((node) => this.links.close(node)));
     });
@@ -241,7 +242,7 @@ export class LocalCluster implements Disposable {
 
   /**
    * Selects another etcd; takes effect at the next start. Flags that its version dropped get their new names. Throws
-   * BUSY, CLUSTER_RUNNING, and for data that it must not have ETCD_DOWNGRADE, ETCD_STEPWISE or ETCD_UPDATE_UNFINISHED.
+   * BUSY, CLUSTER_RUNNING, and as `ChosenEtcd.usable` for data that it must not have.
    */
   async setEtcd(etcd: ClusterRecord['etcd']): Promise<void> {
     this.#busy.refuseAny();

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareMinors, minorOf } from '@shared/etcd/versions';
-import { readBolt } from './bolt';
+import { boltEntries, readBolt } from './bolt';
 
 /** What the data folders of a cluster tell about the version that wrote them. */
 export type DataSays =
@@ -66,6 +66,19 @@ export function minorIn(file: string): string | null {
 export function hasAuthIn(file: string): boolean {
   try {
     return readBolt(file, 'auth', 'authEnabled')?.[0] === 1;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Whether a database lists several members, but does not say that their addition was applied: etcd 3.4 saves that only with its
+ * first write. False when it cannot be read. Nobody may write to it meanwhile.
+ */
+export function hasUnsavedMembers(file: string): boolean {
+  try {
+    const members = [...boltEntries(file, 'members')].length;
+    return members > 1 && (readBolt(file, 'meta', 'consistent_index')?.readBigUInt64BE(0) ?? 0n) < members;
   } catch {
     return false;
   }

@@ -6,6 +6,7 @@ import { errorText, Failure, isFailure, partsOf } from '../../base/failure';
 import { pause } from '../../base/live';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { addLearner, memberList, moveLeader, promoteMember, removeMember } from '../../etcd/calls/cluster';
+import { asFailure } from '../../etcd/failures';
 import { hexId } from '../../etcd/ids';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
@@ -21,6 +22,8 @@ import type { MembersOf } from './members-of';
 import { Moves } from './moves';
 import { saveCommit, saveIndex } from './save-index';
 
+/** Milliseconds. */
+const PREPARES_WITHIN_MS = 1000;
 /** Why a learner has to wait for its vote. */
 const waiting: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'MEMBERS_NEED_USER']);
 
@@ -139,6 +142,18 @@ export class Membership {
         );
       });
     });
+  }
+
+  /**
+   * Call this before the cluster stops: one of etcd 3.4 that never had a key could not be updated otherwise (see `saveIndex`).
+   * Does nothing unless all nodes serve. Takes a second at most, and ignores failures.
+   */
+  async prepareUpdate(): Promise<void> {
+    const { nodes } = this.#cluster;
+    const isUnused = (node: LocalNode) => node.serves && this.#members.row(node)?.status?.revision === '1';
+    if (nodes.length < 2 || !nodes.every(isUnused)) return;
+    const saved = this.#members.ask(null, (channel) => saveIndex(channel, this.#cluster));
+    await Promise.race([saved.catch(asFailure), pause(PREPARES_WITHIN_MS)]);
   }
 
   /** Gives a learner a vote as soon as it has caught up. */

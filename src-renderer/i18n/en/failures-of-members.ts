@@ -161,6 +161,10 @@ export default {
     what: 'The copy of {node} was written by etcd {written}; etcd {version} cannot start with it.',
     next: 'Nothing was changed. Make a new copy to go back to later.',
   },
+  ETCD_UPDATE_TOO_EARLY: {
+    what: 'At least one node has not saved any write yet. A bug in etcd would then make the cluster lose members after the update.',
+    next: 'Run all nodes together with etcd {written}, write any key, and stop the cluster. Then change to {version}.',
+  },
   ETCD_UPDATE_UNFINISHED: {
     what: 'The update to etcd {written} has not finished: at least one node still has data from etcd {older}.',
     next: 'Run all nodes together with etcd {written} for ten seconds, and replace any node that cannot start. Then change to {version}.',

@@ -136,6 +136,8 @@ const single = {
   ETCD_STEPWISE: v.object({ version: v.string(), written: v.string(), first: v.array(v.string()) }),
   /** The cluster ran with `written`, but a node's data is still that of `older`, so it would skip a version. */
   ETCD_UPDATE_UNFINISHED: v.object({ version: v.string(), written: v.string(), older: v.string() }),
+  /** A node of etcd 3.4 has saved no write yet, so a newer etcd would mark the other members as removed. */
+  ETCD_UPDATE_TOO_EARLY: v.object({ version: v.string(), written: v.string() }),
   /** The copy of a node's data was written by the minor version `written`; the cluster's etcd `version` cannot start with it. */
   COPY_OTHER_VERSION: v.object({ node: v.string(), version: v.string(), written: v.string() }),
   /** The links of that node do not go through the app, so it cannot disturb them. */
