@@ -10,10 +10,12 @@ import { connection } from './rpc/engine';
 import { keepFocus } from './shell/keep-focus';
 import { keepPage } from './shell/keep-page';
 import { reportUnexpected } from './shell/unexpected';
+import { keepPressesSingle } from './ui/buttons/one-press';
 
 document.documentElement.lang = language;
 keepPage();
 keepFocus();
+keepPressesSingle();
 connection.start();
 const app = createApp(isAudience ? AudienceApp : App);
 app.config.errorHandler = reportUnexpected;

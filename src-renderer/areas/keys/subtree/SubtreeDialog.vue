@@ -67,17 +67,18 @@ const canGoOn = computed(() => isEdited.value && !isSaving.value && review.value
 function onKeydown(event: KeyboardEvent): void {
   if (!isShortcut('Mod+S', event)) return;
   event.preventDefault();
-  if (!event.repeat) void goOn(event);
+  if (!event.repeat) void goOn();
 }
 window.addEventListener('keydown', onKeydown);
 onUnmounted(() => window.removeEventListener('keydown', onKeydown));
 
-async function goOn(event: UIEvent): Promise<void> {
+async function goOn(): Promise<void> {
   if (!canGoOn.value || busy.value) return;
   const reviewed = review.value;
-  if (!reviewed) startReview();
-  // The second half of a double click on "Review changes" must not save.
-  if (!reviewed || event.detail > 1) return;
+  if (!reviewed) {
+    startReview();
+    return;
+  }
   await attempt(async () => {
     const outcome = await save(reviewed, sender);
     if (outcome === 'conflict') conflicted(toText(prefix));
