@@ -1,10 +1,10 @@
 /** The keys of a list are numbered by position. When its items move, a key that keeps its text can belong to another item. */
 import { changesOf, isList, MAX_DEPTH, type Texts, withChanges } from './subtree-yaml';
 
-/** The prefixes below which nobody else may write before an edit is saved: a list's only changed item, or else the whole list. */
+/** The prefixes below which nobody else may write before an edit is saved: a list's only changed item, if it was neither added nor removed; else the whole list. */
 export function guardedBy(before: Texts, after: Texts, delimiter: string): readonly string[] {
-  const all = changedLists(before, after, delimiter).map(({ prefix, items }) =>
-    items.length === 1 ? prefix + items.join() + delimiter : prefix,
+  const all = changedLists(before, after, delimiter).map(({ prefix, items, isResized }) =>
+    items.length === 1 && !isResized ? prefix + items.join() + delimiter : prefix,
   );
   return [...new Set(all)].filter((one) => all.every((other) => other === one || !one.startsWith(other)));
 }
@@ -16,10 +16,12 @@ export function movedLists(before: Texts, after: Texts, delimiter: string): read
   );
 }
 
-/** Applies my edit of `base` to `theirs`. A list that I changed stays wholly mine if either side moved its items. */
+/** Applies my edit of `base` to `theirs`. A list that both changed stays wholly mine, unless the changes can be merged key by key. */
 export function rebased(base: Texts, mine: Texts, theirs: Texts, delimiter: string): Texts {
-  const moved = [mine, theirs].flatMap((side) => movedLists(base, side, delimiter));
-  const kept = changedLists(base, mine, delimiter).filter(({ prefix }) => moved.includes(prefix));
+  const others = changedLists(base, theirs, delimiter);
+  const kept = changedLists(base, mine, delimiter).filter((own) =>
+    others.some((other) => other.prefix === own.prefix && !canMerge(own, other)),
+  );
   const isKept = (path: string) => kept.some(({ prefix }) => path.startsWith(prefix));
   return new Map([
     ...[...withChanges(theirs, changesOf(base, mine))].filter(([path]) => !isKept(path)),
@@ -27,11 +29,26 @@ export function rebased(base: Texts, mine: Texts, theirs: Texts, delimiter: stri
   ]);
 }
 
-function changedLists(before: Texts, after: Texts, delimiter: string) {
-  const known = childrenOf(before.keys(), delimiter);
+interface ChangedList {
+  readonly prefix: string;
+  readonly items: readonly string[];
+  /** Whether an item was added or removed. */
+  readonly isResized: boolean;
+}
+
+/** Whether a merge leaves no hole, and no item with the fields of another. */
+function canMerge(one: ChangedList, other: ChangedList): boolean {
+  if (one.items.length > 1 || other.items.length > 1) return false;
+  const resized = Number(one.isResized) + Number(other.isResized);
+  return resized === 0 || (resized === 1 && one.items[0] !== other.items[0]);
+}
+
+function changedLists(before: Texts, after: Texts, delimiter: string): readonly ChangedList[] {
+  const [known, left] = [childrenOf(before.keys(), delimiter), childrenOf(after.keys(), delimiter)];
   return [...childrenOf(changesOf(before, after).keys(), delimiter)].flatMap(([prefix, items]) => {
     const names = known.get(prefix);
-    return names && isList(names) ? { prefix, items: [...items] } : [];
+    if (!names || !isList(names)) return [];
+    return { prefix, items: [...items], isResized: names.size !== left.get(prefix)?.size };
   });
 }
 

@@ -68,6 +68,8 @@ it('the review names a leased key that gets the value of the next item', async (
 
 it.each([
   ['removes an item', '{ l: [[c, d]], m: { 1: a, 2: b } }', ['l/']],
+  ['removes the last item', '{ l: [[a, b]], m: { 1: a, 2: b } }', ['l/']],
+  ['appends an item', '{ l: [[a, b], [c, d], e], m: { 1: a, 2: b } }', ['l/']],
   ['changes one item', '{ l: [[a, x], [c, d]], m: { 1: a, 2: b } }', ['l/0/']],
   ['swaps inner items', '{ l: [[b, a], [c, d]], m: { 1: a, 2: b } }', ['l/0/']],
   ['changes a mapping of numbers', '{ l: [[a, b], [c, d]], m: { 1: b, 2: a } }', []],
@@ -107,6 +109,20 @@ it.each([
   const edit = await reviewed('[{ url: a, w: 0 }, { url: b, w: 1 }]');
   if (edit.review.value) await edit.save(edit.review.value, { context: {} });
   expect(edit.text.value).toBe(`- url: ${url}\n  w: 0\n- url: b\n  w: 1\n`);
+});
+
+it.each([
+  ['both append', '[a, { u: b }, { u: c }]', { 0: 'a', '1/u': 'b', '2/w': '0' }, '- a\n- u: b\n- u: c\n'],
+  ['they delete my item', '[a, { u: b, w: 2 }]', { 0: 'a' }, '- a\n- u: b\n  w: 2\n'],
+  ['they append and I shorten', '[a]', { 0: 'a', '1/u': 'b', 2: 'c' }, '- a\n'],
+  ['they append and I edit', '[x, { u: b }]', { 0: 'a', '1/u': 'b', 2: 'c' }, '- x\n- u: b\n- c\n'],
+])('a list has no hole and no mixed item when %s', async (_, mine, theirs, result) => {
+  readSubtree.mockResolvedValueOnce(folder({ 0: 'a', '1/u': 'b' }));
+  readSubtree.mockResolvedValueOnce(folder(theirs));
+  writeSubtree.mockResolvedValue({ saved: false });
+  const edit = await reviewed(mine);
+  if (edit.review.value) await edit.save(edit.review.value, { context: {} });
+  expect(edit.text.value).toBe(result);
 });
 
 it('discarding an edit takes back all its saves that wait', async () => {
