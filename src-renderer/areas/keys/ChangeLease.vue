@@ -39,6 +39,13 @@ const { busy, error, attempt, conflicted, sender } = useAttempt({
 
 const current = shallowRef(of);
 const isChanged = ref(false);
+const newLease = computed(() => {
+  const { lease } = current.value;
+  if (lease === of.lease) return undefined;
+  return lease === null
+    ? t('keys.changeLease.hasNone')
+    : t('keys.changeLease.hasLease', { lease: leaseText(lease) });
+});
 const text = ref(of.lease === null ? '' : leaseText(of.lease));
 /** Seconds. It wins over the ID, until the user changes that. */
 const ttl = ref<number | null>(null);
@@ -144,6 +151,7 @@ async function attach(to: LeaseChoice): Promise<boolean> {
         v-if="isChanged"
         tone="warn"
         :title="t('keys.changeLease.changed', { revision: formatNumber(current.modRevision) })"
+        :text="newLease"
       />
       <UiFailure v-if="error && !isFieldWrong" :error="error" />
     </form>

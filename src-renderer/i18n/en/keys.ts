@@ -260,6 +260,8 @@ export default {
     keepMine: 'Keep mine',
     keepMineHint: '“Keep mine” overwrites revision {revision}, unless the key changes again first.',
     keepMineNew: '“Keep mine” creates the key again, unless someone else does first.',
+    losesLease: 'The key had a lease. Your value would be saved without one.',
+    takesLease: 'The key now has lease {lease}. Your value would be deleted when that lease ends.',
     takeTheirs: 'Take theirs',
     edit: 'Keep editing',
     hex: 'One of the two is not text, so both are shown as hex.',
@@ -286,6 +288,8 @@ export default {
   changeLease: {
     title: 'Change lease',
     changed: 'The key changed in the meantime, at revision {revision}. Nothing was written.',
+    hasLease: 'It now has lease {lease}.',
+    hasNone: 'It now has no lease.',
     submit: 'Change',
   },
   remove: {

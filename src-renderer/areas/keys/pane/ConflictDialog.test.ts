@@ -90,6 +90,13 @@ describe('a key that two people changed', () => {
     expect([keepMine, takeTheirs].map((each) => each.mock.calls.length)).toEqual([1, 1]);
   });
 
+  it('says when keeping mine takes their lease', () => {
+    expect(show('mine', keyValue('theirs', '9')).wrapper.text()).not.toContain('lease');
+    expect(show('mine', { ...keyValue('theirs', '9'), lease: '1f' }).wrapper.text()).toContain(
+      'deleted when that lease ends',
+    );
+  });
+
   it('says that closing does not take back a write that was sent', async () => {
     const { wrapper } = show('mine', keyValue('theirs', '9'));
     await wrapper.setProps({ busy: true });

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { KeyValue } from '@shared/contract/keys';
+import { leaseText } from '@shared/lease-id';
 import { computed, ref, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
@@ -53,6 +54,15 @@ const theirName = computed(() =>
     : t('keys.conflict.theirs', { revision: revision.value }),
 );
 
+/** A save keeps the lease that the key has now, which the diff does not show. */
+const leaseNote = computed(() => {
+  const lease = theirs?.lease ?? null;
+  if (lease === (draft.base?.lease ?? null)) return null;
+  return lease === null
+    ? t('keys.conflict.losesLease')
+    : t('keys.conflict.takesLease', { lease: leaseText(lease) });
+});
+
 /** Whether it changed again while the dialog was open. */
 const again = ref(false);
 watch([open, () => theirs?.modRevision], ([now], [before]) => {
@@ -69,6 +79,7 @@ watch([open, () => theirs?.modRevision], ([now], [before]) => {
   >
     <div class="flex flex-col gap-2">
       <p v-if="again" class="text-sm text-warn" role="status">{{ t('keys.conflict.again') }}</p>
+      <p v-if="leaseNote" class="text-sm text-warn">{{ leaseNote }}</p>
       <slot />
       <p v-if="sides.asHex" class="text-sm text-ink-muted">{{ t('keys.conflict.hex') }}</p>
       <!-- As high as the diff, up to what the window leaves. -->
