@@ -87,6 +87,7 @@ it('apps that were away catch up, and a change is tried, rolled out and rolled b
   await allSay('Ahoy', 'Ahoy', 'Ahoy');
   await view.reads('Howdy → Ahoy');
   await view.click(/^Roll back/);
+  await app.page.getByRole('dialog').getByRole('button', { name: 'Roll back' }).click();
   await allSay('Howdy', 'Howdy', 'Howdy');
   await view.click('Stop the playground');
 });

@@ -6,6 +6,7 @@ import { nextTick, shallowRef } from 'vue';
 import { sampleEntry, sampleSite } from '../site/site.fixture';
 import ConfigForm from './ConfigForm.vue';
 import { useConfigEditor } from './editor';
+import SettingRow from './SettingRow.vue';
 
 vi.mock('../../../rpc/engine', () => ({ engine: {} }));
 vi.mock('../../../connection/current', () => ({ useConnection: () => ({ isRemoved: () => false }) }));
@@ -108,4 +109,16 @@ it('an edit of a leased key that is gone says that the key comes back without a 
   state.value = sampleSite([]);
   const rows = mount(ConfigForm, { props: { editor, apps: [] } }).findAll('li');
   expect(rows.map((row) => row.text().includes('It had a lease'))).toEqual([true, false]);
+});
+
+it('a conflict shows where a long value changed, and a new lease', () => {
+  setActivePinia(createPinia());
+  const value = 'broker:9092,'.repeat(10);
+  const state = shallowRef(sampleSite([sampleEntry({ name: 'a', value, lease: null })]));
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state.value);
+  editor.set('a', 'mine');
+  state.value = sampleSite([
+    sampleEntry({ name: 'a', value: `${value}added`, lease: '1f', modRevision: '99' }),
+  ]);
+  expect(mount(SettingRow, { props: { editor, name: 'a' } }).text()).toMatch(/,added It has a new lease/);
 });

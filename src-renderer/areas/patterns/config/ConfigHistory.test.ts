@@ -2,7 +2,7 @@ import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
-import { sampleSite } from '../site/site.fixture';
+import { sampleEntry, sampleSite } from '../site/site.fixture';
 import ConfigHistory from './ConfigHistory.vue';
 import { useConfigEditor } from './editor';
 
@@ -21,4 +21,26 @@ it.each([
   const list = mount(ConfigHistory, { props: { editor, history: state.history } });
   expect(list.get('button').text()).toBe('Roll back');
   expect(list.text().includes('without a lease')).toBe(isSaid);
+});
+
+it('a rollback first shows what it writes, and stays with that when the history moves', async () => {
+  setActivePinia(createPinia());
+  const keys = [{ name: 'a', service: '', before: 'good', after: 'bad' }];
+  const state = sampleSite(
+    [sampleEntry({ name: 'a', value: 'bad', lease: '1f' })],
+    [{ revision: '3', at: 0, isSum: false, keys }],
+  );
+  const send = vi.fn();
+  const editor = { ...useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state), send };
+  const UiDialog = { template: '<dialog><slot /><slot name="footer" /></dialog>' };
+  const list = mount(ConfigHistory, {
+    props: { editor, history: state.history },
+    global: { stubs: { UiDialog } },
+  });
+  await list.get('button').trigger('click');
+  await list.setProps({ history: [] });
+  expect(send).not.toHaveBeenCalled();
+  expect(list.get('dialog').text()).toMatch(/bad → good.*keeps its lease/);
+  await list.get('dialog button:last-child').trigger('click');
+  expect(send.mock.calls).toMatchObject([[[{ name: 'a', value: 'good' }]]]);
 });

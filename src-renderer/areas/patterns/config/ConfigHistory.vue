@@ -3,15 +3,18 @@ import { Undo2 } from '@lucide/vue';
 import type { SiteChange } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { CANARY, SCHEMA } from '@shared/patterns/config';
-import { computed } from 'vue';
+import { computed, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { formatNumber, shortened } from '../../../words/format';
 import { clockOf } from '../site/words';
-import type { ConfigEditor } from './editor';
+import type { ConfigEditor, Draft } from './editor';
+import RollBack from './RollBack.vue';
 
 /** The latest changes of a configuration. A rollback is a change, too, so it can be rolled back. */
 const { editor, history } = defineProps<{ editor: ConfigEditor; history: readonly SiteChange[] }>();
+
+const asked = shallowRef<{ readonly title: string; readonly edits: readonly Draft[] } | null>(null);
 
 const MOST_KEYS = 5;
 /** A trial has buttons of its own, and a change that only created all keys is where the configuration began. */
@@ -21,6 +24,9 @@ const changes = computed(() =>
     const isBeginning = change.at === null && keys.every(({ before }) => before === null);
     return {
       ...change,
+      title: t(change.isSum ? 'patterns.history.rollBackUpTo' : 'patterns.history.rollBackOf', {
+        revision: formatNumber(change.revision),
+      }),
       reversal: keys.length === 0 || isBeginning ? null : editor.reversalOf({ ...change, keys }),
       // A playground gives its own lease to a key that has none.
       mayLoseLease: !editor.prefix.startsWith(PLAYGROUND_PREFIX) && keys.some(({ lease }) => lease),
@@ -35,7 +41,10 @@ const changes = computed(() =>
     tabindex="0"
     :aria-label="t('patterns.history.title')"
   >
-    <li v-for="{ revision, at, isSum, keys, reversal, mayLoseLease } in changes" :key="`${revision} ${at}`">
+    <li
+      v-for="{ revision, at, isSum, keys, title, reversal, mayLoseLease } in changes"
+      :key="`${revision} ${at}`"
+    >
       <p class="flex min-h-6 flex-wrap items-center gap-x-2 whitespace-nowrap">
         <span class="truncate font-medium">{{
           t(isSum ? 'patterns.history.upTo' : 'patterns.history.revision', {
@@ -50,12 +59,8 @@ const changes = computed(() =>
           size="sm"
           :icon="Undo2"
           :disabled="editor.busy"
-          :aria-label="
-            t(isSum ? 'patterns.history.rollBackUpTo' : 'patterns.history.rollBackOf', {
-              revision: formatNumber(revision),
-            })
-          "
-          @click="editor.send(reversal)"
+          :aria-label="title"
+          @click="asked = { title, edits: reversal }"
           >{{ t('patterns.history.rollBack') }}</UiButton
         >
       </p>
@@ -82,5 +87,6 @@ const changes = computed(() =>
       </p>
     </li>
     <li v-if="changes.length === 0" class="text-ink-muted">{{ t('patterns.history.empty') }}</li>
+    <RollBack v-if="asked" v-bind="asked" :editor="editor" @close="asked = null" />
   </ol>
 </template>

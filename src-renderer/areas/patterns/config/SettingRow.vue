@@ -74,6 +74,7 @@ function keepMine(): void {
   row.value?.querySelector<HTMLElement>('input, textarea, button, a')?.focus();
   if (draft.value) editor.keepMine(draft.value);
 }
+const leaseChange = computed(() => draft.value && editor.leaseChangeOf(draft.value));
 const typeText = computed(() => t(`patterns.config.type.${type.value}`));
 </script>
 
@@ -128,10 +129,10 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
       <p v-if="draft && editor.isOvertaken(draft)" class="pt-1 text-warn">
         {{
           t(editor.isOfOtherHistory(draft) ? 'patterns.config.otherCluster' : 'patterns.config.theirs', {
-            value: editor.briefly(editor.saved(name)),
+            value: editor.briefly(editor.saved(name), 60, draft.read),
           })
         }}
-        {{ editor.losesLease(draft) ? t('patterns.config.losesLease') : '' }}
+        {{ leaseChange ? t(`patterns.config.${leaseChange}`) : '' }}
         <UiButton size="sm" @click="keepMine">{{ t('patterns.config.keepMine') }}</UiButton>
       </p>
       <p v-else-if="draft && draft.value !== null && !isOfType[type](text)" class="text-warn">

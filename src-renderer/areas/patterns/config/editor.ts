@@ -17,8 +17,12 @@ import { hasSecret, readingOf } from './reading';
 /** A longer value needs a real editor. Characters. */
 export const LONGEST_VALUE = 20_000;
 
-/** An edit, the cluster that its key was read from, the value that it had there, and whether it had a lease. */
-type Draft = Edit & { readonly clusterId: string; readonly read: string | null; readonly hadLease?: boolean };
+/** An edit, the cluster that its key was read from, the value that it had there, and its lease there. */
+export type Draft = Edit & {
+  readonly clusterId: string;
+  readonly read: string | null;
+  readonly readLease: string | undefined;
+};
 
 interface Drafts {
   readonly connection: ConnectionRef;
@@ -67,6 +71,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   const busy = computed(() => saves.has(id));
 
   const saved = (name: string) => entries.value.get(name)?.value ?? null;
+  const leaseOf = (name: string) => entries.value.get(name)?.lease ?? undefined;
   const draftOf = (name: string) => drafts.value.find((each) => each.name === name);
   /** An edit of the key as it is now. */
   const editOf = (name: string, value: string | null): Draft => ({
@@ -75,7 +80,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     modRevision: entries.value.get(name)?.modRevision ?? '0',
     clusterId: state().clusterId,
     read: saved(name),
-    ...(entries.value.get(name)?.lease && { hadLease: true }),
+    readLease: leaseOf(name),
   });
   /** After a restore the same mod revision can stand for another value, and etcd's guard would hold. */
   const isReplaced = ({ name, modRevision, read }: Draft) =>
@@ -146,10 +151,13 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     return [...now, ...earlier].some(hasSecret);
   });
 
-  /** A value in a few words, without its secrets while those are masked. */
-  function briefly(value: string | null, longest = 60): string {
+  /** A value in a few words, without its secrets while those are masked. A long one begins near its first difference from `other`. */
+  function briefly(value: string | null, longest = 60, other: string | null = null): string {
     if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
-    return shortened((isMasked.value && readingOf(value).masked) || value, longest);
+    const readable = (each: string) => (isMasked.value && readingOf(each).masked) || each;
+    const text = readable(value);
+    const same = other && text.length > longest ? sharedLength(text, readable(other)) : 0;
+    return shortened(same > longest / 2 ? `…${text.slice(same - longest / 4)}` : text, longest);
   }
 
   return reactive({
@@ -176,9 +184,11 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     isOvertaken: (draft: Draft) =>
       !busy.value && (draft.modRevision !== editOf(draft.name, null).modRevision || isOfOtherHistory(draft)),
     isOfOtherHistory,
-    /** Whether keeping the edit would bring back a leased key as a permanent one. */
-    losesLease: ({ name, value, hadLease = false }: Draft) =>
-      hadLease && value !== null && saved(name) === null,
+    /** What keeping the edit would do that its value does not show: leave a leased key permanent, or put it on a new lease. */
+    leaseChangeOf({ name, value, readLease }: Draft): 'losesLease' | 'takesLease' | null {
+      if (value === null || readLease === leaseOf(name)) return null;
+      return leaseOf(name) === undefined ? 'losesLease' : 'takesLease';
+    },
     keepMine: ({ name, value }: Draft) => keep(editOf(name, value)),
     /** The edits that undo a change; null once one of its keys has another value. */
     reversalOf: ({ keys }: SiteChange) =>
@@ -186,4 +196,12 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
         ? keys.map(({ name, before, lease }) => ({ ...editOf(name, before), lease }))
         : null,
   });
+}
+
+/** How many characters two texts share at their start; 0 when they are equal. */
+function sharedLength(one: string, other: string): number {
+  if (one === other) return 0;
+  let at = 0;
+  while (one[at] === other[at]) at++;
+  return at;
 }

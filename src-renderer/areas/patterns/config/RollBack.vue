@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { t } from '../../../i18n/text';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import { shortened } from '../../../words/format';
+import type { ConfigEditor, Draft } from './editor';
+
+/** Shows what a rollback writes, because the history can move under the pointer. A key that changes meanwhile is a conflict. */
+const { editor, title, edits } = defineProps<{
+  editor: ConfigEditor;
+  title: string;
+  edits: readonly Draft[];
+}>();
+const emit = defineEmits<{ close: [] }>();
+
+const keepsLease = ({ value, lease, readLease }: Draft) =>
+  value !== null &&
+  lease === undefined &&
+  readLease !== undefined &&
+  !editor.prefix.startsWith(PLAYGROUND_PREFIX);
+
+function confirm(): void {
+  void editor.send(edits);
+  emit('close');
+}
+</script>
+
+<template>
+  <UiDialog
+    open
+    :title="title"
+    :description="t('patterns.history.rollBackText')"
+    @update:open="emit('close')"
+  >
+    <ul class="space-y-2 text-sm wrap-anywhere">
+      <li v-for="edit in edits" :key="edit.name">
+        <p class="font-mono font-medium">{{ shortened(editor.prefix + edit.name) }}</p>
+        <p class="text-ink-muted">
+          {{ editor.briefly(edit.read, 60, edit.value) }} →
+          <span v-if="edit.value === null" class="text-danger">{{ t('patterns.history.deleted') }}</span>
+          <span v-else class="text-ink">{{ editor.briefly(edit.value, 60, edit.read) }}</span>
+        </p>
+        <p v-if="keepsLease(edit)" class="text-warn">{{ t('patterns.history.keepsLease') }}</p>
+      </li>
+    </ul>
+    <template #footer>
+      <UiButton @click="emit('close')">{{ t('ui.cancel') }}</UiButton>
+      <UiButton variant="primary" @click="confirm">{{ t('patterns.history.rollBack') }}</UiButton>
+    </template>
+  </UiDialog>
+</template>
