@@ -48,7 +48,7 @@ export function leasesRouter(os: Implementer['leases'], leases: Leases) {
       leases.stopKeepAlive(connection, id),
     ),
     countKeys: os.countKeys.handler(async ({ input: { connection, id }, signal }) => ({
-      keys: await leases.countKeys(connection, id, { signal }),
+      ...((await leases.countKeys(connection, id, { signal })) ?? { keys: null }),
       ...leases.readFrom(connection),
     })),
     revoke: os.revoke.handler(({ input: { connection, id, confirmed, ...from }, signal }) =>

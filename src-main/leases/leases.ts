@@ -31,7 +31,7 @@ import {
 } from './etcdctl';
 import { followedLease } from './followed-lease';
 import { LeaseView } from './lease-view';
-import { countAll } from './count-all';
+import { countAll, type Counted, counted } from './count-all';
 import { revokeAll } from './revoke-all';
 import type { LeaseSource } from './source';
 
@@ -153,16 +153,16 @@ export class Leases implements Disposable {
     return asReadFrom(this.#of(connection).source.present());
   }
 
-  /** The number of attached keys; null when the user may not read them all. LEASE_NOT_FOUND. */
+  /** Counts the attached keys; null when the user may not read them all. LEASE_NOT_FOUND. */
   async countKeys(
     connection: ConnectionRef,
     id: string,
     { clusterId, epoch, ...how }: AskOptions & Pick<CallOptions, 'heldAs'> = {},
-  ): Promise<number | null> {
+  ): Promise<Counted | null> {
     try {
       const options = { ...how, keys: true, ...meantFor({ clusterId, epoch }) };
       const life = await this.#of(connection).source.timeToLive(idOf(id), options);
-      return life.keys.length;
+      return await counted(life.keys);
     } catch (error) {
       if (error instanceof Failure && error.code === 'PERMISSION_DENIED') return null;
       throw error;
@@ -170,18 +170,19 @@ export class Leases implements Disposable {
   }
 
   /**
-   * Revokes the lease, unless more keys than `confirmed` are attached. It waits for a leader before it counts them. Keys
-   * attached after the count are deleted, too.
+   * Revokes the lease, unless more keys than `confirmed` are attached, or they do not have the `checksum`. It waits for a
+   * leader before it counts them. Keys attached after the count are deleted, too.
    */
   async revoke(
     connection: ConnectionRef,
     id: string,
     confirmed: number | null,
-    options: AskOptions = {},
+    { checksum, ...options }: AskOptions & { readonly checksum?: number | undefined } = {},
   ): Promise<RevokeResult> {
-    const keys =
+    const now =
       confirmed === null ? null : await this.countKeys(connection, id, { ...options, heldAs: 'LeaseRevoke' });
-    if (keys !== null && keys > (confirmed ?? 0)) return { kind: 'changed', keys };
+    const areOthers = checksum !== undefined && checksum !== now?.checksum;
+    if (now && now.keys > (areOthers ? 0 : (confirmed ?? 0))) return { kind: 'changed', keys: now.keys };
     const leases = this.#of(connection);
     await this.#recorded(connection, revokeCommand(id), () =>
       leases.source.revoke(idOf(id), options.signal, meantFor(options)),

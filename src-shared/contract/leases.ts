@@ -112,6 +112,8 @@ export const leasesStatus = v.object({
 export type LeasesStatus = v.InferOutput<typeof leasesStatus>;
 
 const ofLease = { connection: connectionRef, id: leaseId };
+/** Of the names of counted keys. It shows when some were replaced by as many others. */
+const checksum = v.optional(count);
 const ofList = { list: v.string() };
 
 export const attachedQuery = v.object(ofLease);
@@ -119,7 +121,7 @@ export type AttachedQuery = v.InferOutput<typeof attachedQuery>;
 
 export const revokeResult = v.variant('kind', [
   v.object({ kind: v.literal('revoked') }),
-  /** More keys are attached than were confirmed; nothing was done. Has the new count, to be confirmed again. */
+  /** More or other keys are attached than were confirmed; nothing was done. Has the new count, to be confirmed again. */
   v.object({ kind: v.literal('changed'), keys: count }),
 ]);
 export type RevokeResult = v.InferOutput<typeof revokeResult>;
@@ -174,13 +176,13 @@ export const leases = {
   /** How many keys are attached now; null when the user may not read them all. LEASE_NOT_FOUND. */
   countKeys: procedure
     .input(v.object(ofLease))
-    .output(v.object({ keys: v.nullable(count), ...readFrom.entries })),
+    .output(v.object({ keys: v.nullable(count), checksum, ...readFrom.entries })),
   /**
-   * Revokes a lease and deletes its keys, unless more are attached than were confirmed (null: any number).
+   * Revokes a lease and deletes its keys, unless more or other ones are attached than were confirmed (null: any number).
    * LEASE_NOT_FOUND; OTHER_CLUSTER when another cluster answers than the one where the keys were counted.
    */
   revoke: procedure
-    .input(v.object({ ...ofLease, confirmed: v.nullable(count), ...readFrom.entries }))
+    .input(v.object({ ...ofLease, confirmed: v.nullable(count), checksum, ...readFrom.entries }))
     .output(revokeResult),
   /** Marks the leases that a list shows now, in place of those marked before, and counts them. NOT_FOUND. */
   mark: procedure.input(v.object(ofList)).output(v.object({ count })),
@@ -188,7 +190,9 @@ export const leases = {
    * Counts the keys of the marked leases, by one call for each. `isAll` is false when there are too many leases for that,
    * or the user may not read the keys of some. NOT_FOUND when the list has no marks.
    */
-  countMarked: procedure.input(v.object(ofList)).output(v.object({ keys: count, isAll: v.boolean() })),
+  countMarked: procedure
+    .input(v.object(ofList))
+    .output(v.object({ keys: count, checksum, isAll: v.boolean() })),
   /** Starts a job that revokes the marked leases, and none that came later. NOT_FOUND when the list has no marks. */
   revokeMarked: procedure.input(v.object(ofList)).output(v.object({ job: v.string() })),
 };

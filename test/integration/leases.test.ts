@@ -215,11 +215,26 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
     const attached = await leases.attached({ connection, id });
     open.push(attached);
     expect(attached.rows(0, 10).map(({ key }) => toText(key))).toEqual(['/\\x00\\\\', '/a', '/b']);
-    expect(await leases.countKeys(connection, id)).toBe(3);
+    expect(await leases.countKeys(connection, id)).toMatchObject({ keys: 3 });
     expect(await leases.revoke(connection, id, 2)).toEqual({ kind: 'changed', keys: 3 });
     expect(await leases.revoke(connection, id, 3)).toEqual({ kind: 'revoked' });
     expect(await cluster.etcdctl(['get', '/', '--prefix'])).toBe('');
     await until('no key is shown any more', () => attached.length === 0);
+  });
+
+  it('are not revoked when a confirmed key was replaced by another', async () => {
+    const { leases } = leasesOf(cluster);
+    const { id } = await leases.grant(connection, { ttl: 100, id: null });
+    await cluster.etcdctl(['put', 'job', '', `--lease=${id}`]);
+    const before = await leases.countKeys(connection, id);
+    await cluster.etcdctl(['del', 'job']);
+    await cluster.etcdctl(['put', 'db', '', `--lease=${id}`]);
+    expect(await leases.revoke(connection, id, 1, { checksum: before?.checksum })).toEqual({
+      kind: 'changed',
+      keys: 1,
+    });
+    const now = await leases.countKeys(connection, id);
+    expect(await leases.revoke(connection, id, 1, { checksum: now?.checksum })).toEqual({ kind: 'revoked' });
   });
 
   it('are noted as the etcdctl commands that do the same', async () => {
@@ -297,7 +312,7 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
       'it is known',
       () => rowOf(view, id)?.life && rowOf(view, id)?.keys === (isChecked ? 'denied' : 1),
     );
-    expect(await leases.countKeys(connection, id)).toBe(isChecked ? null : 1);
+    expect((await leases.countKeys(connection, id))?.keys).toBe(isChecked ? undefined : 1);
     const denied = { code: 'PERMISSION_DENIED', data: { user: 'ada' } };
     await expect(leases.revoke(connection, id, null)).rejects.toMatchObject(denied);
     if (isChecked) {

@@ -417,7 +417,7 @@ describe('the end of a lease', () => {
     const view = await asking(3);
     await submit(view);
     expect(view.find('[role=dialog]').text()).toContain('5 keys are deleted with it');
-    expect(view.find('[role=dialog]').text()).toContain('Nothing was done');
+    expect(view.find('[role=dialog]').text()).toContain('nothing was revoked');
     await submit(view);
     expect(calls.revoke).toHaveBeenLastCalledWith(
       { connection: shown.ref, id: '7b', confirmed: 5 },

@@ -36,7 +36,9 @@ const abort = new AbortController();
 onScopeDispose(() => abort.abort());
 
 /** null while counting. */
-const counted = shallowRef<(ReadFrom & { readonly keys: number | null }) | null>(null);
+const counted = shallowRef<
+  (ReadFrom & { readonly keys: number | null; readonly checksum?: number | undefined }) | null
+>(null);
 const changed = ref(false);
 const typed = ref('');
 const { busy, error, attempt, conflicted, sender } = useAttempt({ write: { does: 'revoke', name } });
@@ -68,11 +70,15 @@ readAgainAfterOutage(() => (counted.value ? null : error.value), count);
 
 async function confirm(): Promise<void> {
   if (!counted.value || !ready.value) return;
-  const { keys, ...from } = counted.value;
+  const { keys, checksum, ...from } = counted.value;
   await attempt(async () => {
-    const result = await engine.leases.revoke({ connection, id: lease, confirmed: keys, ...from }, sender);
+    const result = await engine.leases.revoke(
+      { connection, id: lease, confirmed: keys, checksum, ...from },
+      sender,
+    );
     if (result.kind === 'changed') {
       conflicted(name);
+      // Without a checksum, or a client that keeps replacing its key would prevent the revoke.
       counted.value = { keys: result.keys, ...from };
       changed.value = true;
       typed.value = '';

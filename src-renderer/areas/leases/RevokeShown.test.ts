@@ -10,7 +10,7 @@ const { mark, countMarked, revokeMarked } = fakeEngine.leases;
 /** The dialog for one lease without keys, ready to be confirmed. */
 async function show() {
   mark.mockResolvedValue({ count: 1 });
-  countMarked.mockResolvedValue({ keys: 0, isAll: true });
+  countMarked.mockResolvedValue({ keys: 0, checksum: 0, isAll: true });
   revokeMarked.mockResolvedValue({ job: 'j' });
   const dialog = mount(RevokeShown, {
     props: { open: true, connection: { kind: 'local', cluster: 'c1' }, list: 'l', search: '' },
@@ -23,11 +23,11 @@ async function show() {
 
 it('asks again, once, when more keys are attached than it said', async () => {
   const { dialog, confirm } = await show();
-  countMarked.mockResolvedValue({ keys: 5, isAll: true });
+  countMarked.mockResolvedValue({ keys: 5, checksum: 1, isAll: true });
   await confirm();
   expect(revokeMarked).not.toHaveBeenCalled();
   expect(dialog.text()).toContain('This deletes 5 keys.');
-  countMarked.mockResolvedValue({ keys: 6, isAll: true });
+  countMarked.mockResolvedValue({ keys: 6, checksum: 2, isAll: true });
   await confirm();
   expect(revokeMarked).toHaveBeenCalledOnce();
   dialog.unmount();

@@ -32,9 +32,9 @@ const ready = computed(() => count.value !== 0 && typed.value.replace(/\D/g, '')
 const { busy, error, attempt } = useAttempt();
 
 /** The keys of the marked leases; null while counting. */
-const attached = ref<{ readonly keys: number; readonly isAll: boolean } | null>(null);
+const attached = ref<Awaited<ReturnType<typeof engine.leases.countMarked>> | null>(null);
 /** The user is asked again only once, or a steady writer would prevent the revoke. */
-const hasGrown = ref(false);
+const hasChanged = ref(false);
 const loss = computed(() => {
   if (!attached.value) return t('leases.revokeShown.counting');
   const { keys, isAll } = attached.value;
@@ -67,13 +67,13 @@ async function confirm(): Promise<void> {
   if (!ready.value) return;
   await attempt(async () => {
     const [confirmed, { signal }] = [attached.value, counting];
-    if (confirmed?.isAll && !hasGrown.value) {
+    if (confirmed?.isAll && !hasChanged.value) {
       attached.value = await engine.leases.countMarked({ list }, { signal }).catch((failure: unknown) => {
         if (signal.aborted) return confirmed;
         throw failure;
       });
-      hasGrown.value = attached.value.keys > confirmed.keys;
-      if (hasGrown.value || signal.aborted) return;
+      hasChanged.value = attached.value.keys > 0 && attached.value.checksum !== confirmed.checksum;
+      if (hasChanged.value || signal.aborted) return;
     }
     await engine.leases.revokeMarked({ list });
     open.value = false;
@@ -98,7 +98,7 @@ async function confirm(): Promise<void> {
           {{ t('leases.revokeShown.byId', named) }}
         </p>
         <p v-if="count > 0" aria-live="polite" class="font-medium">{{ loss }}</p>
-        <p v-if="hasGrown" role="alert" class="text-warn">{{ t('leases.revokeShown.grown') }}</p>
+        <p v-if="hasChanged" role="alert" class="text-warn">{{ t('leases.revokeShown.changed') }}</p>
         <UiField v-if="count > 0" v-slot="field" :label="t('leases.revoke.typeCount', named)">
           <UiTextInput ref="first" v-bind="field" v-model="typed" mono />
         </UiField>

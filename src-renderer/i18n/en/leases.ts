@@ -131,7 +131,7 @@ export default {
     counting: 'Counting its keys…',
     count: 'No key is deleted with it. | 1 key is deleted with it. | {n} keys are deleted with it.',
     unknown: 'You cannot read all of its keys, so it is not known how many are deleted with it.',
-    changed: 'More keys are attached than before. Nothing was done; confirm the new number.',
+    changed: 'The attached keys have changed, so nothing was revoked. Confirm again to delete them.',
     typeCount: 'Type {n} to confirm',
     typeId: 'Type the lease ID to confirm',
     retry: 'Count again',
@@ -148,8 +148,8 @@ export default {
     keys: 'No key is attached now. | This deletes 1 key. | This deletes {n} keys.',
     atLeast:
       'It is not known how many keys this deletes. | This deletes at least 1 key: not all leases were counted. | This deletes at least {n} keys: not all leases were counted.',
-    grown:
-      'More keys were attached meanwhile, so nothing was revoked. Confirm again to delete them, and any that follow.',
+    changed:
+      'The attached keys have changed, so nothing was revoked. Confirm again to delete them, and any that follow.',
     byId: 'They match by their ID. To search their keys, type key:{search}',
     found:
       'No lease matches “{search}” any more. | 1 lease matches “{search}”. | {n} leases match “{search}”.',
