@@ -120,6 +120,11 @@ it('answers what a program asks, but not a value that is full of questions', asy
   expect(typed.mock.calls.length).toBeLessThan(100);
 });
 
+it('lets no printed value type a quote at the prompt', async () => {
+  await screen.show(new TextEncoder().encode('\u001bP$q"q\u001b\\\u001bP$q"p\u001b\\'), false);
+  expect(typed).not.toHaveBeenCalled();
+});
+
 it('opens web links, and no others', () => {
   const opened = vi.spyOn(window, 'open').mockReturnValue(null);
   for (const uri of [

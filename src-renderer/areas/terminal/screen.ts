@@ -222,10 +222,9 @@ export class Screen implements OutputSink {
       pressed = '';
       if (!isAnswer || this.#answersLeft-- > 0) this.#events.typed(encoder.encode(text));
     });
-    // Mouse reports in an old format, whose bytes are not text.
-    this.#terminal.onBinary((text) =>
-      this.#events.typed(Uint8Array.from(text, (char) => char.charCodeAt(0))),
-    );
+    // A printed value must not type a quote at the prompt, where it would turn a pasted key into a command. The answers to DECRQSS
+    // have one. So do mouse reports in the old format, which is why nothing listens to `onBinary`.
+    this.#terminal.parser.registerDcsHandler({ intermediates: '$', final: 'q' }, () => true);
     this.#terminal.onResize(() => this.#events.resized(this.size));
     this.#terminal.onTitleChange((title) => this.#events.titled(title));
     this.#search.onDidChangeResults(({ resultIndex, resultCount }) =>
