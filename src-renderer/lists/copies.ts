@@ -1,3 +1,5 @@
+import { visibleLine } from '@shared/visible-text';
+
 /** A cell of a list as a copy has it: as it is shown, and its exact value where the text shortens it. */
 export interface CopiedCell {
   readonly text: string;
@@ -31,23 +33,28 @@ export function copied(form: CopyForm, { columns, rows }: CopiedRows): string {
     return lines.map((line) => `${line.map(inCsv).join(',')}\r\n`).join('');
   }
   const figures = new Set(columns.flatMap(({ figures }, index) => (figures === true ? [index] : [])));
-  return asText([titles, ...rows.map((row) => row.map(({ text }) => text))], figures);
+  return asText([titles, ...rows.map((row) => row.map(({ text }) => visibleLine(text)))], figures);
 }
 
 /**
  * RFC 4180. Spreadsheets run a cell that begins like a formula, and others may have written it, so it gets the apostrophe
- * by which they know a text. Figures stay as they are.
+ * by which they know a text. Figures stay as they are. Some spreadsheets also split at a semicolon or a tab.
  */
 function inCsv(text: string): string {
   const safe = /^[=+\-@\t\r]/.test(text) && !/^[+-]?\d+(\.\d+)?$/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  return /[",;\t\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
+
+/** A longer cell sticks out of its column, or every row would be padded to its length. Characters. */
+const WIDEST = 120;
 
 /** Columns aligned with spaces, figures right-aligned, two spaces apart. */
 function asText(rows: readonly (readonly string[])[], figures: ReadonlySet<number>): string {
   const widths: number[] = [];
   for (const row of rows)
-    row.forEach((cell, column) => (widths[column] = Math.max(widths[column] ?? 0, cell.length)));
+    row.forEach(
+      (cell, column) => (widths[column] = Math.max(widths[column] ?? 0, Math.min(cell.length, WIDEST))),
+    );
   const aligned = (cell: string, column: number) =>
     figures.has(column) ? cell.padStart(widths[column] ?? 0) : cell.padEnd(widths[column] ?? 0);
   return rows.map((row) => row.map(aligned).join('  ').trimEnd()).join('\n');
