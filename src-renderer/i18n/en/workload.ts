@@ -30,7 +30,7 @@ export default {
   },
   ended: {
     title: '1 operation acknowledged in {time} | {n} operations acknowledged in {time}',
-    size: 'It ended early: a workload may use only a quarter of the database’s free space, and 512 MiB at most. In a drill, all nodes share those 512 MiB.',
+    size: 'It ended early: a workload may use only a quarter of the database’s free space, and 512 MiB at most.',
     leaseOver: 'It ended early: its lease was revoked or ran out, and etcd deleted its keys.',
     crashed: 'It ended early because of an error in Quorate.',
     'other-history':
