@@ -220,6 +220,18 @@ describe('a change of etcd', () => {
     },
   );
 
+  it.for(from34To36)(
+    'from %s to %s works for a single node with the restored data of three',
+    async ([, , from, to]) => {
+      const three = await made(from, 3);
+      await clusters.stop(three);
+      const id = await clusters.create(plan(1, { name: 'single' }));
+      await allNodes(clusters, id, 'up');
+      await clusters.restore(id, databaseOf(join(nodeOf(clusters, three, 'n1').folder, 'data')));
+      await updateInSteps(id, from, to);
+    },
+  );
+
   it.for(of('stepwise'))('from %s to %s works by way of the versions between', async ([, , from, to]) => {
     await updateInSteps(await made(from, 3), from, to);
   });

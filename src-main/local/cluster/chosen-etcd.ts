@@ -99,8 +99,8 @@ export class ChosenEtcd {
     refuseFor(written, version);
     if (written === null || compareMinors(version, written) <= 0 || nodes.some(({ lives }) => lives)) return;
     for (const { dataFolder } of withoutRemoved(nodes)) {
-      // See `saveIndex`.
-      if (compareMinors(written, '3.5') < 0 && hasUnsavedMembers(databaseOf(dataFolder)))
+      // See `saveIndex`. A single node that was restored may still list the snapshot's members.
+      if (nodes.length > 1 && compareMinors(written, '3.5') < 0 && hasUnsavedMembers(databaseOf(dataFolder)))
         throw new Failure('ETCD_UPDATE_TOO_EARLY', { version, written });
       // A node that skips a version can end up with other members than the rest.
       const older = minorIn(databaseOf(dataFolder));
