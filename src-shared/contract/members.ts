@@ -105,7 +105,7 @@ export const NO_MEMBER = '0';
 /** The alarm that an error in a member's status tells of; null for another error. */
 export function alarmIn(error: string): Alarm | null {
   const [, memberId = NO_MEMBER, kind] = ALARM.exec(error) ?? [];
-  if (kind === undefined) return null;
+  if (kind === undefined || BigInt(memberId) >= 2n ** 64n) return null;
   return { memberId: BigInt(memberId).toString(16), kind: kind === 'NOSPACE' ? 'nospace' : 'corrupt' };
 }
 
