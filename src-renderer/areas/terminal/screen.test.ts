@@ -261,3 +261,12 @@ it('passes on what is typed or pasted while old output is shown, and answers non
   await showing;
   expect(typed.mock.calls).toEqual(input.map((text) => [encoder.encode(text)]));
 });
+
+it('breaks a long line for a screen reader, which is told only the first lines', async () => {
+  let told = '';
+  const core = Reflect.get(made[0] ?? {}, '_core') as { onA11yChar: xterm.IEvent<string> };
+  core.onA11yChar((char) => (told += char));
+  screen.readable = true;
+  await screen.show(new TextEncoder().encode('x'.repeat(450)), false);
+  expect(told.split('\n').map(({ length }) => length)).toEqual([200, 200, 50]);
+});

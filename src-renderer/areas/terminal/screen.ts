@@ -9,6 +9,7 @@ import { fitsLine } from '../../navigation/terminal-line';
 import { copyText } from '../../ui/clipboard';
 import { scale } from '../../ui/scale';
 import { limitAccents } from './limits/accents';
+import { limitAnnouncements } from './limits/announcements';
 import { allText } from './all-text';
 import { keyAction } from './keys';
 import { onTheme } from '../../ui/on-theme';
@@ -119,6 +120,7 @@ export class Screen implements OutputSink {
     refuseEndlessRepeats(this.#terminal);
     this.#allowRedraws = refuseEndlessRedraws(this.#terminal);
     limitAccents(this.#terminal);
+    limitAnnouncements(this.#terminal);
     limitLinks(this.#terminal);
     this.#listen();
     this.#ends.push(
