@@ -152,7 +152,7 @@ describe('a day with a cluster', () => {
     await terminal.shows('BLUE');
     await commands.open();
     await commands.searchFor('green');
-    await commands.press('Type it in the terminal, without pressing Enter', 'green');
+    await commands.press('Type it in a new terminal, without pressing Enter', 'green');
     await etcdctl('del', KEY);
     await terminal.shows('green');
     await app.page.keyboard.press('Enter');

@@ -170,7 +170,7 @@ describe('the window', () => {
     await page.getByRole('button', { name: 'etcdctl log', exact: true }).click();
     const command = page.getByRole('row', { name: /etcdctl endpoint status/ });
     await command.hover();
-    await command.getByRole('button', { name: 'Type it in the terminal, without pressing Enter' }).click();
+    await command.getByRole('button', { name: 'Type it in a new terminal, without pressing Enter' }).click();
     await page.getByRole('tab', { name: '2: after' }).waitFor();
     await terminal.shows('etcdctl endpoint status --write-out=table');
     await page.keyboard.press('Enter');

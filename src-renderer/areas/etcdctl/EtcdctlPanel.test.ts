@@ -92,7 +92,7 @@ describe('the command log', () => {
 
   it('types a command into a terminal of its connection and shows that terminal', async () => {
     const { button } = await show();
-    await button(0, 'Type it in the terminal, without pressing Enter')?.trigger('click');
+    await button(0, 'Type it in a new terminal, without pressing Enter')?.trigger('click');
     await flushPromises();
     expect(typed).toHaveBeenCalledWith(connection, 'etcdctl put k v0');
     expect(dock.show).toHaveBeenCalledWith('terminal');
@@ -100,7 +100,7 @@ describe('the command log', () => {
 
   it('offers no typing for commands that no shell can run, or without a terminal', async () => {
     const { button, lines } = await show();
-    expect(button(2, 'Type it in the terminal, without pressing Enter')?.exists()).toBe(false);
+    expect(button(2, 'Type it in a new terminal, without pressing Enter')?.exists()).toBe(false);
     expect(lines()[2]?.text()).toContain('cannot be run');
     fakeInfo.value = { ...sampleInfo, terminal: false };
     await nextTick();

@@ -20,6 +20,7 @@ it.each([
   toasts.value.forEach(({ id }) => dismissToast(id));
   const ofShell = { number: 1, connection, member: null, etcdctl: null, notes, exit: null };
   state.value = { terminals: [{ ...ofShell, id: 't1', shell }] };
+  fakeEngine.terminal.open.mockResolvedValue({ terminal: 't1' });
   expect(await useTerminals().type(connection, line)).toBe(false);
   expect(toasts.value.map(({ title }) => title)).toEqual([
     `This command is quoted for bash, and ${shell} would read it in another way. Copy it and change its quotes.`,

@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { outdatedOf, type TerminalInfo } from '@shared/contract/terminal';
+import type { TerminalInfo } from '@shared/contract/terminal';
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowReactive, watch } from 'vue';
 import { t } from '../../i18n/text';
@@ -9,7 +9,6 @@ import { useLive } from '../../rpc/live';
 import { showToast } from '../../ui/overlays/toast';
 import { announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
-import { isSameConnection } from '../../connection/choice';
 import { Input } from './input';
 import { followOutput, type OutputSource } from './output';
 import type { HeldPaste, Screen, ScreenSize } from './screen';
@@ -28,7 +27,7 @@ function readsAsMeant(line: string, shell: string): boolean {
 }
 
 /**
- * Puts Ctrl+U before a line, which erases what waits in the shell's line. Together they could be long enough to be cut, and an open
+ * Puts Ctrl+U before a line, which erases what the user typed while the shell started. Together they could be long enough to be cut, and an open
  * quote there would turn a key into a command. Other shells may not know Ctrl+U, and they get no quoted lines.
  */
 function onEmptyLine(line: string, shell: string): string {
@@ -171,17 +170,12 @@ export const useTerminals = defineStore('terminals', () => {
   }
 
   /**
-   * Types a command line for bash, without Enter, into a terminal of the connection: the visible one, else any, else
-   * a new one. It replaces what was typed there since the last Enter.
+   * Types a command line for bash, without Enter, into a new terminal of the connection. One that is in use may be in an editor,
+   * in vi's command mode or inside an open quote, where a key could act as a command.
    */
   async function type(connection: ConnectionRef, text: string): Promise<boolean> {
-    const usable = terminals.value.filter(
-      (each) => each.exit === null && isSameConnection(each.connection, connection) && !outdatedOf(each),
-    );
-    const id = (usable.find((each) => each.id === active.value) ?? usable.at(-1))?.id;
-    const terminal = id ?? (await open(connection, null));
+    const terminal = await open(connection, null);
     if (terminal === null) return false;
-    active.value = terminal;
     wishes.see = terminal;
     const info = await known(terminal);
     if (!readsAsMeant(text, info.shell)) {

@@ -25,7 +25,7 @@ export default {
   copy: 'Copy command',
   copied: 'Command copied',
   gone: 'This command was dropped from the log.',
-  run: 'Type it in the terminal, without pressing Enter',
+  run: 'Type it in a new terminal, without pressing Enter',
   tooLong: 'Too long to type; copy it instead',
   noTerminal: 'The terminal is off',
   empty: {

@@ -21,7 +21,7 @@ export class CommandsView {
 
   /** Presses a button of the first command with the text. */
   async press(
-    button: 'Copy command' | 'Type it in the terminal, without pressing Enter',
+    button: 'Copy command' | 'Type it in a new terminal, without pressing Enter',
     text: string,
   ): Promise<void> {
     const command = this.#commands.filter({ hasText: text }).first();
