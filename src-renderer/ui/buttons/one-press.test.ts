@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { keepPressesSingle } from './one-press';
 
 const PAGE = `
-  <button id="step">Step</button><button id="other">Step</button><button id="icon"></button>
+  <button id="step">Step</button><button id="other">Step</button><button id="icon" role="tab"></button>
   <form><input /><textarea></textarea></form>
   <div role="dialog"><footer><button id="delete">Delete</button></footer></div>`;
 
@@ -17,7 +17,7 @@ function page() {
 it.each([
   ['#step', '#step', true],
   ['#step', '#other', false],
-  ['#step', '#icon', true],
+  ['#step', '#icon', false],
   ['#delete', '#delete', false],
 ])('a double click that begins on %s and ends on %s counts twice: %s', (first, second, counts) => {
   const send = page();
@@ -26,12 +26,16 @@ it.each([
 });
 
 it.each([
-  ['#delete', false],
-  ['input', false],
-  ['textarea', true],
-])('a held Enter repeats in %s: %s', (selector, repeats) => {
+  ['Enter', '#delete', false],
+  ['Enter', 'input', false],
+  ['Enter', 'textarea', true],
+  [' ', '#step', false],
+  [' ', 'input', true],
+  ['Delete', '[role=tab]', false],
+  ['Delete', 'input', true],
+])('a held "%s" repeats in %s: %s', (key, selector, repeats) => {
   const send = page();
-  const enter = (repeat: boolean) =>
-    new KeyboardEvent('keydown', { key: 'Enter', repeat, bubbles: true, cancelable: true });
-  expect([send(selector, enter(false)), send(selector, enter(true))]).toEqual([true, repeats]);
+  const press = (repeat: boolean) =>
+    new KeyboardEvent('keydown', { key, repeat, bubbles: true, cancelable: true });
+  expect([send(selector, press(false)), send(selector, press(true))]).toEqual([true, repeats]);
 });

@@ -78,9 +78,10 @@ test('a field gets the focus when it is refused just after the dialog has unlock
 });
 
 test.each([
-  ['closes an untouched dialog', false],
-  ['leaves a dialog open once the user has typed in it', true],
-])('a click outside %s', async (_name, types) => {
+  ['closes an untouched dialog', false, 1, true],
+  ['leaves a dialog open once the user has typed in it', true, 1, false],
+  ['leaves a dialog open that the same double click opened', false, 2, false],
+])('a click outside %s', async (_name, types, detail, closes) => {
   const dialog = mount(UiDialog, {
     attachTo: document.body,
     props: { open: true, title: 'Title' },
@@ -93,5 +94,6 @@ test.each([
   if (types) await dialog.get('input').setValue('a');
   await dialog.get('.bg-shade').trigger('pointerdown');
   await flushPromises();
-  expect(dialog.emitted('update:open')).toEqual(types ? undefined : [[false]]);
+  await dialog.get('.bg-shade').trigger('click', { detail });
+  expect(dialog.emitted('update:open')).toEqual(closes ? [[false]] : undefined);
 });

@@ -36,6 +36,17 @@ const isLocked = provideDialogLock(() => fields.value?.closest<HTMLElement>('[ro
 const hasInput = ref(false);
 watch(open, () => (hasInput.value = false));
 
+/** The library reports a press only while no popup is open above the dialog. Only the click tells whether it is a double one. */
+let isPressed = false;
+function onPressOutside(event: Event): void {
+  event.preventDefault();
+  isPressed = true;
+}
+function onShadeClick({ detail }: MouseEvent): void {
+  if (isPressed && detail <= 1 && !hasInput.value) open.value = false;
+  isPressed = false;
+}
+
 const widths = {
   sm: 'max-w-[400px]',
   md: 'max-w-[520px]',
@@ -49,12 +60,12 @@ const described = () => (description === undefined ? { 'aria-describedby': undef
 <template>
   <DialogRoot v-model:open="open">
     <DialogPortal>
-      <DialogOverlay class="fixed inset-0 z-50 animate-[fade-in_120ms] bg-shade" />
+      <DialogOverlay class="fixed inset-0 z-50 animate-[fade-in_120ms] bg-shade" @click="onShadeClick" />
       <DialogContent
         v-bind="described()"
         class="fixed top-1/2 left-1/2 z-50 flex max-h-[calc(var(--window-height)-48px)] w-[calc(var(--window-width)-48px)] -translate-x-1/2 -translate-y-1/2 animate-[fade-in_120ms] flex-col rounded-xl border border-line-strong bg-raised shadow-lift outline-none"
         :class="widths[size]"
-        @pointer-down-outside="hasInput && $event.preventDefault()"
+        @pointer-down-outside="onPressOutside"
       >
         <header
           class="max-h-[calc(var(--window-height)/4)] shrink-0 overflow-y-auto pt-4 pr-14 pb-3 pl-5 wrap-anywhere"
@@ -65,7 +76,14 @@ const described = () => (description === undefined ? { 'aria-describedby': undef
           }}</DialogDescription>
         </header>
         <div class="min-h-0 flex-1 overflow-y-auto px-5 pt-1 pb-5">
-          <fieldset ref="fields" class="contents" role="none" :disabled="isLocked" @input="hasInput = true">
+          <fieldset
+            ref="fields"
+            class="contents"
+            role="none"
+            :disabled="isLocked"
+            @input="hasInput = true"
+            @paste.capture="hasInput = true"
+          >
             <slot />
           </fieldset>
         </div>

@@ -6,17 +6,19 @@ import {
   DropdownMenuItemIndicator,
   DropdownMenuSeparator,
 } from 'reka-ui';
+import { computed } from 'vue';
 import UiColourMark from '../UiColourMark.vue';
 import UiEndpoint from '../UiEndpoint.vue';
-import type { MenuItem } from './menu';
+import { inPlace, type MenuItem } from './menu';
 
 /** The entries of a menu, the same behind a button and at the pointer. */
 const { items } = defineProps<{ items: readonly MenuItem[] }>();
 const emit = defineEmits<{ choose: [run: () => void] }>();
+const entries = computed<readonly MenuItem[]>((before = []) => inPlace(before, items));
 </script>
 
 <template>
-  <template v-for="(item, index) in items" :key="item.kind === 'separator' ? index : item.id">
+  <template v-for="(item, index) in entries" :key="item.kind === 'separator' ? index : item.id">
     <DropdownMenuSeparator v-if="item.kind === 'separator'" class="my-1 h-px bg-line" />
     <DropdownMenuCheckboxItem
       v-else-if="item.kind === 'check'"

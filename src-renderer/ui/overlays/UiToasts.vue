@@ -47,12 +47,21 @@ const durations = { info: 4000, ok: 3000, warn: 8000, danger: 12000 } as const;
           toast.text
         }}</ToastDescription>
         <ToastAction v-if="toast.details" as-child :alt-text="t('ui.copyDetails')">
-          <UiButton class="mt-1.5" size="sm" :icon="Copy" @click="copyText(toast.details)">
+          <UiButton
+            class="pointer-events-auto mt-1.5"
+            size="sm"
+            :icon="Copy"
+            @click="copyText(toast.details)"
+          >
             {{ t('ui.copyDetails') }}
           </UiButton>
         </ToastAction>
       </div>
-      <ToastClose :class="buttonClass('ghost', 'sm', 'icon')" :aria-label="t('ui.close')">
+      <ToastClose
+        class="pointer-events-auto"
+        :class="buttonClass('ghost', 'sm', 'icon')"
+        :aria-label="t('ui.close')"
+      >
         <X class="size-3.5" aria-hidden="true" />
       </ToastClose>
     </ToastRoot>

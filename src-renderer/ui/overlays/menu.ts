@@ -30,3 +30,21 @@ export type MenuItem =
       readonly run: () => void;
     }
   | { readonly kind: 'separator' };
+
+/**
+ * The entries of an open menu after a change. Each keeps its place, so that "Start" does not become "Kill" under the pointer:
+ * those that are gone are disabled, and new ones come last.
+ */
+export function inPlace(before: readonly MenuItem[], now: readonly MenuItem[]): readonly MenuItem[] {
+  if (before.length === 0) return now;
+  const unplaced = new Map(
+    now.flatMap((item) => (item.kind === 'separator' ? [] : [[item.id, item] as const])),
+  );
+  const placed = before.map((item) => {
+    if (item.kind === 'separator') return item;
+    const current = unplaced.get(item.id);
+    unplaced.delete(item.id);
+    return current ?? { ...item, disabled: true };
+  });
+  return [...placed, ...unplaced.values()];
+}
