@@ -1,4 +1,5 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { databaseOf } from '../data/data-says';
 import type { ProcessTable } from './process-table';
@@ -16,7 +17,7 @@ export async function folderHolder(
 ): Promise<number | null> {
   const database = databaseOf(dataFolder);
   if (!existsSync(database)) return null;
-  const holder = lockHolder(database);
+  const holder = await lockHolder(database);
   return holder === null || holder === but ? namedHolder(dataFolder, table, but) : holder;
 }
 
@@ -39,10 +40,10 @@ async function namedHolder(
   return holder?.pid ?? null;
 }
 
-function lockHolder(file: string): number | null {
+async function lockHolder(file: string): Promise<number | null> {
   try {
     const { dev, ino } = statSync(file);
-    const locks = parseLocks(readFileSync('/proc/locks', 'utf8'));
+    const locks = parseLocks(await readFile('/proc/locks', 'utf8'));
     return locks.find((lock) => lock.inode === ino && lock.device === deviceName(dev))?.pid ?? null;
   } catch {
     return null;

@@ -28,7 +28,8 @@ export class LinuxProcesses implements ProcessTable {
       .map(Number);
     return Promise.resolve(
       pids.flatMap((pid) => {
-        const command = this.#read(pid, 'cmdline');
+        // Other users can have thousands of command lines of a megabyte each.
+        const command = this.#isOurs(pid) ? this.#read(pid, 'cmdline') : null;
         return command?.includes('--data-dir=') ? (this.#entryOf(pid) ?? []) : [];
       }),
     );
@@ -49,9 +50,13 @@ export class LinuxProcesses implements ProcessTable {
     }
   }
 
+  #isOurs(pid: number): boolean {
+    return parseUser(this.#read(pid, 'status') ?? '') === process.getuid?.();
+  }
+
   #entryOf(pid: number): ProcessEntry | null {
     const stat = parseStat(this.#read(pid, 'stat') ?? '');
-    if (!stat || parseUser(this.#read(pid, 'status') ?? '') !== process.getuid?.()) return null;
+    if (!stat || !this.#isOurs(pid)) return null;
     return {
       pid,
       startTime: stat.startTicks,
@@ -94,7 +99,8 @@ function stateOf(letter: string): ProcessEntry['state'] {
 
 /** The ID of the user who started the process, from `/proc/PID/status`; null when the text is something else. */
 export function parseUser(text: string): number | null {
-  const [, uid] = /^Uid:\s+(\d+)/m.exec(text) ?? [];
+  // The first line has a name that the process chooses. The kernel escapes a line feed there, but no other line break.
+  const [, uid] = /\nUid:\s+(\d+)/.exec(text) ?? [];
   return uid === undefined ? null : Number(uid);
 }
 

@@ -11,7 +11,7 @@ export class PosixProcesses implements ProcessTable {
   readonly intervalMs = 1000;
 
   async list(): Promise<readonly ProcessEntry[]> {
-    const entries = parsePs(await ps(['-ax', ...COLUMNS]));
+    const entries = parsePs(await ps(['-x', ...COLUMNS]));
     return entries.filter(({ command }) => command.kind === 'line' && command.line.includes('--data-dir='));
   }
 

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { deviceName, parseLocks } from './folder-holder';
 import type { ProcessEntry } from './process-entry';
 import { isNodeProcess, otherProgram } from './process-entry';
@@ -58,6 +58,16 @@ describe('/proc', () => {
     expect([...(await new LinuxProcesses(ofUser(own + 1)).look([4711])).keys()]).toEqual([]);
     expect(await new LinuxProcesses(ofUser(own + 1)).list()).toEqual([]);
     expect(parseUser('Name:\tetcd\n')).toBeNull();
+  });
+
+  it.each(['\r', '\u2028'])('is not misled by a name that forges a user after %j', (lineBreak) => {
+    expect(parseUser(`Name:\t${lineBreak}Uid: 7\nUid:\t8\t8\t8\t8\n`)).toBe(8);
+  });
+
+  it('reads no command line of another user', async () => {
+    const read = vi.fn(() => `Name:\tetcd\nUid:\t${(process.getuid?.() ?? 0) + 1}\n`);
+    await new LinuxProcesses(read).list();
+    expect(read).not.toHaveBeenCalledWith(expect.stringContaining('cmdline'));
   });
 
   it('tells when the system started', () => {
