@@ -37,7 +37,8 @@ export function asCurl(
 ): string {
   const leased = lease !== null && { lease: String(signedLeaseId(lease)) };
   const body = `'${JSON.stringify({ key: base64(key), value: base64(value), ...leased })}'`;
-  const token = user ? ['-H', '"Authorization: $ETCD_TOKEN"'] : [];
+  // As an argument, other users could read the token in the process table.
+  const token = user ? ['-H', '@<(echo "Authorization: $ETCD_TOKEN")'] : [];
   const call = ['curl', '-sS', ...targetOf(endpoint, tls).map(quoteWord), ...token].join(' ');
   return body.length <= MAX_ARGUMENT ? `${call} -d ${body}` : `printf %s ${body} | ${call} -d @-`;
 }
