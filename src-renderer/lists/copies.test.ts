@@ -47,5 +47,5 @@ it('JSON has an object a row, with exact values under the IDs of the columns', (
 it('a cell cannot forge another row or cell', () => {
   const one = (text: string) => ({ columns: columns.slice(0, 1), rows: [[{ text }]] });
   expect(copied('text', one('a\n=5\u001b'))).toBe('Name\na\\u000a=5\\u001b');
-  expect(copied('csv', one('x;=2'))).toBe('Name\r\n"x;=2"\r\n');
+  expect(copied('csv', one('x;=2\u001b'))).toBe("Name\r\nx;'=2\\u001b\r\n");
 });

@@ -1,4 +1,4 @@
-import { visibleLine } from '@shared/visible-text';
+import { visibleLine, visibleText } from '@shared/visible-text';
 
 /** A cell of a list as a copy has it: as it is shown, and its exact value where the text shortens it. */
 export interface CopiedCell {
@@ -38,11 +38,13 @@ export function copied(form: CopyForm, { columns, rows }: CopiedRows): string {
 
 /**
  * RFC 4180. Spreadsheets run a cell that begins like a formula, and others may have written it, so it gets the apostrophe
- * by which they know a text. Figures stay as they are. Some spreadsheets also split at a semicolon or a tab.
+ * by which they know a text. Figures stay as they are. Some spreadsheets also start a cell after a semicolon, a tab or a
+ * line break. Control characters are written out; only JSON is exact.
  */
 function inCsv(text: string): string {
-  const safe = /^[=+\-@\t\r]/.test(text) && !/^[+-]?\d+(\.\d+)?$/.test(text) ? `'${text}` : text;
-  return /[",;\t\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  if (/^[+-]?\d+(\.\d+)?$/.test(text)) return text;
+  const safe = visibleText(text).replace(/(?<=^|[;\t\n])(?="?[=+\-@])/g, "'");
+  return /[",\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
 /** A longer cell sticks out of its column, or every row would be padded to its length. Characters. */

@@ -1,4 +1,5 @@
 import type { MemberFigure, MemberRow, MemberStatus } from '@shared/contract/members';
+import { visibleLine } from '@shared/visible-text';
 import { formatBytes, shareNotInUse } from '../../../words/format';
 
 const HEADER = [
@@ -25,10 +26,12 @@ const CELL_WIDTH = 30;
 
 /**
  * Exactly what `etcdctl endpoint status -w table` of 3.6 prints for the members that answer. It leaves out
- * those that do not.
+ * those that do not. Unlike etcdctl, it writes out control characters.
  */
 export function asEtcdctlTable(rows: readonly MemberRow[]): string {
-  const body = answering(rows).map(({ endpoint, status }) => tableRow(endpoint, status).map(wrap));
+  const body = answering(rows).map(({ endpoint, status }) =>
+    tableRow(endpoint, status).map(visibleLine).map(wrap),
+  );
   const widths = HEADER.map((title, column) =>
     Math.max(title.length, ...body.map((row) => cellWidth(row[column] ?? []))),
   );
