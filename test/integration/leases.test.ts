@@ -222,21 +222,6 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
     await until('no key is shown any more', () => attached.length === 0);
   });
 
-  it('are not revoked when a confirmed key was replaced by another', async () => {
-    const { leases } = leasesOf(cluster);
-    const { id } = await leases.grant(connection, { ttl: 100, id: null });
-    await cluster.etcdctl(['put', 'job', '', `--lease=${id}`]);
-    const before = await leases.countKeys(connection, id);
-    await cluster.etcdctl(['del', 'job']);
-    await cluster.etcdctl(['put', 'db', '', `--lease=${id}`]);
-    expect(await leases.revoke(connection, id, 1, { checksum: before?.checksum })).toEqual({
-      kind: 'changed',
-      keys: 1,
-    });
-    const now = await leases.countKeys(connection, id);
-    expect(await leases.revoke(connection, id, 1, { checksum: now?.checksum })).toEqual({ kind: 'revoked' });
-  });
-
   it('are noted as the etcdctl commands that do the same', async () => {
     const { leases, lines, entries } = leasesOf(cluster);
     const { id } = await leases.grant(connection, { ttl: 60, id: null });

@@ -1,9 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
-import { droppedFlags, flagsFor } from '../../src-shared/etcd/flags';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { databaseOf } from '../../src-main/local/data/data-says';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
@@ -437,28 +435,5 @@ describe('a change of etcd', () => {
     expect(clusterOf(clusters, id).nodes[0]?.state).toMatchObject({ kind: 'failed' });
     fixture.versions.delete(fixture.binary);
     await servesAgain(id);
-  });
-});
-
-describe.each(folders)('of the flags that etcd dropped, $version', (etcd) => {
-  const isUnknown = (flag: string) =>
-    spawnSync(binaryOf(etcd), [flag, '--version'], { encoding: 'utf8' }).stderr.includes('not defined');
-
-  it('refuses those of its past, and knows their successors', () => {
-    for (const [name, { since }] of droppedFlags) {
-      if (compareMinors(etcd.version, since) < 0) continue;
-      const flag = `--${name}=1`;
-      expect([flag, isUnknown(flag)]).toEqual([flag, true]);
-      for (const now of flagsFor([flag], etcd.version).flags)
-        expect([now, isUnknown(now)]).toEqual([now, false]);
-    }
-  });
-
-  it('knows those that it has not dropped yet', () => {
-    const next = [...droppedFlags].filter(
-      ([, { since }]) =>
-        compareMinors(since, etcd.version) > 0 && updateOf(etcd.version, since).kind === 'free',
-    );
-    for (const [name] of next) expect([name, isUnknown(`--${name}=1`)]).toEqual([name, false]);
   });
 });

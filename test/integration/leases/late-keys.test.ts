@@ -9,15 +9,12 @@ import { until } from '../../support/until';
 
 const connection = { kind: 'remote', id: 'r1' } as const;
 
-describe.each(etcdFolders())('a revoke that waits for a leader of etcd $version', ({ folder }) => {
-  it('does not delete keys that were attached while it waited', async () => {
+describe.each(etcdFolders())('a revoke with etcd $version', ({ folder }) => {
+  async function granted(leaderLost = () => false) {
     const store = new DisposableStore();
     onTestFinished(() => store.dispose());
     const cluster = store.add(await startCluster({ folder, size: 1 }));
-    let isLeaderLost = false;
-    const client = store.add(
-      new EtcdClient({ endpoints: cluster.endpoints, log: silentLog, leaderLost: () => isLeaderLost }),
-    );
+    const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog, leaderLost }));
     const leases = store.add(
       new Leases({
         source: () => leaseSource(() => client),
@@ -27,6 +24,24 @@ describe.each(etcdFolders())('a revoke that waits for a leader of etcd $version'
       }),
     );
     const { id } = await leases.grant(connection, { ttl: 600, id: null });
+    return { cluster, client, leases, id };
+  }
+
+  it('does not delete a key that has replaced a confirmed one', async () => {
+    const { cluster, leases, id } = await granted();
+    await cluster.etcdctl(['put', 'job', '', `--lease=${id}`]);
+    const before = await leases.countKeys(connection, id);
+    await cluster.etcdctl(['del', 'job']);
+    await cluster.etcdctl(['put', 'db', '', `--lease=${id}`]);
+    const revoke = (checksum?: number) => leases.revoke(connection, id, 1, { checksum });
+    expect(await revoke(before?.checksum)).toEqual({ kind: 'changed', keys: 1 });
+    const now = await leases.countKeys(connection, id);
+    expect(await revoke(now?.checksum)).toEqual({ kind: 'revoked' });
+  });
+
+  it('does not delete keys that were attached while it waited for a leader', async () => {
+    let isLeaderLost = false;
+    const { cluster, client, leases, id } = await granted(() => isLeaderLost);
 
     isLeaderLost = true;
     const revoked = leases.revoke(connection, id, 0);
