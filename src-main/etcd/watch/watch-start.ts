@@ -1,8 +1,10 @@
 import { bytesEqual } from '@shared/bytes';
+import type { Failure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
+import { verdictOf } from '../links/verdict';
 import { fromOwnStore, range } from '../calls/kv';
 import { kvCalls } from '../calls/kv-answers';
 
@@ -36,25 +38,29 @@ export async function startIsCertain(client: EtcdClient, watch: WatchStart): Pro
 }
 
 /** A member reads one key from its own store within this time, or longer on a slow link. Milliseconds. */
-const LANDMARK_MS = 1000;
+const LANDMARK_MS = 2000;
 
 /**
  * Tells the client's lineage when the member lacks a landmark. That reveals a restored cluster that has already passed
- * the old revision. Costs up to two reads of one key, which need no leader. Never rejects: a read that fails proves nothing, as
- * after a compaction.
+ * the old revision. Costs a read of one key for each, which needs no leader. A read that etcd refuses proves nothing, as after a
+ * compaction. Returns the failure of a read that got no answer, and null when all did.
  */
 export async function checkLandmarks(
   client: EtcdClient,
   link: EndpointLink,
   signal: AbortSignal,
-): Promise<void> {
+  landmarks = client.lineage.landmarks,
+): Promise<Failure | null> {
   const { lineage } = client;
   const asked = lineage.ask();
-  const options = { signal, deadlineMs: client.limitMs(LANDMARK_MS) };
-  const checks = lineage.landmarks.map(async (landmark) => {
+  const options = { signal, deadlineMs: client.limitMs(LANDMARK_MS), stretches: true };
+  const failures: Failure[] = [];
+  const checks = landmarks.map(async (landmark) => {
     const { kind, key, value, modRevision: revision } = landmark;
     const request = { key, revision, keysOnly: !value, ...fromOwnStore() };
-    const answer = await link.channel.unary(kvCalls.range, request, options).catch(() => null);
+    const answer = await link.channel
+      .unary(kvCalls.range, request, options)
+      .catch((error: unknown) => void failures.push(asFailure(error)));
     const found = answer?.kvs[0]?.modRevision ?? 0n;
     // A server that ignores the revision proves nothing either.
     if (!answer?.header || answer.header.revision < revision || found > revision) return;
@@ -63,6 +69,7 @@ export async function checkLandmarks(
       lineage.lacks(asked, landmark, answer.header);
   });
   await Promise.all(checks);
+  return failures.find((failure) => ['unclear', 'elsewhere'].includes(verdictOf(failure))) ?? null;
 }
 
 /**

@@ -25,6 +25,9 @@ import { readResponse, type WatchAnswer, watchCall } from './watch-response';
  */
 const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
 
+/** A member takes a watch within this time, or longer on a slow link. Milliseconds. */
+const CREATED_MS = 3000;
+
 export interface Stay {
   readonly link: EndpointLink;
   readonly request: MessageInitShape<typeof WatchCreateRequestSchema>;
@@ -67,9 +70,12 @@ export async function watchAt({
   const unfinished = store.add(new UnfinishedRevision(stay.lineage));
   const idle = new Allowance(IDLE_AT_ONCE, IDLE_EVERY_MS);
   let restMs = 0;
+  const unanswered = new AbortController();
+  store.defer(() => unanswered.abort());
   try {
     function* taken(bytes: Uint8Array): Generator<unknown, void> {
       silence.heard();
+      if (!unanswered.signal.aborted) unanswered.abort();
       const response = yield* read(bytes);
       restMs = response instanceof Damaged || response.events ? 0 : idle.spend();
       if (response instanceof Damaged) stream.fail(response);
@@ -111,6 +117,7 @@ export async function watchAt({
       }),
     );
     stream.send({ requestUnion: { case: 'createRequest', value: request } });
+    void endIfIgnored(link, confirm, end, unanswered.signal);
     const failure = await ended;
     await stream.dispose();
     return failure;
@@ -137,6 +144,29 @@ function endIfDown({ health }: EndpointLink, end: (failure: Failure) => void): v
   if (health.state !== 'fails' || !health.failure) return;
   const { code, data } = health.failure;
   end(new Failure(code, data));
+}
+
+/**
+ * Ends a watch that gets no response although a later read does. After a restore, a member waits for ever for the Raft index in
+ * an old token; the read then signs in again. `signal` aborts at the first response.
+ */
+async function endIfIgnored(
+  { endpoint, patience }: EndpointLink,
+  confirm: Stay['confirm'],
+  end: (failure: Failure) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const afterMs = Math.round(patience.answerMs(CREATED_MS));
+  for (let isRead = false; ;) {
+    await pause(afterMs, signal);
+    if (signal.aborted) return;
+    if (isRead) break;
+    isRead = await confirm(signal).then(
+      () => true,
+      () => false,
+    );
+  }
+  end(new Failure('DEADLINE_EXCEEDED', { endpoint, afterMs }));
 }
 
 /** A member that still answers is merely quiet. */

@@ -11,7 +11,7 @@ import { type Event, Event_EventType } from '../gen/mvcc_pb';
 import type { WatchCreateRequest_FilterType } from '../gen/watch_pb';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
-import type { WentBack } from '../links/lineage';
+import type { Landmark, WentBack } from '../links/lineage';
 import { linkedAbort } from '../signals';
 import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
@@ -101,7 +101,8 @@ export class WatchSession implements Disposable {
   #staying = new AbortController();
   /** Whether large revisions are asked for in parts, since one was too large as a whole. */
   #inParts = false;
-  #wasInterrupted = false;
+  /** The landmarks when it was interrupted; null while it is not. A listing may replace the lineage's own with those of another history. */
+  #leftAt: readonly Landmark[] | null = null;
   /** A watch can be behind before it counts as open. */
   #behind: bigint | null = null;
 
@@ -134,6 +135,7 @@ export class WatchSession implements Disposable {
 
   /** Continues in the other history. */
   #wentBack(told: WentBack): void {
+    this.#leftAt = null;
     const { next } = this.#assembler;
     if (next === 0n) return;
     this.#log.warn('a watch continues in another history', { next: String(next), revision: String(told.to) });
@@ -150,7 +152,7 @@ export class WatchSession implements Disposable {
     while (!signal.aborted) {
       const { link, failure } = await this.#stay(avoid);
       this.#assembler.cut();
-      this.#wasInterrupted = failure !== null;
+      this.#leftAt = failure && (this.#leftAt ?? this.#client.lineage.landmarks);
       if (this.#ended.signal.aborted || this.#client.disposed) return;
       avoid = failure ? link : null;
       // Another try would only move the same bytes again.
@@ -199,7 +201,11 @@ export class WatchSession implements Disposable {
       const found = await this.#client.pick(avoid ? { avoid } : {});
       link = found;
       const isInThePast = this.revision !== null && this.revision < this.#client.lineage.newest;
-      if (this.#wasInterrupted || isInThePast) await checkLandmarks(this.#client, found, this.#ended.signal);
+      if (this.#leftAt || isInThePast) {
+        const landmarks = [...new Set([...(this.#leftAt ?? []), ...this.#client.lineage.landmarks])];
+        const failure = await checkLandmarks(this.#client, found, this.#ended.signal, landmarks);
+        if (failure) return { link, failure };
+      }
       if (this.#ended.signal.aborted) return { link, failure: null };
       this.#staying = new AbortController();
       this.#behind = null;
@@ -279,6 +285,7 @@ export class WatchSession implements Disposable {
       return true;
     }
     if (created) {
+      this.#leftAt = null;
       if (assembler.next === 0n) this.#client.lineage.reached(revision);
       assembler.created(revision);
       void this.#open(link, start, revision);
