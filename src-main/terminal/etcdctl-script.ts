@@ -46,7 +46,7 @@ export function etcdctlScript(
   const branches = flags.map(([long, short]) => `  ${patterns(long, short)}) unset ${variables(long)} ;;`);
   // What follows `--` belongs to a command that etcdctl starts, or is a key.
   return `#!/bin/sh
-${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}${signsInAt ? keepingPassword(etcdctl, signsInAt) : ''}${live ? fromFile(live) : ''}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
+${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}${signsInAt ? keepingPassword(etcdctl, signsInAt) : ''}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
 for quorate_word do
   case $quorate_word in
   --) break ;;
@@ -54,7 +54,7 @@ ${branches.join('\n')}
   esac
 done
 unset quorate_word
-${forSnapshot(etcdctl)}exec ${quote(etcdctl)} "$@"
+${live ? fromFile(live) : ''}${forSnapshot(etcdctl)}exec ${quote(etcdctl)} "$@"
 `;
 }
 
@@ -107,11 +107,15 @@ function keepingTls(etcdctl: string): string {
 `;
 }
 
-/** The file goes with the terminal; what outlives it asks the endpoints that it started with. */
+/**
+ * The file goes with the terminal; what outlives it asks the endpoints that it started with. When there is nobody to ask, it names
+ * a socket that does not exist, for which some commands wait for ever.
+ */
 function fromFile({ file, atStart }: AskedFile): string {
   return `# The endpoints follow the cluster, unless others are set.
 if [ "\${ETCDCTL_ENDPOINTS-}" = ${quote(atStart)} ] && read -r quorate_endpoints 2>/dev/null <${quote(file)}; then
   ETCDCTL_ENDPOINTS=$quorate_endpoints
+  case $quorate_endpoints in unix:*) echo ${quote(texts.noEndpoint)} >&2 ;; esac
 fi
 unset quorate_endpoints
 `;

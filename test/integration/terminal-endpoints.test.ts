@@ -115,6 +115,7 @@ describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $ver
     expect(await asked(screen)).toEqual(all.slice(0, 2));
     await clusters.stop(id);
     expect(await says(screen, PUT)).toContain('no-node-runs');
+    expect(await says(screen, 'etcdctl version 2>&1')).toContain('no endpoint to ask');
     await clusters.startNode(id, 'n3');
     expect(await asked(screen)).toEqual(all.slice(2));
     screen.type('exit\r');

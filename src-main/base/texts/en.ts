@@ -45,6 +45,8 @@ export const en = {
     documentation: 'etcd Documentation',
   },
 
+  noEndpoint:
+    'etcdctl has no endpoint to ask: no node runs, or the endpoints are different clusters. If it waits, press Ctrl+C.',
   passwordKept:
     'Quorate sends the password only to the endpoints of this connection, and only over TLS if the connection uses it. Use --user to sign in elsewhere.',
 
