@@ -5,6 +5,7 @@ it.each([
   ['nothing', { received: 0, waiting: 0, paused: false }],
   ['paused', { received: 0, waiting: 0, paused: true }],
   ['paused', { received: 2, waiting: 2, paused: true }],
+  ['paused', { received: 3, waiting: 1, paused: true }],
   ['cleared', { received: 3, waiting: 0, paused: false }],
 ] as const)('a log is empty for the reason %s with %j', (reason, info) => {
   expect(whyEmpty({ ...info, phase: { kind: 'live', endpoint: 'a' } })).toBe(reason);
@@ -15,5 +16,6 @@ it.each([
   { kind: 'resuming', since: '2026-01-01T00:00:00Z', failure: null },
   { kind: 'behind', endpoint: 'a', revision: '9' },
 ] as const)('a watch in the phase $kind does not claim that nothing has changed', (phase) => {
-  expect(whyEmpty({ received: 0, waiting: 0, paused: false, phase })).toBe('notLive');
+  for (const received of [0, 3])
+    expect(whyEmpty({ received, waiting: 0, paused: false, phase })).toBe('notLive');
 });

@@ -8,7 +8,7 @@ export function whyEmpty({
   phase,
 }: Pick<WatchInfo, 'received' | 'waiting' | 'paused' | 'phase'>):
   'nothing' | 'paused' | 'cleared' | 'notLive' {
-  if (received > waiting) return 'cleared';
   if (paused) return 'paused';
-  return phase.kind === 'live' ? 'nothing' : 'notLive';
+  if (phase.kind !== 'live') return 'notLive';
+  return received > waiting ? 'cleared' : 'nothing';
 }

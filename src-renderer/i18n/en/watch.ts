@@ -248,11 +248,11 @@ export default {
     all: 'Watch everything',
     noWatchText:
       'Watch everything, a prefix or a key. Watches keep running in other areas, even through a failover.',
-    paused: 'Paused before the first change',
+    paused: 'The log is paused',
     cleared: 'No changes since the log was cleared',
     nothing: 'No changes yet',
     nothingText: 'Changes appear here as they happen.',
-    notLive: 'No changes received',
+    notLive: 'No changes to show',
     notLiveText: 'This watch is not live, so keys may have changed meanwhile.',
     noMatch: 'No changes match',
     noMatchText: 'The filter hides the changes so far. New ones that match appear here.',
