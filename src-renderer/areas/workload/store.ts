@@ -1,7 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { WorkloadPlan } from '@shared/contract/workload';
 import { defineStore } from 'pinia';
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../actions/under-way';
 import { useConnection } from '../../connection/current';
 import { isRunning } from '../../connection/running';
@@ -22,6 +22,13 @@ export const useWorkload = defineStore('workload', () => {
   /** The one that runs, or the last one. */
   const run = computed(() => feed.state.value?.run ?? null);
 
+  /** Whether the dialog is open. It closes when the window goes to another connection, as by Back or a notification. */
+  const asking = ref(false);
+  watch(
+    () => JSON.stringify(connection.ref),
+    () => (asking.value = false),
+  );
+
   const on = (name: string, action: (to: { connection: ConnectionRef }) => Promise<unknown>) => {
     const to = connection.ref;
     if (to) void act(`workload ${name}`, () => action({ connection: to }));
@@ -34,8 +41,7 @@ export const useWorkload = defineStore('workload', () => {
     isPossible: computed(
       () => connection.ref !== null && (!connection.cluster || isRunning(connection.cluster)),
     ),
-    /** Whether the dialog is open. */
-    asking: ref(false),
+    asking,
     start: (to: ConnectionRef, plan: WorkloadPlan, sender: Sender) =>
       engine.workload.start({ connection: to, plan }, sender),
     stop: () => on('stop', (to) => engine.workload.stop(to)),

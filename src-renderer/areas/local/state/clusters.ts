@@ -46,6 +46,13 @@ export const useClusters = defineStore('clusters', () => {
   }
   /** The dialog that asks about a cluster before an action; null when none is open. */
   const asking = shallowRef<Question | null>(null);
+  // Back or a notification can lead elsewhere, and the dialogs know only the members of the cluster that is shown.
+  watch(
+    () => current.value?.id,
+    (_now, before) => {
+      if (asking.value?.cluster === before) asking.value = null;
+    },
+  );
   // A later node can get the name of a removed one, so a question ends with its node.
   watch(
     () => feed.clusters,
