@@ -75,7 +75,7 @@ export class LogFile implements Disposable {
       this.#backlog?.dispose();
       this.#backlog = null;
       // The first error is the one to report.
-      await this.#handle.truncate(this.#info.bytes).catch(() => undefined);
+      await this.#dropPartialLine().catch(() => undefined);
       await this.#handle.close().catch(() => undefined);
       const failure = error === this.#cut.signal.reason ? null : failureOf(error, this.#info.path).value;
       this.#set({ state: 'incomplete', failure });
@@ -107,6 +107,8 @@ export class LogFile implements Disposable {
     this.#cut.signal.throwIfAborted();
     if (text === '') return;
     const bytes = Buffer.from(text);
+    // A write to a file that was truncated would first fill it up with NULs.
+    await this.#refuseDeleted();
     await this.#handle.appendFile(bytes);
     await this.#refuseDeleted();
     const inLines = bytes.lastIndexOf('\n') + 1;
@@ -117,10 +119,16 @@ export class LogFile implements Disposable {
   /** A file that was deleted or replaced takes writes and loses them. One that was only moved still has a link. */
   async #refuseDeleted(): Promise<void> {
     const { path } = this.#info;
-    const { nlink, ino } = await this.#handle.stat();
+    const { nlink, ino, size } = await this.#handle.stat();
+    if (size < this.#written) throw new Failure('FILE_DELETED', { path });
     if (nlink > 0) return;
     const there = await stat(path).catch(() => null);
     if (there?.ino !== ino) throw new Failure('FILE_DELETED', { path });
+  }
+
+  async #dropPartialLine(): Promise<void> {
+    const { bytes } = this.#info;
+    if ((await this.#handle.stat()).size > bytes) await this.#handle.truncate(bytes);
   }
 
   #set(change: Partial<FileInfo>): void {

@@ -90,7 +90,7 @@ export default {
     next: 'Close terminals, watches and programs that you do not need, or raise the limit (“ulimit -n”) and start Quorate again.',
   },
   FILE_DELETED: {
-    what: '{path} was deleted or replaced while Quorate was writing to it.',
+    what: '{path} was deleted, replaced or truncated while Quorate was writing to it.',
     next: 'Start a new file. To edit one that is still being written, make a copy first.',
   },
   FILE_UNUSABLE: {

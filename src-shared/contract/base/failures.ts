@@ -187,7 +187,7 @@ const single = {
   PATH_TAKEN: v.object({ path: v.string() }),
   /** The system lets this process, or all processes together, open no more files. */
   TOO_MANY_FILES: v.object({ path: v.string() }),
-  /** Somebody deleted or replaced the file while it was being written. */
+  /** Somebody deleted, replaced or truncated the file while it was being written. */
   FILE_DELETED: v.object({ path: v.string() }),
   /** The system cannot use that file or folder, such as for an error of the disk (EIO). `detail` is its own text. */
   FILE_UNUSABLE: v.object({ path: v.string(), code: v.string(), detail: v.string() }),

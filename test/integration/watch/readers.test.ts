@@ -194,6 +194,18 @@ it.each(['deleted', 'replaced'])(
   },
 );
 
+it('a file that is truncated ends, and is not filled with NULs', async () => {
+  const watch = await watchOn('truncated/');
+  const file = await createFile(folder);
+  await watch.files.start({ ...file, purpose: 'tee', filter });
+  await write('truncated/1');
+  await until('it is written', () => watch.info.files[0]?.events === 1);
+  writeFileSync(file.path, '');
+  await write('truncated/2');
+  await until('it ends', () => watch.info.files[0]?.state === 'incomplete');
+  expect(readFileSync(file.path, 'utf8')).toBe('');
+});
+
 it('an alert fires once in its quiet period, and its command gets a hostile event as data', async () => {
   const watch = await watchOn('alert/');
   const [out, trap] = [join(folder, 'out'), join(folder, 'trap')];
