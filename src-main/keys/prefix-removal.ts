@@ -66,7 +66,9 @@ export async function removeInBatches(
   deleted(count);
 
   /** Once this has found another history, no batch is sent any more. */
-  const checkHistory = async () => void (await checkLandmarks(client, await client.pick(), signal));
+  const checkHistory = async () => {
+    await checkLandmarks(client, await client.pick(), signal);
+  };
 
   /** Deletes one span; false when a newer key is in it, and nothing was deleted. */
   async function remove(span: KeyRange): Promise<boolean> {

@@ -103,6 +103,9 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
     } catch (error) {
       const failure = asFailure(error);
       const verdict = verdictOf(failure);
+      // The member may answer probes and nothing else, so the next call goes to another one.
+      if (failure.code === 'DEADLINE_EXCEEDED')
+        void client.pick({ freshMs: 0, avoid: link }).catch(asFailure);
       // The caller did not cancel it: its endpoint was dropped or dialled again, and the member may have the write.
       const isDropped = failure.code === 'CANCELLED' && signal?.aborted !== true;
       if (!read && (isDropped || (verdict !== 'elsewhere' && verdict !== 'final')))

@@ -20,3 +20,21 @@ it('a watch on a slow link is behind after a second and one round trip, until it
   lag.heard(8n);
   expect(tell.mock.calls).toEqual([[8n], [null]]);
 });
+
+it('a watch that falls further behind is not live when it reaches an old revision', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const [lineage, ask, tell] = [new Lineage(), vi.fn(), vi.fn()];
+  const confirm = () => Promise.resolve();
+  const lag = new Lag({ lineage, patience: new Patience(0), covered: () => 0n, ask, confirm, tell });
+  onTestFinished(() => lag.dispose());
+
+  for (let revision = 1n; revision <= 10n; revision++) {
+    lineage.reached(revision);
+    vi.advanceTimersByTime(1000);
+  }
+  lag.heard(5n);
+  expect(tell).not.toHaveBeenCalledWith(null);
+  lag.heard(10n);
+  expect(tell).toHaveBeenLastCalledWith(null);
+});

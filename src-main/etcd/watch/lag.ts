@@ -84,9 +84,24 @@ export class Lag implements Disposable {
       this.#wait();
     } else {
       this.#behind = true;
+      this.#trail();
       this.#options.tell(this.#target);
       void this.#confirm();
     }
+  }
+
+  /** Moves the target along, a second behind the cluster. Otherwise a watch that falls ever further behind would count as live at each old target. */
+  #trail(): void {
+    const { lineage, patience, ask } = this.#options;
+    const { newest } = lineage;
+    if (newest > this.#target) ask();
+    this.#timer = setTimeout(
+      () => {
+        this.#target = newest < lineage.newest ? newest : lineage.newest;
+        this.#trail();
+      },
+      2 * GRACE_MS + patience.roundTripMs,
+    );
   }
 
   async #confirm(): Promise<void> {

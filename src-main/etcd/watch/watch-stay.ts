@@ -15,6 +15,7 @@ import type { EtcdStream } from '../links/stream';
 import { subjectOf } from '../subject';
 import { Lag } from './lag';
 import { Silence } from './silence';
+import type { Stall } from './stall';
 import { UnfinishedRevision } from './unfinished-revision';
 import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
@@ -43,6 +44,8 @@ export interface Stay {
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
   /** The watch is behind that revision, or no longer (null). */
   readonly behind: (revision: bigint | null) => void;
+  /** Shared by the stays of one watch. */
+  readonly stall: Stall;
   readonly signal: AbortSignal;
 }
 
@@ -72,6 +75,13 @@ export async function watchAt({
   let restMs = 0;
   const unanswered = new AbortController();
   store.defer(() => unanswered.abort());
+  let isBehind = false;
+  const stalled = (afterMs: number) =>
+    end(new Failure('DEADLINE_EXCEEDED', { endpoint: link.endpoint, afterMs }));
+  // etcd can take minutes to split a revision into parts.
+  const expectMore = () =>
+    isBehind && !request.fragment ? stay.stall.wait(link.channel, stalled) : stay.stall.cancel();
+  store.defer(() => stay.stall.cancel());
   try {
     function* taken(bytes: Uint8Array): Generator<unknown, void> {
       silence.heard();
@@ -89,6 +99,7 @@ export async function watchAt({
       else if (yield* take(response)) end(null);
       else lag.heard(promisedBy(response));
       silence.heard();
+      expectMore();
     }
     const stream: EtcdStream<typeof WatchRequestSchema> = await link.channel.stream(
       watchCall,
@@ -108,8 +119,13 @@ export async function watchAt({
     );
     store.add(stream);
     const ask = () => stream.send({ requestUnion: { case: 'progressRequest', value: {} } });
-    const { lineage, covered, confirm, behind } = stay;
-    const lag = store.add(new Lag({ lineage, patience: link.patience, covered, ask, confirm, tell: behind }));
+    const { lineage, covered, confirm } = stay;
+    const tell = (behind: bigint | null) => {
+      isBehind = behind !== null;
+      expectMore();
+      stay.behind(behind);
+    };
+    const lag = store.add(new Lag({ lineage, patience: link.patience, covered, ask, confirm, tell }));
     const silence = store.add(
       new Silence({
         ask,

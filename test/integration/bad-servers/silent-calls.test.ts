@@ -1,0 +1,41 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { range } from '../../../src-main/etcd/calls/kv';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
+import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { WatchSession } from '../../../src-main/etcd/watch/watch';
+import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
+import { until } from '../../support/until';
+
+const key = Uint8Array.of(1);
+const header = { revision: 5n };
+
+function clientOf(...servers: LyingServer[]): EtcdClient {
+  for (const server of servers) onTestFinished(() => server.stop());
+  const client = new EtcdClient({ endpoints: servers.map(({ endpoint }) => endpoint), log: silentLog });
+  onTestFinished(() => client.dispose());
+  return client;
+}
+
+it('a watch that is behind and gets nothing is opened again', async () => {
+  const server = await LyingServer.start([
+    [Watch.method.watch, (reply) => reply.send(encoded(WatchResponseSchema, { header, created: true }))],
+    [KV.method.range, answering(encoded(KV.method.range.output, { header }))],
+  ]);
+  const listener = { events: vi.fn(), gap: vi.fn(), uncertain: vi.fn(), wentBack: vi.fn() };
+  const watch = new WatchSession(clientOf(server), { key, startRevision: 2n }, listener, silentLog);
+  onTestFinished(() => watch.dispose());
+  await until('it is opened again', () => server.calls.get('Watch') === 2);
+});
+
+it('a member that answers probes but no read does not get the next call', async () => {
+  const silent = () => LyingServer.start([[KV.method.range, () => undefined]]);
+  const servers = await Promise.all([silent(), silent()]);
+  const client = clientOf(...servers);
+  await expect(range(client, { key }, { deadlineMs: 1500 })).rejects.toMatchObject({
+    code: 'DEADLINE_EXCEEDED',
+  });
+  const unasked = servers.find(({ calls }) => !calls.has('Range'));
+  await expect.poll(async () => (await client.pick({ freshMs: Infinity })).endpoint).toBe(unasked?.endpoint);
+});
