@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, readlink, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -239,4 +239,14 @@ it('a tar with megabytes of extended headers is refused', async () => {
   const header: ArchiveEntry = { name: 'header', kind: 'pax', body: Buffer.alloc(100_000, '\n') };
   const entries = [...Array<ArchiveEntry>(20).fill(header), { name: 'etcd', body: program(LINUX, '') }];
   await expect(unpacked(entries, LINUX)).rejects.toMatchObject({ data: { reason: { kind: 'too-large' } } });
+});
+
+it.runIf(process.platform === 'linux')('an archive that is refused halfway leaves no file open', async () => {
+  const archive = join(folder, 'archive');
+  await writeFile(archive, tarball([{ name: 'x/etcd', body: randomBytes(4e6) }]).subarray(0, 2e6));
+  const release = releaseOf(supportedVersion('3.6.14'), LINUX, OFFICIAL_BASE);
+  await expect(unpack(archive, release, LINUX, folder)).rejects.toMatchObject({ code: 'ARCHIVE_UNUSABLE' });
+  const target = (descriptor: string) => readlink(`/proc/self/fd/${descriptor}`).catch(() => '');
+  const open = async () => (await Promise.all((await readdir('/proc/self/fd')).map(target))).join();
+  await expect.poll(open).not.toContain(folder);
 });

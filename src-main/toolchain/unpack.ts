@@ -4,7 +4,7 @@ import { chmod, mkdir, rename, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import { extract } from 'tar';
+import { extract, type ReadEntry } from 'tar';
 import type { Entry } from 'yauzl';
 import { openPromise } from 'yauzl';
 import type { ArchiveReason } from '@shared/contract/base/reasons';
@@ -33,7 +33,13 @@ const MAX_HEADERS = 1024 * 1024;
 /** Of a tar's bytes that are not the content of a file. The library skips empty and unknown headers without telling us. */
 const MAX_OVERHEAD = 4 * MAX_HEADERS;
 /** The folder is ours and empty, so only the names in an archive can cause these errors. */
-const OF_NAMES: ReadonlySet<string | null> = new Set(['EEXIST', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
+const OF_NAMES: ReadonlySet<string | null> = new Set([
+  'EEXIST',
+  'EISDIR',
+  'ENOTDIR',
+  'ENOTEMPTY',
+  'ENAMETOOLONG',
+]);
 
 /**
  * Extracts etcd, etcdctl and etcdutl from an archive into `folder`, which must exist and be empty, and checks from
@@ -156,6 +162,8 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
     return parser.write(part);
   };
   parser.on('eof', () => (write = () => true));
+  const begun: ReadEntry[] = [];
+  parser.on('entry', (entry: ReadEntry) => begun.push(entry));
   let headers = 0;
   parser.on('meta', (text: string) => {
     latest = 'PaxHeader';
@@ -182,6 +190,8 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
   } finally {
     file.destroy();
     gunzip.destroy();
+    // The file of an entry that was broken off would stay open.
+    for (const entry of begun) if (entry.blockRemain > 0) entry.end();
   }
   if (refusals.length > 0) throw refusals[0];
   for (const [name, path] of taken) await rename(join(raw, path), join(folder, name));
