@@ -1,4 +1,5 @@
 import { Failure } from '../base/failure';
+import { Listeners } from '../base/listeners';
 import { hexId } from '../etcd/ids';
 import type { LeaseSource } from './source';
 
@@ -11,6 +12,7 @@ interface FakeLease {
 
 /** A cluster's leases on a clock that the test advances, and a record of the calls. */
 export class FakeLeases implements LeaseSource {
+  readonly otherHistories = new Listeners();
   readonly leases = new Map<bigint, FakeLease>();
   /** The requested leases, in order. */
   readonly asked: { readonly id: bigint; readonly keys: boolean }[] = [];
@@ -75,6 +77,10 @@ export class FakeLeases implements LeaseSource {
       lease.end = this.clock() + lease.grantedTtl * 1000;
       return lease.grantedTtl;
     }, signal);
+  }
+
+  onOtherHistory(listener: () => void) {
+    return this.otherHistories.add(listener);
   }
 
   present() {

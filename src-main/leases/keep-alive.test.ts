@@ -113,3 +113,12 @@ it('an answer with only the time that is left is not a renewal', async () => {
   expect(renewals).toBe(0);
   expect(keepAlive.state).toMatchObject({ kind: 'trying', failure: { code: 'LEASE_NOT_RENEWED' } });
 });
+
+it('another history ends the renewals at once', async () => {
+  vi.spyOn(source, 'keepAlive').mockRejectedValue(
+    new Failure('OTHER_CLUSTER', { endpoint: 'e', action: 'LeaseKeepAlive' }),
+  );
+  source.otherHistories.tell();
+  await pass(1);
+  expect(keepAlive.state.kind).toBe('ended');
+});

@@ -6,6 +6,7 @@ import { refusedWait } from '../base/pace/backoff';
 import type { Log } from '../base/log';
 import { renewUntilAnswered } from '../etcd/calls/lease';
 import { hexId } from '../etcd/ids';
+import { linkedAbort } from '../etcd/signals';
 import type { Asked } from './expiry';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
@@ -66,7 +67,7 @@ export class KeepAlive implements Disposable {
     let renewedOn = Date.now();
     let refused = 0;
     const meant = this.#options.source.present();
-    await pause(renewalWait(ttl), signal);
+    await this.#untilDue(ttl);
     while (!signal.aborted) {
       const { source, id, clock, renewed, log } = this.#options;
       const askedAt = clock();
@@ -79,7 +80,7 @@ export class KeepAlive implements Disposable {
         renewed(ttl, { askedAt, answeredAt: clock() });
         [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
         this.#set({ kind: 'kept', renewedAt: now() });
-        await pause(renewalWait(ttl), signal);
+        await this.#untilDue(ttl);
       } catch (error) {
         if (isAborted(signal)) return;
         const failure = failureOf(error);
@@ -99,6 +100,15 @@ export class KeepAlive implements Disposable {
         await pause(isRefused ? Math.min(refusedWait(refused++), renewalWait(ttl)) : AGAIN_MS, signal);
       }
     }
+  }
+
+  /** Another history ends the wait, so that the next renewal is refused now, not minutes later. */
+  async #untilDue(ttl: number): Promise<void> {
+    const wait = linkedAbort(this.#end.signal);
+    const histories = this.#options.source.onOtherHistory(() => wait.abort());
+    await pause(renewalWait(ttl), wait.signal);
+    void histories.dispose();
+    void wait.dispose();
   }
 
   #set(state: KeepAliveState): void {

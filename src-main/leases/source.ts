@@ -1,5 +1,6 @@
 import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
+import type { Disposable } from '../base/lifecycle';
 import type { EtcdClient } from '../etcd/links/client';
 import type { Meant } from '../etcd/meant';
 import { range } from '../etcd/calls/kv';
@@ -28,6 +29,8 @@ export interface LeaseSource {
   revoke(id: bigint, signal?: AbortSignal, meant?: Meant): Promise<void>;
   /** See `Lineage.present`. */
   present(): Meant;
+  /** Calls `listener` when `present` has become another cluster or history. */
+  onOtherHistory(listener: () => void): Disposable;
 }
 
 /**
@@ -45,6 +48,7 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
     keepAlive: (id, signal, meant) => keepAliveOnce(client(), id, { ...meant, ...(signal && { signal }) }),
     revoke: (id, unsent, meant) => revokeLease(client(), id, { unsent, ...meant }),
     present: () => client().lineage.present,
+    onOtherHistory: (listener) => client().lineage.onWentBack(listener),
   };
 }
 
