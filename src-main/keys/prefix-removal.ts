@@ -70,6 +70,14 @@ export async function removeInBatches(
     await checkLandmarks(client, await client.pick(), signal);
   };
 
+  /** A deleted key that is back and older than its deletion shows a restore, even one that compacted the landmarks. */
+  async function checkReturned(key: Uint8Array): Promise<void> {
+    const asked = client.lineage.ask();
+    const { kvs, header } = await range(client, { key, keysOnly: true }, { signal, ...ofCluster });
+    if (header && kvs.some(({ modRevision }) => modRevision < reached))
+      client.lineage.lacks(asked, { kind: 'delete', key, modRevision: reached }, header);
+  }
+
   /** Deletes one span; false when a newer key is in it, and nothing was deleted. */
   async function remove(span: KeyRange): Promise<boolean> {
     if (signal.aborted) throw new Failure('CANCELLED', { action: 'removePrefix' });
@@ -80,6 +88,7 @@ export async function removeInBatches(
     const asked = client.lineage.ask();
     const answer = await txnSince(client, since, { compare, success: [deleteOperation(span)] }, options);
     if (!answer.succeeded && gone) {
+      await checkReturned(gone);
       gone = null;
       await checkHistory();
       return remove(span);

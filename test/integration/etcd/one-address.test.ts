@@ -9,6 +9,7 @@ import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { countPrefix, getAtMember, removePrefix } from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { leaseSource } from '../../../src-main/leases/source';
+import { compactTo, presentRevision } from '../../../src-main/members/alarm-steps';
 import { etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
 import { startProxy } from '../../support/etcd/proxies';
 import { putAll } from '../../support/etcd/put-all';
@@ -68,10 +69,15 @@ it('a forwarded port that is switched back and forth leads to one cluster at a t
 });
 
 it.each([
-  ['two pages', 1000],
-  ['two batches of a page', 2000],
-])('a deletion ends when a cluster with its ID takes over between %s', async (_, after) => {
+  ['two pages', 1000, false],
+  ['two batches of a page', 2000, false],
+  ['two pages, and has compacted its history', 1000, true],
+])('a deletion ends when a cluster with its ID takes over between %s', async (_, after, compacts) => {
   const { second, proxy, client } = await start(twin, 2500, 2600);
+  if (compacts) {
+    for (let n = 0; n < 10; n++) await put(second.client, { key: Buffer.from('later') });
+    await compactTo(second.client, await presentRevision(second.client));
+  }
   const confirmed = await countPrefix(client, folder);
   const deleted = (count: number) => {
     if (count === after) proxy.redirect(second.port);
