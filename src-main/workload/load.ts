@@ -84,6 +84,10 @@ class Load {
   readonly #history: History;
   /** The revision of the last acknowledged write of each key. */
   readonly #latest = new Map<string, bigint>();
+  /** How many writes of each key were acknowledged. */
+  readonly #writes = new Map<string, number>();
+  /** Whether a key has fewer versions than that. Later writes have then covered a loss or a deletion. */
+  #lacksVersions = false;
   /** The value that each key had in the latest answer: what a swap expects. */
   readonly #seen = new Map<string, string | null>();
   #startedAt = performance.now();
@@ -195,11 +199,12 @@ class Load {
         return { key: this.#key(name), writtenAt: lastWriteTo(name, seenAt, lines), seenAt };
       }),
     ];
+    if (surprises.length === 0) return this.#lacksVersions ? null : false;
     const options = { deadlineMs: this.#answerMs };
     const found = await Promise.all(
       surprises.map((each) => isChangedByOther(this.#client, each, this.#writeShape, options)),
     );
-    return found.length > 0 && found.every((each) => each === null) ? null : found.includes(true);
+    return found.every((each) => each === null) ? null : found.includes(true);
   }
 
   /**
@@ -211,10 +216,9 @@ class Load {
     try {
       const all = { key: prefix, rangeEnd: prefixEnd(prefix), keysOnly: true };
       const { kvs } = await range(this.#client, all, { deadlineMs: this.#answerMs });
-      const found = kvs.map(({ key, modRevision }): [string, bigint] => [
-        Buffer.from(key).toString().slice(prefix.length),
-        modRevision,
-      ]);
+      const nameOf = (key: Uint8Array) => Buffer.from(key).toString().slice(prefix.length);
+      const found = kvs.map(({ key, modRevision }) => [nameOf(key), modRevision] as const);
+      this.#lacksVersions = kvs.some(({ key, version }) => version < (this.#writes.get(nameOf(key)) ?? 0));
       const missing = missingKeys(this.#latest, new Map(found));
       if (missing.length > 0) await keepAliveOnce(this.#client, this.#order.lease);
       return missing.length === 0 && this.#why.kind === 'other-history' ? null : missing;
@@ -312,6 +316,7 @@ class Load {
   /** Answers can overtake each other. */
   #acknowledged(key: string, revision: bigint): void {
     if (revision > (this.#latest.get(key) ?? 0n)) this.#latest.set(key, revision);
+    this.#writes.set(key, (this.#writes.get(key) ?? 0) + 1);
   }
 
   async #ask(endpoint: string, { key: name, value }: Operation, expected: string | null): Promise<Answer> {

@@ -45,7 +45,7 @@ export default {
     'other-clients':
       'Whether acknowledged writes are lost is not known: another client changed or deleted its keys.',
     'unknown-cause':
-      'Some keys differ from what the workload wrote. Either etcd lost writes, or another client changed the keys. Quorate cannot tell which, because etcd’s history is compacted or could not be read.',
+      'Some keys differ from what the workload wrote. Either etcd lost writes, or another client changed the keys. Quorate cannot tell which, for example because etcd’s history is compacted.',
     wrong:
       '1 acknowledged operation contradicts others, such as a read of an older value. | {n} acknowledged operations contradict others, such as reads of older values.',
     keysLeft:

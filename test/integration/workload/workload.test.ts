@@ -364,3 +364,14 @@ it.for(etcdFolders().slice(0, 1))(
       });
     }),
 );
+
+it('writes that are gone do not count as kept because later ones cover them', async () => {
+  const cluster = store.add(await startCluster({ size: 1 }));
+  const { workload, figures, ended } = await workloadOn(cluster);
+  await workload.start({ ...plan, readPercent: 0, keys: 1 });
+  await until('it has written', () => figures()?.acknowledged);
+  await cluster.etcdctl(['del', '--prefix', '']);
+  await until('it has written again', () => cluster.etcdctl(['get', '--prefix', '']));
+  await workload.stop();
+  expect((await ended()).check).toMatchObject({ missing: null, undecided: 'unknown-cause' });
+});
