@@ -24,7 +24,7 @@ import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
 import { Patience, type Traffic } from './patience';
 import { EtcdStream, type StreamListener } from './stream';
-import { type Authenticate, noTokens, SignIns, type Tokens } from './token';
+import { type Authenticate, noTokens, SignIns, soon, type Tokens } from './token';
 import { showsLife } from './verdict';
 import { Wire } from './wire';
 
@@ -79,6 +79,8 @@ export interface ChannelCallOptions extends CallOptions {
 export type StreamOptions = Pick<CallOptions, 'signal'>;
 
 const DEFAULT_DEADLINE_MS = 5000;
+/** A member hashes a password within this time. Milliseconds. */
+const SIGN_IN_MS = 1000;
 
 /** A token goes into a header of each call: it is a text of ASCII, and short. etcd's own have up to a kilobyte. */
 const TOKEN = /^[!-~]{1,16384}$/;
@@ -105,6 +107,7 @@ export class EtcdChannel implements Disposable {
   readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<{ fail(error: unknown): void }>();
+  #signingIn: Promise<unknown> | null = null;
   #measuring = false;
   #closed = false;
 
@@ -134,7 +137,10 @@ export class EtcdChannel implements Disposable {
     this.#route = route;
     this.#tokens = tokens;
     this.#lineage = lineage;
-    this.#wire.onLost(() => lineage.sights.interrupt(endpoint));
+    this.#wire.onLost(() => {
+      lineage.sights.interrupt(endpoint);
+      tokens.doubt(endpoint);
+    });
   }
 
   /**
@@ -252,6 +258,14 @@ export class EtcdChannel implements Disposable {
     await this.#tokens.separate(this.endpoint, this.#authenticate(options)).catch(() => undefined);
   }
 
+  /** Call this when the member has a leader. After a lost connection it runs `signInHere`, and calls wait a moment for that. */
+  signInAfterLoss(): void {
+    if (!this.#tokens.isDoubted(this.endpoint)) return;
+    this.#signingIn ??= soon(this.signInHere(), this.patience.answerMs(SIGN_IN_MS)).then(
+      () => (this.#signingIn = null),
+    );
+  }
+
   /** Calls `listener` each time an open connection is lost, which reveals a killed process at once. */
   onLost(listener: () => void): Disposable {
     return this.#wire.onLost(listener);
@@ -278,6 +292,7 @@ export class EtcdChannel implements Disposable {
 
   #token(options: ChannelCallOptions): Promise<string | null> {
     if (options.anonymous === true) return Promise.resolve(null);
+    if (this.#signingIn) return this.#signingIn.then(() => this.#token(options));
     return this.#tokens.at(this.endpoint).get(this.#authenticate(options), this.patience);
   }
 

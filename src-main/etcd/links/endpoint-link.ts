@@ -145,13 +145,14 @@ export class EndpointLink implements Disposable {
       const { version, isLearner } = await this.call((channel) => statusOf(channel, this.gapMs));
       this.#version = shown(version);
       this.#isLearner = isLearner;
-      return true;
     } catch (error) {
       if (!isFailure(error) || !showsLife(error)) throw error;
       // Newer servers show their status to users only, but they check for a leader before they check the
       // user.
-      return error.code !== 'NO_LEADER';
+      if (error.code === 'NO_LEADER') return false;
     }
+    this.channel.signInAfterLoss();
+    return true;
   }
 
   #answered(): void {

@@ -30,6 +30,10 @@ export interface Tokens {
    * and then keeps the old token.
    */
   separate(endpoint: string, authenticate: Authenticate): Promise<void>;
+  /** The connection to an endpoint was lost, so a restored cluster may answer next. */
+  doubt(endpoint: string): void;
+  /** True from `doubt` until `separate` succeeds there. */
+  isDoubted(endpoint: string): boolean;
 }
 
 export const noTokens: Tokens = {
@@ -38,6 +42,8 @@ export const noTokens: Tokens = {
   renew: () => false,
   at: () => noTokens,
   separate: () => Promise.resolve(),
+  doubt: () => undefined,
+  isDoubted: () => false,
 };
 
 /** A password, or a function that gets it when it is needed. */
@@ -63,6 +69,7 @@ export class UserTokens implements Tokens {
   readonly #separate = new Map<string, UserTokens>();
   /** By endpoint: when `separate` may sign in again. */
   readonly #notBefore = new Map<string, number>();
+  readonly #doubted = new Set<string>();
   #token: { readonly value: string | null } | null = null;
   #asking: Promise<string | null> | null = null;
 
@@ -105,6 +112,15 @@ export class UserTokens implements Tokens {
       .#ask(authenticate)
       .finally(() => this.#notBefore.set(endpoint, performance.now() + SEPARATE_AGAIN_MS));
     this.#separate.set(endpoint, own);
+    this.#doubted.delete(endpoint);
+  }
+
+  doubt(endpoint: string): void {
+    this.#doubted.add(endpoint);
+  }
+
+  isDoubted(endpoint: string): boolean {
+    return this.#doubted.has(endpoint);
   }
 
   async #ask(authenticate: Authenticate): Promise<string | null> {
@@ -153,7 +169,7 @@ export class SignIns {
 }
 
 /** Resolves when the promise has settled either way, or the wait is over. */
-async function soon(promise: Promise<unknown>, waitMs: number): Promise<void> {
+export async function soon(promise: Promise<unknown>, waitMs: number): Promise<void> {
   const late = new AbortController();
   const settled = promise.then(
     () => late.abort(),

@@ -5,7 +5,7 @@ import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
-import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
+import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
 
 const key = Uint8Array.of(1);
@@ -18,15 +18,36 @@ function clientOf(...servers: LyingServer[]): EtcdClient {
   return client;
 }
 
-it('a watch that is behind and gets nothing is opened again', async () => {
+function watchOf(client: EtcdClient): WatchSession {
+  const listener = { events: vi.fn(), gap: vi.fn(), uncertain: vi.fn(), wentBack: vi.fn() };
+  const watch = new WatchSession(client, { key, startRevision: 2n }, listener, silentLog);
+  onTestFinished(() => watch.dispose());
+  return watch;
+}
+
+it.each<[string, Lie]>([
+  [
+    'is behind and gets nothing',
+    (reply) => reply.send(encoded(WatchResponseSchema, { header, created: true })),
+  ],
+  ['is never taken', () => undefined],
+])('a watch that %s is opened again', async (_, lie) => {
   const server = await LyingServer.start([
-    [Watch.method.watch, (reply) => reply.send(encoded(WatchResponseSchema, { header, created: true }))],
+    [Watch.method.watch, lie],
     [KV.method.range, answering(encoded(KV.method.range.output, { header }))],
   ]);
-  const listener = { events: vi.fn(), gap: vi.fn(), uncertain: vi.fn(), wentBack: vi.fn() };
-  const watch = new WatchSession(clientOf(server), { key, startRevision: 2n }, listener, silentLog);
-  onTestFinished(() => watch.dispose());
+  watchOf(clientOf(server));
   await until('it is opened again', () => server.calls.get('Watch') === 2);
+});
+
+it('a watch does not resume while the check of its history gets no answer', async () => {
+  const server = await LyingServer.start([[KV.method.range, () => undefined]]);
+  const client = clientOf(server);
+  client.lineage.reached(5n);
+  client.lineage.saw(client.lineage.ask(), { kind: 'put', key, modRevision: 5n });
+  watchOf(client);
+  await until('it checks again', () => server.calls.get('Range') === 2);
+  expect(server.calls.has('Watch')).toBe(false);
 });
 
 it('a member that answers probes but no read does not get the next call', async () => {

@@ -44,6 +44,16 @@ describe.concurrent.each(etcdFolders())(
       return { client, watch, listener, restore };
     }
 
+    it('the keys are listed without waiting for a deadline', async ({ onTestFinished }) => {
+      const store = new DisposableStore();
+      onTestFinished(() => store.dispose());
+      const { client, watch, restore } = await watching(store);
+      watch.dispose();
+      restore();
+      const keyspace = store.add(new Keyspace(etcdSource(client, silentLog), silentLog));
+      await until('it has the restored keys', () => keyspace.status.value.keys === 2);
+    });
+
     it('a watch goes on', async ({ onTestFinished }) => {
       const store = new DisposableStore();
       onTestFinished(() => store.dispose());
@@ -52,16 +62,15 @@ describe.concurrent.each(etcdFolders())(
       await until('it has the new changes', () => watch.revision === 3n);
     });
 
-    it('a watch notices the other history, although a listing sees it first', async ({ onTestFinished }) => {
+    it('a watch notices the other history, also while the keys are listed', async ({ onTestFinished }) => {
       const store = new DisposableStore();
       onTestFinished(() => store.dispose());
       const { client, watch, listener, restore } = await watching(store);
       await put(client, { key: Buffer.from('undone') });
       await until('it has the change', () => watch.revision === 2n);
       restore();
-      await until('it is interrupted', () => watch.state.value.kind === 'connecting');
       store.add(new Keyspace(etcdSource(client, silentLog), silentLog));
-      await until('it is open again', () => watch.state.value.kind === 'open');
+      await until('it has gone on', () => watch.revision === 3n);
       expect(listener.wentBack).toHaveBeenCalled();
     });
   },
