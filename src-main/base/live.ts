@@ -127,3 +127,13 @@ export function aborted(signal: AbortSignal): Promise<void> {
     else signal.addEventListener('abort', () => resolve(), { once: true });
   });
 }
+
+/** Resolves when the promise has settled either way, or the wait is over. */
+export async function soon(promise: Promise<unknown>, waitMs: number): Promise<void> {
+  const late = new AbortController();
+  const settled = promise.then(
+    () => late.abort(),
+    () => late.abort(),
+  );
+  await Promise.race([settled, pause(waitMs, late.signal)]);
+}

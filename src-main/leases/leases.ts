@@ -181,8 +181,10 @@ export class Leases implements Disposable {
   ): Promise<RevokeResult> {
     const now =
       confirmed === null ? null : await this.countKeys(connection, id, { ...options, heldAs: 'LeaseRevoke' });
-    const areOthers = checksum !== undefined && checksum !== now?.checksum;
-    if (now && now.keys > (areOthers ? 0 : (confirmed ?? 0))) return { kind: 'changed', keys: now.keys };
+    if (now && now.keys > 0) {
+      const areOthers = checksum !== undefined && checksum !== now.checksum;
+      if (areOthers || now.keys > (confirmed ?? 0)) return { kind: 'changed', keys: now.keys };
+    }
     const leases = this.#of(connection);
     await this.#recorded(connection, revokeCommand(id), () =>
       leases.source.revoke(idOf(id), options.signal, meantFor(options)),

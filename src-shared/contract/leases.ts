@@ -112,7 +112,7 @@ export const leasesStatus = v.object({
 export type LeasesStatus = v.InferOutput<typeof leasesStatus>;
 
 const ofLease = { connection: connectionRef, id: leaseId };
-/** Of the names of counted keys. It shows when some were replaced by as many others. */
+/** Covers the names of the counted keys, so it changes even when their number does not. */
 const checksum = v.optional(count);
 const ofList = { list: v.string() };
 

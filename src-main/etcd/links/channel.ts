@@ -10,6 +10,7 @@ import type {
 import { create, toBinary } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
+import { soon } from '../../base/live';
 import { callFailure, wantsNewToken } from '../failures';
 import { Damaged } from '../fields';
 import { Auth } from '../gen/auth_pb';
@@ -24,7 +25,7 @@ import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
 import { Patience, type Traffic } from './patience';
 import { EtcdStream, type StreamListener } from './stream';
-import { type Authenticate, noTokens, SignIns, soon, type Tokens } from './token';
+import { type Authenticate, noTokens, SignIns, type Tokens } from './token';
 import { showsLife } from './verdict';
 import { Wire } from './wire';
 

@@ -1,7 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { Allowance } from '../../base/allowance';
 import { type Failure, isFailure } from '../../base/failure';
-import { pause } from '../../base/live';
+import { soon } from '../../base/live';
 import { Backoff } from '../../base/pace/backoff';
 import { asFailure } from '../failures';
 import type { AuthenticateRequestSchema, AuthenticateResponse } from '../gen/auth_pb';
@@ -166,16 +166,6 @@ export class SignIns {
     this.#last = { answer, until: performance.now() + Math.max(pacedMs, refusedMs) };
     return answer;
   }
-}
-
-/** Resolves when the promise has settled either way, or the wait is over. */
-export async function soon(promise: Promise<unknown>, waitMs: number): Promise<void> {
-  const late = new AbortController();
-  const settled = promise.then(
-    () => late.abort(),
-    () => late.abort(),
-  );
-  await Promise.race([settled, pause(waitMs, late.signal)]);
 }
 
 /** Authentication is off: anybody may do everything. */

@@ -6,7 +6,7 @@ const FIRST_MS = 15_000;
 
 /**
  * Notices when a watch is behind and its stream brings nothing, as when a proxy has lost the stream but not the connection.
- * Each stall doubles the wait for the next, because the member may only need long for a large revision.
+ * Each stall doubles the wait for the next, because the member may just be slow to send a large revision.
  */
 export class Stall {
   #afterMs = FIRST_MS;

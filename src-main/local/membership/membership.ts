@@ -3,10 +3,9 @@ import { MOST_NODES, withoutRemoved } from '@shared/contract/local';
 import { keepsStatus } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { errorText, Failure, isFailure, partsOf } from '../../base/failure';
-import { pause } from '../../base/live';
+import { pause, soon } from '../../base/live';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { addLearner, memberList, moveLeader, promoteMember, removeMember } from '../../etcd/calls/cluster';
-import { asFailure } from '../../etcd/failures';
 import { hexId } from '../../etcd/ids';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
@@ -145,7 +144,7 @@ export class Membership {
   }
 
   /**
-   * Call this before the cluster stops: one of etcd 3.4 that never had a key could not be updated otherwise (see `saveIndex`).
+   * Call this before the cluster stops: otherwise an etcd 3.4 cluster that never had a key could not be updated (see `saveIndex`).
    * Does nothing unless all nodes serve. Takes a second at most, and ignores failures.
    */
   async prepareUpdate(): Promise<void> {
@@ -153,7 +152,7 @@ export class Membership {
     const isUnused = (node: LocalNode) => node.serves && this.#members.row(node)?.status?.revision === '1';
     if (nodes.length < 2 || !nodes.every(isUnused)) return;
     const saved = this.#members.ask(null, (channel) => saveIndex(channel, this.#cluster));
-    await Promise.race([saved.catch(asFailure), pause(PREPARES_WITHIN_MS)]);
+    await soon(saved, PREPARES_WITHIN_MS);
   }
 
   /** Gives a learner a vote as soon as it has caught up. */

@@ -78,7 +78,7 @@ async function confirm(): Promise<void> {
     );
     if (result.kind === 'changed') {
       conflicted(name);
-      // Without a checksum, or a client that keeps replacing its key would prevent the revoke.
+      // The checksum is dropped. Otherwise a client that keeps replacing its key would prevent the revoke.
       counted.value = { keys: result.keys, ...from };
       changed.value = true;
       typed.value = '';

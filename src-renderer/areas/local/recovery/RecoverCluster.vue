@@ -108,7 +108,7 @@ const ahead = computed(() => {
   const isKnown = own && most && !hadAuth.value && !isBusy.value && !isDone.value;
   return isKnown && BigInt(most) > BigInt(own) ? best.value?.name : undefined;
 });
-// A quorum that is lost again is another outage, which an earlier choice does not fit.
+// When the quorum returns and is lost again, the earlier choice is out of date.
 watch([open, isNeedless], () => {
   picked.value = null;
   failed.value = null;
