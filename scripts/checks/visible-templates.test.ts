@@ -62,6 +62,8 @@ const KNOWN = new Set([
   'src-renderer/ui/overlays/UiHint.vue',
   'src-renderer/ui/editor/hex.ts',
   'src-renderer/areas/terminal/screen.ts',
+  // It only reads a button's text.
+  'src-renderer/ui/buttons/one-press.ts',
   // The sign for an invisible character, and a date.
   'src-renderer/ui/editor/signs.ts',
   'src-renderer/ui/editor/unix-times.ts',
