@@ -54,16 +54,14 @@ it.each(['electron.vite.config.ts', 'vitest.config.ts'])('%s compiles templates 
   expect(source).not.toContain("'@vitejs/plugin-vue'");
 });
 
-/** Ways to put text into the page that no template sees. What is there now is ours, or visible already. */
+/** Ways to put text into the page that no template sees. What is there now is ours, or visible already. `?.` cannot assign. */
 const PAST =
-  /\b(?:innerHTML|outerHTML|innerText|textContent|insertAdjacent\w+|createTextNode)\b|document\.title|setAttribute\(/;
+  /\b(?:innerHTML|outerHTML|innerText|(?<!\?\.)textContent|insertAdjacent\w+|createTextNode)\b|document\.title|setAttribute\(/;
 const KNOWN = new Set([
   // Sets an ID of ours as `aria-describedby`.
   'src-renderer/ui/overlays/UiHint.vue',
   'src-renderer/ui/editor/hex.ts',
   'src-renderer/areas/terminal/screen.ts',
-  // It only reads a button's text.
-  'src-renderer/ui/buttons/one-press.ts',
   // The sign for an invisible character, and a date.
   'src-renderer/ui/editor/signs.ts',
   'src-renderer/ui/editor/unix-times.ts',
