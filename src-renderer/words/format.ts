@@ -130,3 +130,10 @@ export function shortened(text: string, longest = 200): string {
 export function shortenedToEnd(text: string, longest = 200): string {
   return text.length > longest ? `…${text.slice(-longest).replace(/^\p{Surrogate}/u, '')}` : text;
 }
+
+/** How many characters two texts share at their start. */
+export function sharedStart(some: string, other: string): number {
+  let at = 0;
+  while (at < some.length && at < other.length && some[at] === other[at]) at++;
+  return at;
+}

@@ -1,6 +1,7 @@
 import { toText } from '@shared/bytes';
 import type { CutBytes } from '@shared/contract/watch';
 import { MASK, maskStored } from '@shared/values/secrets';
+import { sharedStart } from '../../words/format';
 
 /** Bytes of a key or a value that a row draws: more never fits. */
 const DRAWN = 300;
@@ -65,12 +66,6 @@ function shortened(removed: string): string {
   const isSplit =
     together.test(removed.slice(REMOVED - 1, REMOVED + 1)) && !/\w/.test(removed.charAt(REMOVED));
   return `${removed.slice(0, isSplit ? REMOVED - 1 : REMOVED)}…`;
-}
-
-function sharedStart(some: string, other: string): number {
-  let at = 0;
-  while (at < some.length && at < other.length && some[at] === other[at]) at++;
-  return at;
 }
 
 function sharedEnd(some: string, other: string): number {

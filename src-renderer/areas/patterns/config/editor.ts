@@ -11,7 +11,7 @@ import { cancellableCalls } from '../../../rpc/cancellable';
 import { engine } from '../../../rpc/engine';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
-import { formatNumber, shortened } from '../../../words/format';
+import { formatNumber, sharedStart, shortened } from '../../../words/format';
 import { hasSecret, readingOf } from './reading';
 
 /** A longer value needs a real editor. Characters. */
@@ -156,7 +156,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
     const readable = (each: string) => (isMasked.value && readingOf(each).masked) || each;
     const text = readable(value);
-    const same = other && text.length > longest ? sharedLength(text, readable(other)) : 0;
+    const same = other && other !== value && text.length > longest ? sharedStart(text, readable(other)) : 0;
     return shortened(same > longest / 2 ? `…${text.slice(same - longest / 4)}` : text, longest);
   }
 
@@ -196,12 +196,4 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
         ? keys.map(({ name, before, lease }) => ({ ...editOf(name, before), lease }))
         : null,
   });
-}
-
-/** How many characters two texts share at their start; 0 when they are equal. */
-function sharedLength(one: string, other: string): number {
-  if (one === other) return 0;
-  let at = 0;
-  while (one[at] === other[at]) at++;
-  return at;
 }
