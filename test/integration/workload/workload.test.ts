@@ -365,7 +365,7 @@ it.for(etcdFolders().slice(0, 1))(
     }),
 );
 
-it('writes that are gone do not count as kept because later ones cover them', async () => {
+it('later writes do not hide the loss of earlier ones', async () => {
   const cluster = store.add(await startCluster({ size: 1 }));
   const { workload, figures, ended } = await workloadOn(cluster);
   await workload.start({ ...plan, readPercent: 0, keys: 1 });
