@@ -200,6 +200,25 @@ describe('by the keyboard alone', () => {
     expect(await leased()).toBe(false);
   });
 
+  it('a hint that closes before it was drawn does not stay to take the next Escape', async () => {
+    await keyboard.press('Tab');
+    const withHint = page.locator('button[data-hint]:enabled:visible').first();
+    const counts = await withHint.evaluate(async (hinted: HTMLElement) => {
+      const countInThisFrame = async () => {
+        for (let turn = 0; turn < 100; turn++) await Promise.resolve();
+        return document.querySelectorAll('[data-hint-text]').length;
+      };
+      hinted.focus();
+      hinted.blur();
+      while (await countInThisFrame()) await new Promise(requestAnimationFrame);
+      hinted.focus();
+      const shown = await countInThisFrame();
+      hinted.blur();
+      return [shown, await countInThisFrame()];
+    });
+    expect(counts).toEqual([1, 0]);
+  });
+
   it('formatted JSON is edited by typing, from the first character on', async () => {
     await etcdctl('put', LOCK, '{"a":1}');
     await page.getByText('Formatted view; stored whitespace differs.').waitFor();
