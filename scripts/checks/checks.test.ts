@@ -144,6 +144,13 @@ describe('the counts', () => {
     ]);
   });
 
+  it('leave out the stack frames of libraries', () => {
+    const stack = 'Error: late\n    at sum.ts:1:1\n    at run (node_modules/runner.js:2:2)';
+    expect(countsOf([], [{ ...error('late'), stack }]).failures).toEqual([
+      'during no test\nError: late\n    at sum.ts:1:1',
+    ]);
+  });
+
   it('have a failure when the run ended badly without one, or wrote no counts', () => {
     const good = { passed: 5, failures: [] };
     const bad = { passed: 5, failures: ['a sum'] };

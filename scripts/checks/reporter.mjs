@@ -47,11 +47,13 @@ export function countsOf(modules, between) {
   return { passed, failures };
 }
 
+/** Leaves out the stack frames of libraries, which would push a test's later errors out of the summary. */
 function told(/** @type {string} */ what, /** @type {readonly TestError[]} */ errors) {
   return [
     what,
     ...errors.map(({ message, stack }) => (stack?.includes(message) ? stack : `${message}\n${stack ?? ''}`)),
   ]
     .join('\n')
+    .replaceAll(/\n +at .*(?:node_modules|<anonymous>\)).*/g, '')
     .trim();
 }
