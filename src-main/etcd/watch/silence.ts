@@ -1,39 +1,110 @@
+import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
+import type { EndpointLink } from '../links/endpoint-link';
 
-/** The check interval, in milliseconds; the times below are rounded to it. */
+/** The check interval, in milliseconds; the next three times are rounded to it. */
 const STEP_MS = 1000;
 /** After this much silence the stream is asked for a sign of life; if none comes, its member is checked. */
 const ASK_AFTER_MS = 2000;
 const DOUBT_AFTER_MS = 3000;
+/** A member takes a watch within this time, or longer on a slow link. */
+const CREATED_MS = 3000;
+/** How long a watch that is behind waits on an idle connection, the first time. */
+const STALLED_MS = 15_000;
 
-/** What to do about a silent stream, which usually just has nothing to say. */
-export interface SilenceOptions {
-  /** Asks the other end for a sign of life. */
-  readonly ask: () => void;
-  /** Called when no sign came. */
-  readonly doubt: () => void;
+/** How often one watch has stalled. Each stall doubles the next wait, because the member may just be slow to send a large revision. */
+export interface Stalls {
+  count: number;
 }
 
-/** Notices when a stream is silent for longer than a healthy member would be. */
-export class Silence implements Disposable {
-  readonly #timer: NodeJS.Timeout;
-  #steps = 0;
+export interface SilenceOptions {
+  readonly link: EndpointLink;
+  readonly stalls: Stalls;
+  /** Asks the stream for a sign of life. */
+  readonly ask: () => void;
+  /** Makes a linearizable read. */
+  readonly confirm: (signal: AbortSignal) => Promise<unknown>;
+  readonly end: (failure: Failure) => void;
+}
 
-  constructor({ ask, doubt }: SilenceOptions) {
-    this.#timer = setInterval(() => {
-      this.#steps++;
-      const quietMs = this.#steps * STEP_MS;
-      if (quietMs === ASK_AFTER_MS) ask();
-      else if (quietMs >= DOUBT_AFTER_MS) doubt();
-    }, STEP_MS);
+/**
+ * Decides when a silent watch stream is dead. Usually it just has nothing to say. It is dead when:
+ *
+ * - its member fails a probe;
+ * - it gets no first response although a later read does. After a restore, a member waits for ever for the Raft index in an old
+ *   token, and the read signs in again;
+ * - it is behind and brings nothing, as when a proxy has lost the stream but not the connection.
+ */
+export class Silence implements Disposable {
+  readonly #options: SilenceOptions;
+  readonly #timer = setInterval(() => this.#step(), STEP_MS);
+  /** Aborts at the first response. */
+  readonly #unanswered = new AbortController();
+  #quietMs = 0;
+  /** The last read made for want of a first response, and at which `#quietMs` it ended; null while one is under way. */
+  #read: { readonly isAnswered: boolean; readonly atMs: number } | null = { isAnswered: false, atMs: 0 };
+  #stalling: Disposable | null = null;
+
+  constructor(options: SilenceOptions) {
+    this.#options = options;
   }
 
   /** Call this for each message of the stream. */
   heard(): void {
-    this.#steps = 0;
+    this.#quietMs = 0;
+    if (!this.#unanswered.signal.aborted) this.#unanswered.abort();
+    if (this.#stalling) this.expectEvents(true);
+  }
+
+  /** Says whether the member owes events. */
+  expectEvents(areOwed: boolean): void {
+    void this.#stalling?.dispose();
+    this.#stalling = null;
+    if (!areOwed) return;
+    const { link, stalls } = this.#options;
+    const afterMs = STALLED_MS * 2 ** stalls.count;
+    this.#stalling = link.channel.whenIdle(afterMs, () => {
+      stalls.count++;
+      this.#endAsLate(afterMs);
+    });
   }
 
   dispose(): void {
     clearInterval(this.#timer);
+    this.#unanswered.abort();
+    this.expectEvents(false);
+  }
+
+  #step(): void {
+    this.#quietMs += STEP_MS;
+    if (this.#quietMs === ASK_AFTER_MS) this.#options.ask();
+    else if (this.#quietMs >= DOUBT_AFTER_MS) void this.#probe();
+    if (!this.#unanswered.signal.aborted) void this.#endIfIgnored();
+  }
+
+  async #probe(): Promise<void> {
+    const { link, end } = this.#options;
+    try {
+      if (!(await link.probe())) end(new Failure('NO_LEADER', { endpoint: link.endpoint }));
+    } catch (error) {
+      if (isFailure(error)) end(error);
+    }
+  }
+
+  async #endIfIgnored(): Promise<void> {
+    const { link, confirm } = this.#options;
+    const afterMs = Math.round(link.patience.answerMs(CREATED_MS) / STEP_MS) * STEP_MS;
+    if (!this.#read || this.#quietMs < this.#read.atMs + afterMs) return;
+    if (this.#read.isAnswered) {
+      this.#endAsLate(afterMs);
+      return;
+    }
+    this.#read = null;
+    const [{ status }] = await Promise.allSettled([confirm(this.#unanswered.signal)]);
+    this.#read = { isAnswered: status === 'fulfilled', atMs: this.#quietMs };
+  }
+
+  #endAsLate(afterMs: number): void {
+    this.#options.end(new Failure('DEADLINE_EXCEEDED', { endpoint: this.#options.link.endpoint, afterMs }));
   }
 }

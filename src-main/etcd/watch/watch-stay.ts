@@ -14,8 +14,7 @@ import type { Lineage } from '../links/lineage';
 import type { EtcdStream } from '../links/stream';
 import { subjectOf } from '../subject';
 import { Lag } from './lag';
-import { Silence } from './silence';
-import type { Stall } from './stall';
+import { Silence, type Stalls } from './silence';
 import { UnfinishedRevision } from './unfinished-revision';
 import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
@@ -25,9 +24,6 @@ import { readResponse, type WatchAnswer, watchCall } from './watch-response';
  * them, but an endless flood would take a whole core.
  */
 const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
-
-/** A member takes a watch within this time, or longer on a slow link. Milliseconds. */
-const CREATED_MS = 3000;
 
 export interface Stay {
   readonly link: EndpointLink;
@@ -45,7 +41,7 @@ export interface Stay {
   /** The watch is behind that revision, or no longer (null). */
   readonly behind: (revision: bigint | null) => void;
   /** Shared by the stays of one watch. */
-  readonly stall: Stall;
+  readonly stalls: Stalls;
   readonly signal: AbortSignal;
 }
 
@@ -73,19 +69,9 @@ export async function watchAt({
   const unfinished = store.add(new UnfinishedRevision(stay.lineage));
   const idle = new Allowance(IDLE_AT_ONCE, IDLE_EVERY_MS);
   let restMs = 0;
-  const unanswered = new AbortController();
-  store.defer(() => unanswered.abort());
-  let isBehind = false;
-  const stalled = (afterMs: number) =>
-    end(new Failure('DEADLINE_EXCEEDED', { endpoint: link.endpoint, afterMs }));
-  // etcd can take minutes to split a revision into parts.
-  const expectMore = () =>
-    isBehind && !request.fragment ? stay.stall.wait(link.channel, stalled) : stay.stall.cancel();
-  store.defer(() => stay.stall.cancel());
   try {
     function* taken(bytes: Uint8Array): Generator<unknown, void> {
       silence.heard();
-      if (!unanswered.signal.aborted) unanswered.abort();
       const response = yield* read(bytes);
       restMs = response instanceof Damaged || response.events ? 0 : idle.spend();
       if (response instanceof Damaged) stream.fail(response);
@@ -99,7 +85,6 @@ export async function watchAt({
       else if (yield* take(response)) end(null);
       else lag.heard(promisedBy(response));
       silence.heard();
-      expectMore();
     }
     const stream: EtcdStream<typeof WatchRequestSchema> = await link.channel.stream(
       watchCall,
@@ -119,21 +104,15 @@ export async function watchAt({
     );
     store.add(stream);
     const ask = () => stream.send({ requestUnion: { case: 'progressRequest', value: {} } });
-    const { lineage, covered, confirm } = stay;
+    const { lineage, covered, confirm, stalls } = stay;
+    const silence = store.add(new Silence({ link, stalls, ask, confirm, end }));
     const tell = (behind: bigint | null) => {
-      isBehind = behind !== null;
-      expectMore();
+      // etcd can take minutes to split a revision into parts.
+      silence.expectEvents(behind !== null && !request.fragment);
       stay.behind(behind);
     };
     const lag = store.add(new Lag({ lineage, patience: link.patience, covered, ask, confirm, tell }));
-    const silence = store.add(
-      new Silence({
-        ask,
-        doubt: () => void lookAfter(link, end),
-      }),
-    );
     stream.send({ requestUnion: { case: 'createRequest', value: request } });
-    void endIfIgnored(link, confirm, end, unanswered.signal);
     const failure = await ended;
     await stream.dispose();
     return failure;
@@ -160,38 +139,6 @@ function endIfDown({ health }: EndpointLink, end: (failure: Failure) => void): v
   if (health.state !== 'fails' || !health.failure) return;
   const { code, data } = health.failure;
   end(new Failure(code, data));
-}
-
-/**
- * Ends a watch that gets no response although a later read does. After a restore, a member waits for ever for the Raft index in
- * an old token; the read then signs in again. `signal` aborts at the first response.
- */
-async function endIfIgnored(
-  { endpoint, patience }: EndpointLink,
-  confirm: Stay['confirm'],
-  end: (failure: Failure) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  const afterMs = Math.round(patience.answerMs(CREATED_MS));
-  for (let isRead = false; ;) {
-    await pause(afterMs, signal);
-    if (signal.aborted) return;
-    if (isRead) break;
-    isRead = await confirm(signal).then(
-      () => true,
-      () => false,
-    );
-  }
-  end(new Failure('DEADLINE_EXCEEDED', { endpoint, afterMs }));
-}
-
-/** A member that still answers is merely quiet. */
-async function lookAfter(link: EndpointLink, end: (failure: Failure) => void): Promise<void> {
-  try {
-    if (!(await link.probe())) end(new Failure('NO_LEADER', { endpoint: link.endpoint }));
-  } catch (error) {
-    if (isFailure(error)) end(error);
-  }
 }
 
 /** A compaction ends a watch only when it is above the watch's start. */

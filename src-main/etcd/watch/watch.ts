@@ -14,7 +14,6 @@ import type { EndpointLink } from '../links/endpoint-link';
 import type { Landmark, WentBack } from '../links/lineage';
 import { linkedAbort } from '../signals';
 import { type Completed, EventAssembler } from './event-assembler';
-import { Stall } from './stall';
 import { range } from '../calls/kv';
 import { checkLandmarks, losesDeletions, startIsCertain } from './watch-start';
 import type { WatchAnswer } from './watch-response';
@@ -97,7 +96,7 @@ export class WatchSession implements Disposable {
   readonly #state = new LiveValue<WatchState>({ kind: 'connecting', failure: null });
   readonly #assembler: EventAssembler;
   readonly #ended = new AbortController();
-  readonly #stall = new Stall();
+  readonly #stalls = { count: 0 };
   readonly #histories: Disposable;
   /** Ends the stay at a member. */
   #staying = new AbortController();
@@ -228,7 +227,7 @@ export class WatchSession implements Disposable {
           fragment: this.#inParts,
         },
         health,
-        stall: this.#stall,
+        stalls: this.#stalls,
         take: (response) => this.#take(response, found, startRevision),
         lineage,
         covered: () => this.#assembler.next - 1n,
