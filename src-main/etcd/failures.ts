@@ -89,11 +89,6 @@ export function wantsNewToken(error: unknown): boolean {
   return server !== null && isTokenRefused(server);
 }
 
-/** Whether a user's call failed only because of its token. All other problems with users need a person to fix them. */
-export function isTokenStale({ code, cause }: Failure): boolean {
-  return code === 'AUTH_FAILED' && wantsNewToken(cause);
-}
-
 /** Whether a failed call never left this machine because there was no connection to send it on. */
 export function wasNeverSent(failure: Failure): boolean {
   if (failure.code !== 'ENDPOINT_UNREACHABLE') return false;

@@ -43,7 +43,7 @@ const sentences: readonly Sentence[] = [
     ({ endpoint, user }, cause) =>
       user === null
         ? new Failure('AUTH_REQUIRED', { endpoint }, cause)
-        : new Failure('AUTH_FAILED', { endpoint, user }, cause),
+        : new Failure('TOKEN_REFUSED', { endpoint, user }, cause),
   ],
   [
     // For a call without a user: its certificate names a user that does not exist.

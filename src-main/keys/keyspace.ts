@@ -1,4 +1,5 @@
 import type { FailureValue } from '@shared/contract/base/failures';
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { KeyChange, KeyRange, KeysStatus } from '@shared/contract/keys';
 import { Backoff, refusedWait } from '../base/pace/backoff';
 import { errorText, Failure } from '../base/failure';
@@ -23,15 +24,10 @@ const WAITS_MS = [500, 1000, 2000, 5000] as const;
 /** Ranges that a user may read, at most; each takes a watch. */
 const MAX_RANGES = 100;
 
-/** Failures that only a person can fix; asking again at once would give the same answer. */
+/** Failures that only a person can fix, besides denied access; asking again at once would give the same answer. */
 const refusals: ReadonlySet<string> = new Set([
-  'PERMISSION_DENIED',
   'TOO_MANY_GRANTS',
   'DIFFERENT_CLUSTERS',
-  'AUTH_FAILED',
-  'AUTH_REQUIRED',
-  'CERTIFICATE_USER_UNKNOWN',
-  'PASSWORD_MISSING',
   'NOT_ETCD',
   'TLS_MISMATCH',
   'CERTIFICATE_OTHER_NAME',
@@ -229,7 +225,8 @@ export class Keyspace implements Disposable {
     this.#tell({ phase: { kind: 'failed', failure } });
     // To find out whether the keys fit by now, the cluster would have to send them all.
     if (failure.code === 'KEYS_TOO_LARGE') await aborted(signal);
-    else if (refusals.has(failure.code)) await pause(refusedWait(failures), signal);
+    else if (isAccessDenied(failure.code) || refusals.has(failure.code))
+      await pause(refusedWait(failures), signal);
     else await pause(WAITS_MS[Math.min(failures, WAITS_MS.length - 1)] ?? 0, signal);
   }
 

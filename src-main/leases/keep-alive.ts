@@ -1,3 +1,4 @@
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { KeepAliveState } from '@shared/contract/leases';
 import { causeText, Failure, failureOf } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
@@ -13,14 +14,6 @@ import type { LeaseSource } from './source';
 
 /** The pause between attempts while nobody answers; a short lease has little time. Milliseconds. */
 const AGAIN_MS = 200;
-
-/** Failures that only a person can fix, which may happen in time. */
-const refusals: ReadonlySet<string> = new Set([
-  'PERMISSION_DENIED',
-  'AUTH_FAILED',
-  'AUTH_REQUIRED',
-  'CERTIFICATE_USER_UNKNOWN',
-]);
 
 export interface KeepAliveOptions {
   readonly source: LeaseSource;
@@ -84,7 +77,7 @@ export class KeepAlive implements Disposable {
       } catch (error) {
         if (isAborted(signal)) return;
         const failure = failureOf(error);
-        const isRefused = refusals.has(failure.code);
+        const isRefused = isAccessDenied(failure.code);
         const isOver = isRefused && clock() - renewedAt > ttl * 1000;
         const isGone = failure.code === 'LEASE_NOT_FOUND';
         if (isGone || isOver || failure.code === 'OTHER_CLUSTER') {

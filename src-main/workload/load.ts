@@ -1,3 +1,4 @@
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import { verdictOn, WORKLOAD_PREFIX, type WorkloadCheck, type WorkloadEnd } from '@shared/contract/workload';
 import { prefixEnd } from '@shared/bytes';
 import { Failure, isFailure } from '../base/failure';
@@ -40,14 +41,11 @@ const WRITE_BYTES = 150;
 /** How many missing keys, and how many wrong reads, are looked up in etcd's history. One that another client changed is enough. */
 const MOST_LOOKED_UP = 5;
 
-/** Failures that stay: the next operation would fail like this one. */
+/** Failures that stay, besides denied access: the next operation would fail like this one. */
 const lasting: ReadonlySet<string> = new Set([
   'LEASE_NOT_FOUND',
   'NO_SPACE',
   'REQUEST_TOO_LARGE',
-  'PERMISSION_DENIED',
-  'AUTH_REQUIRED',
-  'AUTH_FAILED',
   'OTHER_CLUSTER',
 ]);
 
@@ -308,7 +306,8 @@ class Load {
       if (isKept) this.#history.add({ ...sent, ...answer, outcome: isUnknown ? 'unknown' : 'failed' });
       this.#isLeaseOver ||= error.code === 'LEASE_NOT_FOUND';
       const isExpected = this.#order.isAudited && error.code === 'NO_SPACE';
-      if (lasting.has(error.code) && !isExpected) this.end({ kind: 'failed', failure: error.value });
+      const lasts = lasting.has(error.code) || isAccessDenied(error.code);
+      if (lasts && !isExpected) this.end({ kind: 'failed', failure: error.value });
       return false;
     }
   }

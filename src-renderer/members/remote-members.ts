@@ -1,4 +1,5 @@
 import type { FailureValue } from '@shared/contract/base/failures';
+import { needsSignIn } from '@shared/contract/base/refusals';
 import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
 import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import type { MemberView } from './nodes';
@@ -67,25 +68,17 @@ export type RemoteCondition =
       readonly told: boolean;
     };
 
-/** What a sign-in can mend. A missing password does not tell whether any member is there. */
-export const ofUser: ReadonlySet<FailureValue['code']> = new Set([
-  'AUTH_REQUIRED',
-  'AUTH_FAILED',
-  'PASSWORD_MISSING',
-  'CERTIFICATE_USER_UNKNOWN',
-]);
-
 /** Decides the condition from the last answer of each endpoint. */
 export function conditionOf(state: MembersState | null): RemoteCondition {
   const rows = state?.rows ?? [];
   const untold = rows.filter(keepsStatus).length;
   const failed = rows.flatMap((row) =>
-    row.failure && (ofUser.has(row.failure.code) || !keepsStatus(row))
+    row.failure && (needsSignIn(row.failure.code) || !keepsStatus(row))
       ? [{ endpoint: row.endpoint, failure: row.failure }]
       : [],
   );
   if (rows.length > 0 && failed.length === rows.length) {
-    const signIn = failed.some(({ failure }) => ofUser.has(failure.code));
+    const signIn = failed.some(({ failure }) => needsSignIn(failure.code));
     return { kind: 'dead', signIn, endpoints: failed };
   }
   const telling = rows.filter(({ status, failure }) => status !== null && failure === null).length;

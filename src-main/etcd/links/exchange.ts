@@ -5,7 +5,7 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
-import { asFailure, isTokenStale } from '../failures';
+import { asFailure } from '../failures';
 import type { Subject } from '../subject';
 import type { CallOptions, EtcdChannel } from './channel';
 import { STRETCHED_MS } from './patience';
@@ -26,7 +26,7 @@ export async function exchange<I extends DescMessage, O extends DescMessage>(
   try {
     return await once(channel, method, request, { ...options, deadlineMs });
   } catch (error) {
-    if (!isFailure(error) || !isTokenStale(error)) throw error;
+    if (!isFailure(error) || error.code !== 'TOKEN_REFUSED') throw error;
   }
   // The channel learned that from its stream, and opens the next with a new token.
   return once(channel, method, request, { ...options, deadlineMs: Math.max(1, until - performance.now()) });

@@ -1,5 +1,6 @@
 import { toText } from '@shared/bytes';
-import type { FailureValue } from '@shared/contract/base/failures';
+import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { KeyRange } from '@shared/contract/keys';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
@@ -19,14 +20,6 @@ const MOST = { keys: 1000, kib: 1024 };
 const BOUNDS = { keys: MOST.keys, bytes: MOST.kib * 1024, pages: { first: 16, most: MOST.keys } };
 /** The longest rest before a range that was too large is read again. Milliseconds. */
 const LONGEST_REST_MS = 5 * 60_000;
-/** Failures that another try will not mend soon. */
-const LASTING = new Set([
-  'PREFIX_TOO_LARGE',
-  'ANSWER_TOO_LARGE',
-  'PERMISSION_DENIED',
-  'AUTH_FAILED',
-  'AUTH_REQUIRED',
-]);
 
 /** Keys with their values, by the escaped text of the key. */
 export type Keys = ReadonlyMap<string, KeyValue>;
@@ -121,10 +114,13 @@ export class Mirror implements Disposable {
       } catch (error) {
         this.#tell(false, asFailure(error).value);
       }
-      const code = this.failure?.code ?? '';
+      const code = this.failure?.code;
       const restMs =
         code === 'PREFIX_TOO_LARGE' ? Math.min(restAfter(performance.now() - startedAt), LONGEST_REST_MS) : 0;
-      await pause(LASTING.has(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next(), signal);
+      await pause(
+        code && isLasting(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next(),
+        signal,
+      );
     }
   }
 
@@ -195,6 +191,11 @@ export class Mirror implements Disposable {
     this.failure = failure;
     this.#listeners.tell();
   }
+}
+
+/** Whether another try will not help soon. */
+function isLasting(code: FailureCode): boolean {
+  return isAccessDenied(code) || code === 'PREFIX_TOO_LARGE' || code === 'ANSWER_TOO_LARGE';
 }
 
 function isTooMuch(keys: number, bytes: number): boolean {

@@ -1,12 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
 import { causeText, type Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
 import { aborted, LiveValue, pause } from '../../base/live';
 import type { Log } from '../../base/log';
-import { asFailure, isTokenStale } from '../failures';
+import { asFailure } from '../failures';
 import { type Event, Event_EventType } from '../gen/mvcc_pb';
 import type { WatchCreateRequest_FilterType } from '../gen/watch_pb';
 import type { EtcdClient } from '../links/client';
@@ -72,14 +73,6 @@ export type WatchState =
  */
 const BATCH_EVENTS = 256;
 const BATCH_BYTES = 2 ** 20;
-/** Codes that every other member would answer with as well. */
-const finalCodes: ReadonlySet<string> = new Set([
-  'PERMISSION_DENIED',
-  'AUTH_FAILED',
-  'AUTH_REQUIRED',
-  'DIFFERENT_CLUSTERS',
-  'CERTIFICATE_USER_UNKNOWN',
-]);
 
 /**
  * A watch that outlives its member. It continues at another member, at the revision after the last one delivered,
@@ -342,7 +335,7 @@ export class WatchSession implements Disposable {
   }
 }
 
-/** An expired token is renewed, so it is not final. */
-function isFinal(failure: Failure): boolean {
-  return finalCodes.has(failure.code) && !isTokenStale(failure);
+/** Whether every other member would answer the same. */
+function isFinal({ code }: Failure): boolean {
+  return isAccessDenied(code) || code === 'DIFFERENT_CLUSTERS';
 }

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { prefixEnd } from '@shared/bytes';
 import type { FailureValue } from '@shared/contract/base/failures';
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { Belief, ClientEvent } from '@shared/contract/playground';
 import { isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
@@ -10,9 +11,6 @@ import { EtcdClient } from '../../etcd/links/client';
 import { openCredentials } from '../../etcd/links/credentials';
 import { Mirror } from '../../etcd/watch/mirror';
 import type { ClientOrder, FromClient, ResourceCall, Told } from './protocol';
-
-/** Failures that last until a person acts. */
-const REFUSALS = new Set(['PERMISSION_DENIED', 'AUTH_FAILED', 'AUTH_REQUIRED', 'NO_SPACE']);
 
 /** What every client has, whatever its role: a connection of its own, a watch on the playground's keys, and a line to the engine. */
 export class Self {
@@ -82,7 +80,8 @@ export class Self {
   }
 
   #note(tried: object, failure: FailureValue | null): void {
-    if (failure && REFUSALS.has(failure.code)) this.#refusals.set(tried, failure);
+    if (failure && (isAccessDenied(failure.code) || failure.code === 'NO_SPACE'))
+      this.#refusals.set(tried, failure);
     else if (!this.#refusals.delete(tried)) return;
     const [refusal = null] = this.#refusals.values();
     this.believe({ refusal });

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { FailureValue } from '@shared/contract/base/failures';
+import { needsSignIn } from '@shared/contract/base/refusals';
 import type { RemoteConnection } from '@shared/contract/connections';
 import { computed } from 'vue';
 import ConnectionDialog from './ConnectionDialog.vue';
@@ -8,7 +9,6 @@ import DeleteConnection from './DeleteConnection.vue';
 import { useConnection } from '../../connection/current';
 import { useRemotes, type Question } from '../../connection/remotes';
 import { t } from '../../i18n/text';
-import { ofUser } from '../../members/remote-members';
 import { openArea, shownArea } from '../../navigation/shown-area';
 import { provideRemedies } from '../../ui/remedy';
 
@@ -30,7 +30,7 @@ const local = computed(() => {
 /** A copy to another connection can fail because of that connection's user. */
 function refusesUserOf({ endpoints, user }: RemoteConnection, { code, data }: FailureValue): boolean {
   if (code === 'PASSWORD_MISSING') return data.user === user;
-  return ofUser.has(code) && 'endpoint' in data && endpoints.some((each) => each === data.endpoint);
+  return needsSignIn(code) && 'endpoint' in data && endpoints.some((each) => each === data.endpoint);
 }
 
 provideRemedies((failure) => {

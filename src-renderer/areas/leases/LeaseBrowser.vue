@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { SearchX, Timer } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { LeaseRow } from '@shared/contract/leases';
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import StoppedCluster from '../../members/StoppedCluster.vue';
@@ -9,7 +10,6 @@ import { useStoppedCluster } from '../../members/stopped';
 import { recogniseStore } from '../../connection/store-kind';
 import { t } from '../../i18n/text';
 import { registerCommands } from '../../actions/commands';
-import { ofUser } from '../../members/remote-members';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiFailure from '../../ui/UiFailure.vue';
@@ -87,7 +87,7 @@ const refused = computed(() => {
 const trouble = computed(() => {
   if (refused.value === null) return null;
   const { code } = refused.value;
-  const lasts = ofUser.has(code) || code === 'PERMISSION_DENIED' || code === 'TOO_OLD_FOR';
+  const lasts = isAccessDenied(code) || code === 'TOO_OLD_FOR';
   return lasts || length.value === 0 ? refused.value : null;
 });
 const isEmpty = computed(() => {

@@ -41,6 +41,10 @@ export default {
     what: 'The name or the password of user “{user}” is wrong.',
     next: 'Correct them and try again.',
   },
+  TOKEN_REFUSED: {
+    what: '{endpoint} refused the token that user “{user}” got at sign-in.',
+    next: 'Try again. If it keeps happening, check that all members have the same --auth-token keys and the right time.',
+  },
   PASSWORD_MISSING: {
     what: 'The password of user “{user}” is no longer available.',
     next: 'Enter it again in the connection’s settings.',

@@ -317,6 +317,8 @@ const single = {
   CLIENT_CERTIFICATE_REFUSED: v.object({ endpoint: v.string(), detail: v.string() }),
   /** The user's name or password is wrong. */
   AUTH_FAILED: v.object({ endpoint: v.string(), user: v.string() }),
+  /** A member refused the user's token. That says nothing about the password. */
+  TOKEN_REFUSED: v.object({ endpoint: v.string(), user: v.string() }),
   /** The password of the connection's user is missing: it was not saved, or its store has lost it. */
   PASSWORD_MISSING: v.object({ user: v.string() }),
   /** The cluster wants a user, and the connection has none. */

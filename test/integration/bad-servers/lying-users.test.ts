@@ -118,6 +118,14 @@ describe('a server that lies about a user', () => {
     expect(server.calls.get('Authenticate')).toBeLessThan(20);
   });
 
+  it('by refusing each token that it gave out does not make the password wrong', async () => {
+    const { client } = await connect(
+      [Auth.method.authenticate, token('a.1')],
+      [KV.method.range, refusing('etcdserver: invalid auth token', 16)],
+    );
+    await expect(getKey(client, Uint8Array.of(1))).rejects.toMatchObject({ code: 'TOKEN_REFUSED' });
+  });
+
   it('with too many requests is asked less and less often', async () => {
     const { server, client } = await connect(
       [Auth.method.authenticate, token('a.1')],

@@ -1,4 +1,5 @@
 import { bytesEqual, toText } from '@shared/bytes';
+import { needsSignIn } from '@shared/contract/base/refusals';
 import type { KeyChange, KeyValue, PutResult } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, type Ref, ref, shallowRef, type ShallowRef, watch } from 'vue';
@@ -20,7 +21,6 @@ import {
 } from '../state/drafts';
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
-import { ofUser } from '../../../members/remote-members';
 import { readAgainAfterOutage } from '../../../members/outage';
 import { useStoppedCluster } from '../../../members/stopped';
 import { newSender, type Sender } from '../../../rpc/wire';
@@ -163,7 +163,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
         readError.value = null;
         // The read shows that the user has signed in.
         const refusal = failureOf(saveError.value);
-        if (refusal && ofUser.has(refusal.code)) saveError.value = null;
+        if (refusal && needsSignIn(refusal.code)) saveError.value = null;
         if (why === 'changed' && size > QUICK_TO_DRAW) await restAfterDrawing();
       } catch (error) {
         if (!abort.signal.aborted) readError.value = error;
