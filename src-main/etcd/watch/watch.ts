@@ -241,6 +241,8 @@ export class WatchSession implements Disposable {
     this.#behind = behind;
     const state = this.#state.value;
     if (state.kind === 'open') this.#state.value = { ...state, behind };
+    // A new listing counts as live until its watch reports a state.
+    else if (state.kind === 'connecting' && behind !== null) this.#state.value = { ...state };
   }
 
   /** A member took the watch. What may be missing at its start is told before the watch counts as open. */

@@ -40,6 +40,14 @@ it.each<[string, Lie]>([
   await until('it is opened again', () => server.calls.get('Watch') === 2);
 });
 
+it('a watch that is not taken says so as soon as it is behind', async () => {
+  const client = clientOf(await LyingServer.start([[Watch.method.watch, () => undefined]]));
+  client.lineage.reached(5n);
+  const { state } = watchOf(client);
+  await new Promise<void>((resolve) => void state.onChange(resolve));
+  expect(state.value).toEqual({ kind: 'connecting', failure: null });
+});
+
 it('a watch does not resume while the check of its history gets no answer', async () => {
   const server = await LyingServer.start([[KV.method.range, () => undefined]]);
   const client = clientOf(server);
