@@ -173,6 +173,16 @@ it('a .zip with megabytes of names is refused', async () => {
   await expect(unpacking).rejects.toMatchObject({ value: { data: { reason: { kind: 'too-large' } } } });
 });
 
+it('a .zip whose program is nearly all zeros is refused', async () => {
+  const archive = join(folder, 'bomb');
+  const body = Buffer.concat([program(MAC, ''), Buffer.alloc(2 ** 24)]);
+  await writeFile(archive, zipball([{ name: 'etcd', body }], 9));
+  const release = releaseOf(supportedVersion('3.6.14'), MAC, OFFICIAL_BASE);
+  await expect(unpack(archive, release, MAC, folder)).rejects.toMatchObject({
+    data: { reason: { kind: 'too-large' } },
+  });
+});
+
 describe('a .tar.gz with 3 GB of zeros in 3 MB', () => {
   it('is refused before they are unpacked', async () => {
     const archive = join(folder, 'bomb');

@@ -216,6 +216,8 @@ async function unzip(archive: string, wanted: readonly string[], folder: string)
         throw new ArchiveError({ kind: 'too-large', name: shown(basename(entry.fileName)) });
       if (!judge(zipEntry(entry), wanted, taken)) continue;
       const name = basename(entry.fileName);
+      if (entry.uncompressedSize > MAX_RATIO * entry.compressedSize)
+        throw new ArchiveError({ kind: 'too-large', name });
       // yauzl limits the stream to the size that the entry announces.
       await pipeline(
         await zip.openReadStreamPromise(entry),

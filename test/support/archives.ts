@@ -40,12 +40,12 @@ export function tarHeader({ name, body, kind = 'file' }: ArchiveEntry, size: num
 }
 
 /** A .zip whose entries use deflate, stored uncompressed as well. */
-export function zipball(entries: readonly ArchiveEntry[]): Buffer {
+export function zipball(entries: readonly ArchiveEntry[], level = 0): Buffer {
   const parts: Buffer[] = [];
   const directory: Buffer[] = [];
   let offset = 0;
   for (const { name, body, kind = 'file' } of entries) {
-    const deflated = deflateRawSync(body, { level: 0 });
+    const deflated = deflateRawSync(body, { level });
     const fileName = Buffer.from(name);
     const common = Buffer.alloc(26);
     common.writeUInt16LE(20, 0);
