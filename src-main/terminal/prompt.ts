@@ -32,8 +32,8 @@ PROMPT_COMMAND="\${PROMPT_COMMAND:+$PROMPT_COMMAND
 
 /** zsh expands variables in a prompt only if told to, but always an element of psvar; see zshmisc(1). */
 export function zshPrompt(prompt: Prompt): string {
-  return `${keep}psvar[9]=$quorate_name
-quorate_prompt() {
+  return `${keep}quorate_prompt() {
+  psvar[9]=$quorate_name
   [[ $PROMPT == *'%9v'* ]] || PROMPT='%F{${paletteColour(prompt)}}%9v%f '"$PROMPT"
 }
 precmd_functions+=(quorate_prompt)

@@ -131,7 +131,8 @@ function posix({ bin, env, unset }: ShellSetting): string {
 function fish({ bin, env, unset, prompt }: ShellSetting): string {
   const fishQuote = (text: string) => `'${text.replace(/[\\']/g, '\\$&')}'`;
   return [
-    ...unset.map((name) => `set -e ${name}`),
+    // `set -e` would delete a universal variable for good. An empty global one hides it, and etcdctl ignores that.
+    ...unset.map((name) => `set -eg ${name}; set -qU ${name}; and set -gx ${name}`),
     ...Object.keys(env).map((name) => `set -gx ${name} $${kept(name)}; set -e ${kept(name)}`),
     `set -gx PATH ${fishQuote(bin)} $PATH`,
     fishPrompt(prompt),
