@@ -3,7 +3,7 @@ import type { KeepAliveState } from '@shared/contract/leases';
 import { causeText, Failure, failureOf } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { pause } from '../base/live';
-import { refusedWait } from '../base/pace/backoff';
+import { Backoff, refusedWait } from '../base/pace/backoff';
 import type { Log } from '../base/log';
 import { renewUntilAnswered } from '../etcd/calls/lease';
 import { hexId } from '../etcd/ids';
@@ -12,7 +12,7 @@ import type { Asked } from './expiry';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
 
-/** The pause between attempts while nobody answers; a short lease has little time. Milliseconds. */
+/** The shortest pause between attempts while nobody answers; a short lease has little time. Milliseconds. */
 const AGAIN_MS = 200;
 
 export interface KeepAliveOptions {
@@ -61,6 +61,7 @@ export class KeepAlive implements Disposable {
     let refused = 0;
     const meant = this.#options.source.present();
     await this.#untilDue(ttl);
+    const backoff = new Backoff();
     while (!signal.aborted) {
       const { source, id, clock, renewed, log } = this.#options;
       const askedAt = clock();
@@ -90,7 +91,12 @@ export class KeepAlive implements Disposable {
         }
         const since = this.#state.kind === 'trying' ? this.#state.since : now();
         this.#set({ kind: 'trying', since, failure });
-        await pause(isRefused ? Math.min(refusedWait(refused++), renewalWait(ttl)) : AGAIN_MS, signal);
+        await pause(
+          isRefused
+            ? Math.min(refusedWait(refused++), renewalWait(ttl))
+            : Math.max(AGAIN_MS, Math.min(backoff.next(), renewalWait(ttl) / 10)),
+          signal,
+        );
       }
     }
   }

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type {
   DescMessage,
   DescMethod,
@@ -8,6 +9,7 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { create, toBinary } from '@bufbuild/protobuf';
+import { Allowance } from '../../base/allowance';
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { soon } from '../../base/live';
@@ -17,6 +19,7 @@ import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
 import type { Meant } from '../meant';
 import { direct, type Route } from '../route';
+import { inTime } from '../signals';
 import { type Subject, subjectOf } from '../subject';
 import { withCertificateUser } from '../tls/certificate-user';
 import { TRY_MS } from '../tls/diagnosis';
@@ -82,6 +85,8 @@ export type StreamOptions = Pick<CallOptions, 'signal'>;
 const DEFAULT_DEADLINE_MS = 5000;
 /** A member hashes a password within this time. Milliseconds. */
 const SIGN_IN_MS = 1000;
+/** After a burst of lost connections, calls wait a moment before each dial, and then share it. */
+const LOSSES = { burst: 10, everyMs: 250 };
 
 /** A token goes into a header of each call: it is a text of ASCII, and short. etcd's own have up to a kilobyte. */
 const TOKEN = /^[!-~]{1,16384}$/;
@@ -108,6 +113,8 @@ export class EtcdChannel implements Disposable {
   readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<{ fail(error: unknown): void }>();
+  readonly #losses = new Allowance(LOSSES.burst, LOSSES.everyMs);
+  #resting: Promise<unknown> | null = null;
   #signingIn: Promise<unknown> | null = null;
   #measuring = false;
   #closed = false;
@@ -141,6 +148,8 @@ export class EtcdChannel implements Disposable {
     this.#wire.onLost(() => {
       lineage.sights.interrupt(endpoint);
       tokens.doubt(endpoint);
+      if (this.#losses.spend() > 0)
+        this.#resting ??= delay(LOSSES.everyMs).then(() => (this.#resting = null));
     });
   }
 
@@ -291,15 +300,24 @@ export class EtcdChannel implements Disposable {
     this.#wire.dispose();
   }
 
+  /** The token of a call, as soon as the call may be sent. */
   #token(options: ChannelCallOptions): Promise<string | null> {
+    if (this.#resting) return this.#resting.then(() => this.#token(options));
     if (options.anonymous === true) return Promise.resolve(null);
     if (this.#signingIn) return this.#signingIn.then(() => this.#token(options));
     return this.#tokens.at(this.endpoint).get(this.#authenticate(options), this.patience);
   }
 
   #authenticate(options: ChannelCallOptions): Authenticate {
-    return (request) =>
-      this.#signIns.try(() => this.#told(authenticate, create(authenticate.input, request), options, null));
+    const { needsLeader = false, deadlineMs = this.#deadlineMs } = options;
+    return (request) => {
+      const since = performance.now();
+      return this.#signIns.try({
+        needsLeader,
+        send: () => this.#told(authenticate, create(authenticate.input, request), options, null),
+        wait: (other) => inTime(this, other, authenticate.name, { ...options, deadlineMs, since }),
+      });
+    };
   }
 
   /** One attempt; fails with a failure. */

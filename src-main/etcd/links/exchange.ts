@@ -6,9 +6,9 @@ import type {
 } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
 import { asFailure } from '../failures';
+import { inTime } from '../signals';
 import type { Subject } from '../subject';
 import type { CallOptions, EtcdChannel } from './channel';
-import { STRETCHED_MS } from './patience';
 
 export interface ExchangeOptions extends CallOptions {
   /** What the call is about, for the text of a failure. */
@@ -36,16 +36,10 @@ async function once<I extends DescMessage, O extends DescMessage>(
   channel: EtcdChannel,
   method: DescMethodBiDiStreaming<I, O>,
   request: MessageInitShape<I>,
-  { signal, deadlineMs, stretches = false, subject = {} }: ExchangeOptions & { readonly deadlineMs: number },
+  options: ExchangeOptions & { readonly deadlineMs: number },
 ): Promise<MessageShape<O>> {
-  const { endpoint } = channel;
+  const { signal, subject = {} } = options;
   const [answer, settle] = settled<MessageShape<O>>();
-  const cancel = () => settle(new Failure('CANCELLED', { action: method.name }));
-  const late = () => settle(new Failure('DEADLINE_EXCEEDED', { endpoint, afterMs: Math.round(deadlineMs) }));
-  const timer = setTimeout(late, stretches ? Math.max(deadlineMs, STRETCHED_MS) : deadlineMs);
-  const waiting = stretches ? channel.whenIdle(deadlineMs, late) : null;
-  signal?.addEventListener('abort', cancel);
-  if (signal?.aborted) cancel();
   const opening = channel.stream(
     method,
     { message: settle, ended: settle },
@@ -53,11 +47,8 @@ async function once<I extends DescMessage, O extends DescMessage>(
   );
   opening.then((stream) => stream.send(request)).catch((error: unknown) => settle(asFailure(error)));
   try {
-    return await answer;
+    return await inTime(channel, answer, method.name, options);
   } finally {
-    clearTimeout(timer);
-    void waiting?.dispose();
-    signal?.removeEventListener('abort', cancel);
     opening.then((stream) => stream.dispose()).catch(() => undefined);
   }
 }

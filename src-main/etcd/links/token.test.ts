@@ -9,6 +9,8 @@ import { SignIns, UserTokens } from './token';
 const fast = new Patience(0);
 const never = () => new Promise<never>(() => undefined);
 const answer = (token: string) => () => Promise.resolve(create(AuthenticateResponseSchema, { token }));
+const late = new Failure('DEADLINE_EXCEEDED', { endpoint: 'a', afterMs: 1 });
+const by = (send: ReturnType<typeof answer>) => ({ send, needsLeader: true, wait: <T>(other: T) => other });
 
 it('a token is asked for once for all who want it at the same time', async () => {
   const tokens = new UserTokens('ann', 'secret');
@@ -53,13 +55,21 @@ it('an endpoint keeps the shared token when its own sign-in fails, and does not 
 it.each([
   ['a token that expires at once', answer('short')],
   ['no leader', () => Promise.reject(new Failure('NO_LEADER', { endpoint: 'a' }))],
+  ['a timeout of its own', () => Promise.reject(late)],
 ])('a member that answers with %s gets ten sign-ins, then two a second', async (_, answers) => {
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const [signIns, signIn] = [new SignIns(), vi.fn(answers)];
   for (const total of [10, 11, 12]) {
-    for (let call = 0; call < 100; call++) await signIns.try(signIn).catch(() => undefined);
+    for (let call = 0; call < 100; call++) await signIns.try(by(signIn)).catch(() => undefined);
     expect(signIn).toHaveBeenCalledTimes(total);
     vi.advanceTimersByTime(500);
   }
+});
+
+it('when a shared sign-in runs out of time, one of the waiting callers sends the next', async () => {
+  const [signIns, signIn] = [new SignIns(), vi.fn(answer('one')).mockRejectedValueOnce(late)];
+  const ends = await Promise.allSettled(Array.from({ length: 4 }, () => signIns.try(by(signIn))));
+  expect(ends.map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'fulfilled', 'fulfilled']);
+  expect(signIn).toHaveBeenCalledTimes(2);
 });

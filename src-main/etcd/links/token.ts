@@ -145,22 +145,39 @@ function isRefusal(failure: Failure): boolean {
 /** After a burst of sign-ins, a member gets two a second, however it answers them. */
 const SIGN_INS = { burst: 10, everyMs: 500 };
 
+/** How one caller signs in. */
+interface SignIn {
+  readonly send: () => Promise<AuthenticateResponse>;
+  /** Whether it fails at once without a leader. Only sign-ins that agree in this are shared. */
+  readonly needsLeader: boolean;
+  /** Waits for another caller's sign-in. Fails when this caller's time is up, or it cancels. */
+  readonly wait: <T>(other: Promise<T>) => Promise<T>;
+}
+
 /**
- * The sign-ins at one member. After refusals in a row, or after a burst, the last answer stands for up to a second: otherwise each
- * call would make the member hash a password again.
+ * The sign-ins at one member. Each makes it hash a password, which it finishes even when the caller has given up, so a few dozen a
+ * second take it down. Callers therefore share the sign-in that is under way. After refusals in a row, or after a burst, the last
+ * answer stands for up to a second.
  */
 export class SignIns {
   readonly #backoff = new Backoff();
   readonly #allowance = new Allowance(SIGN_INS.burst, SIGN_INS.everyMs);
+  /** By `needsLeader`. */
+  readonly #underWay = new Map<boolean, Promise<AuthenticateResponse>>();
   #last: { readonly answer: Promise<AuthenticateResponse>; readonly until: number } | null = null;
 
-  /** Ends as `signIn` does, or as it did last. */
-  async try(signIn: () => Promise<AuthenticateResponse>): Promise<AuthenticateResponse> {
+  /** Ends as `send` does, or as another caller's sign-in did. */
+  async try({ send, needsLeader, wait }: SignIn): Promise<AuthenticateResponse> {
+    for (let other; (other = this.#underWay.get(needsLeader));) {
+      const failure = await wait(other.then(() => null, asFailure));
+      // These depend on the caller.
+      if (failure?.code !== 'CANCELLED' && failure?.code !== 'DEADLINE_EXCEEDED') return other;
+    }
     if (this.#last && performance.now() < this.#last.until) return this.#last.answer;
-    const answer = signIn();
+    const answer = send().finally(() => this.#underWay.delete(needsLeader));
+    this.#underWay.set(needsLeader, answer);
     const failure = await answer.then(() => null, asFailure);
-    // These depend on the caller, so they say nothing about the next sign-in.
-    if (failure?.code === 'CANCELLED' || failure?.code === 'DEADLINE_EXCEEDED') return answer;
+    if (failure?.code === 'CANCELLED') return answer;
     const pacedMs = Math.min(this.#allowance.spend(), SIGN_INS.everyMs);
     const refusedMs = failure && isRefusal(failure) ? this.#backoff.next() : 0;
     this.#last = { answer, until: performance.now() + Math.max(pacedMs, refusedMs) };

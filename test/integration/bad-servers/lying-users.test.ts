@@ -126,6 +126,19 @@ describe('a server that lies about a user', () => {
     await expect(getKey(client, Uint8Array.of(1))).rejects.toMatchObject({ code: 'TOKEN_REFUSED' });
   });
 
+  it('by answering no sign-in gets one at a time, and each caller keeps its own deadline', async () => {
+    const { server, client } = await connect([Auth.method.authenticate, () => undefined]);
+    const read = (deadlineMs: number) =>
+      client.callAt(server.endpoint, KV.method.range, { key: Uint8Array.of(1) }, { deadlineMs });
+    read(60_000).catch(() => undefined);
+    await Promise.all(
+      Array.from({ length: 50 }, () =>
+        expect(read(500)).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' }),
+      ),
+    );
+    expect(server.calls.get('Authenticate')).toBe(1);
+  });
+
   it('with too many requests is asked less and less often', async () => {
     const { server, client } = await connect(
       [Auth.method.authenticate, token('a.1')],

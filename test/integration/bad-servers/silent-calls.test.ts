@@ -68,3 +68,12 @@ it('a member that answers probes but no read does not get the next call', async 
   const unasked = servers.find(({ calls }) => !calls.has('Range'));
   await expect.poll(async () => (await client.pick({ freshMs: Infinity })).endpoint).toBe(unasked?.endpoint);
 });
+
+it('a server that drops each connection is not dialled again for each call', async () => {
+  const server = await LyingServer.start([[KV.method.range, ({ session }) => session.destroy()]]);
+  const client = clientOf(server);
+  const startedAt = performance.now();
+  while (server.connections < 20)
+    await client.callAt(server.endpoint, KV.method.range, { key }).catch(() => undefined);
+  expect(performance.now() - startedAt).toBeGreaterThan(1500);
+});
