@@ -3,7 +3,7 @@ import type { MembersState } from '@shared/contract/members';
 import { errorText, Failure } from '../base/failure';
 import type { Log } from '../base/log';
 import type { EtcdChannel } from '../etcd/links/channel';
-import { memberList, type NamedMember } from '../etcd/calls/cluster';
+import { isProxy, memberList, type NamedMember } from '../etcd/calls/cluster';
 import { hexId } from '../etcd/ids';
 import { MOST_MEMBERS } from '../etcd/limits';
 import type { Clock } from './pace';
@@ -59,7 +59,7 @@ export class KnownMembers {
     this.#notBefore = this.clock() + AGAIN_MS;
     try {
       const listed = await memberList(channel);
-      const members = listed.filter(({ ID }) => !isProxy(ID));
+      const members = listed.filter((member) => !isProxy(member));
       this.#isProxied = members.length < listed.length;
       const ids = new Set(members.map(({ ID }) => hexId(ID)));
       this.#unlisted = new Set(this.#isProxied ? [] : answered.filter((id) => !ids.has(id)));
@@ -100,9 +100,4 @@ export class KnownMembers {
     }));
     if (!isDeepStrictEqual(list, this.#list)) this.#list = list;
   }
-}
-
-/** etcd's gRPC proxy lists the proxies in place of the members, without IDs. */
-function isProxy(ID: bigint): boolean {
-  return ID === 0n;
 }

@@ -33,6 +33,11 @@ export async function memberList(
   }));
 }
 
+/** etcd's gRPC proxy lists the proxies in place of the members, without IDs. */
+export function isProxy({ ID }: NamedMember): boolean {
+  return ID === 0n;
+}
+
 /** Without a leader a change would only wait until its deadline: NO_LEADER. */
 const changes = { needsLeader: true };
 

@@ -11,6 +11,8 @@ const DOUBT_AFTER_MS = 3000;
 const CREATED_MS = 3000;
 /** How long a watch that is behind waits on an idle connection, the first time. */
 const STALLED_MS = 15_000;
+/** A check that is this late shows that the app did not run meanwhile. */
+const SLEPT_MS = 5000;
 
 /** How often one watch has stalled. Each stall doubles the next wait, because the member may just be slow to send a large revision. */
 export interface Stalls {
@@ -24,7 +26,7 @@ export interface SilenceOptions {
   readonly ask: () => void;
   /** Makes a linearizable read. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
-  readonly end: (failure: Failure) => void;
+  readonly end: (why: Failure | 'again') => void;
 }
 
 /**
@@ -41,6 +43,8 @@ export class Silence implements Disposable {
   /** Aborts at the first response. */
   readonly #unanswered = new AbortController();
   #quietMs = 0;
+  /** By the wall clock, because the monotonic one stands still while some systems sleep. */
+  #steppedAt = Date.now();
   /** The last read made for want of a first response, and at which `#quietMs` it ended; null while one is under way. */
   #read: { readonly isAnswered: boolean; readonly atMs: number } | null = { isAnswered: false, atMs: 0 };
   #stalling: Disposable | null = null;
@@ -54,6 +58,11 @@ export class Silence implements Disposable {
     this.#quietMs = 0;
     if (!this.#unanswered.signal.aborted) this.#unanswered.abort();
     if (this.#stalling) this.expectEvents(true);
+  }
+
+  /** Whether the app has slept. etcd's gRPC proxy keeps a stream open across a restore, so the history must be checked again. */
+  hasSlept(): boolean {
+    return Date.now() - this.#steppedAt > SLEPT_MS;
   }
 
   /** Says whether the member owes events. */
@@ -76,6 +85,8 @@ export class Silence implements Disposable {
   }
 
   #step(): void {
+    if (this.hasSlept()) this.#options.end('again');
+    this.#steppedAt = Date.now();
     this.#quietMs += STEP_MS;
     if (this.#quietMs === ASK_AFTER_MS) this.#options.ask();
     else if (this.#quietMs >= DOUBT_AFTER_MS) void this.#probe();

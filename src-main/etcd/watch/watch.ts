@@ -18,7 +18,7 @@ import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
 import { checkLandmarks, losesDeletions, startIsCertain } from './watch-start';
 import type { WatchAnswer } from './watch-response';
-import { watchAt } from './watch-stay';
+import { type StayEnd, watchAt } from './watch-stay';
 
 export interface WatchRange {
   readonly key: Uint8Array;
@@ -73,6 +73,8 @@ export type WatchState =
  */
 const BATCH_EVENTS = 256;
 const BATCH_BYTES = 2 ** 20;
+/** The pause before a new stream when nothing has failed. Milliseconds. */
+const AGAIN_MS = 50;
 
 /**
  * A watch that outlives its member. It continues at another member, at the revision after the last one delivered,
@@ -143,12 +145,18 @@ export class WatchSession implements Disposable {
     let avoid: EndpointLink | null = null;
     const backoff = new Backoff();
     let refusals = 0;
+    let isAgain = false;
     while (!signal.aborted) {
-      const { link, failure } = await this.#stay(avoid);
+      const { link, failure } = await this.#stay(avoid, isAgain);
       this.#assembler.cut();
       this.#leftAt = failure && (this.#leftAt ?? this.#client.lineage.landmarks);
       if (this.#ended.signal.aborted || this.#client.disposed) return;
-      avoid = failure ? link : null;
+      isAgain = failure === 'again';
+      avoid = failure && !isAgain ? link : null;
+      if (failure === 'again') {
+        await pause(AGAIN_MS, signal);
+        continue;
+      }
       // Another try would only move the same bytes again.
       const isHopeless =
         failure?.code === 'REQUEST_TOO_LARGE' || (failure?.code === 'ANSWER_TOO_LARGE' && this.#inParts);
@@ -189,7 +197,10 @@ export class WatchSession implements Disposable {
   }
 
   /** Watches at one member until that ends. Without a failure, the watch restarts at once. */
-  async #stay(avoid: EndpointLink | null): Promise<{ link: EndpointLink | null; failure: Failure | null }> {
+  async #stay(
+    avoid: EndpointLink | null,
+    startsBehind: boolean,
+  ): Promise<{ link: EndpointLink | null; failure: StayEnd }> {
     let link: EndpointLink | null = null;
     try {
       const found = await this.#client.pick(avoid ? { avoid } : {});
@@ -220,6 +231,7 @@ export class WatchSession implements Disposable {
           fragment: this.#inParts,
         },
         health,
+        startsBehind,
         stalls: this.#stalls,
         take: (response) => this.#take(response, found, startRevision),
         lineage,
