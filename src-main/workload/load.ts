@@ -38,6 +38,8 @@ const RENEW_MS = 20_000;
 const LOOK_MS = 1000;
 /** What etcd keeps of each write besides its value, about. Bytes. */
 const WRITE_BYTES = 150;
+/** A workload reads its clock several times a second, so a step this long means that it did not run. */
+const SLEPT_MS = 10_000;
 /** How many missing keys, and how many wrong reads, are looked up in etcd's history. One that another client changed is enough. */
 const MOST_LOOKED_UP = 5;
 
@@ -89,6 +91,7 @@ class Load {
   /** The value that each key had in the latest answer: what a swap expects. */
   readonly #seen = new Map<string, string | null>();
   #startedAt = performance.now();
+  #elapsedMs = 0;
   #trace = new Trace(Date.now());
   #why: WorkloadEnd = { kind: 'time' };
   #writesLeft = 0;
@@ -235,8 +238,15 @@ class Load {
     return { lease: this.#order.lease, valueBytes: this.#order.plan.valueBytes };
   }
 
+  /** Milliseconds since the start. A sleep of the computer is left out and ends the workload, so that it does not count as an outage. */
   get #now(): number {
-    return performance.now() - this.#startedAt;
+    const stepMs = performance.now() - this.#startedAt - this.#elapsedMs;
+    if (stepMs < SLEPT_MS) this.#elapsedMs += stepMs;
+    else {
+      this.#startedAt += stepMs;
+      this.end({ kind: 'slept' });
+    }
+    return this.#elapsedMs;
   }
 
   /** Sends what is due, whatever became of the operations before: a slow answer delays no other one. */

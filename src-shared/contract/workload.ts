@@ -75,11 +75,14 @@ export type WorkloadFigures = v.InferOutput<typeof workloadFigures>;
 
 /**
  * Why a workload ended: it was told to, its time is over, it has written as much as it may, or going on makes no sense.
+ * `slept`: the computer slept, or the app was paused.
  * `other-history`: the cluster went back to an earlier state, or another cluster answers.
  * `redirected`: its connection has other credentials now, or lacks an endpoint that it used (a local cluster: all of them).
  */
 export const workloadEnd = v.variant('kind', [
-  v.object({ kind: v.picklist(['stopped', 'time', 'size', 'crashed', 'other-history', 'redirected']) }),
+  v.object({
+    kind: v.picklist(['stopped', 'time', 'size', 'crashed', 'other-history', 'redirected', 'slept']),
+  }),
   v.object({ kind: v.literal('failed'), failure: failureValue }),
 ]);
 export type WorkloadEnd = v.InferOutput<typeof workloadEnd>;

@@ -36,6 +36,7 @@ export default {
     'other-history':
       'It ended early: the cluster went back to an earlier state, or another cluster answers, as after a restore.',
     redirected: 'It ended early: the connection’s endpoints or credentials changed.',
+    slept: 'It ended early: the computer slept, or Quorate was paused.',
     notKnown: 'Acknowledged writes may be lost.',
     kept: 'No acknowledged write was lost.',
     keptAndRead: 'No acknowledged write was lost, and every read saw the latest value.',

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { withGround } from '../../support/drills';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { until } from '../../support/until';
@@ -64,6 +64,30 @@ it.for(newest)(
       await remotes.save(id, { ...draft, endpoints: cluster.endpoints.slice(1) });
       await until('it has ended', () => phase()?.kind === 'ended');
       expect(phase()).toMatchObject({ why: { kind: 'redirected' }, removed: true });
+    });
+  },
+);
+
+it.for(newest)(
+  'a sleep of the computer ends a workload, and is not an outage',
+  async (etcd, { onTestFinished }) => {
+    const cluster = await startCluster({ size: 1 });
+    onTestFinished(() => cluster.dispose());
+    await withGround(etcd, async ({ remotes, workloads }) => {
+      const id = await remotes.save(null, { ...draft, endpoints: [...cluster.endpoints] });
+      const workload = workloads.get({ kind: 'remote', id });
+      const run = () => workload.state.value.run;
+      await workload.start(plan);
+      await until('it writes', () => (run()?.figures?.acknowledged ?? 0) > 0);
+
+      const now = performance.now.bind(performance);
+      const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 60_000);
+      onTestFinished(() => clock.mockRestore());
+      await until('it has ended', () => run()?.phase.kind === 'ended');
+      expect(run()?.phase).toMatchObject({ why: { kind: 'slept' }, check: { missing: 0 } });
+      // 3,000 operations were due meanwhile. Only those under way may fail.
+      expect(run()?.figures?.failed).toBeLessThan(100);
+      expect(run()?.figures?.elapsedMs).toBeLessThan(60_000);
     });
   },
 );
