@@ -4,10 +4,11 @@ import { TestHome } from '../support/app/home';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';
 import { startProxy } from '../support/etcd/proxies';
 import { ConnectionView } from '../support/views/connection-view';
+import { LeasesView } from '../support/views/leases-view';
 
 const [{ folder } = { folder: '' }] = etcdFolders();
 
-it('a connection through etcd’s gRPC proxy says so, does not crown the proxy, and names the leader by its ID', async () => {
+it('a connection through etcd’s gRPC proxy says so, does not crown the proxy, names the leader by its ID, and warns before a revoke', async () => {
   const home = await TestHome.make();
   onTestFinished(() => home.dispose());
   const [{ page }, cluster] = await Promise.all([launch(home), startCluster({ folder, size: 1 })]);
@@ -27,4 +28,10 @@ it('a connection through etcd’s gRPC proxy says so, does not crown the proxy, 
       .first()
       .innerText(),
   ).toMatch(/^[\da-f]+ leads/);
+
+  const leases = new LeasesView(page);
+  await leases.open();
+  await leases.row(await leases.grant(600)).click();
+  await page.getByRole('button', { name: 'Revoke…' }).click();
+  await page.getByRole('dialog').getByText('This may delete keys that you cannot see').waitFor();
 });

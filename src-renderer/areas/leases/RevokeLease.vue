@@ -6,6 +6,8 @@ import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
 import { useAttempt } from '../../actions/attempt';
+import { useMembers } from '../../members/members';
+import NamespaceWarning from '../../members/NamespaceWarning.vue';
 import { engine } from '../../rpc/engine';
 import { readAgainAfterOutage } from '../../members/outage';
 import { showToast } from '../../ui/overlays/toast';
@@ -26,6 +28,7 @@ import { formatNumber } from '../../words/format';
 const { connection, lease } = defineProps<{ connection: ConnectionRef; lease: string }>();
 const emit = defineEmits<{ revoked: [] }>();
 const open = defineModel<boolean>('open', { required: true });
+const members = useMembers();
 const form = useId();
 useFirstField();
 
@@ -89,7 +92,10 @@ async function confirm(): Promise<void> {
     showToast({
       tone: 'ok',
       title: t('leases.revoke.done', { id: name }),
-      text: keys === null ? undefined : t('leases.revoke.doneText', { n: formatNumber(keys) }, keys),
+      text:
+        keys === null || members.state?.isProxied
+          ? undefined
+          : t('leases.revoke.doneText', { n: formatNumber(keys) }, keys),
     });
   }, forget);
 }
@@ -109,6 +115,7 @@ function forget(): void {
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
       <KubernetesWarning :connection="connection" revokes />
+      <NamespaceWarning />
       <p class="rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs select-text">
         {{ name }}
       </p>
@@ -117,7 +124,11 @@ function forget(): void {
         <template v-if="counted === null">{{ error === null ? t('leases.revoke.counting') : '' }}</template>
         <template v-else-if="counted.keys === null">{{ t('leases.revoke.unknown') }}</template>
         <template v-else>{{
-          t('leases.revoke.count', { n: formatNumber(counted.keys) }, counted.keys)
+          t(
+            members.state?.isProxied ? 'leases.revoke.visible' : 'leases.revoke.count',
+            { n: formatNumber(counted.keys) },
+            counted.keys,
+          )
         }}</template>
       </p>
       <UiField

@@ -14,7 +14,13 @@ async function show() {
   revokeMarked.mockResolvedValue({ job: 'j' });
   const dialog = mount(RevokeShown, {
     props: { open: true, connection: { kind: 'local', cluster: 'c1' }, list: 'l', search: '' },
-    global: { stubs: { UiDialog: { template: '<div><slot /></div>' }, KubernetesWarning: true } },
+    global: {
+      stubs: {
+        UiDialog: { template: '<div><slot /></div>' },
+        KubernetesWarning: true,
+        NamespaceWarning: true,
+      },
+    },
   });
   await flushPromises();
   await dialog.get('input').setValue('1');

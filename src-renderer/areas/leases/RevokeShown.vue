@@ -5,6 +5,7 @@ import { computed, ref, useId, watch } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
 import { useAttempt } from '../../actions/attempt';
+import NamespaceWarning from '../../members/NamespaceWarning.vue';
 import { engine } from '../../rpc/engine';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -90,6 +91,7 @@ async function confirm(): Promise<void> {
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
       <KubernetesWarning :connection="connection" revokes />
+      <NamespaceWarning />
       <template v-if="count !== null">
         <p role="status" class="font-medium break-words">
           {{ t(search === '' ? 'leases.revokeShown.all' : 'leases.revokeShown.found', named, count) }}

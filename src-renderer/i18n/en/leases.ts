@@ -130,6 +130,8 @@ export default {
     text: 'It ends now, and the keys attached to it are deleted.',
     counting: 'Counting its keys…',
     count: 'No key is deleted with it. | 1 key is deleted with it. | {n} keys are deleted with it.',
+    visible:
+      'No visible key is deleted with it. | 1 visible key is deleted with it. | {n} visible keys are deleted with it.',
     unknown: 'You cannot read all of its keys, so it is not known how many are deleted with it.',
     changed: 'The attached keys have changed, so nothing was revoked. Confirm again to delete them.',
     typeCount: 'Type {n} to confirm',

@@ -60,7 +60,7 @@ export default {
     resumingHint: 'Interrupted since {since}. It resumes at revision {revision}: {reason}',
     noReason: 'looking for a member.',
     paused: 'paused, {n} waiting',
-    pausedHint: 'Nothing is lost: new changes wait until you resume.',
+    pausedHint: 'New changes wait until you resume.',
     held: 'paused, {n} waiting, more in etcd',
     heldHint: 'The rest stays in etcd and is fetched when you resume, unless it is compacted before that.',
     failed: 'ended',
