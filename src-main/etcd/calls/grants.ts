@@ -22,7 +22,11 @@ const MAX_PARTS = 100;
  * roles; every user may ask for their own. TOO_MANY_GRANTS when they have too many roles, or these too many permissions or
  * too large ones.
  */
-export async function grantsOf(client: EtcdClient, user: string, signal?: AbortSignal): Promise<Grants> {
+export async function grantsOf(
+  client: EtcdClient,
+  user: string,
+  signal?: AbortSignal,
+): Promise<Grants & { readonly roles: number }> {
   const roles = await userRoles(client, user, signal && { signal });
   const count = roles.length;
   const tooMany = (of: 'roles' | 'permissions' | 'size', found: number, limit: number) =>
@@ -56,7 +60,7 @@ export async function grantsOf(client: EtcdClient, user: string, signal?: AbortS
     asking.abort();
     void asking.dispose();
   }
-  return { read: mergeRanges(read), write: mergeRanges(write) };
+  return { read: mergeRanges(read), write: mergeRanges(write), roles: count };
 }
 
 /**

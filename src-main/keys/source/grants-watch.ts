@@ -10,6 +10,8 @@ import { grantsOf, isRefusal } from '../../etcd/calls/grants';
 import { listUsers } from '../../etcd/calls/users';
 
 const LOOK_EVERY_MS = 4000;
+/** A user with many roles is asked about less often, so that the Raft log grows by about two entries a second at most. */
+const REST_PER_ROLE_MS = 500;
 /** For so long an answer is shared: a listing that is refused asks just after the watch did. Milliseconds. */
 const FRESH_MS = 1000;
 /** The role root cannot be taken from this user while users are needed at all. */
@@ -40,6 +42,8 @@ interface Seen {
 export class GrantsWatch {
   readonly #client: EtcdClient;
   #asked: Asked | null = null;
+  /** How many roles were read since the last rest. */
+  #rolesRead = 0;
 
   constructor(client: EtcdClient) {
     this.#client = client;
@@ -49,13 +53,16 @@ export class GrantsWatch {
   ask(user: string): Promise<readonly KeyRange[]> {
     const now = performance.now();
     if (this.#asked?.user !== user || now - this.#asked.at > FRESH_MS) {
-      const read = grantsOf(this.#client, user).then((grants) => grants.read);
+      const read = grantsOf(this.#client, user).then((grants) => {
+        this.#rolesRead = grants.roles;
+        return grants.read;
+      });
       this.#asked = { user, at: now, read };
     }
     return this.#asked.read;
   }
 
-  /** Calls `changed` a few seconds after the user may read other keys than before. */
+  /** Calls `changed` a few seconds after the user may read other keys than before; later for a user with many roles. */
   follow(changed: () => void): Disposable {
     const end = new AbortController();
     void this.#run(changed, end.signal);
@@ -72,7 +79,9 @@ export class GrantsWatch {
         if (isAborted(signal)) return;
         if (before?.user === user && !isDeepStrictEqual(before.read, seen?.read)) changed();
       }
-      await pause(LOOK_EVERY_MS, signal);
+      const restMs = Math.max(LOOK_EVERY_MS, this.#rolesRead * REST_PER_ROLE_MS);
+      this.#rolesRead = 0;
+      await pause(restMs, signal);
     }
   }
 
