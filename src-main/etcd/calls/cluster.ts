@@ -4,7 +4,7 @@ import { isFailure } from '../../base/failure';
 import { shown } from '../../base/large-parts';
 import { pause } from '../../base/live';
 import { MOST_MEMBERS } from '../limits';
-import type { CallOptions, EtcdChannel } from '../links/channel';
+import type { ChannelCallOptions, EtcdChannel } from '../links/channel';
 
 export interface NamedMember {
   readonly ID: bigint;
@@ -21,7 +21,7 @@ export interface NamedMember {
  */
 export async function memberList(
   channel: EtcdChannel,
-  options?: CallOptions,
+  options?: ChannelCallOptions,
 ): Promise<readonly NamedMember[]> {
   const answer = await channel.unary(Cluster.method.memberList, { linearizable: false }, options);
   return answer.members.slice(0, MOST_MEMBERS).map(({ ID, name, peerURLs, clientURLs, isLearner }) => ({

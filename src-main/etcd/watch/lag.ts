@@ -17,8 +17,6 @@ export interface LagOptions {
   readonly patience: Patience;
   /** The revision up to which everything has arrived. */
   readonly covered: () => bigint;
-  /** Skips the grace at the start, for a watch that was already behind on its last stream. */
-  readonly startsBehind?: boolean;
   /** Asks the member for its progress. */
   readonly ask: () => void;
   /** Makes a linearizable read: if the cluster has not reached what a member claims, the lineage learns so. */
@@ -49,7 +47,6 @@ export class Lag implements Disposable {
     this.#store.defer(() => this.#stop());
     this.#store.defer(() => this.#confirming.abort());
     this.#look();
-    if (options.startsBehind && this.#timer) this.#fallBehind();
   }
 
   /** The member sent something; `promised` is the revision up to which it says that it has sent everything, or 0. */
@@ -86,16 +83,11 @@ export class Lag implements Disposable {
       this.#options.ask();
       this.#wait();
     } else {
-      this.#fallBehind();
+      this.#behind = true;
+      this.#trail();
+      this.#options.tell(this.#target);
+      void this.#confirm();
     }
-  }
-
-  #fallBehind(): void {
-    this.#stop();
-    this.#behind = true;
-    this.#trail();
-    this.#options.tell(this.#target);
-    void this.#confirm();
   }
 
   /** Moves the target along, a second behind the cluster. Otherwise a watch that falls ever further behind would count as live at each old target. */

@@ -21,12 +21,14 @@ export interface Stalls {
 
 export interface SilenceOptions {
   readonly link: EndpointLink;
+  /** Whether the endpoint is etcd's gRPC proxy. It reports no progress, so a quiet watch only seems to be behind. */
+  readonly isProxy: boolean;
   readonly stalls: Stalls;
   /** Asks the stream for a sign of life. */
   readonly ask: () => void;
   /** Makes a linearizable read. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
-  readonly end: (why: Failure | 'again') => void;
+  readonly end: (failure: Failure) => void;
 }
 
 /**
@@ -35,7 +37,7 @@ export interface SilenceOptions {
  * - its member fails a probe;
  * - it gets no first response although a later read does. After a restore, a member waits for ever for the Raft index in an old
  *   token, and the read signs in again;
- * - it is behind and brings nothing, as when a proxy has lost the stream but not the connection.
+ * - it is behind and brings nothing, as when a load balancer has lost the stream but not the connection.
  */
 export class Silence implements Disposable {
   readonly #options: SilenceOptions;
@@ -60,16 +62,19 @@ export class Silence implements Disposable {
     if (this.#stalling) this.expectEvents(true);
   }
 
-  /** Whether the app has slept. etcd's gRPC proxy keeps a stream open across a restore, so the history must be checked again. */
-  hasSlept(): boolean {
-    return Date.now() - this.#steppedAt > SLEPT_MS;
+  /** Ends a stream through the proxy after a sleep, because the proxy keeps it open across a restore. Returns whether it did. */
+  endIfSlept(): boolean {
+    const { link, isProxy, end } = this.#options;
+    const ends = isProxy && Date.now() - this.#steppedAt > SLEPT_MS;
+    if (ends) end(new Failure('ENDPOINT_UNREACHABLE', { endpoint: link.endpoint, reason: { kind: 'lost' } }));
+    return ends;
   }
 
   /** Says whether the member owes events. */
   expectEvents(areOwed: boolean): void {
     void this.#stalling?.dispose();
     this.#stalling = null;
-    if (!areOwed) return;
+    if (!areOwed || this.#options.isProxy) return;
     const { link, stalls } = this.#options;
     const afterMs = STALLED_MS * 2 ** stalls.count;
     this.#stalling = link.channel.whenIdle(afterMs, () => {
@@ -85,7 +90,7 @@ export class Silence implements Disposable {
   }
 
   #step(): void {
-    if (this.hasSlept()) this.#options.end('again');
+    if (this.endIfSlept()) return;
     this.#steppedAt = Date.now();
     this.#quietMs += STEP_MS;
     if (this.#quietMs === ASK_AFTER_MS) this.#options.ask();

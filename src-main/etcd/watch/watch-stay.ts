@@ -14,7 +14,6 @@ import type { Lineage } from '../links/lineage';
 import type { EtcdStream } from '../links/stream';
 import { subjectOf } from '../subject';
 import { Lag } from './lag';
-import { mayBeCutShort, mayBeProxy } from './proxy-batches';
 import { Silence, type Stalls } from './silence';
 import { UnfinishedRevision } from './unfinished-revision';
 import { WatchOrder } from './watch-order';
@@ -26,11 +25,10 @@ import { readResponse, type WatchAnswer, watchCall } from './watch-response';
  */
 const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
 
-/** Why a stay ended. `again`: nothing failed, but its stream may skip events from here on. */
-export type StayEnd = Failure | 'again' | null;
-
 export interface Stay {
   readonly link: EndpointLink;
+  /** Whether the endpoint is etcd's gRPC proxy. */
+  readonly isProxy: boolean;
   readonly request: MessageInitShape<typeof WatchCreateRequestSchema>;
   /** Changes whenever any call learns how an endpoint is; those findings count here, too. */
   readonly health: Live<unknown>;
@@ -44,8 +42,6 @@ export interface Stay {
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
   /** The watch is behind that revision, or no longer (null). */
   readonly behind: (revision: bigint | null) => void;
-  /** See `LagOptions`. */
-  readonly startsBehind: boolean;
   /** Shared by the stays of one watch. */
   readonly stalls: Stalls;
   readonly signal: AbortSignal;
@@ -56,10 +52,17 @@ export interface Stay {
  * (returns the reason). `hasleader` makes a member that loses its leader say so; a hanging member is noticed by
  * its silence. Takes a response in slices, and to its end: only `signal` stops that.
  */
-export async function watchAt({ link, request, health, take, signal, ...stay }: Stay): Promise<StayEnd> {
+export async function watchAt({
+  link,
+  request,
+  health,
+  take,
+  signal,
+  ...stay
+}: Stay): Promise<Failure | null> {
   const store = new DisposableStore();
-  let end: (why: StayEnd) => void = () => undefined;
-  const ended = new Promise<StayEnd>((resolve) => (end = resolve));
+  let end: (failure: Failure | null) => void = () => undefined;
+  const ended = new Promise<Failure | null>((resolve) => (end = resolve));
   const stop = () => end(null);
   signal.addEventListener('abort', stop);
   store.defer(() => signal.removeEventListener('abort', stop));
@@ -68,35 +71,20 @@ export async function watchAt({ link, request, health, take, signal, ...stay }: 
   const unfinished = store.add(new UnfinishedRevision(stay.lineage));
   const idle = new Allowance(IDLE_AT_ONCE, IDLE_EVERY_MS);
   let restMs = 0;
-  let [isCutShort, isDirect] = [false, false];
   try {
-    const leave = (why: StayEnd) => {
-      void stream.dispose();
-      end(why);
-    };
-    const leaveIfProxy = async () => {
-      isDirect = !(await mayBeProxy(link.channel, signal));
-      if (!isDirect) leave('again');
-    };
-    /** What the next response has to wait for. */
-    const afterwards = () => {
-      if (isCutShort && !isDirect) return leaveIfProxy();
-      return restMs > 0 ? pause(restMs, signal) : undefined;
-    };
     function* taken(bytes: Uint8Array): Generator<unknown, void> {
-      if (silence.hasSlept()) {
-        leave('again');
-        return;
-      }
+      if (silence.endIfSlept()) return;
       silence.heard();
       const response = yield* read(bytes);
       restMs = response instanceof Damaged || response.events ? 0 : idle.spend();
-      isCutShort = !(response instanceof Damaged) && mayBeCutShort(response, stay.covered());
       if (response instanceof Damaged) stream.fail(response);
-      else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response))
-        leave(unreadable(link));
-      else if (!unfinished.hasRoom(response)) leave(tooLarge(link));
-      else if (isRefusal(response, request.startRevision ?? 0n)) stream.fail(refusal(response));
+      else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response)) {
+        void stream.dispose();
+        end(unreadable(link));
+      } else if (!unfinished.hasRoom(response)) {
+        void stream.dispose();
+        end(tooLarge(link));
+      } else if (isRefusal(response, request.startRevision ?? 0n)) stream.fail(refusal(response));
       else if (yield* take(response)) end(null);
       else lag.heard(promisedBy(response));
       silence.heard();
@@ -111,7 +99,7 @@ export async function watchAt({ link, request, health, take, signal, ...stay }: 
             const next = work.next();
             return next.value === 'long' ? 'long' : next.done !== true;
           };
-          return atOnceOrInSlices(undefined, step)?.then(afterwards) ?? afterwards();
+          return atOnceOrInSlices(undefined, step) ?? (restMs > 0 ? pause(restMs, signal) : undefined);
         },
         ended: end,
       },
@@ -119,20 +107,18 @@ export async function watchAt({ link, request, health, take, signal, ...stay }: 
     );
     store.add(stream);
     const ask = () => stream.send({ requestUnion: { case: 'progressRequest', value: {} } });
-    const { lineage, covered, confirm, stalls, startsBehind } = stay;
-    const silence = store.add(new Silence({ link, stalls, ask, confirm, end }));
+    const { lineage, covered, confirm, stalls, isProxy } = stay;
+    const silence = store.add(new Silence({ link, isProxy, stalls, ask, confirm, end }));
     const tell = (behind: bigint | null) => {
       // etcd can take minutes to split a revision into parts.
       silence.expectEvents(behind !== null && !request.fragment);
       stay.behind(behind);
     };
-    const lag = store.add(
-      new Lag({ lineage, patience: link.patience, covered, ask, confirm, tell, startsBehind }),
-    );
+    const lag = store.add(new Lag({ lineage, patience: link.patience, covered, ask, confirm, tell }));
     stream.send({ requestUnion: { case: 'createRequest', value: request } });
-    const why = await ended;
+    const failure = await ended;
     await stream.dispose();
-    return why;
+    return failure;
   } catch (error) {
     if (signal.aborted) return null;
     if (isFailure(error)) return error;

@@ -16,9 +16,11 @@ import type { Landmark, WentBack } from '../links/lineage';
 import { linkedAbort } from '../signals';
 import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
+import { ownEnd } from './own-range';
+import { leadsToProxy } from './proxy';
 import { checkLandmarks, losesDeletions, startIsCertain } from './watch-start';
 import type { WatchAnswer } from './watch-response';
-import { type StayEnd, watchAt } from './watch-stay';
+import { watchAt } from './watch-stay';
 
 export interface WatchRange {
   readonly key: Uint8Array;
@@ -73,8 +75,6 @@ export type WatchState =
  */
 const BATCH_EVENTS = 256;
 const BATCH_BYTES = 2 ** 20;
-/** The pause before a new stream when nothing has failed. Milliseconds. */
-const AGAIN_MS = 50;
 
 /**
  * A watch that outlives its member. It continues at another member, at the revision after the last one delivered,
@@ -99,6 +99,9 @@ export class WatchSession implements Disposable {
   #inParts = false;
   /** The landmarks when it was interrupted; null while it is not. A listing may replace the lineage's own with those of another history. */
   #leftAt: readonly Landmark[] | null = null;
+  /** False once a role has refused the wider range of `ownEnd`. */
+  #mayOwnRange = true;
+  #unwantedFrom: Uint8Array | undefined;
   /** A watch can be behind before it counts as open. */
   #behind: bigint | null = null;
 
@@ -145,18 +148,12 @@ export class WatchSession implements Disposable {
     let avoid: EndpointLink | null = null;
     const backoff = new Backoff();
     let refusals = 0;
-    let isAgain = false;
     while (!signal.aborted) {
-      const { link, failure } = await this.#stay(avoid, isAgain);
+      const { link, failure } = await this.#stay(avoid);
       this.#assembler.cut();
       this.#leftAt = failure && (this.#leftAt ?? this.#client.lineage.landmarks);
       if (this.#ended.signal.aborted || this.#client.disposed) return;
-      isAgain = failure === 'again';
-      avoid = failure && !isAgain ? link : null;
-      if (failure === 'again') {
-        await pause(AGAIN_MS, signal);
-        continue;
-      }
+      avoid = failure ? link : null;
       // Another try would only move the same bytes again.
       const isHopeless =
         failure?.code === 'REQUEST_TOO_LARGE' || (failure?.code === 'ANSWER_TOO_LARGE' && this.#inParts);
@@ -197,14 +194,12 @@ export class WatchSession implements Disposable {
   }
 
   /** Watches at one member until that ends. Without a failure, the watch restarts at once. */
-  async #stay(
-    avoid: EndpointLink | null,
-    startsBehind: boolean,
-  ): Promise<{ link: EndpointLink | null; failure: StayEnd }> {
+  async #stay(avoid: EndpointLink | null): Promise<{ link: EndpointLink | null; failure: Failure | null }> {
     let link: EndpointLink | null = null;
     try {
       const found = await this.#client.pick(avoid ? { avoid } : {});
       link = found;
+      const isProxy = await leadsToProxy(found);
       const isInThePast = this.revision !== null && this.revision < this.#client.lineage.newest;
       if (this.#leftAt || isInThePast) {
         const landmarks = [...new Set([...(this.#leftAt ?? []), ...this.#client.lineage.landmarks])];
@@ -216,14 +211,17 @@ export class WatchSession implements Disposable {
       this.#behind = null;
       const { signal } = this.#staying;
       const { key, rangeEnd = new Uint8Array(0), prevKv = false, filters = [] } = this.#range;
+      const own = isProxy && this.#mayOwnRange ? ownEnd(key, rangeEnd) : { rangeEnd };
+      this.#unwantedFrom = own.unwantedFrom;
       const startRevision = this.#assembler.next;
       const { lineage, health } = this.#client;
       const failure = await watchAt({
         link: found,
+        isProxy,
         // etcd takes a time that grows with the square of a revision's events to send it in parts: 70 s for 300,000.
         request: {
           key,
-          rangeEnd,
+          rangeEnd: own.rangeEnd,
           prevKv,
           filters,
           startRevision,
@@ -231,7 +229,6 @@ export class WatchSession implements Disposable {
           fragment: this.#inParts,
         },
         health,
-        startsBehind,
         stalls: this.#stalls,
         take: (response) => this.#take(response, found, startRevision),
         lineage,
@@ -240,7 +237,9 @@ export class WatchSession implements Disposable {
         behind: (revision) => this.#tellBehind(revision),
         signal,
       });
-      return { link, failure };
+      if (failure?.code !== 'PERMISSION_DENIED' || !own.unwantedFrom) return { link, failure };
+      this.#mayOwnRange = false;
+      return { link, failure: null };
     } catch (error) {
       return { link, failure: asFailure(error) };
     } finally {
@@ -329,6 +328,7 @@ export class WatchSession implements Disposable {
         if (this.#client.disposed) return;
         const revision = event.kv?.modRevision ?? 0n;
         if (revision < from) continue;
+        if (this.#unwantedFrom && event.kv && Buffer.compare(event.kv.key, this.#unwantedFrom) >= 0) continue;
         // The event's own revision may have begun in this batch.
         if (batch.length === BATCH_EVENTS || bytes > BATCH_BYTES) {
           give(batch.at(-1)?.kv?.modRevision ?? from);

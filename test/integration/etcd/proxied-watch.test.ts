@@ -2,8 +2,10 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
+import { WatchCreateRequest_FilterType } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { WatchSession } from '../../../src-main/etcd/watch/watch';
+import { type WatchRange, WatchSession } from '../../../src-main/etcd/watch/watch';
 import { etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
 import { startProxy } from '../../support/etcd/proxies';
 import { putAll } from '../../support/etcd/put-all';
@@ -31,12 +33,12 @@ async function proxiedClient(url: string): Promise<EtcdClient> {
   return testStore().add(new EtcdClient({ endpoints: [`http://${address}`], log: silentLog }));
 }
 
-async function watchAll(client: EtcdClient, startRevision: bigint) {
+async function watchAll(client: EtcdClient, startRevision: bigint, more: Partial<WatchRange> = {}) {
   const revisions: number[] = [];
   const wentBack = vi.fn();
   const watch = new WatchSession(
     client,
-    { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), startRevision },
+    { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), startRevision, ...more },
     {
       events: (events) => revisions.push(...events.map(({ kv }) => Number(kv?.modRevision))),
       gap: vi.fn(),
@@ -58,6 +60,27 @@ it('a watch through etcd’s gRPC proxy gets all of a long history, beside one t
   await put(client, { key: Buffer.from('last') });
   await until('the last put is there', () => revisions.includes(2502));
   expect(revisions).toEqual(Array.from({ length: 2501 }, (_, at) => at + 2));
+});
+
+it('a filter that leaves nothing of the first batch loses no later event', async () => {
+  const client = await proxiedClient(await filled('a', 1500));
+  await client.call(KV.method.deleteRange, { key: Buffer.from('a0') });
+  await watchAll(client, 0n);
+  const { revisions } = await watchAll(client, 2n, { filters: [WatchCreateRequest_FilterType.NOPUT] });
+  await until('the deletion is there', () => revisions.length > 0);
+  expect(revisions).toEqual([1502]);
+});
+
+it.each([
+  ['a key', '', [3, 7]],
+  ['a prefix', 'l', [3, 4, 5, 7]],
+])('a watch of %s through the proxy gets only what it asked for', async (_, end, wanted) => {
+  const client = await proxiedClient(await filled('a', 1));
+  for (const key of ['k', 'k\0', 'k\xff\xff', 'l', 'k'])
+    await put(client, { key: Buffer.from(key, 'latin1') });
+  const { revisions } = await watchAll(client, 2n, { key: Buffer.from('k'), rangeEnd: Buffer.from(end) });
+  await until('the last put is there', () => revisions.includes(7));
+  expect(revisions).toEqual(wanted);
 });
 
 it('a watch notices a restore behind the proxy that happened while the computer slept', async () => {
