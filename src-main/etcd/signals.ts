@@ -1,6 +1,5 @@
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
-import { STRETCHED_MS } from './links/patience';
 
 /** An abort controller that also follows the caller's signals, until it is disposed of. */
 export interface LinkedAbort extends Disposable {
@@ -36,38 +35,4 @@ export function orCancelled<T>(
     else signal.addEventListener('abort', cancel);
     promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', cancel));
   });
-}
-
-/**
- * Waits for `promise` as a call on that channel would: fails with CANCELLED or DEADLINE_EXCEEDED. For the options see `CallOptions`.
- * The deadline counts from `since`, a time of `performance.now()`.
- */
-export async function inTime<T>(
-  channel: { readonly endpoint: string; whenIdle(periodMs: number, listener: () => void): Disposable },
-  promise: Promise<T>,
-  action: string,
-  options: {
-    readonly signal?: AbortSignal;
-    readonly deadlineMs: number;
-    readonly stretches?: boolean;
-    readonly since?: number;
-  },
-): Promise<T> {
-  const { signal, deadlineMs, stretches, since = performance.now() } = options;
-  let giveUp = (): void => undefined;
-  const late = new Promise<never>((_, reject) => {
-    giveUp = () =>
-      reject(
-        new Failure('DEADLINE_EXCEEDED', { endpoint: channel.endpoint, afterMs: Math.round(deadlineMs) }),
-      );
-  });
-  const leftMs = Math.max(1, since + deadlineMs - performance.now());
-  const timer = setTimeout(giveUp, stretches ? Math.max(leftMs, STRETCHED_MS) : leftMs);
-  const waiting = stretches ? channel.whenIdle(leftMs, giveUp) : null;
-  try {
-    return await orCancelled(Promise.race([promise, late]), signal, action);
-  } finally {
-    clearTimeout(timer);
-    void waiting?.dispose();
-  }
 }

@@ -19,15 +19,14 @@ import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
 import type { Meant } from '../meant';
 import { direct, type Route } from '../route';
-import { inTime } from '../signals';
 import { type Subject, subjectOf } from '../subject';
 import { withCertificateUser } from '../tls/certificate-user';
 import { TRY_MS } from '../tls/diagnosis';
 import { plainSecurity, type Security } from '../tls/security';
 import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
-import { Patience, type Traffic } from './patience';
-import { EtcdStream, type StreamListener } from './stream';
+import { inTime, Patience, type Traffic } from './patience';
+import { EtcdStream, type OpenStream, type StreamListener } from './stream';
 import { type Authenticate, noTokens, SignIns, type Tokens } from './token';
 import { showsLife } from './verdict';
 import { Wire } from './wire';
@@ -112,7 +111,7 @@ export class EtcdChannel implements Disposable {
   readonly #signIns = new SignIns();
   readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
-  readonly #streams = new Set<{ fail(error: unknown): void }>();
+  readonly #streams = new Set<OpenStream>();
   readonly #losses = new Allowance(LOSSES.burst, LOSSES.everyMs);
   #resting: Promise<unknown> | null = null;
   #signingIn: Promise<unknown> | null = null;
@@ -193,18 +192,15 @@ export class EtcdChannel implements Disposable {
     if (this.#closed || signal?.aborted) throw new Failure('CANCELLED', { action: method.name });
     const call = this.#wire.stream(method, { token, needsLeader: true });
     const failed = { endpoint: this.endpoint, method: method.name, subject, user: this.#tokens.user };
-    const stream = new EtcdStream(method.input, call, {
+    return new EtcdStream(method.input, call, this.#streams, {
       // gRPC decoded it with the method's output type.
       message: (answer) => listener.message(answer as MessageShape<O>),
       ended: (error) => {
-        this.#streams.delete(stream);
         if (wantsNewToken(error)) this.#tokens.at(this.endpoint).renew(token);
         const failure = callFailure(error, { ...failed, deadlineMs: 0, cancelled: this.#closed });
         void this.#why(failure).then((explained) => listener.ended(explained));
       },
     });
-    this.#streams.add(stream);
-    return stream;
   }
 
   /**
@@ -311,10 +307,18 @@ export class EtcdChannel implements Disposable {
   #authenticate(options: ChannelCallOptions): Authenticate {
     const { needsLeader = false, deadlineMs = this.#deadlineMs } = options;
     return (request) => {
-      const since = performance.now();
+      const [message, since] = [create(authenticate.input, request), performance.now()];
       return this.#signIns.try({
         needsLeader,
-        send: () => this.#told(authenticate, create(authenticate.input, request), options, null),
+        send: (ownMs) =>
+          this.#told(
+            authenticate,
+            message,
+            ownMs === null
+              ? options
+              : { needsLeader, deadlineMs: Math.max(ownMs, deadlineMs), stretches: true },
+            null,
+          ),
         wait: (other) => inTime(this, other, authenticate.name, { ...options, deadlineMs, since }),
       });
     };

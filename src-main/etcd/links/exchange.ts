@@ -6,9 +6,9 @@ import type {
 } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
 import { asFailure } from '../failures';
-import { inTime } from '../signals';
 import type { Subject } from '../subject';
 import type { CallOptions, EtcdChannel } from './channel';
+import { inTime } from './patience';
 
 export interface ExchangeOptions extends CallOptions {
   /** What the call is about, for the text of a failure. */

@@ -25,6 +25,8 @@ function inSlice(take: () => void | Promise<void>): Promise<void> | null {
   return take() ?? (own.isDue ? own.breathe() : null);
 }
 
+export type OpenStream = Pick<EtcdStream<DescMessage>, 'fail'>;
+
 /** A bidirectional call. `dispose`, the server or a lost connection ends it. */
 export class EtcdStream<I extends DescMessage> implements Disposable {
   readonly #input: I;
@@ -37,8 +39,11 @@ export class EtcdStream<I extends DescMessage> implements Disposable {
   constructor(
     input: I,
     call: ClientDuplexStream<MessageShape<I>, unknown>,
+    /** It is in this set until it ends or is disposed of. */
+    private readonly open: Set<OpenStream>,
     listener: StreamListener<unknown, unknown>,
   ) {
+    open.add(this);
     this.#input = input;
     this.#call = call;
     this.#listener = listener;
@@ -68,13 +73,17 @@ export class EtcdStream<I extends DescMessage> implements Disposable {
   /** Resolves when the listener has taken the last message that it got. */
   async dispose(): Promise<void> {
     this.#ended = true;
+    this.open.delete(this);
     this.#call.cancel();
+    // gRPC still opens a call that is cancelled just after it was made.
+    setImmediate(() => this.#call.cancel());
     await this.#taking;
   }
 
   #end(error: unknown): void {
     if (this.#ended) return;
     this.#ended = true;
+    this.open.delete(this);
     this.#listener.ended(error);
   }
 }

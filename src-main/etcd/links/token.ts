@@ -144,24 +144,30 @@ function isRefusal(failure: Failure): boolean {
 
 /** After a burst of sign-ins, a member gets two a second, however it answers them. */
 const SIGN_INS = { burst: 10, everyMs: 500 };
+/** A sign-in's own deadline, by the number of timeouts in a row before it. Milliseconds. */
+const OWN_DEADLINES_MS = [null, null, 8000, 16_000, 32_000, 64_000];
+/** How long the token of such a sign-in waits for the next caller. Milliseconds. */
+const UNCLAIMED_MS = 2000;
 
 /** How one caller signs in. */
 interface SignIn {
-  readonly send: () => Promise<AuthenticateResponse>;
+  /** With `ownMs`, the sign-in has at least that deadline, and goes on when its caller gives up. */
+  readonly send: (ownMs: number | null) => Promise<AuthenticateResponse>;
   /** Whether it fails at once without a leader. Only sign-ins that agree in this are shared. */
   readonly needsLeader: boolean;
-  /** Waits for another caller's sign-in. Fails when this caller's time is up, or it cancels. */
+  /** Waits for a sign-in that this caller does not own. Fails when this caller's time is up, or it cancels. */
   readonly wait: <T>(other: Promise<T>) => Promise<T>;
 }
 
 /**
  * The sign-ins at one member. Each makes it hash a password, which it finishes even when the caller has given up, so a few dozen a
- * second take it down. Callers therefore share the sign-in that is under way. After refusals in a row, or after a burst, the last
- * answer stands for up to a second.
+ * second take it down. Callers therefore share the sign-in that is under way, and after timeouts it gets more time. After refusals
+ * in a row, or after a burst, the last answer stands for up to a second.
  */
 export class SignIns {
   readonly #backoff = new Backoff();
   readonly #allowance = new Allowance(SIGN_INS.burst, SIGN_INS.everyMs);
+  #timeouts = 0;
   /** By `needsLeader`. */
   readonly #underWay = new Map<boolean, Promise<AuthenticateResponse>>();
   #last: { readonly answer: Promise<AuthenticateResponse>; readonly until: number } | null = null;
@@ -174,13 +180,28 @@ export class SignIns {
       if (failure?.code !== 'CANCELLED' && failure?.code !== 'DEADLINE_EXCEEDED') return other;
     }
     if (this.#last && performance.now() < this.#last.until) return this.#last.answer;
-    const answer = send().finally(() => this.#underWay.delete(needsLeader));
+    const ownMs = OWN_DEADLINES_MS[this.#timeouts] ?? null;
+    const answer = this.#learnFrom(send(ownMs), ownMs !== null).finally(() =>
+      this.#underWay.delete(needsLeader),
+    );
     this.#underWay.set(needsLeader, answer);
+    return ownMs === null ? answer : wait(answer);
+  }
+
+  async #learnFrom(
+    answer: Promise<AuthenticateResponse>,
+    mayBeUnclaimed: boolean,
+  ): Promise<AuthenticateResponse> {
     const failure = await answer.then(() => null, asFailure);
     if (failure?.code === 'CANCELLED') return answer;
-    const pacedMs = Math.min(this.#allowance.spend(), SIGN_INS.everyMs);
-    const refusedMs = failure && isRefusal(failure) ? this.#backoff.next() : 0;
-    this.#last = { answer, until: performance.now() + Math.max(pacedMs, refusedMs) };
+    const isLate = failure?.code === 'DEADLINE_EXCEEDED';
+    this.#timeouts = isLate ? Math.min(this.#timeouts + 1, OWN_DEADLINES_MS.length - 1) : 0;
+    const standsMs = Math.max(
+      Math.min(this.#allowance.spend(), SIGN_INS.everyMs),
+      failure && isRefusal(failure) ? this.#backoff.next() : 0,
+      !failure && mayBeUnclaimed ? UNCLAIMED_MS : 0,
+    );
+    this.#last = { answer, until: performance.now() + standsMs };
     return answer;
   }
 }

@@ -1,9 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { collect } from '../../../test/support/garbage';
 import { longestTurn } from '../../../test/support/blocks';
 import { leaf as leafOf, PAGE, withLarge } from '../data/bolt-pages.fixture';
 import { contentsOf } from './snapshot-contents';
@@ -64,8 +63,6 @@ function longKeys(): Buffer {
 it('long keys are counted, but not kept', async () => {
   const file = join(folder, 'snapshot.db');
   writeFileSync(file, withLarge(longKeys));
-  setFlagsFromString('--expose-gc');
-  const collect = runInNewContext('gc') as () => void;
   const used: number[] = [];
   const look = () => {
     collect();

@@ -27,7 +27,7 @@ it('messages without a pause between them are all taken, and do not hold the eve
     () =>
       new Promise<void>((resolve) => {
         const call = flood() as unknown as ClientDuplexStream<WatchRequest, unknown>;
-        new EtcdStream(WatchRequestSchema, call, { message: count, ended: () => resolve() });
+        new EtcdStream(WatchRequestSchema, call, new Set(), { message: count, ended: () => resolve() });
       }),
   );
   expect(taken).toBe(MESSAGES);

@@ -139,6 +139,17 @@ describe('a server that lies about a user', () => {
     expect(server.calls.get('Authenticate')).toBe(1);
   });
 
+  it('by hashing for longer than any caller waits still signs the user in', async () => {
+    const { server, client } = await connect(
+      [Auth.method.authenticate, (...call) => void setTimeout(() => token('a.1')(...call), 2000)],
+      [KV.method.range, answering(encoded(KV.method.range.output, { header: { revision: 1n } }))],
+    );
+    const read = () =>
+      client.callAt(server.endpoint, KV.method.range, { key: Uint8Array.of(1) }, { deadlineMs: 100 });
+    await until('a read succeeds', () => read().catch(() => null));
+    expect(server.calls.get('Authenticate')).toBeLessThanOrEqual(4);
+  });
+
   it('with too many requests is asked less and less often', async () => {
     const { server, client } = await connect(
       [Auth.method.authenticate, token('a.1')],

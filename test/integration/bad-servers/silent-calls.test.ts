@@ -6,6 +6,7 @@ import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb'
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { collect } from '../../support/garbage';
 import { until } from '../../support/until';
 
 const key = Uint8Array.of(1);
@@ -76,4 +77,16 @@ it('a server that drops each connection is not dialled again for each call', asy
   while (server.connections < 20)
     await client.callAt(server.endpoint, KV.method.range, { key }).catch(() => undefined);
   expect(performance.now() - startedAt).toBeGreaterThan(1500);
+});
+
+it('a stream that was disposed of is freed while its channel lives on', async () => {
+  const { channel } = await clientOf(await LyingServer.start([[Watch.method.watch, () => undefined]])).pick(
+    {},
+  );
+  const stream = new WeakRef(await channel.stream(Watch.method.watch, { message: vi.fn(), ended: vi.fn() }));
+  await stream.deref()?.dispose();
+  await until('it is freed', () => {
+    collect();
+    return stream.deref() === undefined;
+  });
 });
