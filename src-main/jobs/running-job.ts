@@ -52,6 +52,8 @@ export class RunningJob<K extends JobKind> {
   /** Resolves when the work has ended, to how it ended. Never rejects. */
   readonly ended: Promise<JobStatus<K>>;
   readonly #abort = new AbortController();
+  /** Without its work, which may hold all keys of a cluster. */
+  readonly #start: Omit<JobStart<K>, 'work'>;
   readonly #gauge: Gauge;
   readonly #startedAt: string;
   readonly #state: LiveValue<Job>;
@@ -60,14 +62,15 @@ export class RunningJob<K extends JobKind> {
 
   /** Starts the work at once. */
   constructor(
-    private readonly start: JobStart<K>,
+    { work, ...start }: JobStart<K>,
     private readonly clock: JobClock,
     private readonly log: Log,
   ) {
+    this.#start = start;
     this.#gauge = new Gauge(clock.monotonic, () => this.#tell());
     this.#startedAt = this.#now();
     this.#state = new LiveValue(this.#snapshot());
-    this.ended = this.#run();
+    this.ended = this.#run(work);
   }
 
   get state(): Live<Job> {
@@ -79,7 +82,7 @@ export class RunningJob<K extends JobKind> {
   }
 
   get connection(): ConnectionRef | null {
-    return this.start.connection;
+    return this.#start.connection;
   }
 
   get running(): boolean {
@@ -94,7 +97,7 @@ export class RunningJob<K extends JobKind> {
     this.#abort.abort();
   }
 
-  async #run(): Promise<JobStatus<K>> {
+  async #run(work: JobStart<K>['work']): Promise<JobStatus<K>> {
     const report: JobReport<K> = {
       signal: this.#abort.signal,
       progress: (count) => {
@@ -104,17 +107,17 @@ export class RunningJob<K extends JobKind> {
         if (this.running) this.#step(code, data);
       },
     };
-    const status = await this.#outcome(report);
+    const status = await this.#outcome(work, report);
     this.#status = status;
     this.#gauge.dispose();
     this.#tell();
     return status;
   }
 
-  async #outcome(report: JobReport<K>): Promise<JobStatus<K>> {
-    const fields = { job: this.id, kind: this.start.kind };
+  async #outcome(work: JobStart<K>['work'], report: JobReport<K>): Promise<JobStatus<K>> {
+    const fields = { job: this.id, kind: this.#start.kind };
     try {
-      const result = await this.start.work(report);
+      const result = await work(report);
       this.log.info('a job is done', fields);
       return { state: 'done', endedAt: this.#now(), result };
     } catch (error) {
@@ -149,7 +152,7 @@ export class RunningJob<K extends JobKind> {
   }
 
   #snapshot(): Job {
-    const { kind, about, connection } = this.start;
+    const { kind, about, connection } = this.#start;
     const job: JobOf<K> = {
       id: this.id,
       kind,

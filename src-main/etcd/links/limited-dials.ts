@@ -1,3 +1,5 @@
+import type { BackoffTimeout } from '@grpc/grpc-js/build/src/backoff-timeout';
+import { Subchannel } from '@grpc/grpc-js/build/src/subchannel';
 import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import { subscribe } from 'node:diagnostics_channel';
 import { type ClientRequest, globalAgent } from 'node:http';
@@ -58,4 +60,13 @@ export function closeRefusedTunnels(): void {
       if (statusCode !== 200) socket.destroy();
     });
   });
+}
+
+/** Stops the backoff timer of a dial when its channel is closed. gRPC lets it run, and ours would hold 12 kB for a day. */
+export function freeFailedDials(): void {
+  const unref = Reflect.get(Subchannel.prototype, 'unref');
+  Subchannel.prototype.unref = function () {
+    unref.call(this);
+    if (Reflect.get(this, 'refcount') === 0) (Reflect.get(this, 'backoffTimeout') as BackoffTimeout).stop();
+  };
 }

@@ -29,7 +29,7 @@ import { answerOf } from './answer';
 import { boundAnswers, MOST_BYTES } from './bounded-answers';
 import { detourTo } from './detour';
 import { grpcOptions, withValidServerName } from './grpc-options';
-import { closeRefusedTunnels, DIAL_MS, limitDials } from './limited-dials';
+import { closeRefusedTunnels, DIAL_MS, freeFailedDials, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
 import { ENDPOINT, meterConnections } from './http2/metering';
@@ -41,6 +41,7 @@ joinSmallFrames();
 boundAnswers();
 prepareSessions();
 limitDials();
+freeFailedDials();
 meterConnections();
 closeRefusedTunnels();
 

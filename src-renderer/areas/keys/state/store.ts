@@ -48,6 +48,13 @@ export const useKeys = defineStore('keys', () => {
     views.set(name, known);
     return known;
   }
+  // A view holds the last value that it showed.
+  watch(
+    () => current.connections,
+    (_, before) => {
+      for (const { ref } of before) if (current.isRemoved(ref)) views.delete(JSON.stringify(ref));
+    },
+  );
   const view = computed(() => (id.value === null ? null : viewOf(id.value)));
 
   const { drafts, ...edits } = useKeptDrafts();
