@@ -8,7 +8,7 @@ import type { Live } from '../../base/live';
 import type { Entry } from '../../logs/entry';
 import type { NodeLog } from '../../logs/node-log';
 import { LogReader } from '../../raft/log-reader';
-import { followLags, type Tell, type Told, teller } from './status-feed';
+import { type Became, followLags, followUnlogged, type Tell, type Told, teller } from './status-feed';
 
 /** Feeds the timeline of a local cluster with its nodes' logs, and with what no log has: a killed node writes nothing. */
 export class LocalFeed implements Disposable {
@@ -18,6 +18,7 @@ export class LocalFeed implements Disposable {
   readonly #logOf: (node: string) => NodeLog;
   readonly #store = new DisposableStore();
   readonly #logs = new Map<string, NodeLog>();
+  readonly #roles = new Map<string, Became>();
   /** The nodes that each node was last told not to reach. A name stays when its node is removed: a new node may get it. */
   readonly #unreached = new Map<string, string>();
   #cluster: Cluster | null = null;
@@ -28,6 +29,7 @@ export class LocalFeed implements Disposable {
     this.#members = members;
     this.#logOf = logOf;
     this.#store.add(followLags(members, this.#tell));
+    this.#store.add(followUnlogged(members, this.#roles, this.#tell));
   }
 
   /** The logs of all nodes, read up to now. Those of nodes that never ran in this app are not read before. */
@@ -78,6 +80,7 @@ export class LocalFeed implements Disposable {
       if (entry.isDisplaced && before?.isDisplaced === false)
         this.#tell(node, { kind: 'unseen', why: 'log-ends' }, before.order);
       if (entry.row.at !== null) before = entry;
+      if (moment?.what.kind === 'became') this.#roles.set(node, moment.what);
       // The app knows why a connection broke, and tells that instead.
       if (moment && !entry.isDisplaced && moment.what.kind !== 'disconnects') this.#timeline.add(moment);
     };

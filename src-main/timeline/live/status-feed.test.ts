@@ -2,7 +2,7 @@ import type { MembersState } from '@shared/contract/members';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { LiveValue } from '../../base/live';
 import { answeredRow } from '../../members/rows.fixture';
-import { followLags } from './status-feed';
+import { type Became, followLags, followUnlogged } from './status-feed';
 
 it('a follower lags only by what the leader had committed before the follower answered', () => {
   vi.useFakeTimers();
@@ -29,4 +29,28 @@ it('a follower lags only by what the leader had committed before the follower an
     members.value = stateOf(...indices);
   }
   expect(tell.mock.calls).toEqual([500, 0].map((entries) => ['node b', { kind: 'lags', entries }]));
+});
+
+it('a role that no log tells is taken from the status, once, at the time when it was first seen', () => {
+  vi.useFakeTimers({ now: 1000 });
+  onTestFinished(() => void vi.useRealTimers());
+  const rows = ['a', 'b'].map((memberId) => answeredRow({ memberId, raftTerm: '8' }));
+  const members = new LiveValue<MembersState>({
+    rows,
+    leader: null,
+    clusters: null,
+    list: null,
+    isProxied: false,
+  });
+  const roles = new Map<string, Became>(
+    rows.map(({ name }) => [name, { kind: 'became', role: 'follower', term: '3' }]),
+  );
+  const tell = vi.fn();
+  followUnlogged(members, roles, tell);
+  for (let poll = 0; poll < 10; poll++) {
+    members.value = { ...members.value };
+    roles.set('node b', { kind: 'became', role: 'follower', term: '8' });
+    vi.advanceTimersByTime(1000);
+  }
+  expect(tell.mock.calls).toEqual([['node a', { kind: 'became', role: 'leader', term: '8' }, 1_000_000]]);
 });

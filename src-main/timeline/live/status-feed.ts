@@ -45,6 +45,39 @@ export function followLags(members: Live<MembersState>, tell: Tell): Disposable 
   });
 }
 
+/** A log tells of a new role within this time. Milliseconds. */
+const LOGGED_MS = 3000;
+
+export type Became = Extract<Happening, { kind: 'became' }>;
+
+/**
+ * Tells the roles that the nodes' status shows and their logs do not, as when the disk was full. `roles` has the last one that was
+ * told of each node.
+ */
+export function followUnlogged(
+  members: Live<MembersState>,
+  roles: Map<string, Became>,
+  tell: Tell,
+): Disposable {
+  const unlogged = new Map<string, { readonly what: Became; readonly tick: number }>();
+  return members.onChange(() => {
+    for (const row of members.value.rows) {
+      const [what, last, known] = [shownBy(row).at(-1), roles.get(row.name), unlogged.get(row.name)];
+      if (what?.kind !== 'became' || !last || !isNewer(what, last)) unlogged.delete(row.name);
+      else if (!known || !isDeepStrictEqual(known.what, what))
+        unlogged.set(row.name, { what, tick: performance.now() });
+      else if (performance.now() - known.tick >= LOGGED_MS) {
+        roles.set(row.name, what);
+        tell(row.name, what, Math.round(Date.now() - (performance.now() - known.tick)) * 1000);
+      }
+    }
+  });
+}
+
+function isNewer(shown: Became, last: Became): boolean {
+  return shown.term === last.term ? last.role === 'candidate' : BigInt(shown.term) > BigInt(last.term);
+}
+
 /** Feeds the timeline of a remote cluster with what its members' status shows: who leads and in which term, but no votes. */
 export function followStatus(members: Live<MembersState>, timeline: Told): Disposable {
   const tell = teller(timeline);
