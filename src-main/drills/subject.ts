@@ -59,9 +59,10 @@ export class Subject {
     return this.clusters.observer(this.id).state.value;
   }
 
-  /** The nodes that a target means now; waits for a leader where it needs one. Throws DRILL_NO_TARGET. */
+  /** The nodes that a target means now; waits for a leader where it needs one. Throws DRILL_NO_TARGET and DISK_FULL. */
   async choose(target: Target): Promise<readonly ClusterNode[]> {
     if (target === 'leader' || target === 'minority') await this.#until(() => this.#members.leader !== null);
+    this.#refuseFullDisk();
     this.#chosen = this.#meantBy(target);
     if (this.#chosen.length === 0) throw new Failure('DRILL_NO_TARGET', { target });
     return this.#chosen;
@@ -74,7 +75,9 @@ export class Subject {
 
   /** Whether it comes true in time. That writes are refused must be true at once. */
   async expect(what: Expectation): Promise<boolean> {
-    return what === 'no-writes' ? this.#is(what) : this.#until(() => this.#is(what));
+    const isMet = await (what === 'no-writes' ? this.#is(what) : this.#until(() => this.#is(what)));
+    this.#refuseFullDisk();
+    return isMet;
   }
 
   /** Whether that node itself serves a read. With a quorum and no link faults it gets several tries, so that a stall is not shown as a refusal. */
@@ -84,6 +87,13 @@ export class Subject {
     const tries = hasQuorum && running.some(({ name }) => name === node.name) ? READ_TRIES : 1;
     for (let tried = 0; tried < tries; tried++) if (await this.#answers(node, serializable)) return true;
     return false;
+  }
+
+  /** Once a full disk has ended a node, a drill no longer shows what its script does. */
+  #refuseFullDisk(): void {
+    const { nodes, folder } = this.cluster;
+    if (nodes.some(({ state }) => state.kind === 'exited' && state.reason?.trouble === 'disk-full'))
+      throw new Failure('DISK_FULL', { path: folder });
   }
 
   #answers({ clientUrl }: ClusterNode, serializable: boolean): Promise<boolean> {

@@ -81,7 +81,12 @@ export class LocalCluster implements Disposable {
       () => this.name,
       () => this.#publish(),
     );
-    this.#saver = new Saver(() => around.write(this.record));
+    this.#saver = new Saver({
+      write: () => around.write(this.record),
+      isClosed: () => this.disposed,
+      failed: (error) =>
+        around.log.warn('a record was not saved', { cluster: this.id, reason: errorText(error) }),
+    });
     this.#nodes = record.nodes.map((node) => this.#make(node));
     const { links, log } = around;
     this.links = new ClusterLinks(links, {
@@ -99,6 +104,7 @@ export class LocalCluster implements Disposable {
       links: this.links,
       insert: (added) => this.#insert(added),
       drop: (node) => this.#drop(node),
+      save: () => this.#saver.save(),
       start: (node) => this.#start([node]),
       stop: (node) => this.#stopOne(node).then(() => this.links.close(node)),
       forgetAnswers: (node) => this.watch.forgetAnswers([node]),
@@ -174,7 +180,7 @@ export class LocalCluster implements Disposable {
     }
     for (const node of this.nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
     this.lookAtData();
-    void this.#saved();
+    void this.#saver.keepSaved();
     // As during any stop, no start comes between: it would leave out the nodes that have not ended yet.
     if (wasStopping && !this.recovery.isUnfinished)
       void this.stop().catch((error: unknown) => this.#notStopped(error));
@@ -325,7 +331,7 @@ export class LocalCluster implements Disposable {
     const { electionMs } = this.#record.tuning;
     const events = {
       changed: () => this.#nodeChanged(),
-      recordChanged: () => void this.#saved(),
+      recordChanged: () => void this.#saver.keepSaved(),
       ended: (fate: NodeFate) => this.#nodeEnded(record.name, fate),
     };
     return new LocalNode(record, { clusterFolder, electionMs, table, events });
@@ -375,7 +381,7 @@ export class LocalCluster implements Disposable {
     this.membership.look();
     if (!this.#etcd.served(statuses)) return;
     this.#publish();
-    void this.#saved();
+    void this.#saver.keepSaved();
   }
 
   async #launch(
@@ -407,14 +413,14 @@ export class LocalCluster implements Disposable {
         alone,
       });
     } finally {
-      if (nodes.some((node) => !node.lives)) void this.#saved();
+      if (nodes.some((node) => !node.lives)) void this.#saver.keepSaved();
     }
   }
 
   async #stop(nodes = this.nodes, handOverMs = 0): Promise<void> {
     for (const node of nodes) node.noteStopping(true);
     // The next app must know of it, in case this one is killed meanwhile. A disk that hangs does not hold up the stop.
-    await Promise.race([this.#saved(), pause(SAVE_FIRST_MS)]);
+    await Promise.race([this.#saver.keepSaved(), pause(SAVE_FIRST_MS)]);
     const leader = this.watch.observer.state.value.leader?.name;
     await stopNodes(nodes, leader, async (node) => {
       this.watch.lose(node, 'stopped');
@@ -454,18 +460,7 @@ export class LocalCluster implements Disposable {
     if (isCrash(fate)) this.watch.lose(this.node(name), 'crashed', fate.at);
     this.links.closeSoon(this.node(name));
     this.#etcd.lookAtData();
-    void this.#saved();
-  }
-
-  /**
-   * Saves what became of a node. A failed save must not fail the current action. After `dispose` the record
-   * belongs to the next app.
-   */
-  async #saved(): Promise<void> {
-    if (this.disposed) return;
-    await this.#saver.save().catch((error: unknown) => {
-      this.#around.log.warn('a record was not saved', { cluster: this.id, reason: errorText(error) });
-    });
+    void this.#saver.keepSaved();
   }
 
   #snapshot(): Cluster {

@@ -15,6 +15,8 @@ export interface MembersOf {
   readonly insert: (record: NodeRecord) => Promise<LocalNode>;
   /** Takes a node that does not run out of the cluster's record. */
   readonly drop: (node: LocalNode) => Promise<void>;
+  /** Writes the cluster's record. */
+  readonly save: () => Promise<void>;
   readonly start: (node: LocalNode) => Promise<void>;
   /** Forgets what a node answered last. */
   readonly forgetAnswers: (node: LocalNode) => void;

@@ -28,10 +28,10 @@ export class Moves {
   /**
    * Gives a node two other ports, the first for clients, and restarts it if it runs. `look` then tells the members where it is:
    * until then it reaches them, but they do not reach it. Throws PORT_TAKEN, NODE_DATA_GONE, NODE_NOT_JOINED,
-   * NODE_STILL_MOVING and MEMBERS_NEED_USER; then nothing has changed.
+   * NODE_STILL_MOVING, DISK_FULL and MEMBERS_NEED_USER; then nothing has changed.
    */
   async move(node: LocalNode, clientPort: number): Promise<void> {
-    const { during, refuseLastCopy, refuseUnusableEtcd, reserved, start, stop } = this.#cluster;
+    const { during, refuseLastCopy, refuseUnusableEtcd, reserved, save, start, stop } = this.#cluster;
     await during(node.name, 'restarting', async () => {
       const own = [node.record.clientPort, node.record.peerPort];
       const ports = consecutive(clientPort, 2);
@@ -43,6 +43,8 @@ export class Moves {
       if (node.lives || !node.record.joins) await refuseLastCopy(node);
       if (node.lives) await refuseUnusableEtcd();
       if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);
+      // A full disk refuses the move here, while nothing has changed.
+      await save();
       const ran = node.lives;
       if (ran) await stop(node);
       node.moveTo(clientPort);

@@ -9,13 +9,16 @@ export interface Reason {
   readonly detail: string;
 }
 
+/** How etcd and its tools report a full disk. */
+export const SAYS_DISK_FULL = /no space left on device|disk quota exceeded|not enough space on the disk/i;
+
 /**
  * Messages of etcd 3.4 to 3.7, each provoked for real (see `samples/`), the most certain first. A full disk also
  * leaves files that look corrupt. An unknown panic while etcd reads its data counts as corrupt data only when
  * nothing else explains it.
  */
 const SIGNS: readonly (readonly [Trouble, RegExp])[] = [
-  ['disk-full', /no space left on device|disk quota exceeded|not enough space on the disk/i],
+  ['disk-full', SAYS_DISK_FULL],
   ['port-taken', /bind: address already in use|only one usage of each socket address/i],
   ['data-folder-in-use', /flocked by another process|another etcd process is using|file already locked/i],
   [

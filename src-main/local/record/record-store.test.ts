@@ -297,14 +297,15 @@ it('a saver writes what is true at the call, never twice at once, and goes on af
   let value = 0;
   let writing = 0;
   const written: number[] = [];
-  const saver = new Saver(async () => {
+  const write = async () => {
     expect(++writing).toBe(1);
     const seen = value;
     await Promise.resolve();
     writing--;
     if (seen === 2) throw new Error('full');
     written.push(seen);
-  });
+  };
+  const saver = new Saver({ write, isClosed: () => false, failed: () => undefined });
   const save = (next: number) => {
     value = next;
     return saver.save();

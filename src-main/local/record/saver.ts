@@ -1,11 +1,23 @@
+/** Milliseconds. */
+const AGAIN_MS = 5000;
+
+interface SaveTarget {
+  readonly write: () => Promise<void>;
+  /** Whether the file now belongs to the next app, so that `keepSaved` must leave it alone. */
+  readonly isClosed: () => boolean;
+  /** Hears why a write of `keepSaved` failed. */
+  readonly failed: (error: unknown) => void;
+}
+
 /** Saves one thing, never twice at once; changes made during a write go into the next one. */
 export class Saver {
-  readonly #write: () => Promise<void>;
+  readonly #target: SaveTarget;
   #current: Promise<void> = Promise.resolve();
   #next: Promise<void> | null = null;
+  #again: NodeJS.Timeout | undefined;
 
-  constructor(write: () => Promise<void>) {
-    this.#write = write;
+  constructor(target: SaveTarget) {
+    this.#target = target;
   }
 
   /** Resolves when everything up to this call is written; rejects when that write failed. */
@@ -14,9 +26,19 @@ export class Saver {
       .catch(() => undefined)
       .then(() => {
         this.#next = null;
-        this.#current = this.#write();
+        this.#current = this.#target.write();
         return this.#current;
       });
     return this.#next;
+  }
+
+  /** As `save`, for an action that must go on in any case. A write that fails is repeated every few seconds. */
+  async keepSaved(): Promise<void> {
+    if (this.#target.isClosed()) return;
+    await this.save().catch((error: unknown) => {
+      this.#target.failed(error);
+      clearTimeout(this.#again);
+      this.#again = setTimeout(() => void this.keepSaved(), AGAIN_MS).unref();
+    });
   }
 }

@@ -2,11 +2,12 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, extname, join } from 'node:path';
 import { compareMinors } from '@shared/etcd/versions';
-import { Failure } from '../../base/failure';
+import { Failure, isFailure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
 import { RunError, runProgram } from '../../base/programs/run';
 import { readBolt } from '../data/bolt';
 import { databaseOf } from '../data/data-says';
+import { SAYS_DISK_FULL } from '../node/trouble';
 import { nodeEnvironment, peerUrl } from '../process/plan';
 import type { ClusterRecord, NodeRecord } from '../record/record';
 import { hasChecksum } from './snapshot-contents';
@@ -49,7 +50,7 @@ export class SnapshotTool {
 
   /**
    * Makes the data of a member that is alone in a new cluster, and returns the revision at which its history begins. `dataFolder` must
-   * not exist. Throws SNAPSHOT_UNUSABLE.
+   * not exist. Throws SNAPSHOT_UNUSABLE and DISK_FULL.
    */
   async restore(file: string, { node, token, dataFolder, behind }: Restored): Promise<bigint> {
     const { size } = await onDisk(file, 'read', () => stat(file));
@@ -63,7 +64,10 @@ export class SnapshotTool {
       `--initial-cluster-token=${token}`,
       ...(hasChecksum(size) ? [] : ['--skip-hash-check']),
       ...((await this.raises()) ? [`--bump-revision=${BUMP + behind}`, '--mark-compacted'] : []),
-    );
+    ).catch((cause: unknown) => {
+      const isFull = isFailure(cause) && SAYS_DISK_FULL.test(JSON.stringify(cause.data));
+      throw isFull ? new Failure('DISK_FULL', { path: dataFolder }, { cause }) : cause;
+    });
     return readBolt(databaseOf(dataFolder), 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 0n;
   }
 

@@ -1,4 +1,4 @@
-import { mkdir, rmdir } from 'node:fs/promises';
+import { mkdir, readFile, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { defaultTuning } from '@shared/contract/local';
@@ -44,6 +44,17 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     );
     await work().finally(() => rmdir(inTheWay));
   }
+
+  it('refuses a move that cannot be saved, and saves a kill as soon as it can', async () => {
+    await create(1);
+    const port = Number(new URL(clusterOf(clusters, id).nodes[0]?.clientUrl ?? '').port);
+    await unsaved(async () => {
+      await clusters.killNode(id, 'n1');
+      await expect(clusters.moveNode(id, 'n1', port)).rejects.toMatchObject({ code: 'PATH_TAKEN' });
+    });
+    const record = () => readFile(join(fixture.folder, id, 'cluster.json'), 'utf8');
+    await until('the kill is saved', async () => (await record()).includes('"crashed"'));
+  });
 
   it('leaves no node behind when adding it is refused', async () => {
     await create(1);
