@@ -89,6 +89,11 @@ export function wantsNewToken(error: unknown): boolean {
   return server !== null && isTokenRefused(server);
 }
 
+/** Whether etcd refused a call to its user, or for lack of one. */
+export function isNotPermitted(error: unknown): boolean {
+  return /^(?:permission denied|user name is empty)$/.test(serverMessage(readError(error).details) ?? '');
+}
+
 /** Whether a failed call never left this machine because there was no connection to send it on. */
 export function wasNeverSent(failure: Failure): boolean {
   if (failure.code !== 'ENDPOINT_UNREACHABLE') return false;

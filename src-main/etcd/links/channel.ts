@@ -13,7 +13,7 @@ import { Allowance } from '../../base/allowance';
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { soon } from '../../base/live';
-import { callFailure, wantsNewToken } from '../failures';
+import { callFailure, isNotPermitted, wantsNewToken } from '../failures';
 import { Damaged } from '../fields';
 import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
@@ -27,8 +27,8 @@ import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
 import { inTime, Patience, type Traffic } from './patience';
 import { EtcdStream, type OpenStream, type StreamListener } from './stream';
-import { type Authenticate, noTokens, SignIns, type Tokens } from './token';
-import { showsLife } from './verdict';
+import { type Authenticate, noTokens, type Tokens } from './token';
+import { failUnsent, showsLife } from './verdict';
 import { Wire } from './wire';
 
 export interface EtcdChannelOptions {
@@ -108,7 +108,6 @@ export class EtcdChannel implements Disposable {
   readonly #security: Security;
   readonly #route: Route;
   readonly #tokens: Tokens;
-  readonly #signIns = new SignIns();
   readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<OpenStream>();
@@ -301,14 +300,14 @@ export class EtcdChannel implements Disposable {
     if (this.#resting) return this.#resting.then(() => this.#token(options));
     if (options.anonymous === true) return Promise.resolve(null);
     if (this.#signingIn) return this.#signingIn.then(() => this.#token(options));
-    return this.#tokens.at(this.endpoint).get(this.#authenticate(options), this.patience);
+    return this.#tokens.at(this.endpoint).get(this.#authenticate(options), this.patience).catch(failUnsent);
   }
 
   #authenticate(options: ChannelCallOptions): Authenticate {
     const { needsLeader = false, deadlineMs = this.#deadlineMs } = options;
     return (request) => {
       const [message, since] = [create(authenticate.input, request), performance.now()];
-      return this.#signIns.try({
+      return this.#tokens.signInsAt(this.endpoint).try({
         needsLeader,
         send: (ownMs) =>
           this.#told(
@@ -372,6 +371,8 @@ export class EtcdChannel implements Disposable {
         signal?.removeEventListener('abort', cancel);
         this.#calls.delete(call);
         if (answer === undefined || error !== null) {
+          // etcd 3.5 refuses each Status to a user who is not root, so that may be all that tells the round trip.
+          if (isNotPermitted(error)) this.patience.heard(performance.now() - sentAt);
           fail(error);
           return;
         }

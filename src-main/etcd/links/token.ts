@@ -34,6 +34,8 @@ export interface Tokens {
   doubt(endpoint: string): void;
   /** True from `doubt` until `separate` succeeds there. */
   isDoubted(endpoint: string): boolean;
+  /** Shared by all channels to that endpoint. */
+  signInsAt(endpoint: string): SignIns;
 }
 
 export const noTokens: Tokens = {
@@ -44,6 +46,7 @@ export const noTokens: Tokens = {
   separate: () => Promise.resolve(),
   doubt: () => undefined,
   isDoubted: () => false,
+  signInsAt: () => new SignIns(),
 };
 
 /** A password, or a function that gets it when it is needed. */
@@ -69,6 +72,7 @@ export class UserTokens implements Tokens {
   readonly #separate = new Map<string, UserTokens>();
   /** By endpoint: when `separate` may sign in again. */
   readonly #notBefore = new Map<string, number>();
+  readonly #signIns = new Map<string, SignIns>();
   readonly #doubted = new Set<string>();
   #token: { readonly value: string | null } | null = null;
   #asking: Promise<string | null> | null = null;
@@ -123,6 +127,12 @@ export class UserTokens implements Tokens {
     return this.#doubted.has(endpoint);
   }
 
+  signInsAt(endpoint: string): SignIns {
+    const signIns = this.#signIns.get(endpoint) ?? new SignIns();
+    this.#signIns.set(endpoint, signIns);
+    return signIns;
+  }
+
   async #ask(authenticate: Authenticate): Promise<string | null> {
     const password = typeof this.#password === 'string' ? this.#password : await this.#password();
     const value = await authenticate({ name: this.user, password }).then(
@@ -144,8 +154,8 @@ function isRefusal(failure: Failure): boolean {
 
 /** After a burst of sign-ins, a member gets two a second, however it answers them. */
 const SIGN_INS = { burst: 10, everyMs: 500 };
-/** A sign-in's own deadline, by the number of timeouts in a row before it. Milliseconds. */
-const OWN_DEADLINES_MS = [null, null, 8000, 16_000, 32_000, 64_000];
+/** A sign-in's own deadline, by the number of timeouts since the last success. Milliseconds. */
+const OWN_DEADLINES_MS = [null, null, 20_000, 60_000];
 /** How long the token of such a sign-in waits for the next caller. Milliseconds. */
 const UNCLAIMED_MS = 2000;
 
@@ -195,7 +205,7 @@ export class SignIns {
     const failure = await answer.then(() => null, asFailure);
     if (failure?.code === 'CANCELLED') return answer;
     const isLate = failure?.code === 'DEADLINE_EXCEEDED';
-    this.#timeouts = isLate ? Math.min(this.#timeouts + 1, OWN_DEADLINES_MS.length - 1) : 0;
+    this.#timeouts = failure ? Math.min(this.#timeouts + Number(isLate), OWN_DEADLINES_MS.length - 1) : 0;
     const standsMs = Math.max(
       Math.min(this.#allowance.spend(), SIGN_INS.everyMs),
       failure && isRefusal(failure) ? this.#backoff.next() : 0,

@@ -21,7 +21,21 @@ const unusable: ReadonlySet<string> = new Set([
   'CLIENT_CERTIFICATE_REFUSED',
 ]);
 
-export function verdictOf(explained: Failure): Verdict {
+const unsent = new WeakSet<Failure>();
+
+/** Throws the failure of a sign-in, and notes that the call which waited for it was never sent. */
+export function failUnsent(error: unknown): never {
+  if (isFailure(error)) unsent.add(error);
+  throw error;
+}
+
+export function verdictOf(failure: Failure): Verdict {
+  const verdict = verdictIfSent(failure);
+  if (!unsent.has(failure)) return verdict;
+  return verdict === 'unclear' || verdict === 'elsewhere' ? 'elsewhere' : 'final';
+}
+
+function verdictIfSent(explained: Failure): Verdict {
   // What a later diagnosis of a broken connection found does not tell whether the call was sent on it.
   const failure = isFailure(explained.cause) ? explained.cause : explained;
   if (unusable.has(failure.code)) return 'elsewhere';

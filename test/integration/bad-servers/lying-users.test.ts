@@ -150,6 +150,14 @@ describe('a server that lies about a user', () => {
     expect(server.calls.get('Authenticate')).toBeLessThanOrEqual(4);
   });
 
+  it('by answering no sign-in leaves no doubt about a write, which was never sent', async () => {
+    const { server, client } = await connect([Auth.method.authenticate, () => undefined]);
+    await expect(put(client, { key: Uint8Array.of(1) }, { deadlineMs: 2000 })).rejects.toMatchObject({
+      code: 'DEADLINE_EXCEEDED',
+    });
+    expect(server.calls.has('Put')).toBe(false);
+  });
+
   it('with too many requests is asked less and less often', async () => {
     const { server, client } = await connect(
       [Auth.method.authenticate, token('a.1')],

@@ -100,3 +100,11 @@ it('nothing keeps the options of a closed channel whose dial has failed', async 
   }
   await untilFreed(await dial());
 });
+
+it('a member that refuses every call still tells its round trip, so that a hang is noticed in time', async () => {
+  const refuse: Lie = (reply) => reply.end({ code: 7, message: 'etcdserver: permission denied' });
+  const { channel } = await clientOf(await LyingServer.start([[KV.method.range, refuse]])).pick({});
+  const heard = vi.spyOn(channel.patience, 'heard');
+  await expect(channel.unary(KV.method.range, { key })).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
+  expect(heard).toHaveBeenCalledOnce();
+});
