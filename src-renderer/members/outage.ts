@@ -1,6 +1,7 @@
 import type { FailureCode } from '@shared/contract/base/failures';
 import { isServing } from '@shared/contract/local';
-import { watch } from 'vue';
+import { keepsStatus } from '@shared/contract/members';
+import { onScopeDispose, watch } from 'vue';
 import { useConnection } from '../connection/current';
 import { failureOf } from '../rpc/failure';
 import { readAgainWhenLinked } from '../rpc/read-again';
@@ -14,6 +15,9 @@ const OF_OUTAGE: ReadonlySet<FailureCode | undefined> = new Set<FailureCode>([
   'LEARNER',
 ]);
 
+/** Members that hide their status never show a new leader, so the read itself must find out. Milliseconds. */
+const BLIND_EVERY_MS = 5000;
+
 /**
  * Repeats a read that failed in an outage, as soon as the cluster on show has a leader or the link to the engine is back.
  * When a local cluster starts, any failed read is repeated. Until the effect scope ends. Not for actions, which the user repeats.
@@ -21,6 +25,10 @@ const OF_OUTAGE: ReadonlySet<FailureCode | undefined> = new Set<FailureCode>([
 export function readAgainAfterOutage(error: () => unknown, read: () => unknown): void {
   const [connection, members] = [useConnection(), useMembers()];
   readAgainWhenLinked(error, read);
+  const timer = setInterval(() => {
+    if (OF_OUTAGE.has(failureOf(error())?.code) && members.state?.rows.some(keepsStatus)) void read();
+  }, BLIND_EVERY_MS);
+  onScopeDispose(() => clearInterval(timer));
   watch(
     [
       () => members.state?.leader?.term,

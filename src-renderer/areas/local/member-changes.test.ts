@@ -152,6 +152,28 @@ it.each([
   expect(read).toHaveBeenCalledTimes(times);
 });
 
+it('a read that failed for lack of a leader is repeated while the members hide their status', async ({
+  onTestFinished,
+}) => {
+  await shown([up, up, up]);
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [scope, read] = [effectScope(), vi.fn()];
+  const data = { endpoint: 'http://e1' };
+  const rows = sampleMembers().rows.map((row) => ({
+    ...row,
+    failure: { code: 'AUTH_REQUIRED', data } as const,
+  }));
+  scope.run(() => readAgainAfterOutage(() => ({ code: 'NO_LEADER', data }), read));
+  await flushPromises();
+  members.send({ ...sampleMembers(), rows, leader: null });
+  await flushPromises();
+  vi.advanceTimersByTime(5000);
+  scope.stop();
+  vi.advanceTimersByTime(5000);
+  expect(read).toHaveBeenCalledOnce();
+});
+
 it('opens no dialog for a change of members while another change is under way', async () => {
   const cluster = await shown([up, up, up]);
   fakeEngine.local.recoverFrom.mockResolvedValue();
