@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -72,6 +72,23 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
     store.add(new GrantsWatch(client).follow(() => undefined));
     await until('it has looked three times', () => asked().length >= 4);
     expect(asked()).toEqual(['UserList', 'UserList', 'Status', 'Status']);
+  });
+
+  it('that is refused leaves no socket open', async () => {
+    const { secure } = await startWithoutUsers('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
+    const files = ca.issue('alice', {
+      name: 'alice',
+      from: new Date('2020-01-01'),
+      until: new Date('2021-01-01'),
+    });
+    const countOpen = async () => (await readdir('/dev/fd')).length;
+    const before = await countOpen();
+    const clients = Array.from({ length: 10 }, () => clientOf(secure, files));
+    await Promise.all(clients.map((client) => expect(getKey(client, key)).rejects.toThrow()));
+    for (const client of clients) client.dispose();
+    await until('the sockets are closed', async () => (await countOpen()) <= before + 2, {
+      deadlineMs: 15_000,
+    });
   });
 
   it('that has expired works again once its files are renewed', async () => {

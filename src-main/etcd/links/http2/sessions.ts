@@ -51,12 +51,15 @@ export const CLOSING_MS = 1000;
 
 /**
  * Closes a socket soon after its session has ended it, which it does after the last call. Node waits for the server to close it,
- * so a server that sends each connection away and closes none would use up the process's file descriptors.
+ * so a server that sends each connection away and closes none would use up the process's file descriptors. After a TLS alert,
+ * such as for a refused client certificate, Node 20 does not even end the socket.
  */
 function closeAfterEnd(socket: Socket): void {
   const end = socket.end.bind(socket) as (...last: unknown[]) => Socket;
+  const closeSoon = () => setTimeout(() => socket.destroy(), CLOSING_MS).unref();
+  socket.once('error', closeSoon);
   socket.end = (...last: unknown[]) => {
-    setTimeout(() => socket.destroy(), CLOSING_MS).unref();
+    closeSoon();
     return end(...last);
   };
 }
