@@ -82,7 +82,7 @@ describe('a shell with its setting', () => {
     expect(of('fish')).toEqual([
       '-C',
       expect.stringContaining(
-        'set -eg ETCDCTL_USER; set -qU ETCDCTL_USER; and set -gx ETCDCTL_USER; set -gx ETCDCTL_ENDPOINTS $QUORATE_KEPT_ETCDCTL_ENDPOINTS; set -e QUO',
+        'set -eg ETCDCTL_USER; set -qU ETCDCTL_USER && set -gx ETCDCTL_USER; set -gx ETCDCTL_ENDPOINTS $QUORATE_KEPT_ETCDCTL_ENDPOINTS; set -e QUO',
       ),
     ]);
     expect(of('powershell')).toEqual([

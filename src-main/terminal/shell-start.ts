@@ -132,7 +132,7 @@ function fish({ bin, env, unset, prompt }: ShellSetting): string {
   const fishQuote = (text: string) => `'${text.replace(/[\\']/g, '\\$&')}'`;
   return [
     // `set -e` would delete a universal variable for good. An empty global one hides it, and etcdctl ignores that.
-    ...unset.map((name) => `set -eg ${name}; set -qU ${name}; and set -gx ${name}`),
+    ...unset.map((name) => `set -eg ${name}; set -qU ${name} && set -gx ${name}`),
     ...Object.keys(env).map((name) => `set -gx ${name} $${kept(name)}; set -e ${kept(name)}`),
     `set -gx PATH ${fishQuote(bin)} $PATH`,
     fishPrompt(prompt),
