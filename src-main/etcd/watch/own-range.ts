@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 /** No real key continues with so many equal bytes. */
 const RUN = 256;
 
-/** The end of a range that is all but the same as another one. */
+/** The end of a range that is almost the same as another one. */
 export interface OwnEnd {
   readonly rangeEnd: Uint8Array;
   /** Set when it is wider: the first key that was not asked for. A role may then refuse the range. */

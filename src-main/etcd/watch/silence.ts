@@ -47,7 +47,7 @@ export class Silence implements Disposable {
   #quietMs = 0;
   /** By the wall clock, because the monotonic one stands still while some systems sleep. */
   #steppedAt = Date.now();
-  /** The last read made for want of a first response, and at which `#quietMs` it ended; null while one is under way. */
+  /** The last read that the missing first response caused, and `#quietMs` at its end; null while one is under way. */
   #read: { readonly isAnswered: boolean; readonly atMs: number } | null = { isAnswered: false, atMs: 0 };
   #stalling: Disposable | null = null;
 

@@ -99,7 +99,7 @@ export class WatchSession implements Disposable {
   #inParts = false;
   /** The landmarks when it was interrupted; null while it is not. A listing may replace the lineage's own with those of another history. */
   #leftAt: readonly Landmark[] | null = null;
-  /** False once a role has refused the wider range of `ownEnd`. */
+  /** False while a role refuses the wider range of `ownEnd`, but not the exact one. */
   #mayOwnRange = true;
   #unwantedFrom: Uint8Array | undefined;
   /** A watch can be behind before it counts as open. */
@@ -237,9 +237,9 @@ export class WatchSession implements Disposable {
         behind: (revision) => this.#tellBehind(revision),
         signal,
       });
-      if (failure?.code !== 'PERMISSION_DENIED' || !own.unwantedFrom) return { link, failure };
-      this.#mayOwnRange = false;
-      return { link, failure: null };
+      if (failure?.code !== 'PERMISSION_DENIED') return { link, failure };
+      this.#mayOwnRange = !own.unwantedFrom;
+      return { link, failure: own.unwantedFrom ? null : failure };
     } catch (error) {
       return { link, failure: asFailure(error) };
     } finally {

@@ -45,7 +45,7 @@ export function followLags(members: Live<MembersState>, tell: Tell): Disposable 
   });
 }
 
-/** A log tells of a new role within this time. Milliseconds. */
+/** A log shows a new role within this time. Milliseconds. */
 const LOGGED_MS = 3000;
 
 export type Became = Extract<Happening, { kind: 'became' }>;
