@@ -238,7 +238,7 @@ class Load {
     return { lease: this.#order.lease, valueBytes: this.#order.plan.valueBytes };
   }
 
-  /** Milliseconds since the start. A sleep of the computer is left out and ends the workload, so that it does not count as an outage. */
+  /** Milliseconds since the start. If the computer sleeps, the workload ends, and that time does not count as an outage. */
   get #now(): number {
     const stepMs = performance.now() - this.#startedAt - this.#elapsedMs;
     if (stepMs < SLEPT_MS) this.#elapsedMs += stepMs;

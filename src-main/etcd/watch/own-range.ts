@@ -12,7 +12,7 @@ export interface OwnEnd {
 
 /**
  * An end for a watch's range that no other watch has. etcd's gRPC proxy merges the watches of equal ranges, even while one is still
- * reading the past in batches of 1,000 revisions. That one then loses its other batches, without a sign.
+ * reading the past in batches of 1,000 revisions. That one then silently loses its other batches.
  *
  * The end moves down a little, so the range lacks only keys that continue with 256 bytes of 0xff. A single key has no room for that,
  * nor has any other end whose last byte is 0, so there it moves up.

@@ -31,7 +31,7 @@ it('a follower lags only by what the leader had committed before the follower an
   expect(tell.mock.calls).toEqual([500, 0].map((entries) => ['node b', { kind: 'lags', entries }]));
 });
 
-it('a role that no log tells is taken from the status, once, at the time when it was first seen', () => {
+it('a role that is missing from the log is taken from the status, once, at the time when it was first seen', () => {
   vi.useFakeTimers({ now: 1000 });
   onTestFinished(() => void vi.useRealTimers());
   const rows = ['a', 'b'].map((memberId) => answeredRow({ memberId, raftTerm: '8' }));

@@ -69,7 +69,7 @@ it.for(newest)(
 );
 
 it.for(newest)(
-  'a sleep of the computer ends a workload, and is not an outage',
+  'a workload ends when the computer sleeps, and reports no outage',
   async (etcd, { onTestFinished }) => {
     const cluster = await startCluster({ size: 1 });
     onTestFinished(() => cluster.dispose());
