@@ -4,7 +4,7 @@ import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
 import { Failure } from '../base/failure';
 import { derived, type Live } from '../base/live';
-import { Patience } from '../etcd/links/patience';
+import { Patience } from '../etcd/patience';
 import type { ClusterGroup } from '../etcd/sights';
 import { compareVersions, type Etcdctl, isSameMinor } from './etcdctl-choice';
 import type { ConnectionRecord } from './records';

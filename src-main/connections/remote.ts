@@ -6,7 +6,7 @@ import type { Log } from '../base/log';
 import { EtcdClient } from '../etcd/links/client';
 import { type Credentials, openCredentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
-import { Traffic } from '../etcd/links/patience';
+import { Traffic } from '../etcd/patience';
 import { ObservedMembers } from './observed-members';
 import type { ConnectionRecord } from './records';
 import type { ConnectionNow } from './remote-shell';

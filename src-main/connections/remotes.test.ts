@@ -13,7 +13,7 @@ import type { ConnectionDraft } from '@shared/contract/connections';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Secrets } from '../base/host';
 import { silentLog } from '../base/log';
-import { Patience } from '../etcd/links/patience';
+import { Patience } from '../etcd/patience';
 import { RemoteConnections } from './remotes';
 
 const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };

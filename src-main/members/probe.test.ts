@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Failure } from '../base/failure';
-import { noTokens } from '../etcd/links/token';
+import { noTokens } from '../etcd/auth/token';
 import { plainSecurity } from '../etcd/tls/security';
 import { MemberProbe } from './probe';
 

@@ -7,7 +7,7 @@ import { KV } from '../etcd/gen/kv_pb';
 import { EtcdChannel } from '../etcd/links/channel';
 import type { Credentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
-import { Patience } from '../etcd/links/patience';
+import { Patience } from '../etcd/patience';
 import type { Clock } from './pace';
 
 /** The least time between two checks. Milliseconds. */
@@ -64,7 +64,7 @@ async function haveOwnQuorums(channels: readonly EtcdChannel[]): Promise<boolean
   const before = await Promise.all(channels.map(viewOf));
   const [some, other] = before.map(({ leader }) => leader);
   if (!some || !other || some === other) return false;
-  await Promise.all(channels.map((channel) => channel.signInHere()));
+  await Promise.all(channels.map((channel) => channel.user.signInHere()));
   const readers = await Promise.all(channels.map(readerAt));
   // A proxy may have passed the read to another member.
   if (readers.some((reader, index) => reader !== null && reader !== before[index]?.member)) return false;

@@ -9,7 +9,7 @@ import { hasValue, putOperation, range, rangeOperation } from '../etcd/calls/kv'
 import { kvCalls } from '../etcd/calls/kv-answers';
 import { EtcdClient } from '../etcd/links/client';
 import { openCredentials } from '../etcd/links/credentials';
-import { verdictOf } from '../etcd/links/verdict';
+import { verdictOf } from '../etcd/verdict';
 import { Auditors } from './auditors';
 import { contradictionsIn, lastWriteTo, missingKeys } from './check';
 import { History, type HistoryLine } from './history';

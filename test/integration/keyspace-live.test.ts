@@ -5,7 +5,7 @@ import { EtcdClient } from '../../src-main/etcd/links/client';
 import { compact, deleteRange, put } from '../../src-main/etcd/calls/kv';
 import { WatchSession } from '../../src-main/etcd/watch/watch';
 import { plainSecurity } from '../../src-main/etcd/tls/security';
-import { UserTokens } from '../../src-main/etcd/links/token';
+import { UserTokens } from '../../src-main/etcd/auth/token';
 import { etcdSource } from '../../src-main/keys/source/etcd-source';
 import { Keyspace } from '../../src-main/keys/keyspace';
 import { prefixEnd } from '../../src-shared/bytes';

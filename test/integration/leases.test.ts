@@ -11,7 +11,7 @@ import { CommandLog } from '../../src-main/etcdctl/command-log';
 import { EtcdClient } from '../../src-main/etcd/links/client';
 import { put } from '../../src-main/etcd/calls/kv';
 import { plainSecurity } from '../../src-main/etcd/tls/security';
-import { noTokens, type Tokens, UserTokens } from '../../src-main/etcd/links/token';
+import { noTokens, type Tokens, UserTokens } from '../../src-main/etcd/auth/token';
 import { Jobs } from '../../src-main/jobs/jobs';
 import { Leases } from '../../src-main/leases/leases';
 import { type LeaseSource, leaseSource } from '../../src-main/leases/source';

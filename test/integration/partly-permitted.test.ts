@@ -10,7 +10,7 @@ import { Failure } from '../../src-main/base/failure';
 import { deleteRange, put, range } from '../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../src-main/etcd/links/client';
 import { plainSecurity } from '../../src-main/etcd/tls/security';
-import { UserTokens } from '../../src-main/etcd/links/token';
+import { UserTokens } from '../../src-main/etcd/auth/token';
 import { Jobs } from '../../src-main/jobs/jobs';
 import { Contents } from '../../src-main/keys/contents';
 import { Keys } from '../../src-main/keys/keys';

@@ -7,7 +7,7 @@ import type { EndpointLink } from './endpoint-link';
 import { guarded, type GuardOptions } from './guard';
 import type { HeldWrites } from './held-writes';
 import type { Retries } from './retries';
-import { verdictOf } from './verdict';
+import { verdictOf } from '../verdict';
 import { REFUSED_REST_MS } from './wire';
 
 /** An endpoint that answered within this time is sent a write without being probed first. Milliseconds. */

@@ -12,23 +12,23 @@ import { create, toBinary } from '@bufbuild/protobuf';
 import { Allowance } from '../../base/allowance';
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
-import { soon } from '../../base/live';
-import { callFailure, isNotPermitted, wantsNewToken } from '../failures';
+import { ChannelUser } from '../auth/channel-user';
+import { noTokens, type Tokens } from '../auth/token';
+import { callFailure, isNotPermitted } from '../failures';
 import { Damaged } from '../fields';
 import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
 import type { Meant } from '../meant';
+import { Patience, type Traffic } from '../patience';
 import { direct, type Route } from '../route';
 import { type Subject, subjectOf } from '../subject';
 import { withCertificateUser } from '../tls/certificate-user';
 import { TRY_MS } from '../tls/diagnosis';
 import { plainSecurity, type Security } from '../tls/security';
+import { showsLife } from '../verdict';
 import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
-import { inTime, Patience, type Traffic } from './patience';
 import { EtcdStream, type OpenStream, type StreamListener } from './stream';
-import { type Authenticate, noTokens, type Tokens } from './token';
-import { failUnsent, showsLife } from './verdict';
 import { Wire } from './wire';
 
 export interface EtcdChannelOptions {
@@ -82,8 +82,6 @@ export interface ChannelCallOptions extends CallOptions {
 export type StreamOptions = Pick<CallOptions, 'signal'>;
 
 const DEFAULT_DEADLINE_MS = 5000;
-/** A member hashes a password within this time. Milliseconds. */
-const SIGN_IN_MS = 1000;
 /** After a burst of lost connections, calls wait a moment before each dial, and then share it. */
 const LOSSES = { burst: 10, everyMs: 250 };
 
@@ -103,17 +101,16 @@ const authenticate = {
 export class EtcdChannel implements Disposable {
   /** Learns from each unary answer, and from `measure`. */
   readonly patience: Patience;
+  readonly user: ChannelUser;
   readonly #wire: Wire;
   readonly #deadlineMs: number;
   readonly #security: Security;
   readonly #route: Route;
-  readonly #tokens: Tokens;
   readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<OpenStream>();
   readonly #losses = new Allowance(LOSSES.burst, LOSSES.everyMs);
   #resting: Promise<unknown> | null = null;
-  #signingIn: Promise<unknown> | null = null;
   #measuring = false;
   #closed = false;
 
@@ -141,7 +138,9 @@ export class EtcdChannel implements Disposable {
     this.#deadlineMs = deadlineMs;
     this.#security = security;
     this.#route = route;
-    this.#tokens = tokens;
+    this.user = new ChannelUser(this, tokens, (request, options) =>
+      this.#told(authenticate, request, options, null),
+    );
     this.#lineage = lineage;
     this.#wire.onLost(() => {
       lineage.sights.interrupt(endpoint);
@@ -169,8 +168,7 @@ export class EtcdChannel implements Disposable {
     try {
       return await this.#once(method, message, options, token);
     } catch (error) {
-      const renewable =
-        options.anonymous !== true && wantsNewToken(error) && this.#tokens.at(this.endpoint).renew(token);
+      const renewable = options.anonymous !== true && this.user.renewAfter(error, token);
       if (!renewable) throw await this.#explain(error, method, message, options);
     }
     return this.#told(method, message, options, await this.#token(options));
@@ -190,12 +188,12 @@ export class EtcdChannel implements Disposable {
     const token = await this.#token({ ...(signal && { signal }) });
     if (this.#closed || signal?.aborted) throw new Failure('CANCELLED', { action: method.name });
     const call = this.#wire.stream(method, { token, needsLeader: true });
-    const failed = { endpoint: this.endpoint, method: method.name, subject, user: this.#tokens.user };
+    const failed = { endpoint: this.endpoint, method: method.name, subject, user: this.user.name };
     return new EtcdStream(method.input, call, this.#streams, {
       // gRPC decoded it with the method's output type.
       message: (answer) => listener.message(answer as MessageShape<O>),
       ended: (error) => {
-        if (wantsNewToken(error)) this.#tokens.at(this.endpoint).renew(token);
+        this.user.renewAfter(error, token);
         const failure = callFailure(error, { ...failed, deadlineMs: 0, cancelled: this.#closed });
         void this.#why(failure).then((explained) => listener.ended(explained));
       },
@@ -224,7 +222,7 @@ export class EtcdChannel implements Disposable {
         }
         return;
       } catch (error) {
-        if (!(renewable && wantsNewToken(error) && this.#tokens.at(this.endpoint).renew(token)))
+        if (!(renewable && this.user.renewAfter(error, token)))
           throw await this.#explain(error, method, message, { ...options, deadlineMs: 0 });
       }
     }
@@ -251,24 +249,7 @@ export class EtcdChannel implements Disposable {
       this.#measuring = false;
     }
     this.patience.measured(performance.now() - sentAt);
-    void this.signInHere();
-  }
-
-  /**
-   * Gets a token from this very member, in case the shared one keeps it from answering (see `UserTokens`). Costs one sign-in, at
-   * most every 10 s. Never fails: without a quorum nobody can sign in, and the old token stays.
-   */
-  async signInHere(): Promise<void> {
-    const options = { needsLeader: true, deadlineMs: this.patience.measuringMs };
-    await this.#tokens.separate(this.endpoint, this.#authenticate(options)).catch(() => undefined);
-  }
-
-  /** Call this when the member has a leader. After a lost connection it runs `signInHere`, and calls wait a moment for that. */
-  signInAfterLoss(): void {
-    if (!this.#tokens.isDoubted(this.endpoint)) return;
-    this.#signingIn ??= soon(this.signInHere(), this.patience.answerMs(SIGN_IN_MS)).then(
-      () => (this.#signingIn = null),
-    );
+    void this.user.signInHere();
   }
 
   /** Calls `listener` each time an open connection is lost, which reveals a killed process at once. */
@@ -299,28 +280,7 @@ export class EtcdChannel implements Disposable {
   #token(options: ChannelCallOptions): Promise<string | null> {
     if (this.#resting) return this.#resting.then(() => this.#token(options));
     if (options.anonymous === true) return Promise.resolve(null);
-    if (this.#signingIn) return this.#signingIn.then(() => this.#token(options));
-    return this.#tokens.at(this.endpoint).get(this.#authenticate(options), this.patience).catch(failUnsent);
-  }
-
-  #authenticate(options: ChannelCallOptions): Authenticate {
-    const { needsLeader = false, deadlineMs = this.#deadlineMs } = options;
-    return (request) => {
-      const [message, since] = [create(authenticate.input, request), performance.now()];
-      return this.#tokens.signInsAt(this.endpoint).try({
-        needsLeader,
-        send: (ownMs) =>
-          this.#told(
-            authenticate,
-            message,
-            ownMs === null
-              ? options
-              : { needsLeader, deadlineMs: Math.max(ownMs, deadlineMs), stretches: true },
-            null,
-          ),
-        wait: (other) => inTime(this, other, authenticate.name, { ...options, deadlineMs, since }),
-      });
-    };
+    return this.user.token({ ...options, deadlineMs: options.deadlineMs ?? this.#deadlineMs });
   }
 
   /** One attempt; fails with a failure. */
@@ -426,7 +386,7 @@ export class EtcdChannel implements Disposable {
       deadlineMs,
       cancelled: this.#closed || signal?.aborted === true,
       subject: subjectOf(message),
-      user: anonymous ? null : this.#tokens.user,
+      user: anonymous ? null : this.user.name,
       bytes: toBinary(method.input, message).byteLength,
     });
     return this.#why(failure);
@@ -435,7 +395,7 @@ export class EtcdChannel implements Disposable {
   async #why(failure: Failure): Promise<Failure> {
     const tryMs = this.patience.answerMs(TRY_MS);
     const explained = await this.#security.explain(this.endpoint, failure, this.#route, tryMs);
-    const user = this.#tokens.user === null ? this.#security.certificateUser : null;
+    const user = this.user.name === null ? this.#security.certificateUser : null;
     if (user === null) return explained;
     return withCertificateUser(explained, { endpoint: this.endpoint, user }, () => this.#lookUp(user));
   }

@@ -2,8 +2,8 @@ import { direct, type Route } from '../route';
 import { openSecurity, type Security, type TlsSettings } from '../tls/security';
 import type { EtcdChannelOptions } from './channel';
 import { Lineage } from './lineage';
-import { Traffic } from './patience';
-import { noTokens, type Password, UserTokens } from './token';
+import { Traffic } from '../patience';
+import { noTokens, type Password, UserTokens } from '../auth/token';
 
 /** Our identity to a cluster, and how we verify the cluster's. */
 export interface Identity {

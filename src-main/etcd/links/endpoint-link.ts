@@ -7,8 +7,8 @@ import { pause } from '../../base/live';
 import { Maintenance } from '../gen/maintenance_pb';
 import { shown } from '../../base/large-parts';
 import type { EtcdChannel } from './channel';
-import type { Patience } from './patience';
-import { showsLife } from './verdict';
+import type { Patience } from '../patience';
+import { showsLife } from '../verdict';
 
 /** The health of an endpoint, as the client's calls have seen it. */
 export interface EndpointHealth {
@@ -151,7 +151,7 @@ export class EndpointLink implements Disposable {
       // user.
       if (error.code === 'NO_LEADER') return false;
     }
-    this.channel.signInAfterLoss();
+    this.channel.user.signInAfterLoss();
     return true;
   }
 

@@ -8,7 +8,7 @@ import { Failure, isFailure } from '../../base/failure';
 import { asFailure } from '../failures';
 import type { Subject } from '../subject';
 import type { CallOptions, EtcdChannel } from './channel';
-import { inTime } from './patience';
+import { inTime } from '../patience';
 
 export interface ExchangeOptions extends CallOptions {
   /** What the call is about, for the text of a failure. */

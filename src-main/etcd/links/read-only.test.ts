@@ -8,7 +8,7 @@ import { plainSecurity } from '../tls/security';
 import { EtcdChannel } from './channel';
 import { EtcdClient } from './client';
 import type { Credentials } from './credentials';
-import { UserTokens } from './token';
+import { UserTokens } from '../auth/token';
 
 const key = Uint8Array.of(1);
 const listener = { message: () => undefined, ended: () => undefined };

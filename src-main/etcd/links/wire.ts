@@ -34,7 +34,7 @@ import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
 import { ENDPOINT, meterConnections } from './http2/metering';
 import { CLOSING_MS, ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
-import { type Patience, STRETCHED_MS, type Traffic } from './patience';
+import { type Patience, STRETCHED_MS, type Traffic } from '../patience';
 
 const { CONNECTING, READY, TRANSIENT_FAILURE } = connectivityState;
 joinSmallFrames();

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Lineage } from '../links/lineage';
-import { Patience } from '../links/patience';
+import { Patience } from '../patience';
 import { Lag } from './lag';
 
 it('a watch on a slow link is behind after a second and one round trip, until its member answers', () => {

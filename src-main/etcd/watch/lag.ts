@@ -2,7 +2,7 @@ import type { Disposable } from '../../base/lifecycle';
 import { DisposableStore } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import type { Lineage } from '../links/lineage';
-import type { Patience } from '../links/patience';
+import type { Patience } from '../patience';
 
 /**
  * A watch that lacks a known revision for this long asks its member for its progress. It is behind when the answer takes this

@@ -1,7 +1,7 @@
 import { isProxy, memberList } from '../calls/cluster';
 import { asFailure } from '../failures';
 import type { EndpointLink } from '../links/endpoint-link';
-import { showsLife } from '../links/verdict';
+import { showsLife } from '../verdict';
 
 /** A member sends its list within this time, or longer on a slow link. Milliseconds. */
 const LIST_MS = 3000;

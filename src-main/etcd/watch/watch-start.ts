@@ -4,7 +4,7 @@ import { pause } from '../../base/live';
 import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
-import { verdictOf } from '../links/verdict';
+import { verdictOf } from '../verdict';
 import { fromOwnStore, range } from '../calls/kv';
 import { kvCalls } from '../calls/kv-answers';
 

@@ -3,7 +3,7 @@ import type { NamedMember } from '../../etcd/calls/cluster';
 import { status } from '../../etcd/calls/maintenance';
 import { hexId } from '../../etcd/ids';
 import { EtcdChannel } from '../../etcd/links/channel';
-import { showsLife } from '../../etcd/links/verdict';
+import { showsLife } from '../../etcd/verdict';
 
 /* Members of a local cluster that were added by hand. Quorate does not run them, and asks them only before it changes the members. */
 

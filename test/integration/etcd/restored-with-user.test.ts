@@ -5,7 +5,7 @@ import { put } from '../../../src-main/etcd/calls/kv';
 import { alarms } from '../../../src-main/etcd/calls/maintenance';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { UserTokens } from '../../../src-main/etcd/links/token';
+import { UserTokens } from '../../../src-main/etcd/auth/token';
 import { plainSecurity } from '../../../src-main/etcd/tls/security';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { Keyspace } from '../../../src-main/keys/keyspace';

@@ -1,6 +1,6 @@
-import { Failure } from '../../base/failure';
-import type { Disposable } from '../../base/lifecycle';
-import { orCancelled } from '../signals';
+import { Failure } from '../base/failure';
+import type { Disposable } from '../base/lifecycle';
+import { orCancelled } from './signals';
 
 /** Answers that are remembered: the fastest of them tells the round trip, without what a busy member adds. */
 const REMEMBERED = 8;
@@ -81,20 +81,28 @@ export class Traffic {
   }
 }
 
-/**
- * Waits for `promise` as a call on that channel would: fails with CANCELLED or DEADLINE_EXCEEDED. For the options see `CallOptions`.
- * The deadline counts from `since`, a time of `performance.now()`.
- */
+/** What a wait needs to know of an `EtcdChannel`. */
+export interface PatientChannel {
+  readonly endpoint: string;
+  readonly patience: Patience;
+  whenIdle(periodMs: number, listener: () => void): Disposable;
+}
+
+/** When a wait ends; see `CallOptions`. */
+export interface Deadline {
+  readonly signal?: AbortSignal;
+  readonly deadlineMs: number;
+  readonly stretches?: boolean;
+  /** The deadline counts from this time of `performance.now()`; from now when omitted. */
+  readonly since?: number;
+}
+
+/** Waits for `promise` as a call on that channel would: fails with CANCELLED or DEADLINE_EXCEEDED. */
 export async function inTime<T>(
-  channel: { readonly endpoint: string; whenIdle(periodMs: number, listener: () => void): Disposable },
+  channel: PatientChannel,
   promise: Promise<T>,
   action: string,
-  options: {
-    readonly signal?: AbortSignal;
-    readonly deadlineMs: number;
-    readonly stretches?: boolean;
-    readonly since?: number;
-  },
+  options: Deadline,
 ): Promise<T> {
   const { signal, deadlineMs, stretches, since = performance.now() } = options;
   let giveUp = (): void => undefined;

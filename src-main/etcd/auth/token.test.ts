@@ -3,8 +3,9 @@ import { create } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Failure } from '../../base/failure';
 import { AuthenticateResponseSchema } from '../gen/auth_pb';
-import { Patience } from './patience';
-import { SignIns, UserTokens } from './token';
+import { Patience } from '../patience';
+import { SignIns } from './sign-ins';
+import { UserTokens } from './token';
 
 const fast = new Patience(0);
 const never = () => new Promise<never>(() => undefined);
