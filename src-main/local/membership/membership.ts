@@ -170,6 +170,8 @@ export class Membership {
     if (!node.serves || target === undefined) throw new Failure('NO_LEADER', { endpoint });
     await this.#members.ask(null, (channel) => moveLeader(channel, BigInt(`0x${target}`)));
     this.#cluster.did({ words: ['move-leader'], args: [target] });
+    // The next hand-over must be asked of the new leader.
+    await this.#members.untilFollowing([node], node);
   }
 
   /**

@@ -198,6 +198,11 @@ describe.each(scenarioEtcds())('the members of a local cluster with etcd $versio
     await allNodes(clusters, id, 'up');
   });
 
+  it('hand over several times in a row', async () => {
+    for (const node of ['n1', 'n2', 'n3', 'n1', 'n3', 'n2']) await clusters.moveLeader(id, node);
+    expect(await leader(clusters, id)).toBe('n2');
+  });
+
   it('cannot hand over without a leader, and do not say that a running node has no process', async () => {
     for (const node of ['n1', 'n2']) await clusters.killNode(id, node);
     await until('n3 has no leader', () => nodeOf(clusters, id, 'n3').state.kind !== 'up');
