@@ -19,7 +19,7 @@ async def main():
     async with aetcd.Client(host, int(port)) as client:
         listed = await client.get_prefix(PREFIX)
         for kv in listed:
-            print(kv.key.decode(), kv.value.decode())
+            print(kv.key.decode(errors="replace"), kv.value.decode(errors="replace"))
 
         if len(sys.argv) == 3:
             key = PREFIX + sys.argv[1].encode()
@@ -36,7 +36,7 @@ async def main():
         # The watch starts right after the revision of the list, so it misses no change.
         # When it fails, a service would list and watch again.
         async for event in await client.watch_prefix(PREFIX, start_revision=listed.header.revision + 1):
-            print(event.kind, event.kv.key.decode(), event.kv.value.decode())
+            print(event.kind, event.kv.key.decode(errors="replace"), event.kv.value.decode(errors="replace"))
 
 
 asyncio.run(main())

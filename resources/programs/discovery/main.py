@@ -41,12 +41,12 @@ async def main():
 
         listed = await client.get_prefix(PREFIX)
         for kv in listed:
-            print(kv.key.decode(), kv.value.decode())
+            print(kv.key.decode(errors="replace"), kv.value.decode(errors="replace"))
 
         # The watch starts right after the revision of the list, so it misses no change.
         # When it fails, a service would list and watch again.
         async for event in await client.watch_prefix(PREFIX, start_revision=listed.header.revision + 1):
-            print(event.kind, event.kv.key.decode(), event.kv.value.decode())
+            print(event.kind, event.kv.key.decode(errors="replace"), event.kv.value.decode(errors="replace"))
         heartbeat.cancel()
 
 
