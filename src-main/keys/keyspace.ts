@@ -14,6 +14,7 @@ import { list } from './listing';
 import { LiveKeys } from './index/live-keys';
 import { MOST_KEYS_MIB, MOST_TOLD_RANGES_KIB } from '../etcd/limits';
 import { kibOf, mergeRanges } from '../etcd/ranges';
+import { orCancelled } from '../etcd/signals';
 import { allKeys, type KeySource, type Missed, type OtherHistory } from './source/source';
 
 type Scope = KeysStatus['scope'];
@@ -190,7 +191,7 @@ export class Keyspace implements Disposable {
       },
     });
     try {
-      this.#missed(await untilAborted(following.missed, signal));
+      this.#missed(await orCancelled(following.missed, signal, 'Watch'));
     } finally {
       await following.dispose();
     }
@@ -260,10 +261,4 @@ function relistedAfter(missed: Missed): NonNullable<KeysStatus['relisted']> {
 /** A function, because the compiler would otherwise assume that the flag cannot change during an await. */
 function isAborted(signal: AbortSignal): boolean {
   return signal.aborted;
-}
-
-/** `promise`, or a rejection when `signal` aborts first. */
-async function untilAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
-  const end = aborted(signal).then(() => signal.throwIfAborted());
-  return Promise.race([promise, end as Promise<never>]);
 }

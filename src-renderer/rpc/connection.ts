@@ -106,9 +106,7 @@ export class Connection implements ClientLink<ClientContext> {
 
   /** Returns when the session is lost: closed by the other side, or silent too long. */
   async #beat(session: Session): Promise<void> {
-    const ended = session.ended().then(() => 'ended');
-    const due = () => delay(BEAT_EVERY_MS).then(() => 'due');
-    while ((await Promise.race([due(), ended])) === 'due') await this.#hello(session).catch(() => undefined);
+    while (await session.outlives(delay(BEAT_EVERY_MS))) await this.#hello(session).catch(() => undefined);
   }
 
   async #hello(session: Session): Promise<void> {

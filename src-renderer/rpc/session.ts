@@ -45,9 +45,12 @@ export class Session {
     for (const give of [...this.#waiting]) give();
   }
 
-  /** Resolves when the transport is lost. */
-  ended(): Promise<void> {
-    return this.#orLost(new Promise<never>(() => undefined)).catch(() => undefined);
+  /** True once `promise` resolves; false as soon as the transport is lost. */
+  outlives(promise: Promise<void>): Promise<boolean> {
+    return this.#orLost(promise).then(
+      () => true,
+      () => false,
+    );
   }
 
   async call(

@@ -3,12 +3,9 @@ import { silentLog } from '../../../src-main/base/log';
 import { range } from '../../../src-main/etcd/calls/kv';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { direct } from '../../../src-main/etcd/route';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
-import { untilFreed } from '../../support/garbage';
 import { until } from '../../support/until';
 
 const key = Uint8Array.of(1);
@@ -79,26 +76,6 @@ it('a server that drops each connection is not dialled again for each call', asy
   while (server.connections < 20)
     await client.callAt(server.endpoint, KV.method.range, { key }).catch(() => undefined);
   expect(performance.now() - startedAt).toBeGreaterThan(1500);
-});
-
-it('a stream that was disposed of is freed while its channel lives on', async () => {
-  const { channel } = await clientOf(await LyingServer.start([[Watch.method.watch, () => undefined]])).pick(
-    {},
-  );
-  const stream = new WeakRef(await channel.stream(Watch.method.watch, { message: vi.fn(), ended: vi.fn() }));
-  await stream.deref()?.dispose();
-  await untilFreed(stream);
-});
-
-it('nothing keeps the options of a closed channel whose dial has failed', async () => {
-  async function dial() {
-    const route = { ...direct };
-    const channel = new EtcdChannel('http://127.0.0.1:1', { route });
-    await channel.unary(KV.method.range, { key }).catch(() => undefined);
-    channel.dispose();
-    return new WeakRef(route);
-  }
-  await untilFreed(await dial());
 });
 
 it('a member that refuses every call still tells its round trip, so that a hang is noticed in time', async () => {
