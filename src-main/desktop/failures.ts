@@ -1,14 +1,12 @@
-import { type BrowserWindow, dialog, type WebContents } from 'electron';
+import { type BrowserWindow, dialog } from 'electron';
 import { errorText } from '../base/failure';
-import { pause } from '../base/live';
 import type { Log } from '../base/log';
 import { texts } from '../base/texts';
+import { answers } from './busy';
 import { FAILED_URL } from './page-protocol';
 
 /** Chromium's code for a load that was replaced by another: not a failure. */
 const ABORTED = -3;
-/** A page that does not hang answers within this time. Milliseconds. */
-const ANSWER_MS = 2000;
 
 /**
  * Makes sure that a window is never blank or stuck. After a crash or a hang of its page it offers a reload; when a
@@ -72,9 +70,4 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
   webContents.on('preload-error', (_event, path, error) => {
     log.error('the preload failed', { path, reason: error.message });
   });
-}
-
-function answers(page: WebContents): Promise<boolean> {
-  const answered = page.executeJavaScript('true').then(Boolean, () => false);
-  return Promise.race([answered, pause(ANSWER_MS).then(() => false)]);
 }

@@ -1,11 +1,20 @@
-import { Menu, type MenuItemConstructorOptions } from 'electron';
+import { BrowserWindow, Menu, type MenuItemConstructorOptions } from 'electron';
 import { texts } from '../base/texts';
+import { leaveWhenIdle } from './busy';
 
 export interface MenuActions {
   newWindow(): void;
   openDataFolder(): void;
   openDocumentation(): void;
 }
+
+const reload: MenuItemConstructorOptions = {
+  label: texts.menu.reload,
+  accelerator: 'CommandOrControl+R',
+  click: (_item, window) => {
+    if (window instanceof BrowserWindow) void leaveWhenIdle(window, () => window.reload());
+  },
+};
 
 /**
  * Sets the menu for what a window's own commands do not cover: windows and the clipboard. It is at the top of
@@ -32,7 +41,7 @@ export function setApplicationMenu(actions: MenuActions, mac = process.platform 
     { role: 'editMenu' },
     {
       label: texts.menu.view,
-      submenu: [{ role: 'reload' }, { role: 'toggleDevTools' }, separator, { role: 'togglefullscreen' }],
+      submenu: [reload, { role: 'toggleDevTools' }, separator, { role: 'togglefullscreen' }],
     },
     { role: 'windowMenu' },
     {

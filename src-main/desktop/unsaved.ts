@@ -1,5 +1,6 @@
 import { type BrowserWindow, dialog } from 'electron';
 import { texts } from '../base/texts';
+import { leaveWhenIdle } from './busy';
 
 /**
  * Asks before a window with unsaved edits is closed or reloaded. Its page refuses to go, which Electron by itself would obey
@@ -13,7 +14,14 @@ export function askAboutUnsaved(window: BrowserWindow, insist: () => boolean): v
   let leaves = false;
 
   // Comes before the page is asked.
-  window.on('close', () => (closing = true));
+  window.on('close', (event) => {
+    if (closing || insist()) return;
+    event.preventDefault();
+    void leaveWhenIdle(window, () => {
+      closing = true;
+      window.close();
+    });
+  });
   webContents.on('will-prevent-unload', (event) => {
     const wasClosing = closing;
     closing = false;

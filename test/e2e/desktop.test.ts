@@ -72,6 +72,19 @@ describe('the desktop window', () => {
     expect(await answers()).toEqual(['Stay', 'Wait']);
   });
 
+  it('asks before it closes while its page is too busy to object', async () => {
+    const { app, answers } = await openUnsaved();
+    await app.electron.evaluate(async ({ BrowserWindow }) => {
+      const [window] = BrowserWindow.getAllWindows();
+      const hang = window?.webContents.executeJavaScript(
+        'for (const end = Date.now() + 4000; Date.now() < end; );',
+      );
+      window?.close();
+      await hang;
+    });
+    expect((await answers())[0]).toBe('Wait');
+  });
+
   it('ends on a signal without a question', async () => {
     const { app } = await openUnsaved();
     const child = app.electron.process();

@@ -42,6 +42,7 @@ export const en = {
     newWindow: 'New Window',
     openDataFolder: 'Open Data Folder',
     view: '&View',
+    reload: 'Reload',
     documentation: 'etcd Documentation',
   },
 
@@ -61,6 +62,13 @@ export const en = {
     message: 'This window is not responding.',
     detail: 'Your clusters keep running. A reload loses unsaved edits.',
     reload: 'Reload',
+    wait: 'Wait',
+  },
+
+  busy: {
+    message: 'This window is busy.',
+    detail: 'If you leave now, you lose any unsaved edits.',
+    leave: 'Leave',
     wait: 'Wait',
   },
 
