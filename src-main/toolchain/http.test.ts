@@ -178,3 +178,16 @@ it.each([
     data: { reason: { kind: 'too-long' } },
   });
 });
+
+it('a download ends when the proxy sends megabytes instead of opening a tunnel', async () => {
+  const server = createServer().on('connect', (_request, socket) =>
+    socket
+      .on('error', () => undefined)
+      .resume()
+      .end('\r\n'.repeat(1_000_000)),
+  );
+  const through = network({ https_proxy: await serve(server) });
+  await expect(downloadText('https://releases.invalid/x', through, signal)).rejects.toMatchObject({
+    data: { reason: { kind: 'too-long' } },
+  });
+});

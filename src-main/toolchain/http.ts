@@ -72,7 +72,7 @@ async function getOnce(
       requestPlain({ ...proxyOptions(via, signal, { ...HEADERS, host: url.host }), path: url.href }),
       read,
     );
-  const socket = await tunnel(via, url, signal);
+  const socket = await tunnel(via, url, signal, read);
   return answer(
     requestSecure(url, {
       // Without an agent Node assumes the default port 80, and would send a wrong host.
@@ -93,7 +93,12 @@ function proxyUrl(proxy: string): URL {
 }
 
 /** Asks the proxy for a tunnel to the target (RFC 9110, 9.3.6). */
-function tunnel(proxy: URL, target: URL, signal: AbortSignal): Promise<Socket> {
+function tunnel(
+  proxy: URL,
+  target: URL,
+  signal: AbortSignal,
+  read: (bytes: number) => void,
+): Promise<Socket> {
   const authority = `${target.hostname}:${target.port || '443'}`;
   const request = requestPlain({
     ...proxyOptions(proxy, signal, { host: authority }),
@@ -102,7 +107,10 @@ function tunnel(proxy: URL, target: URL, signal: AbortSignal): Promise<Socket> {
   });
   return new Promise((resolve, reject) => {
     request.on('error', reject);
+    const count = (data: Buffer) => read(data.length);
+    request.once('socket', (socket) => socket.on('data', count));
     request.once('connect', (response, socket) => {
+      socket.off('data', count);
       if (response.statusCode === 200) {
         // Node considers the request finished, so its signal no longer controls the socket.
         const end = () => void socket.destroy();
