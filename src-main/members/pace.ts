@@ -13,6 +13,9 @@ export const BESIDE_LOG_MS = 100;
 /** How long a trouble justifies fast polling; after that it is there to stay. */
 export const FAST_FOR_MS = 10_000;
 
+/** The fast calls that a remote member gets, however often its troubles return: enough for two in a row, then four a second. */
+export const FAST_CALLS = { burst: (2 * FAST_FOR_MS) / FAST_MS, everyMs: 250 };
+
 /** A monotonic time in milliseconds. */
 export type Clock = () => number;
 

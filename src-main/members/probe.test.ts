@@ -2,13 +2,13 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Failure } from '../base/failure';
 import { noTokens } from '../etcd/auth/token';
 import { plainSecurity } from '../etcd/tls/security';
-import { MemberProbe } from './probe';
+import { MemberProbe, type ProbeOwner } from './probe';
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }));
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
 /** A probe whose calls wait for a token from `get`. */
-function probeOf(get: () => Promise<string>): MemberProbe {
+function probeOf(get: () => Promise<string>, owner: Partial<ProbeOwner> = {}): MemberProbe {
   return new MemberProbe('http://127.0.0.1:1', {
     clock: () => 0,
     channelOptions: { security: plainSecurity, tokens: { ...noTokens, at: () => ({ ...noTokens, get }) } },
@@ -18,6 +18,7 @@ function probeOf(get: () => Promise<string>): MemberProbe {
     hurriedMs: () => null,
     changed: () => undefined,
     answered: () => undefined,
+    ...owner,
   });
 }
 
@@ -55,5 +56,18 @@ it('a member whose process is another one before the call under way has ended is
   cancel();
   await asked;
   expect(vi.getTimerCount()).toBe(1);
+  probe.dispose();
+});
+
+it('a remote member whose troubles never end is asked four times a second in the long run', async () => {
+  const get = vi.fn(() => Promise.reject(new Failure('NO_LEADER', { endpoint: 'a' })));
+  const probe = probeOf(get, { clock: () => performance.now(), hurriedMs: () => 25 });
+  probe.update({ url: probe.url, name: 'n1', running: true });
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(get.mock.calls.length).toBeGreaterThanOrEqual(400);
+  await vi.advanceTimersByTimeAsync(20_000);
+  get.mockClear();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(get).toHaveBeenCalledTimes(40);
   probe.dispose();
 });

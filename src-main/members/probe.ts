@@ -1,4 +1,5 @@
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
+import { Allowance } from '../base/allowance';
 import { Backoff } from '../base/pace/backoff';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
@@ -9,7 +10,7 @@ import { showsLife } from '../etcd/verdict';
 import { status } from '../etcd/calls/maintenance';
 import { hiddenAlarmAt } from './hidden-alarm';
 import type { Clock, LatestCall } from './pace';
-import { delayMs, FAST_MS, Trouble } from './pace';
+import { delayMs, FAST_CALLS, FAST_MS, Trouble } from './pace';
 import type { ObservedEndpoint, Outcome } from './row';
 import { emptyRow, isSettled, marked, named, nextRow } from './row';
 import { memberStatus } from './status';
@@ -43,6 +44,7 @@ export class MemberProbe implements Disposable {
   #asking: Promise<void> | null = null;
   #askingAgain: Promise<void> | null = null;
   readonly #trouble: Trouble;
+  readonly #fastCalls: Allowance;
   readonly #hiddenAlarm: ReturnType<typeof hiddenAlarmAt>;
   /** When the answer that the row shows came, on the owner's clock, which nobody sets back. */
   #shownAt = -Infinity;
@@ -55,6 +57,7 @@ export class MemberProbe implements Disposable {
   ) {
     this.#row = emptyRow(url);
     this.#trouble = new Trouble(owner.clock, true);
+    this.#fastCalls = new Allowance(FAST_CALLS.burst, FAST_CALLS.everyMs, owner.clock);
     this.#hiddenAlarm = hiddenAlarmAt(url, owner.clock);
   }
 
@@ -94,7 +97,12 @@ export class MemberProbe implements Disposable {
     const fastMs = this.#trouble.isRecent ? FAST_MS : this.owner.hurriedMs();
     const now = this.owner.clock();
     const delay = delayMs(this.#latest, now, fastMs, this.owner.refreshMs());
-    this.#timer = setTimeout(() => void this.ask(), Math.max(delay, this.#restsUntil - now));
+    const poll = () => {
+      if (fastMs !== null && !this.owner.isLocal)
+        this.#restsUntil = this.owner.clock() + this.#fastCalls.spend();
+      void this.ask();
+    };
+    this.#timer = setTimeout(poll, Math.max(delay, this.#restsUntil - now));
   }
 
   dispose(): void {
