@@ -14,6 +14,8 @@ function isRefusal(failure: Failure): boolean {
 const SIGN_INS = { burst: 10, everyMs: 500 };
 /** A sign-in's own deadline, by the number of timeouts since the last success. Milliseconds. */
 const OWN_DEADLINES_MS = [null, null, 20_000, 60_000];
+/** After a sign-in that took longer than `afterMs`, the next has a deadline of its own: `times` as long, up to `mostMs`. */
+const SLOW = { afterMs: 500, times: 4, mostMs: 20_000 };
 /** How long the token of such a sign-in waits for the next caller. Milliseconds. */
 const UNCLAIMED_MS = 2000;
 
@@ -36,6 +38,7 @@ export class SignIns {
   readonly #backoff = new Backoff();
   readonly #allowance = new Allowance(SIGN_INS.burst, SIGN_INS.everyMs);
   #timeouts = 0;
+  #slowMs: number | null = null;
   /** By `needsLeader`. */
   readonly #underWay = new Map<boolean, Promise<AuthenticateResponse>>();
   #last: { readonly answer: Promise<AuthenticateResponse>; readonly until: number } | null = null;
@@ -48,7 +51,7 @@ export class SignIns {
       if (failure?.code !== 'CANCELLED' && failure?.code !== 'DEADLINE_EXCEEDED') return other;
     }
     if (this.#last && performance.now() < this.#last.until) return this.#last.answer;
-    const ownMs = OWN_DEADLINES_MS[this.#timeouts] ?? null;
+    const ownMs = OWN_DEADLINES_MS[this.#timeouts] ?? this.#slowMs;
     const answer = this.#learnFrom(send(ownMs), ownMs !== null).finally(() =>
       this.#underWay.delete(needsLeader),
     );
@@ -60,7 +63,9 @@ export class SignIns {
     answer: Promise<AuthenticateResponse>,
     mayBeUnclaimed: boolean,
   ): Promise<AuthenticateResponse> {
+    const sentAt = performance.now();
     const failure = await answer.then(() => null, asFailure);
+    if (!failure) this.#slowMs = deadlineAfter(performance.now() - sentAt);
     if (failure?.code === 'CANCELLED') return answer;
     const isLate = failure?.code === 'DEADLINE_EXCEEDED';
     this.#timeouts = failure ? Math.min(this.#timeouts + Number(isLate), OWN_DEADLINES_MS.length - 1) : 0;
@@ -72,6 +77,10 @@ export class SignIns {
     this.#last = { answer, until: performance.now() + standsMs };
     return answer;
   }
+}
+
+function deadlineAfter(tookMs: number): number | null {
+  return tookMs > SLOW.afterMs ? Math.min(SLOW.times * tookMs, SLOW.mostMs) : null;
 }
 
 /** Authentication is off: anybody may do everything. */

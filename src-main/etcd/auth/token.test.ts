@@ -74,3 +74,14 @@ it('when a shared sign-in runs out of time, one of the waiting callers sends the
   expect(ends.map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'fulfilled', 'fulfilled']);
   expect(signIn).toHaveBeenCalledTimes(2);
 });
+
+it('after a slow sign-in, the next one gets enough time at its first try', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [signIns, signIn] = [new SignIns(), vi.fn(answer('one'))];
+  const slow = signIns.try(by(signIn));
+  vi.advanceTimersByTime(1200);
+  await slow;
+  await signIns.try(by(signIn));
+  expect(signIn.mock.calls).toEqual([[null], [4800]]);
+});
