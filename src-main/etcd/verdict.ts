@@ -1,3 +1,4 @@
+import { isUnusable } from '@shared/contract/base/refusals';
 import { type Failure, isFailure } from '../base/failure';
 import { wasNeverSent } from './failures';
 
@@ -8,18 +9,6 @@ import { wasNeverSent } from './failures';
  * would be as large.
  */
 export type Verdict = 'final' | 'elsewhere' | 'unclear' | 'answered';
-
-/** Codes of an endpoint that is unusable for any call. */
-const unusable: ReadonlySet<string> = new Set([
-  'NO_LEADER',
-  'NOT_ETCD',
-  'TLS_MISMATCH',
-  'CERTIFICATE_OTHER_NAME',
-  'CERTIFICATE_EXPIRED',
-  'CERTIFICATE_UNTRUSTED',
-  'CLIENT_CERTIFICATE_REQUIRED',
-  'CLIENT_CERTIFICATE_REFUSED',
-]);
 
 const unsent = new WeakSet<Failure>();
 
@@ -38,7 +27,7 @@ export function verdictOf(failure: Failure): Verdict {
 function verdictIfSent(explained: Failure): Verdict {
   // What a later diagnosis of a broken connection found does not tell whether the call was sent on it.
   const failure = isFailure(explained.cause) ? explained.cause : explained;
-  if (unusable.has(failure.code)) return 'elsewhere';
+  if (isUnusable(failure.code)) return 'elsewhere';
   if (failure.code === 'LEARNER') return 'elsewhere';
   if (failure.code === 'ENDPOINT_UNREACHABLE') return wasNeverSent(failure) ? 'elsewhere' : 'unclear';
   if (failure.code === 'DEADLINE_EXCEEDED') return 'unclear';
@@ -55,7 +44,7 @@ function verdictIfSent(explained: Failure): Verdict {
 
 /** Whether the endpoint answered at all, so that its connection works. */
 export function showsLife(failure: Failure): boolean {
-  if (unusable.has(failure.code)) return failure.code === 'NO_LEADER';
+  if (isUnusable(failure.code)) return failure.code === 'NO_LEADER';
   return failure.code !== 'ENDPOINT_UNREACHABLE' && failure.code !== 'DEADLINE_EXCEEDED';
 }
 

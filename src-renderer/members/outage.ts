@@ -1,4 +1,5 @@
 import type { FailureCode } from '@shared/contract/base/failures';
+import { isUnusable } from '@shared/contract/base/refusals';
 import { isServing } from '@shared/contract/local';
 import { keepsStatus } from '@shared/contract/members';
 import { onScopeDispose, watch } from 'vue';
@@ -7,8 +8,7 @@ import { failureOf } from '../rpc/failure';
 import { readAgainWhenLinked } from '../rpc/read-again';
 import { useMembers } from './members';
 
-const OF_OUTAGE: ReadonlySet<FailureCode | undefined> = new Set<FailureCode>([
-  'NO_LEADER',
+const OF_OUTAGE: ReadonlySet<FailureCode> = new Set([
   'NO_ENDPOINT',
   'ENDPOINT_UNREACHABLE',
   'DEADLINE_EXCEEDED',
@@ -26,7 +26,7 @@ export function readAgainAfterOutage(error: () => unknown, read: () => unknown):
   const [connection, members] = [useConnection(), useMembers()];
   readAgainWhenLinked(error, read);
   const timer = setInterval(() => {
-    if (OF_OUTAGE.has(failureOf(error())?.code) && members.state?.rows.some(keepsStatus)) void read();
+    if (isOutage(error()) && members.state?.rows.some(keepsStatus)) void read();
   }, BLIND_EVERY_MS);
   onScopeDispose(() => clearInterval(timer));
   watch(
@@ -37,7 +37,12 @@ export function readAgainAfterOutage(error: () => unknown, read: () => unknown):
     ([term, serves], [termBefore, served]) => {
       if (error() === null) return;
       const hasNewLeader = term !== undefined && term !== termBefore;
-      if ((serves && !served) || (hasNewLeader && OF_OUTAGE.has(failureOf(error())?.code))) void read();
+      if ((serves && !served) || (hasNewLeader && isOutage(error()))) void read();
     },
   );
+}
+
+function isOutage(error: unknown): boolean {
+  const code = failureOf(error)?.code;
+  return code !== undefined && (OF_OUTAGE.has(code) || isUnusable(code));
 }

@@ -13,7 +13,7 @@ export default {
   CERTIFICATE_EXPIRED: {
     what: 'The certificate of {endpoint} has expired.',
     notYet: 'The certificate of {endpoint} is not valid yet.',
-    next: 'Renew it on the server. If it is valid, check this machine’s clock.',
+    next: 'Renew it on the server. If it is valid, check this machine’s clock. Only connections that are already open keep working.',
   },
   CERTIFICATE_UNTRUSTED: {
     what: 'The certificate of {endpoint} is not signed by a CA that this connection trusts: {detail}.',

@@ -16,3 +16,19 @@ export function needsSignIn(code: FailureCode): boolean {
 export function isAccessDenied(code: FailureCode): boolean {
   return needsSignIn(code) || code === 'PERMISSION_DENIED';
 }
+
+const OF_ENDPOINT: ReadonlySet<FailureCode> = new Set([
+  'NO_LEADER',
+  'NOT_ETCD',
+  'TLS_MISMATCH',
+  'CERTIFICATE_OTHER_NAME',
+  'CERTIFICATE_EXPIRED',
+  'CERTIFICATE_UNTRUSTED',
+  'CLIENT_CERTIFICATE_REQUIRED',
+  'CLIENT_CERTIFICATE_REFUSED',
+]);
+
+/** Whether the endpoint was reached, but takes no call at all for now. */
+export function isUnusable(code: FailureCode): boolean {
+  return OF_ENDPOINT.has(code);
+}
