@@ -4,7 +4,6 @@ import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import { Shared } from '../base/shared';
 import type { Credentials } from '../etcd/links/credentials';
-import { isLeaderLost } from '../members/leader';
 import { MemberObserver, UNOBSERVED } from '../members/observer';
 
 export interface ObservedMembersOptions {
@@ -42,10 +41,9 @@ export class ObservedMembers implements Disposable {
     void this.#observer.renew();
   }
 
-  /** Whether nobody leads, as far as is known now: see `isLeaderLost`. False while nobody listens. */
+  /** See `MemberObserver.leaderLost`. False while nobody listens. */
   get leaderLost(): boolean {
-    const observer = this.#observer.value;
-    return observer ? isLeaderLost(observer.state.value) : false;
+    return this.#observer.value?.leaderLost ?? false;
   }
 
   async refresh(): Promise<void> {

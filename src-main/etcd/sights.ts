@@ -17,11 +17,12 @@ export interface ClusterGroup {
 interface Sight {
   readonly clusterId: bigint;
   readonly memberId: bigint;
-  /** 0 for none. */
+  /** 0 for none, or when it is not known. */
   readonly leader: bigint;
   readonly term: bigint;
-  readonly index: bigint;
-  readonly version: string;
+  readonly revision: bigint;
+  /** Null when the member hides its status. */
+  readonly status: Pick<StatusResponse, 'raftIndex' | 'version'> | null;
   /** Calls sent later have a higher `order`. */
   readonly order: number;
 }
@@ -104,16 +105,14 @@ export class Sights {
     this.#judge();
   }
 
-  /** Notes the answer to a Status call that was sent at `order`. */
-  note(
-    endpoint: string,
-    order: number,
-    header: ResponseHeader,
-    { leader, raftIndex: index, version }: StatusResponse,
-  ): void {
+  /** Notes the answer to a Status call that was sent at `order`. Of a member that hides its status, only a header is known. */
+  note(endpoint: string, order: number, header: ResponseHeader, answer: StatusResponse | null): void {
     if (!this.#endpoints.includes(endpoint)) return;
-    const { clusterId, memberId, raftTerm: term } = header;
-    const sight: Sight = { clusterId, memberId, leader, term, index, version, order: this.#nextOrder() };
+    const { clusterId, memberId, raftTerm: term, revision } = header;
+    const last = this.#sights.get(endpoint);
+    const leader = answer?.leader ?? (last?.memberId === memberId && last.term === term ? last.leader : 0n);
+    const status = answer && { raftIndex: answer.raftIndex, version: answer.version };
+    const sight: Sight = { clusterId, memberId, leader, term, revision, status, order: this.#nextOrder() };
     for (const [other, before] of this.#sights) {
       if (other !== endpoint && isSameMember(before, sight) && order > before.order)
         this.#compare(other, before, endpoint, sight);
@@ -211,6 +210,8 @@ function isSameMember(some: Sight, other: Sight): boolean {
 
 /** Whether one process cannot have answered with `sight` after `before`. */
 function stepsBack(before: Sight, sight: Sight): boolean {
-  const isBack = sight.term < before.term || (sight.term === before.term && sight.index < before.index);
-  return isBack || sight.version !== before.version;
+  if (sight.term < before.term) return true;
+  const [old, now] = [before.status, sight.status];
+  if (!old || !now) return sight.revision < before.revision;
+  return now.version !== old.version || (sight.term === before.term && now.raftIndex < old.raftIndex);
 }

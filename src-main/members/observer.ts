@@ -8,7 +8,8 @@ import type { NamedMember } from '../etcd/calls/cluster';
 import type { EtcdChannel } from '../etcd/links/channel';
 import type { Credentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
-import { type Leader, leaderOf } from './leader';
+import { HiddenElection } from './hidden-election';
+import { isLeaderLost, type Leader, leaderOf } from './leader';
 import { KnownMembers } from './known-members';
 import type { Clock } from './pace';
 import { BESIDE_LOG_MS, FAST_MS, Trouble } from './pace';
@@ -63,6 +64,8 @@ export class MemberObserver implements Disposable {
   readonly #known: KnownMembers;
   readonly #leaderless: Trouble;
   readonly #silences: Silences;
+  readonly #hiddenElection = new HiddenElection();
+  readonly #divisions: Disposable;
   /** Only for a connection, whose lineage decides where calls go. */
   readonly #splitBrain: SplitBrain | undefined;
   #endpoints: readonly ObservedEndpoint[] = [];
@@ -78,6 +81,12 @@ export class MemberObserver implements Disposable {
     this.#silences = new Silences(this.#clock, EXPECT_MS, () => this.#publish());
     this.#splitBrain = options.credentials && new SplitBrain(options.credentials, this.#clock);
     this.#known = new KnownMembers(this.#clock, () => this.#publish(), options.log, options.nodeOf);
+    this.#divisions = this.lineage.clusters.onChange(() => this.#publish());
+  }
+
+  /** Whether a write should wait, because a follower may hand it to a dead leader. */
+  get leaderLost(): boolean {
+    return isLeaderLost(this.#state.value) || this.#hiddenElection.mayBeUnderWay;
   }
 
   /** Rows in the order of the endpoints. The value is replaced only when something in it changes. */
@@ -123,6 +132,7 @@ export class MemberObserver implements Disposable {
   dispose(): void {
     for (const probe of this.#probes.values()) probe.dispose();
     this.#silences.dispose();
+    void this.#divisions.dispose();
     this.#splitBrain?.dispose();
     this.#probes = new Map();
     this.#endpoints = [];
@@ -205,6 +215,7 @@ export class MemberObserver implements Disposable {
     const clusters = this.#clusters;
     const isLost = (row: MemberRow) => this.#silences.isRecent(row);
     this.#silences.update(rows);
+    if (!this.#options.isLocal) this.#hiddenElection.look([...this.#probes.values()]);
     if (clusters === null) this.#splitBrain?.look(rows);
     const byLog = this.#options.leaderByLog?.() ?? null;
     const { names, isProxied } = this.#known;

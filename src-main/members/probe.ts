@@ -4,11 +4,12 @@ import { Backoff } from '../base/pace/backoff';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { EtcdChannel, type EtcdChannelOptions } from '../etcd/links/channel';
+import { identify } from '../etcd/links/identify';
 import { asFailure } from '../etcd/failures';
 import { STRETCHED_MS } from '../etcd/patience';
 import { showsLife } from '../etcd/verdict';
 import { status } from '../etcd/calls/maintenance';
-import { hiddenAlarmAt } from './hidden-alarm';
+import { hiddenAlarmAt, listedAlarm } from './hidden-alarm';
 import type { Clock, LatestCall } from './pace';
 import { delayMs, FAST_CALLS, FAST_MS, Trouble } from './pace';
 import type { ObservedEndpoint, Outcome } from './row';
@@ -45,7 +46,7 @@ export class MemberProbe implements Disposable {
   #askingAgain: Promise<void> | null = null;
   readonly #trouble: Trouble;
   readonly #fastCalls: Allowance;
-  readonly #hiddenAlarm: ReturnType<typeof hiddenAlarmAt>;
+  readonly #hiddenAlarm: ReturnType<typeof hiddenAlarmAt | typeof listedAlarm>;
   /** When the answer that the row shows came, on the owner's clock, which nobody sets back. */
   #shownAt = -Infinity;
   /** Polls no earlier than that, on the owner's clock. */
@@ -58,11 +59,16 @@ export class MemberProbe implements Disposable {
     this.#row = emptyRow(url);
     this.#trouble = new Trouble(owner.clock, true);
     this.#fastCalls = new Allowance(FAST_CALLS.burst, FAST_CALLS.everyMs, owner.clock);
-    this.#hiddenAlarm = hiddenAlarmAt(url, owner.clock);
+    this.#hiddenAlarm = owner.isLocal ? hiddenAlarmAt(url, owner.clock) : listedAlarm(owner.clock);
   }
 
   get row(): MemberRow {
     return this.#row;
+  }
+
+  /** Null while the endpoint's process does not run. */
+  get channel(): EtcdChannel | null {
+    return this.#channel;
   }
 
   /** Starts or stops polling, depending on whether the endpoint's process runs. */
@@ -170,7 +176,8 @@ export class MemberProbe implements Disposable {
       return await this.#answerOf(channel);
     } catch (error) {
       const failure = failureOf(error);
-      const alarm = this.owner.isLocal && keepsStatus({ failure }) ? await this.#hiddenAlarm() : undefined;
+      if (!keepsStatus({ failure })) return { kind: 'failed', failure };
+      const [alarm] = await Promise.all([this.#hiddenAlarm(channel), identify(channel)]);
       return { kind: 'failed', failure, alarm };
     } finally {
       if (this.#channel === channel) this.#latest = { startedAt, endedAt: clock() };

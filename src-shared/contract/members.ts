@@ -71,7 +71,7 @@ export const memberRow = v.object({
   at: v.nullable(v.string()),
   /** Set once the member hides its status, until it tells it again. It may be far ahead of `status`, also after it has stopped. */
   hidStatus: v.optional(v.literal(true)),
-  /** The worst alarm that a local node reports while it hides its status. Which member raised it is not known. */
+  /** The worst alarm that a member reports while it hides its status. Which member raised it is not known. */
   hiddenAlarm: v.optional(alarmKind),
   /** Set when the member list lacks the member of `status`, if that is silent or a learner. Such a learner goes on naming its last leader. */
   isUnlisted: v.optional(v.literal(true)),

@@ -67,7 +67,7 @@ export interface CallOptions extends Meant {
    * cross a narrow link. A client's calls do so by default, unless they name a deadline.
    */
   readonly stretches?: boolean;
-  /** A longer answer to a unary call is refused at its first bytes, before it crosses the link; see `isOverLimit`. */
+  /** A longer answer is refused at its first bytes, before it crosses the link; see `isOverLimit`. */
   readonly mostBytes?: number | undefined;
 }
 
@@ -80,6 +80,11 @@ export interface ChannelCallOptions extends CallOptions {
 
 /** A stream has no deadline; a silent peer is noticed within 15 s. */
 export type StreamOptions = Pick<CallOptions, 'signal'>;
+
+export interface OpenOptions extends Pick<ChannelCallOptions, 'signal' | 'anonymous' | 'mostBytes'> {
+  /** What the stream is about, for the text of a failure. */
+  readonly subject?: Subject;
+}
 
 const DEFAULT_DEADLINE_MS = 5000;
 /** After a burst of lost connections, calls wait a moment before each dial, and then share it. */
@@ -102,11 +107,11 @@ export class EtcdChannel implements Disposable {
   /** Learns from each unary answer, and from `measure`. */
   readonly patience: Patience;
   readonly user: ChannelUser;
+  readonly lineage: Lineage;
   readonly #wire: Wire;
   readonly #deadlineMs: number;
   readonly #security: Security;
   readonly #route: Route;
-  readonly #lineage: Lineage;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<OpenStream>();
   readonly #losses = new Allowance(LOSSES.burst, LOSSES.everyMs);
@@ -141,7 +146,7 @@ export class EtcdChannel implements Disposable {
     this.user = new ChannelUser(this, tokens, (request, options) =>
       this.#told(authenticate, request, options, null),
     );
-    this.#lineage = lineage;
+    this.lineage = lineage;
     this.#wire.onLost(() => {
       lineage.sights.interrupt(endpoint);
       tokens.doubt(endpoint);
@@ -163,7 +168,7 @@ export class EtcdChannel implements Disposable {
     const message = create(method.input, request);
     this.#wire.admit(method, message);
     const token = await this.#token(options);
-    if (this.#lineage.hasLeft(options))
+    if (this.lineage.hasLeft(options))
       throw new Failure('OTHER_CLUSTER', { endpoint: this.endpoint, action: method.name });
     try {
       return await this.#once(method, message, options, token);
@@ -175,19 +180,19 @@ export class EtcdChannel implements Disposable {
   }
 
   /**
-   * Opens a stream that lives until `dispose` or until it ends, which the listener is told. `subject` names what
-   * the stream is about, for the text of a failure. Fails with CANCELLED when `signal` or the end of the channel
+   * Opens a stream that lives until `dispose` or until it ends, which the listener is told.
+   * Fails with CANCELLED when `signal` or the end of the channel
    * comes first, with READ_ONLY, and as calls do when there is no token.
    */
   async stream<I extends DescMessage, O extends DescMessage>(
     method: DescMethodBiDiStreaming<I, O>,
     listener: StreamListener<MessageShape<O>, Failure>,
-    { signal, subject = {} }: { signal?: AbortSignal; subject?: Subject } = {},
+    { signal, subject = {}, anonymous = false, mostBytes }: OpenOptions = {},
   ): Promise<EtcdStream<I>> {
     this.#wire.admit(method, null);
-    const token = await this.#token({ ...(signal && { signal }) });
+    const token = await this.#token({ anonymous, ...(signal && { signal }) });
     if (this.#closed || signal?.aborted) throw new Failure('CANCELLED', { action: method.name });
-    const call = this.#wire.stream(method, { token, needsLeader: true });
+    const call = this.#wire.stream(method, { token, needsLeader: true, mostBytes });
     const failed = { endpoint: this.endpoint, method: method.name, subject, user: this.user.name };
     return new EtcdStream(method.input, call, this.#streams, {
       // gRPC decoded it with the method's output type.
@@ -318,7 +323,7 @@ export class EtcdChannel implements Disposable {
       }
       const cancel = () => call.cancel();
       const sentAt = performance.now();
-      const asked = this.#lineage.ask();
+      const asked = this.lineage.ask();
       const fields = {
         token,
         needsLeader,
@@ -338,7 +343,7 @@ export class EtcdChannel implements Disposable {
         }
         this.patience.heard(performance.now() - sentAt);
         const take = () => {
-          this.#lineage.heard(this.endpoint, asked, method, message, answer);
+          this.lineage.heard(this.endpoint, asked, method, message, answer);
           resolve(answer);
         };
         const checking = checkOf(method.output, answer, signal);

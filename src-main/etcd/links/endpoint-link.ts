@@ -1,14 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import { Backoff } from '../../base/pace/backoff';
 import { type Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import { Maintenance } from '../gen/maintenance_pb';
 import { shown } from '../../base/large-parts';
-import type { EtcdChannel } from './channel';
 import type { Patience } from '../patience';
 import { showsLife } from '../verdict';
+import type { EtcdChannel } from './channel';
+import { identify } from './identify';
 
 /** The health of an endpoint, as the client's calls have seen it. */
 export interface EndpointHealth {
@@ -142,7 +144,7 @@ export class EndpointLink implements Disposable {
 
   async #ask(): Promise<boolean> {
     try {
-      const { version, isLearner } = await this.call((channel) => statusOf(channel, this.gapMs));
+      const { version, isLearner } = await this.call(() => this.#status());
       this.#version = shown(version);
       this.#isLearner = isLearner;
     } catch (error) {
@@ -153,6 +155,20 @@ export class EndpointLink implements Disposable {
     }
     this.channel.user.signInAfterLoss();
     return true;
+  }
+
+  /** When the status is hidden, this finds out who answers. It waits for that only if a write may depend on it. */
+  async #status() {
+    try {
+      return await statusOf(this.channel, this.gapMs);
+    } catch (error) {
+      if (isFailure(error) && isAccessDenied(error.code)) {
+        const identified = identify(this.channel);
+        const isNew = this.#answeredAt === -Infinity;
+        if (!this.isAlone() && (isNew || this.channel.lineage.sights.hasTwins)) await identified;
+      }
+      throw error;
+    }
   }
 
   #answered(): void {

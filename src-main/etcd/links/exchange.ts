@@ -6,14 +6,10 @@ import type {
 } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
 import { asFailure } from '../failures';
-import type { Subject } from '../subject';
-import type { CallOptions, EtcdChannel } from './channel';
+import type { CallOptions, EtcdChannel, OpenOptions } from './channel';
 import { inTime } from '../patience';
 
-export interface ExchangeOptions extends CallOptions {
-  /** What the call is about, for the text of a failure. */
-  readonly subject?: Subject;
-}
+export type ExchangeOptions = CallOptions & OpenOptions;
 
 /** One request and its answer over a bidirectional call. Retries when only the token was refused. Fails as calls do. */
 export async function exchange<I extends DescMessage, O extends DescMessage>(
@@ -38,13 +34,8 @@ async function once<I extends DescMessage, O extends DescMessage>(
   request: MessageInitShape<I>,
   options: ExchangeOptions & { readonly deadlineMs: number },
 ): Promise<MessageShape<O>> {
-  const { signal, subject = {} } = options;
   const [answer, settle] = settled<MessageShape<O>>();
-  const opening = channel.stream(
-    method,
-    { message: settle, ended: settle },
-    { ...(signal && { signal }), subject },
-  );
+  const opening = channel.stream(method, { message: settle, ended: settle }, options);
   opening.then((stream) => stream.send(request)).catch((error: unknown) => settle(asFailure(error)));
   try {
     return await inTime(channel, answer, method.name, options);

@@ -47,7 +47,7 @@ export default {
       'That member is no longer among the voting members. The cluster refuses requests until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
     named: '{member}: {alarm}',
     hiddenText:
-      'Authentication hides which member raised the alarm. Connect to this cluster as root to see that, and the steps that end it.',
+      'Connect to this cluster as root to see which member raised the alarm, and the steps that end it.',
   },
 
   diverged: {

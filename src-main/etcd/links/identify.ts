@@ -1,0 +1,28 @@
+import { asFailure } from '../failures';
+import { Watch } from '../gen/watch_pb';
+import type { EtcdChannel } from './channel';
+import { exchange } from './exchange';
+
+const EMPTY_RANGE = { key: Uint8Array.of(1), rangeEnd: Uint8Array.of(1) };
+/** On a link without delay. Milliseconds. */
+const DEADLINE_MS = 1000;
+/** A refusal has about 100 bytes. */
+const MOST_BYTES = 4096;
+
+/**
+ * Tells the lineage who answers at an endpoint that hides its status. It asks to watch an empty range: etcd refuses that to
+ * everybody, with a header that names cluster, member, term and revision (tested on 3.5 to 3.7). Costs one round trip, and needs no user.
+ * Learns nothing from a learner, a gRPC proxy, or a member without a leader. Never fails.
+ */
+export async function identify(channel: EtcdChannel): Promise<void> {
+  const { endpoint, lineage, patience } = channel;
+  const { order } = lineage.ask();
+  await exchange(
+    channel,
+    Watch.method.watch,
+    { requestUnion: { case: 'createRequest', value: EMPTY_RANGE } },
+    { anonymous: true, mostBytes: MOST_BYTES, deadlineMs: patience.answerMs(DEADLINE_MS) },
+  ).then(({ header }) => {
+    if (header?.clusterId) lineage.sights.note(endpoint, order, header, null);
+  }, asFailure);
+}

@@ -1,0 +1,96 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { DisposableStore } from '../../../src-main/base/lifecycle';
+import { silentLog as log } from '../../../src-main/base/log';
+import { ObservedMembers } from '../../../src-main/connections/observed-members';
+import { put } from '../../../src-main/etcd/calls/kv';
+import { status } from '../../../src-main/etcd/calls/maintenance';
+import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
+import { EtcdChannel } from '../../../src-main/etcd/links/channel';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
+import { enableAuth } from '../../support/etcd/secured';
+import { TcpProxy } from '../../support/tcp-proxy';
+import { until } from '../../support/until';
+
+let store = new DisposableStore();
+afterEach(async () => {
+  await store.dispose();
+  store = new DisposableStore();
+});
+
+const key = Buffer.from('/alice/k');
+const signedIn = (name: string, password: string) => openCredentials({ user: { name, password }, tls: null });
+const rootAt = (endpoint: string) => store.add(new EtcdChannel(endpoint, signedIn('root', 'secret')));
+
+function connect(endpoints: readonly string[]) {
+  const credentials = signedIn('alice', 'wonder land');
+  const members = store.add(new ObservedMembers({ endpoints, credentials, intervalMs: () => 100, log }));
+  const client = store.add(
+    new EtcdClient({ endpoints, credentials, leaderLost: () => members.leaderLost, log }),
+  );
+  const observe = () => {
+    store.add(members.state.onChange(() => undefined));
+    return members.state;
+  };
+  return { client, observe };
+}
+
+/** etcd 3.5 hides its status from her, and later versions hide it from probes, which have no user. */
+describe.each(etcdFolders())('a user who is not root, on etcd $version,', ({ folder }) => {
+  async function secured(size = 1, flags: readonly string[] = []) {
+    const cluster = store.add(await startCluster({ folder, size, flags }));
+    await enableAuth(cluster);
+    return cluster;
+  }
+
+  it('cannot write to two clusters, until both endpoints lead to one', async () => {
+    const [one, other] = await Promise.all([secured(), secured()]);
+    const proxy = store.add(await TcpProxy.open(other.node('n1').clientPort));
+    const { client, observe } = connect([...one.endpoints, proxy.url]);
+    await expect(put(client, { key })).rejects.toMatchObject({ code: 'DIFFERENT_CLUSTERS' });
+    const state = observe();
+    await expect.poll(() => state.value.clusters).toHaveLength(2);
+    proxy.redirect(one.node('n1').clientPort);
+    proxy.cut();
+    proxy.heal();
+    await expect.poll(() => state.value.clusters).toBeNull();
+    await put(client, { key });
+  });
+
+  it('cannot write to two clusters with the same IDs', async () => {
+    const [one, other] = await Promise.all([secured(1, twin), secured(1, twin)]);
+    await one.etcdctl(['--user=root:secret', 'put', 'ahead', '']);
+    const { client } = connect([...one.endpoints, ...other.endpoints]);
+    await expect(put(client, { key })).rejects.toMatchObject({ code: 'DIFFERENT_CLUSTERS' });
+  });
+
+  it('has a write held while the followers still name a dead leader', async () => {
+    const cluster = await secured(3);
+    const { client, observe } = connect(cluster.endpoints);
+    const state = observe();
+    await until(
+      'all have answered',
+      () => state.value.rows.filter((row) => row.status ?? row.hidStatus).length === 3,
+    );
+    await put(client, { key });
+    const statuses = await Promise.all(cluster.endpoints.map((each) => status(rootAt(each))));
+    const at = statuses.findIndex(({ header, leader }) => header?.memberId === leader);
+    await cluster.node(`n${at + 1}`).kill();
+    await until('it is missed', () => state.value.rows[at]?.failure?.code === 'ENDPOINT_UNREACHABLE');
+    await expect(put(client, { key })).resolves.toBeDefined();
+  });
+
+  it('learns of an alarm', async () => {
+    const { clientUrl } = (await secured()).node('n1');
+    const action = AlarmRequest_AlarmAction.ACTIVATE;
+    await rootAt(clientUrl).unary(Maintenance.method.alarm, {
+      action,
+      memberID: 1n,
+      alarm: AlarmType.NOSPACE,
+    });
+    const state = connect([clientUrl]).observe();
+    const told = () => state.value.rows.map((row) => row.hiddenAlarm ?? row.status?.errors).join();
+    await expect.poll(told).toMatch(/nospace/i);
+  });
+});
