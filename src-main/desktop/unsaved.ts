@@ -22,6 +22,8 @@ export function askAboutUnsaved(window: BrowserWindow, insist: () => boolean): v
       window.close();
     });
   });
+  // The edits may get saved while the user is asked. The page then goes without objecting, and the next one must ask again.
+  webContents.on('did-navigate', () => (leaves = false));
   webContents.on('will-prevent-unload', (event) => {
     const wasClosing = closing;
     closing = false;

@@ -37,12 +37,16 @@ describe('the desktop window', () => {
     return app;
   }
 
+  async function edit({ page }: DesktopApp): Promise<void> {
+    await page.keyboard.press('a');
+    await page.evaluate(() => void (onbeforeunload = (event) => event.preventDefault()));
+  }
+
   /** Its page refuses to go, as with an unsaved edit, and each question gets its default answer. */
   async function openUnsaved() {
     const app = await open();
     app.page.on('dialog', () => undefined);
-    await app.page.keyboard.press('a');
-    await app.page.evaluate(() => addEventListener('beforeunload', (event) => event.preventDefault()));
+    await edit(app);
     const answers = await app.electron.evaluateHandle(({ dialog }) => {
       const given: unknown[] = [];
       dialog.showMessageBox = (...args: unknown[]) => {
@@ -83,6 +87,26 @@ describe('the desktop window', () => {
       await hang;
     });
     expect((await answers())[0]).toBe('Wait');
+  });
+
+  it('asks again after an edit was saved during the last question', async () => {
+    const { app, answers } = await openUnsaved();
+    const loaded = app.page.waitForEvent('load');
+    await app.electron.evaluate(({ BrowserWindow, dialog }) => {
+      const page = BrowserWindow.getAllWindows()[0]?.webContents;
+      const recording = dialog.showMessageBox.bind(dialog);
+      dialog.showMessageBox = async () => {
+        dialog.showMessageBox = recording;
+        await page?.mainFrame.executeJavaScript('onbeforeunload = null');
+        return { response: 0, checkboxChecked: false };
+      };
+      page?.reload();
+    });
+    await loaded;
+    await app.page.getByRole('button', { name: 'Create a 3-node cluster' }).waitFor();
+    await edit(app);
+    await app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+    await expect.poll(answers).toEqual(['Stay']);
   });
 
   it('ends on a signal without a question', async () => {
