@@ -150,6 +150,10 @@ export class MemberObserver implements Disposable {
       hurriedMs: () => this.#hurriedMs(),
       changed: () => this.#publish(),
       answered: (channel, row) => this.#answered(channel, row),
+      identified: (channel) => {
+        // The list needs a user, which a local cluster does not have.
+        if (!this.#options.isLocal) void this.#known.learn(channel);
+      },
     });
   }
 
@@ -191,7 +195,7 @@ export class MemberObserver implements Disposable {
   #completeRows(): void {
     for (const { url, name } of this.#endpoints) {
       const probe = this.#probes.get(url);
-      const memberId = probe?.row.status?.memberId ?? '';
+      const memberId = probe?.memberId ?? '';
       probe?.rename(this.#known.names.get(memberId) ?? name);
       probe?.markUnlisted(this.#known.unlisted.has(memberId));
     }

@@ -17,6 +17,7 @@ function probeOf(get: () => Promise<string>, owner: Partial<ProbeOwner> = {}): M
     refreshMs: () => 1000,
     hurriedMs: () => null,
     changed: () => undefined,
+    identified: () => undefined,
     answered: () => undefined,
     ...owner,
   });

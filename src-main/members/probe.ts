@@ -6,6 +6,7 @@ import type { Disposable } from '../base/lifecycle';
 import { EtcdChannel, type EtcdChannelOptions } from '../etcd/links/channel';
 import { identify } from '../etcd/links/identify';
 import { asFailure } from '../etcd/failures';
+import { hexId } from '../etcd/ids';
 import { STRETCHED_MS } from '../etcd/patience';
 import { showsLife } from '../etcd/verdict';
 import { status } from '../etcd/calls/maintenance';
@@ -34,11 +35,14 @@ export interface ProbeOwner {
   changed(): void;
   /** The member behind `channel` answered. */
   answered(channel: EtcdChannel, row: MemberRow): void;
+  /** The voter or proxy behind `channel` answered, but hides its status. */
+  identified(channel: EtcdChannel): void;
 }
 
 /** Polls the status of one endpoint on its own schedule while the endpoint's process runs. */
 export class MemberProbe implements Disposable {
   #row: MemberRow;
+  #memberId = '';
   #channel: EtcdChannel | null = null;
   #timer: NodeJS.Timeout | undefined;
   #latest: LatestCall | null = null;
@@ -64,6 +68,11 @@ export class MemberProbe implements Disposable {
 
   get row(): MemberRow {
     return this.#row;
+  }
+
+  /** The member that answered last, even if it hid its status; empty before the first. */
+  get memberId(): string {
+    return this.#memberId;
   }
 
   /** Null while the endpoint's process does not run. */
@@ -176,12 +185,23 @@ export class MemberProbe implements Disposable {
       return await this.#answerOf(channel);
     } catch (error) {
       const failure = failureOf(error);
-      if (!keepsStatus({ failure })) return { kind: 'failed', failure };
-      const [alarm] = await Promise.all([this.#hiddenAlarm(channel), identify(channel)]);
-      return { kind: 'failed', failure, alarm };
+      return {
+        kind: 'failed',
+        failure,
+        hidden: keepsStatus({ failure }) ? await this.#revealed(channel) : undefined,
+      };
     } finally {
       if (this.#channel === channel) this.#latest = { startedAt, endedAt: clock() };
     }
+  }
+
+  /** What a member reveals that has just refused its status. */
+  async #revealed(channel: EtcdChannel): Promise<MemberRow['hidden']> {
+    const [alarm, id] = await Promise.all([this.#hiddenAlarm(channel), identify(channel)]);
+    if (id instanceof Failure) return { alarm, hasLeader: id.code === 'NO_LEADER' ? false : null };
+    this.#memberId = hexId(id);
+    this.owner.identified(channel);
+    return { alarm, hasLeader: id === 0n ? null : true };
   }
 
   /** On a narrow link, a status waits behind the connection's other calls. So it is asked again while their data moves. */
@@ -213,6 +233,7 @@ export class MemberProbe implements Disposable {
     // Half of the interval, since a timer may fire a little early.
     const row = nextRow(this.#row, outcome, now - this.#shownAt < this.owner.refreshMs() / 2);
     if (outcome.kind === 'answered' && row !== this.#row) this.#shownAt = now;
+    if (outcome.kind === 'answered') this.#memberId = outcome.status.memberId;
     this.#trouble.update(!isSettled(row));
     this.#set(row);
   }

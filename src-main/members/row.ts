@@ -20,7 +20,7 @@ interface Answer {
 /** New information about an endpoint. */
 export type Outcome =
   | Answer
-  | { readonly kind: 'failed'; readonly failure: FailureValue; readonly alarm?: MemberRow['hiddenAlarm'] }
+  | { readonly kind: 'failed'; readonly failure: FailureValue; readonly hidden?: MemberRow['hidden'] }
   /** Its process does not run, so it was not asked. */
   | { readonly kind: 'not-running' }
   /** Its process runs again and has not answered since. */
@@ -69,7 +69,7 @@ export function nextRow(row: MemberRow, outcome: Outcome, isRecent: boolean): Me
     case 'answered':
       return answeredRow(row, outcome, isRecent);
     case 'failed':
-      return failedRow(row, outcome.failure, outcome.alarm);
+      return failedRow(row, outcome.failure, outcome.hidden);
     case 'not-running':
       return failedRow(row, unreachable(row, { kind: 'not-running' }));
     case 'started':
@@ -82,15 +82,11 @@ function answeredRow(row: MemberRow, { status, roundTripMs, at }: Answer, isRece
   return { endpoint: row.endpoint, name: row.name, status, failure: null, roundTripMs, at: at.toISOString() };
 }
 
-function failedRow(
-  row: MemberRow,
-  failure: FailureValue | null,
-  alarm?: MemberRow['hiddenAlarm'],
-): MemberRow {
-  const { hiddenAlarm, ...rest } = row;
-  if (isDeepStrictEqual(row.failure, failure) && hiddenAlarm === alarm) return row;
+function failedRow(row: MemberRow, failure: FailureValue | null, hidden?: MemberRow['hidden']): MemberRow {
+  const { hidden: before, ...rest } = row;
+  if (isDeepStrictEqual(row.failure, failure) && isDeepStrictEqual(before, hidden)) return row;
   if (!keepsStatus({ failure })) return { ...rest, failure };
-  return { ...rest, failure, hidStatus: true, ...(alarm && { hiddenAlarm: alarm }) };
+  return { ...rest, failure, hidStatus: true, ...(hidden && { hidden }) };
 }
 
 function unreachable({ endpoint }: MemberRow, reason: ConnectionReason): FailureValue {

@@ -19,7 +19,7 @@ export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
 
 /** The alarms that members report while they hide their status, each kind once. */
 export function hiddenAlarmsOf(state: MembersState | null): readonly Alarm['kind'][] {
-  return [...new Set(state?.rows.flatMap(({ hiddenAlarm }) => hiddenAlarm ?? []))];
+  return [...new Set(state?.rows.flatMap(({ hidden }) => hidden?.alarm ?? []))];
 }
 
 /** An alarm outlives its member: it stays after a removal, and comes back with a snapshot. */

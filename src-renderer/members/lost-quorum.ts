@@ -1,5 +1,5 @@
 import type { FailureValue } from '@shared/contract/base/failures';
-import { keepsStatus, type MembersState } from '@shared/contract/members';
+import { keepsStatus, mayHideLeader, type MembersState } from '@shared/contract/members';
 import { computed, type ComputedRef } from 'vue';
 import { useMembers } from './members';
 import { quorumState } from './quorum';
@@ -10,10 +10,10 @@ import { quorumState } from './quorum';
  */
 export function lostQuorum(members: MembersState | null): FailureValue | null {
   if (!members || members.leader !== null || members.clusters !== null) return null;
-  if (members.rows.some(keepsStatus)) return null;
+  if (mayHideLeader(members.rows)) return null;
   const voters = members.rows.filter(({ status, isUnlisted }) => !status?.isLearner && !isUnlisted);
-  const answering = voters.filter(({ failure, status }) => failure === null && status !== null);
-  const up = new Set(answering.map(({ status }) => status?.memberId)).size;
+  const answering = voters.filter((row) => keepsStatus(row) || (row.failure === null && row.status !== null));
+  const up = new Set(answering.map(({ status, endpoint }) => status?.memberId ?? endpoint)).size;
   const [first] = answering;
   if (!first || quorumState(voters.length, up).kind !== 'lost') return null;
   return { code: 'NO_LEADER', data: { endpoint: first.endpoint } };

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { sampleMembers, sampleRow, sampleStatus, sampleTrail, unreachable } from './sample';
 import { conditionOf, viewRemoteMembers } from './remote-members';
+import { lostQuorum } from './lost-quorum';
+import { vacancyOf } from './vacancy';
 
 const dead = sampleRow(2, { ...unreachable, status: null, name: '10.0.0.3:2379' });
 
@@ -92,4 +94,14 @@ describe('a connection', () => {
     expect(conditionOf(null)).toEqual({ kind: 'asking' });
     expect(conditionOf(sampleMembers([sampleRow(0, { status: null }), dead]))).toEqual({ kind: 'asking' });
   });
+});
+
+it.each([
+  [false, ['candidate', 'none', 'NO_LEADER']],
+  [true, ['untold', 'unknown', undefined]],
+])('a member that hides its status still shows whether it has a leader (%s)', (hasLeader, shown) => {
+  const rows = [{ ...untold(0), hidden: { hasLeader } }, dead];
+  const state = { ...sampleMembers(rows), leader: null };
+  expect(conditionOf(state)).toMatchObject({ told: !hasLeader });
+  expect([viewRemoteMembers(state)[0]?.role, vacancyOf(rows), lostQuorum(state)?.code]).toEqual(shown);
 });

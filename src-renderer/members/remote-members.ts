@@ -1,6 +1,6 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { needsSignIn } from '@shared/contract/base/refusals';
-import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
+import { keepsStatus, mayHideLeader, type MemberRow, type MembersState } from '@shared/contract/members';
 import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import type { MemberView } from './nodes';
 import { remoteRoleOf, serves } from './role';
@@ -34,7 +34,7 @@ export function viewRemoteMembers(
     // An endpoint that answers represents its member.
     const row = group.find(({ failure }) => failure === null) ?? group.find(keepsStatus) ?? group[0];
     const role = remoteRoleOf(row, leader, state?.isProxied ?? false);
-    const answers = serves(role) || role === 'candidate' || role === 'cutoff';
+    const answers = row.failure === null && (serves(role) || role === 'candidate' || role === 'cutoff');
     return {
       id,
       name: row.name === '' ? row.endpoint.replace(/^https?:\/\//, '') : row.name,
@@ -64,7 +64,7 @@ export type RemoteCondition =
       readonly kind: 'open';
       readonly up: number;
       readonly total: number;
-      /** Whether any member that answers reveals its status, which is what shows who leads. */
+      /** Whether the members that answer reveal who leads, or that nobody does. */
       readonly told: boolean;
     };
 
@@ -83,7 +83,9 @@ export function conditionOf(state: MembersState | null): RemoteCondition {
   }
   const telling = rows.filter(({ status, failure }) => status !== null && failure === null).length;
   const up = telling + untold;
-  return up === 0 ? { kind: 'asking' } : { kind: 'open', up, total: rows.length, told: telling > 0 };
+  return up === 0
+    ? { kind: 'asking' }
+    : { kind: 'open', up, total: rows.length, told: telling > 0 || !mayHideLeader(rows) };
 }
 
 /** Whether there is no cluster to show: nobody answers, or the endpoints lead to different clusters. */

@@ -83,7 +83,8 @@ function roleByLog(node: ClusterNode, row: MemberRow, leader: Leader): NodeRole 
 /** Decides the role of a remote member, whose process is unknown. */
 export function remoteRoleOf(row: MemberRow, leader: Leader, isProxied: boolean): NodeRole {
   const { status, failure } = row;
-  if (keepsStatus(row)) return 'untold';
+  if (row.hidden?.hasLeader === false) return 'candidate';
+  if (keepsStatus(row)) return isProxied ? 'proxy' : 'untold';
   if (failure) return row.isUnlisted ? 'unlisted' : 'silent';
   if (!status) return 'asking';
   return isProxied ? 'proxy' : memberRole(row, status, leader);

@@ -1,4 +1,4 @@
-import type { MemberRow } from '@shared/contract/members';
+import { keepsStatus, mayHideLeader, type MemberRow } from '@shared/contract/members';
 
 /**
  * What is known where no member is known to lead. `none`: members that answer know of no leader. `silent`: they name one
@@ -14,7 +14,7 @@ export function vacancyOf(rows: readonly MemberRow[]): Vacancy {
     // A member whose term cannot be true tells nothing.
     failure === null && status && status.raftTerm !== null ? [status.leader] : [],
   );
-  if (told.length === 0) return 'unknown';
+  if (told.length === 0) return rows.some(keepsStatus) && !mayHideLeader(rows) ? 'none' : 'unknown';
   const named = told.find((leader) => leader !== null);
   if (named === undefined) return 'none';
   const failure = rows.find(({ status }) => status?.memberId === named)?.failure ?? null;

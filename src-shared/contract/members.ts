@@ -71,8 +71,15 @@ export const memberRow = v.object({
   at: v.nullable(v.string()),
   /** Set once the member hides its status, until it tells it again. It may be far ahead of `status`, also after it has stopped. */
   hidStatus: v.optional(v.literal(true)),
-  /** The worst alarm that a member reports while it hides its status. Which member raised it is not known. */
-  hiddenAlarm: v.optional(alarmKind),
+  /** What a member reveals while it hides its status. */
+  hidden: v.optional(
+    v.object({
+      /** The worst alarm. Which member raised it is not known. */
+      alarm: v.optional(alarmKind),
+      /** Whether it knows a leader; null when it does not tell. */
+      hasLeader: v.nullable(v.boolean()),
+    }),
+  ),
   /** Set when the member list lacks the member of `status`, if that is silent or a learner. Such a learner goes on naming its last leader. */
   isUnlisted: v.optional(v.literal(true)),
 });
@@ -85,6 +92,12 @@ export type MemberRow = v.InferOutput<typeof memberRow>;
  */
 export function keepsStatus({ failure }: Pick<MemberRow, 'failure'>): boolean {
   return failure?.code === 'PERMISSION_DENIED' || failure?.code === 'AUTH_REQUIRED';
+}
+
+/** Whether members hide their status, and may have a leader. */
+export function mayHideLeader(rows: readonly MemberRow[]): boolean {
+  const told = rows.filter(keepsStatus).map(({ hidden }) => hidden?.hasLeader);
+  return told.length > 0 && (told.includes(true) || !told.includes(false));
 }
 
 /** An alarm that is raised: until it is disarmed, etcd refuses writes (`nospace`) or all requests (`corrupt`). */

@@ -1,3 +1,4 @@
+import type { Failure } from '../../base/failure';
 import { asFailure } from '../failures';
 import { Watch } from '../gen/watch_pb';
 import type { EtcdChannel } from './channel';
@@ -12,17 +13,18 @@ const MOST_BYTES = 4096;
 /**
  * Tells the lineage who answers at an endpoint that hides its status. It asks to watch an empty range: etcd refuses that to
  * everybody, with a header that names cluster, member, term and revision (tested on 3.5 to 3.7). Costs one round trip, and needs no user.
- * Learns nothing from a learner, a gRPC proxy, or a member without a leader. Never fails.
+ * Returns the member's ID, 0 for a gRPC proxy, or the failure, such as NO_LEADER or LEARNER.
  */
-export async function identify(channel: EtcdChannel): Promise<void> {
+export async function identify(channel: EtcdChannel): Promise<bigint | Failure> {
   const { endpoint, lineage, patience } = channel;
   const { order } = lineage.ask();
-  await exchange(
+  return exchange(
     channel,
     Watch.method.watch,
     { requestUnion: { case: 'createRequest', value: EMPTY_RANGE } },
     { anonymous: true, mostBytes: MOST_BYTES, deadlineMs: patience.answerMs(DEADLINE_MS) },
   ).then(({ header }) => {
     if (header?.clusterId) lineage.sights.note(endpoint, order, header, null);
+    return header?.memberId ?? 0n;
   }, asFailure);
 }

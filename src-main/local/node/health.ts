@@ -47,7 +47,7 @@ function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | 
   if (shutOut) return { trouble: 'peer-port-taken', detail: '' };
   if (row && keepsStatus(row)) {
     if (lacksLeader) return { trouble: 'no-leader', detail: '' };
-    return row.hiddenAlarm ? { trouble: `alarm-${row.hiddenAlarm}`, detail: '' } : null;
+    return row.hidden?.alarm ? { trouble: `alarm-${row.hidden.alarm}`, detail: '' } : null;
   }
   if (!row?.status || row.failure) {
     // Until there is a leader, a new member accepts connections but answers nothing.

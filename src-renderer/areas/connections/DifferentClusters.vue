@@ -28,6 +28,7 @@ const clusters = computed(() =>
         key: `${index} ${clusterId}`,
         title: t('connections.remote.clusters.id', { id: clusterId }),
         endpoints,
+        isDown: rows.every((row) => row.failure?.code === 'ENDPOINT_UNREACHABLE'),
         facts: status
           ? t('connections.remote.clusters.facts', {
               members: formatList([...new Set(rows.map(({ name }) => name))]),
@@ -91,6 +92,7 @@ async function use(endpoints: readonly string[]): Promise<void> {
               {{ endpoint }}
             </p>
             <p v-if="each.facts" class="text-ink-muted">{{ each.facts }}</p>
+            <p v-if="each.isDown" class="text-danger">{{ t('connections.remote.dead') }}</p>
           </div>
           <UiButton :busy="busy(`use ${connection.id}`)" @click="use(each.endpoints)">
             {{ t('connections.remote.clusters.use') }}

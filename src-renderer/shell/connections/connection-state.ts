@@ -16,7 +16,9 @@ export function useShownVersion(): ComputedRef<string> {
   const members = useMembers();
   const answered = () =>
     new Set(
-      members.state?.rows.flatMap(({ status, isUnlisted }) => (status && !isUnlisted ? status.version : [])),
+      members.state?.rows.flatMap(({ status, isUnlisted, hidStatus }) =>
+        status && !isUnlisted && !hidStatus ? status.version : [],
+      ),
     );
   return computed(() => connection.cluster?.version ?? shortened(formatList([...answered()].sort()), 40));
 }

@@ -1,5 +1,11 @@
 import { type Cluster, withoutRemoved } from '@shared/contract/local';
-import { DEFAULT_QUOTA, keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
+import {
+  DEFAULT_QUOTA,
+  keepsStatus,
+  mayHideLeader,
+  type MemberRow,
+  type MembersState,
+} from '@shared/contract/members';
 import { viewRemoteMembers } from '../../members/remote-members';
 import { isStranger } from '../../members/stranger';
 import { type Vacancy, vacancyOf } from '../../members/vacancy';
@@ -55,7 +61,7 @@ export function summarise({ total, quota }: Expected, members: MembersState | nu
   // They do not say which member they are, so each endpoint counts.
   const untold = (members?.rows ?? []).filter(keepsStatus).length;
   const leader = members?.leader ?? null;
-  const told = leader !== null || untold === 0 || answering.length > 0;
+  const told = leader !== null || !mayHideLeader(members?.rows ?? []) || answering.length > 0;
   // Different clusters have no figures in common.
   const ofOne = members?.clusters ? [] : answering;
   // A member that is left in another term may have writes that the cluster has lost.

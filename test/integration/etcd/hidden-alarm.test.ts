@@ -33,7 +33,7 @@ describe.each(etcdFolders())('etcd $version', ({ folder, version }) => {
     await enableAuth(cluster);
     const observer = store.add(new MemberObserver({ intervalMs: () => 100, isLocal: true, log: silentLog }));
     observer.setEndpoints([{ url, name: 'n1', running: true }]);
-    const told = () => observer.state.value.rows.map((row) => row.hiddenAlarm ?? row.status?.errors.join());
+    const told = () => observer.state.value.rows.map((row) => row.hidden?.alarm ?? row.status?.errors.join());
     await expect.poll(told).toEqual([isOld ? expect.stringContaining('NOSPACE') : 'nospace']);
     await cluster.etcdctl(['--user=root:secret', 'alarm', 'disarm']);
     await expect.poll(told).toEqual([isOld ? '' : undefined]);

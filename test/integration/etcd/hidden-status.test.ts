@@ -81,6 +81,19 @@ describe.each(etcdFolders())('a user who is not root, on etcd $version,', ({ fol
     await expect(put(client, { key })).resolves.toBeDefined();
   });
 
+  it('sees the name of a member, and that it has lost its leader', async () => {
+    const cluster = await secured(2);
+    const state = connect([cluster.node('n1').clientUrl]).observe();
+    const told = () =>
+      state.value.rows.flatMap((row) => [
+        row.name,
+        row.status ? row.status.leader !== null : row.hidden?.hasLeader,
+      ]);
+    await expect.poll(told).toEqual(['n1', true]);
+    await cluster.node('n2').kill();
+    await expect.poll(told).toEqual(['n1', false]);
+  });
+
   it('learns of an alarm', async () => {
     const { clientUrl } = (await secured()).node('n1');
     const action = AlarmRequest_AlarmAction.ACTIVATE;
@@ -90,7 +103,7 @@ describe.each(etcdFolders())('a user who is not root, on etcd $version,', ({ fol
       alarm: AlarmType.NOSPACE,
     });
     const state = connect([clientUrl]).observe();
-    const told = () => state.value.rows.map((row) => row.hiddenAlarm ?? row.status?.errors).join();
+    const told = () => state.value.rows.map((row) => row.hidden?.alarm ?? row.status?.errors).join();
     await expect.poll(told).toMatch(/nospace/i);
   });
 });
