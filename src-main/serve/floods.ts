@@ -13,6 +13,8 @@ export const MOST_UNANSWERED = 2;
  * without a Host would bypass this; `Access` still refuses them.
  */
 export function refuseFloods(server: Server): void {
+  // Node 20 hides the headers after the first thousand, but obeys them. Their size stays limited.
+  server.maxHeadersCount = 0;
   const unanswered = new WeakMap<Socket, Set<ServerResponse>>();
   server.on('request', ({ socket, headers }, response) => {
     const waiting = unanswered.get(socket) ?? new Set();

@@ -95,7 +95,9 @@ async function answer(
   files: Files,
 ): Promise<void> {
   if (access.isAmbiguous(request)) {
-    send(response, 307, TEXT, '', { location: `${access.origin}${request.url ?? '/'}` });
+    send(response, 307, TEXT, '', {
+      location: `${access.origin}${request.url?.startsWith('/') ? request.url : '/'}`,
+    });
     return;
   }
   if (access.refusedHost(request)) {

@@ -109,6 +109,7 @@ it.each([
 
 it.each([
   ['a request', ''],
+  ['a request with many headers', 'a:b\r\n'.repeat(2100)],
   ['an upgrade', 'Connection: Upgrade\r\nUpgrade: websocket\r\n'],
 ])('whoever sends %s in chunks loses the connection without an answer', async (_, headers) => {
   const server = await serve();
