@@ -12,21 +12,21 @@ const NOTICED_MS = 4000;
  */
 export class HiddenElection {
   #hiding: readonly MemberProbe[] = [];
-  #checks = 0;
+  #isChecking = false;
 
   get mayBeUnderWay(): boolean {
-    return this.#checks > 0;
+    return this.#isChecking;
   }
 
   /** Call this after each change of a row. */
   look(probes: readonly MemberProbe[]): void {
     const hasLostOne = this.#hiding.some(({ row }) => row.failure !== null && !keepsStatus(row));
     this.#hiding = probes.filter(({ row }) => keepsStatus(row));
-    if (!hasLostOne) return;
-    this.#checks++;
+    if (!hasLostOne || this.#isChecking) return;
+    this.#isChecking = true;
     // One of them may be a learner, which refuses at once.
     const asked = this.#hiding.flatMap(({ channel }) => channel ?? []).slice(0, 2);
-    void Promise.allSettled(asked.map(read)).then(() => this.#checks--);
+    void Promise.allSettled(asked.map(read)).then(() => (this.#isChecking = false));
   }
 }
 
