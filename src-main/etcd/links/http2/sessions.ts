@@ -1,3 +1,4 @@
+import { Http2SubchannelCall } from '@grpc/grpc-js/build/src/subchannel-call';
 import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
@@ -12,6 +13,7 @@ export const ON_SESSION = 'quorate.on_session';
 
 /** Prepares each HTTP/2 session that gRPC opens, before its first call. */
 export function prepareSessions(): void {
+  closeEndedStreams();
   const connector = Http2SubchannelConnector.prototype;
   const connect = Reflect.get(connector, 'connect');
   const create = Reflect.get(connector, 'createSession') as (...from: unknown[]) => unknown;
@@ -62,6 +64,23 @@ function closeAfterEnd(socket: Socket): void {
     closeSoon();
     return end(...last);
   };
+}
+
+/**
+ * Closes a stream soon after its call has ended. gRPC first lets it send the rest of its request, so a server that takes no more data
+ * would keep each stream open for ever, and its connection too.
+ */
+function closeEndedStreams(): void {
+  const call = Http2SubchannelCall.prototype;
+  const end = Reflect.get(call, 'outputStatus') as () => void;
+  Reflect.set(call, 'outputStatus', function (this: object) {
+    const isFirst = Reflect.get(this, 'statusOutput') === false;
+    end.call(this);
+    const stream = Reflect.get(this, 'http2Stream') as ClientHttp2Stream;
+    if (!isFirst || stream.destroyed) return;
+    const timer = setTimeout(() => stream.destroy(), CLOSING_MS).unref();
+    stream.once('close', () => clearTimeout(timer));
+  });
 }
 
 /** A proxy may name the origins that it serves (RFC 8336), in a frame or a few. Node keeps all of them. */
