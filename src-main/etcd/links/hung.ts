@@ -34,7 +34,8 @@ export async function replacementFor<C extends Connection>(
 ): Promise<C | null> {
   const open = session?.destroyed === false ? session : null;
   if (open && !open.pendingSettingsAck) open.settings({});
-  const hangs = () => isSilent() && (open ? !open.destroyed && open.pendingSettingsAck : isDialling());
+  const hangs = () =>
+    isSilent() && (open ? !open.destroyed && (open.pendingSettingsAck || isStarved(open)) : isDialling());
   const hangsOn = () => pause(LIFE_MS + 2 * patience.roundTripMs).then(hangs);
 
   if (!hangs() || !(await hangsOn())) return null;
@@ -45,6 +46,15 @@ export async function replacementFor<C extends Connection>(
     other.close();
   }
   return null;
+}
+
+/** Whether flow control lets no request through. */
+function isStarved({ state, remoteSettings }: ClientHttp2Session): boolean {
+  return [
+    state.remoteWindowSize,
+    remoteSettings.initialWindowSize,
+    remoteSettings.maxConcurrentStreams,
+  ].includes(0);
 }
 
 function connects(connection: Connection, limitMs: number): Promise<boolean> {

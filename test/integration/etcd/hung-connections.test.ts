@@ -1,3 +1,4 @@
+import type { ServerHttp2Session } from 'node:http2';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
@@ -82,3 +83,18 @@ it('a call goes on when the only endpoint misses one probe', async () => {
   await put(client, { key, value: key });
   expect(server.calls.get('Put')).toBe(1);
 });
+
+it.each([{ initialWindowSize: 0 }, { maxConcurrentStreams: 0 }])(
+  'a connection that is left with %j is replaced',
+  async (settings) => {
+    const sessions: ServerHttp2Session[] = [];
+    const server = await LyingServer.start([], (session) => sessions.push(session));
+    onTestFinished(() => server.stop());
+    const channel = new EtcdChannel(server.endpoint, { deadlineMs: 500 });
+    onTestFinished(() => channel.dispose());
+    await status(channel, soonerThanPings);
+    await new Promise((resolve) => sessions[0]?.settings(settings, resolve));
+    await until('it answers again', () => status(channel), soonerThanPings);
+    expect(server.connections).toBeGreaterThan(1);
+  },
+);

@@ -16,14 +16,16 @@ export function prepareSessions(): void {
   closeEndedStreams();
   const connector = Http2SubchannelConnector.prototype;
   const connect = Reflect.get(connector, 'connect');
-  const create = Reflect.get(connector, 'createSession') as (...from: unknown[]) => unknown;
+  const create = Reflect.get(connector, 'createSession') as (...from: unknown[]) => Promise<object>;
   Reflect.set(
     connector,
     'createSession',
-    function (this: object, made: { socket: Socket }, ...to: unknown[]) {
+    async function (this: object, made: { socket: Socket }, ...to: unknown[]) {
       refuseRenegotiation(made.socket);
       closeAfterEnd(made.socket);
-      return create.call(this, made, ...to);
+      const transport = await create.call(this, made, ...to);
+      closeWith(Reflect.get(transport, 'session') as ClientHttp2Session, made.socket);
+      return transport;
     },
   );
   connector.connect = async function (...to) {
@@ -51,6 +53,10 @@ export function prepareSessions(): void {
 /** How long a server may take to close a connection that has ended. Milliseconds. */
 export const CLOSING_MS = 1000;
 
+function closeSoon(ended: Socket | ClientHttp2Stream): NodeJS.Timeout {
+  return setTimeout(() => ended.destroy(), CLOSING_MS).unref();
+}
+
 /**
  * Closes a socket soon after its session has ended it, which it does after the last call. Node waits for the server to close it,
  * so a server that sends each connection away and closes none would use up the process's file descriptors. After a TLS alert,
@@ -58,11 +64,19 @@ export const CLOSING_MS = 1000;
  */
 function closeAfterEnd(socket: Socket): void {
   const end = socket.end.bind(socket) as (...last: unknown[]) => Socket;
-  const closeSoon = () => setTimeout(() => socket.destroy(), CLOSING_MS).unref();
-  socket.once('error', closeSoon);
+  socket.once('error', () => closeSoon(socket));
   socket.end = (...last: unknown[]) => {
-    closeSoon();
+    closeSoon(socket);
     return end(...last);
+  };
+}
+
+/** A destroyed session ends its socket only after its last write, which never ends when the server has stopped reading. */
+function closeWith(session: ClientHttp2Session, socket: Socket): void {
+  const destroy = session.destroy.bind(session);
+  session.destroy = (...why) => {
+    closeSoon(socket);
+    destroy(...why);
   };
 }
 
@@ -78,7 +92,7 @@ function closeEndedStreams(): void {
     end.call(this);
     const stream = Reflect.get(this, 'http2Stream') as ClientHttp2Stream;
     if (!isFirst || stream.destroyed) return;
-    const timer = setTimeout(() => stream.destroy(), CLOSING_MS).unref();
+    const timer = closeSoon(stream);
     stream.once('close', () => clearTimeout(timer));
   });
 }
