@@ -16,3 +16,19 @@ it('a job that has ended no longer holds its work, which may hold all keys of a 
   await untilFreed(work);
   expect(job.running).toBe(false);
 });
+
+it('a clock that is set back does not change how long a job took', async () => {
+  let [steady, wall] = [0, 3_600_000];
+  const clock = { monotonic: () => steady, date: () => new Date(wall) };
+  const job = new RunningJob(
+    { kind: 'installEtcdPackage', about: { command: '' }, work: () => Promise.resolve({ path: '' }) },
+    clock,
+    silentLog,
+  );
+  [steady, wall] = [35_000, 35_000];
+  await job.ended;
+  expect(job.state.value).toMatchObject({
+    startedAt: '1970-01-01T01:00:00.000Z',
+    status: { endedAt: '1970-01-01T01:00:35.000Z' },
+  });
+});

@@ -55,7 +55,7 @@ export class RunningJob<K extends JobKind> {
   /** Without its work, which may hold all keys of a cluster. */
   readonly #start: Omit<JobStart<K>, 'work'>;
   readonly #gauge: Gauge;
-  readonly #startedAt: string;
+  readonly #started: { readonly date: Date; readonly monotonic: number };
   readonly #state: LiveValue<Job>;
   readonly #steps = new LiveValue<JobLog>({ steps: [], dropped: 0 });
   #status: JobStatus<K> = { state: 'running', cancelling: false };
@@ -68,7 +68,7 @@ export class RunningJob<K extends JobKind> {
   ) {
     this.#start = start;
     this.#gauge = new Gauge(clock.monotonic, () => this.#tell());
-    this.#startedAt = this.#now();
+    this.#started = { date: clock.date(), monotonic: clock.monotonic() };
     this.#state = new LiveValue(this.#snapshot());
     this.ended = this.#run(work);
   }
@@ -158,7 +158,7 @@ export class RunningJob<K extends JobKind> {
       kind,
       about,
       connection,
-      startedAt: this.#startedAt,
+      startedAt: this.#started.date.toISOString(),
       progress: this.#gauge.progress,
       step: (this.#steps.value.steps.at(-1) ?? null) as JobStep<K> | null,
       status: this.#status,
@@ -166,7 +166,9 @@ export class RunningJob<K extends JobKind> {
     return job as Job;
   }
 
+  /** Counted from the start, so that a clock that is set does not change how long the job took. */
   #now(): string {
-    return this.clock.date().toISOString();
+    const { date, monotonic } = this.#started;
+    return new Date(date.getTime() + this.clock.monotonic() - monotonic).toISOString();
   }
 }

@@ -12,13 +12,8 @@ export const useJobs = defineStore('jobs', () => {
   const feed = useLive((signal) => engine.jobs.watch({}, { signal }));
   const jobs = computed<readonly Job[]>(() => feed.state.value?.jobs ?? []);
   const running = computed(() => jobs.value.filter(({ status }) => status.state === 'running'));
-  /** The latest to end comes first. */
-  const ended = computed(() =>
-    jobs.value
-      .flatMap((job) => (job.status.state === 'running' ? [] : [{ job, endedAt: job.status.endedAt }]))
-      .sort((a, b) => Date.parse(b.endedAt) - Date.parse(a.endedAt))
-      .map(({ job }) => job),
-  );
+  /** The latest to start comes first. */
+  const ended = computed(() => jobs.value.filter(({ status }) => status.state !== 'running').reverse());
   const failed = computed(() => jobs.value.filter(({ status }) => status.state === 'failed'));
 
   /** IDs of the failed jobs that were seen. Stored in the tab, so that they survive a reload. */
