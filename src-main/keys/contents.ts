@@ -88,6 +88,7 @@ export class Contents {
             countPrefix(source, { prefix, within: parts }, { signal, at }),
           );
         const all = await countOf(from.path);
+        step('reading', { revision: all.revision });
         const total = all.count - (isInside ? (await countOf(to.path, BigInt(all.revision))).count : 0);
         const { copied, skipped } = await duplicate(this.#pagesOf(from, all, signal, parts), target, {
           from: from.path,

@@ -76,7 +76,7 @@ export const contentsJobs = {
   /** Both prefixes are escaped, as shown. `count` is how many keys existed at the target, and were left as they are. */
   duplicateFolder: {
     about: v.object({ prefix: v.string(), target: v.string() }),
-    steps: { copying: v.object({}) },
+    steps: { copying: v.object({}), reading: v.object({ revision: v.string() }) },
     result: v.object({ copied: count, count }),
   },
 } as const;

@@ -208,6 +208,29 @@ describe('the deletion of a folder', () => {
     await flushPromises();
   }
 
+  it('warns while a copy of the folder has not finished', async () => {
+    const { wrapper } = await show(42);
+    const endedAt = '2026-11-27T12:01:00.000Z';
+    const copy = (status: JobOf<'duplicateFolder'>['status'], from = '/app/a/'): Job => ({
+      ...jobOf({}),
+      kind: 'duplicateFolder',
+      about: { prefix: from, target: '/new/' },
+      step: null,
+      status,
+    });
+    const warns = async (...all: Job[]) => {
+      await tell(...all);
+      return wrapper.text().includes('to /new/ has not finished');
+    };
+    const cancelled = copy({ state: 'cancelled', endedAt });
+    expect(await warns(copy({ state: 'running', cancelling: false }))).toBe(true);
+    expect(await warns(copy({ state: 'running', cancelling: false }, '/other/'))).toBe(false);
+    expect(await warns(cancelled)).toBe(true);
+    expect(await warns(cancelled, copy({ state: 'done', endedAt, result: { copied: 1, count: 0 } }))).toBe(
+      false,
+    );
+  });
+
   it('of more than 10,000 keys is a job: its progress, its cancel, and what was and was not deleted', async () => {
     const { wrapper, removed, button, submit } = await show(300_000);
     calls.removePrefixInBatches.mockResolvedValue({ job: 'j1' });

@@ -25,6 +25,7 @@ import { useAttempt } from '../../actions/attempt';
 import { failureOf } from '../../rpc/failure';
 import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
+import UnfinishedCopy from './copy/UnfinishedCopy.vue';
 import { usePrefixCount } from './folder/prefix-count';
 import { useRemovalJob } from './removal-job';
 
@@ -200,6 +201,7 @@ watch(
     </div>
     <form v-else :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
       <KubernetesWarning :connection="connection" />
+      <UnfinishedCopy :prefix="name" />
       <p
         class="max-h-32 overflow-y-auto rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text"
       >

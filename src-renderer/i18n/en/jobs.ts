@@ -51,10 +51,13 @@ export default {
       running: 'Copying {prefix} to {target}',
       done: 'Keys copied to {target}: {copied}. | Keys copied to {target}: {copied}. One more existed there, and was not overwritten. | Keys copied to {target}: {copied}. {count} more existed there, and were not overwritten.',
       failed:
-        'Copying to {target} stopped after {progress}. Fix the cause, then duplicate the folder again to add the rest.',
+        'Copying to {target} stopped after at least {progress}. Fix the cause, then duplicate the folder again to add the rest.',
       cancelled: 'Copying to {target} was cancelled after {progress}. The copies so far stay.',
       cutShort: 'Copying to {target} was cut short. Duplicate the folder again to add the rest.',
-      step: { copying: 'Copying the keys as they were at the start' },
+      step: {
+        copying: 'Copying the keys as they were at the start',
+        reading: 'Reading the keys at revision {revision}',
+      },
     },
     searchValues: {
       running: 'Searching values',
