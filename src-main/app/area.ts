@@ -18,6 +18,7 @@ export function appArea(
   const router = {
     hello: os.hello.handler(() => ({
       ...info,
+      now: Date.now(),
       folderProblem: folderProblem(info.dataFolder)?.value ?? null,
     })),
     stage: os.stage.handler(({ signal }) => serveLive(stage, signal)),

@@ -1,6 +1,7 @@
 import type { AppInfo } from '@shared/contract/app';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Connection } from './connection';
+import { engineNow } from './engine-clock';
 import { LinkLost } from './failure';
 import type { Transport } from './session';
 
@@ -23,6 +24,7 @@ function testEngine() {
     /** Whether a transport can be opened, and whether its calls are answered. */
     reachable: true,
     answers: true,
+    aheadMs: 0,
     trouble: 'unreachable' as 'unreachable' | 'unauthorized',
     transports,
     connect: (): Promise<Transport> => {
@@ -32,7 +34,10 @@ function testEngine() {
       transports.push(state);
       return Promise.resolve({
         link: {
-          call: (path) => (engine.answers ? Promise.resolve(path[0] === 'app' ? info : path) : forever()),
+          call: (path) =>
+            engine.answers
+              ? Promise.resolve(path[0] === 'app' ? { ...info, now: Date.now() + engine.aheadMs } : path)
+              : forever(),
         },
         onClose: (listener) => (close = listener),
         close: () => (state.closed = true),
@@ -125,4 +130,13 @@ it('stops waiting for the link when the caller cancels', async () => {
   const waiting = expect(connection.opened(abort.signal)).rejects.toThrow('enough');
   abort.abort(new Error('enough'));
   await waiting;
+});
+
+it('the page knows the time of an engine whose clock differs', async () => {
+  await connection.call(['a'], undefined, options);
+  for (const aheadMs of [60_000, -60_000, 0]) {
+    engine.aheadMs = aheadMs;
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(engineNow() - Date.now()).toBeCloseTo(aheadMs, -1);
+  }
 });

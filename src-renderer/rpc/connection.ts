@@ -1,8 +1,9 @@
 import type { ClientContext, ClientLink, ClientOptions } from '@orpc/client';
-import { appInfo, type AppInfo } from '@shared/contract/app';
+import { hello, type AppInfo } from '@shared/contract/app';
 import * as v from 'valibot';
 import { readonly, ref, shallowReadonly, shallowRef, watch } from 'vue';
 import { afterAwake } from './awake';
+import { setEngineClock } from './engine-clock';
 import { LinkLost, type LinkTrouble } from './failure';
 import { Session, type Transport } from './session';
 
@@ -119,7 +120,12 @@ export class Connection implements ClientLink<ClientContext> {
     };
     let cancel = afterAwake(BEAT_LIMIT_MS, late);
     try {
-      const info = v.parse(appInfo, await session.call(['app', 'hello'], undefined, { context: {} }));
+      const sentAt = performance.now();
+      const { now, ...info } = v.parse(
+        hello,
+        await session.call(['app', 'hello'], undefined, { context: {} }),
+      );
+      setEngineClock(now, performance.now() - sentAt);
       this.#isSlow.value = isLate;
       if (JSON.stringify(info) !== JSON.stringify(this.#info.value)) this.#info.value = info;
     } catch (error) {

@@ -61,7 +61,7 @@ describe('on a slow link', () => {
 
   function answerPing(): void {
     const { i } = JSON.parse(String(sent.at(-1))) as { i: string };
-    hear(JSON.stringify({ i, p: { b: { json: sampleInfo } } }));
+    hear(JSON.stringify({ i, p: { b: { json: { ...sampleInfo, now: Date.now() } } } }));
   }
 
   /** A connection whose first ping was answered, and no later one. */

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 
-export const appInfo = v.object({
+const appInfo = v.object({
   /** Which host serves the window. */
   host: v.picklist(['desktop', 'serve']),
   version: v.string(),
@@ -22,11 +22,14 @@ export const appInfo = v.object({
 });
 export type AppInfo = v.InferOutput<typeof appInfo>;
 
+/** `now` is the engine's time of day, in milliseconds since 1970. */
+export const hello = v.object({ ...appInfo.entries, now: v.number() });
+
 const stage = v.object({ cluster: v.nullable(v.string()) });
 
 export const app = {
   /** Identifies the engine and its host. Also the heartbeat of the transport. */
-  hello: procedure.output(appInfo),
+  hello: procedure.output(hello),
   /** The local cluster that a window presents, which the audience's windows show, too. */
   stage: live(v.object({}), stage),
   present: procedure.input(stage).output(v.void()),

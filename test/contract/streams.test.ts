@@ -39,7 +39,8 @@ function testEngine() {
   const views = new ListViews<LogRow>();
   const list = testList();
   const os = implementer(log);
-  const info: AppInfo = {
+  const info: AppInfo & { now: number } = {
+    now: 1,
     host: 'serve',
     version: '1.2.3',
     platform: 'linux',

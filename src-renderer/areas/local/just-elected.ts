@@ -1,4 +1,5 @@
 import { computed, onScopeDispose, ref, watch, type ComputedRef, type Ref } from 'vue';
+import { engineNow } from '../../rpc/engine-clock';
 import type { NewElection } from '../../members/cluster-kind';
 import type { Story } from './story';
 
@@ -30,7 +31,7 @@ export function useJustElected(
     () => elected.value?.change.electedAt,
     (at) => {
       clearTimeout(timer);
-      const left = at === undefined ? 0 : NEWS_MS - (Date.now() - Date.parse(at));
+      const left = at === undefined ? 0 : NEWS_MS - (engineNow() - Date.parse(at));
       isNews.value = left > 0;
       if (isNews.value) timer = setTimeout(() => (isNews.value = false), Math.min(left, NEWS_MS));
     },

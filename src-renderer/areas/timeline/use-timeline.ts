@@ -2,6 +2,7 @@ import type { Period } from '@shared/contract/moments';
 import type { MomentRow, TimelineSource } from '@shared/contract/timeline';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import { engine } from '../../rpc/engine';
+import { engineNow } from '../../rpc/engine-clock';
 import { useList } from '../../rpc/list';
 import { announceFailure } from '../../words/announce';
 import { around, type Domain, zoomed } from './chart/domain';
@@ -11,7 +12,7 @@ import { useLatest } from './chart/latest';
 const FIRST_LENGTH = 20e6;
 /** The picture moves by itself while it follows. */
 const TICK_MS = 200;
-const now = () => Date.now() * 1000;
+const now = () => engineNow() * 1000;
 
 export type TimelineState = ReturnType<typeof useTimeline>;
 

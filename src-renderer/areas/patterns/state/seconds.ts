@@ -3,6 +3,7 @@ import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef } from 'vue';
 import { useConnection } from '../../../connection/current';
 import { engine } from '../../../rpc/engine';
+import { engineNow } from '../../../rpc/engine-clock';
 
 type TimeLeft = Awaited<ReturnType<typeof engine.patterns.timeLeft>>[number];
 
@@ -12,20 +13,20 @@ const FRESH_MS = 3500;
 /** Ticks once a second while anybody listens. etcd does not announce renewals, so each tick asks for the leases in sight. */
 const useTicks = defineStore('patterns.seconds', () => {
   const connection = useConnection();
-  const now = ref(Date.now());
+  const now = ref(engineNow());
   const answers = shallowRef({ at: 0, left: new Map<string, TimeLeft>() });
   const listeners = new Set<() => string | null>();
   let timer: ReturnType<typeof setInterval> | undefined;
   let isAsking = false;
 
   async function tick(): Promise<void> {
-    now.value = Date.now();
+    now.value = engineNow();
     const leases = [...new Set([...listeners].flatMap((lease) => lease() ?? []))].slice(0, MOST_ASKED);
     if (isAsking || leases.length === 0 || !connection.ref || document.hidden) return;
     isAsking = true;
     const left = await engine.patterns.timeLeft({ connection: connection.ref, leases }).catch(() => []);
     answers.value = {
-      at: Date.now(),
+      at: engineNow(),
       left: new Map(leases.map((lease, index) => [lease, left[index] ?? 'unknown'])),
     };
     isAsking = false;

@@ -1,0 +1,12 @@
+let aheadMs = 0;
+
+/** The engine's time of day, in milliseconds since 1970. Compare the engine's times with this, because the page may run on another machine. */
+export function engineNow(): number {
+  return Date.now() + aheadMs;
+}
+
+/** The engine's clock showed `told` during a call that has just ended and took `tookMs`. The estimate moves only as far as it must. */
+export function setEngineClock(told: number, tookMs: number): void {
+  const least = told - Date.now();
+  aheadMs = Math.min(Math.max(aheadMs, least), least + Math.ceil(tookMs) + 1);
+}
