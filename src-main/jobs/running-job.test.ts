@@ -21,7 +21,12 @@ it('a clock that is set back does not change how long a job took', async () => {
   let [steady, wall] = [0, 3_600_000];
   const clock = { monotonic: () => steady, date: () => new Date(wall) };
   const job = new RunningJob(
-    { kind: 'installEtcdPackage', about: { command: '' }, work: () => Promise.resolve({ path: '' }) },
+    {
+      kind: 'installEtcdPackage',
+      connection: null,
+      about: { command: '' },
+      work: () => Promise.resolve({ path: '' }),
+    },
     clock,
     silentLog,
   );
