@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { untilFreed } from '../../test/support/garbage';
+import { Failure } from '../base/failure';
 import { silentLog } from '../base/log';
 import { type JobStart, RunningJob } from './running-job';
 
@@ -36,4 +37,17 @@ it('a clock that is set back does not change how long a job took', async () => {
     startedAt: '1970-01-01T01:00:00.000Z',
     status: { endedAt: '1970-01-01T01:00:35.000Z' },
   });
+});
+
+it('a job whose connection drops its call does not say that it was cancelled', async () => {
+  const work = () => Promise.reject(new Failure('CANCELLED', { action: 'Range' }));
+  const clock = { monotonic: () => 0, date: () => new Date() };
+  const connection = { kind: 'remote', id: 'c1' } as const;
+  const job = new RunningJob(
+    { kind: 'removePrefix', about: { prefix: '/a' }, connection, work },
+    clock,
+    silentLog,
+  );
+  await job.ended;
+  expect(job.state.value.status).toMatchObject({ trouble: { failure: { code: 'CONNECTION_CHANGED' } } });
 });

@@ -22,6 +22,8 @@ export interface JobStart<K extends JobKind> {
   readonly about: JobAbout<K>;
   /** The connection it works on; null when it works on none. */
   readonly connection: ConnectionRef | null;
+  /** The connection that a copy reads from. */
+  readonly source?: ConnectionRef;
   /**
    * Does the work. A `Failure` that it throws is why the job failed; anything else is a bug. After the signal it must clean
    * up and end soon: whatever it throws then counts as cancelled. If it returns all the same, the job is done.
@@ -130,7 +132,10 @@ export class RunningJob<K extends JobKind> {
       }
       if (failure) {
         this.log.info('a job failed', { ...fields, code: failure.code, cause: causeText(failure) });
-        return { state: 'failed', endedAt, trouble: { kind: 'failure', failure: failure.value } };
+        // The user did not cancel it, so its connection has dropped the call.
+        const told =
+          failure.code === 'CANCELLED' && this.connection ? new Failure('CONNECTION_CHANGED', {}) : failure;
+        return { state: 'failed', endedAt, trouble: { kind: 'failure', failure: told.value } };
       }
       const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
       this.log.error('a job failed unexpectedly', { ...fields, stack: detail });
@@ -152,12 +157,13 @@ export class RunningJob<K extends JobKind> {
   }
 
   #snapshot(): Job {
-    const { kind, about, connection } = this.#start;
+    const { kind, about, connection, source } = this.#start;
     const job: JobOf<K> = {
       id: this.id,
       kind,
       about,
       connection,
+      ...(source && { source }),
       startedAt: this.#started.date.toISOString(),
       progress: this.#gauge.progress,
       step: (this.#steps.value.steps.at(-1) ?? null) as JobStep<K> | null,

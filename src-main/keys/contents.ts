@@ -80,6 +80,7 @@ export class Contents {
       kind: 'duplicateFolder',
       about: { prefix: toText(some(from.path)), target: toText(some(to.path)) },
       connection: to.connection,
+      source: from.connection,
       work: async ({ signal, step, progress }) => {
         step('copying', {});
         progress({ done: 0, total: null, unit: 'keys' });

@@ -66,10 +66,10 @@ export class Workload implements Disposable {
     return this.#state;
   }
 
-  /** Does nothing while one starts or runs. For the failures see the contract. */
+  /** For the failures see the contract. */
   start(plan: WorkloadPlan, options: StartOptions = {}): Promise<void> {
-    if (this.#loading) return Promise.resolve();
-    this.#starting ??= this.#start(plan, options).finally(() => (this.#starting = null));
+    if (this.#loading ?? this.#starting) return Promise.reject(new Failure('WORKLOAD_RUNNING', {}));
+    this.#starting = this.#start(plan, options).finally(() => (this.#starting = null));
     return this.#starting;
   }
 

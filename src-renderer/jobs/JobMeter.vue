@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import type { Job } from '@shared/contract/jobs';
 import { computed } from 'vue';
+import { t } from '../i18n/text';
+import { link } from '../rpc/engine';
 import UiProgress from '../ui/UiProgress.vue';
 import { amountText, leftText, rateText, shareOf, stepText, titleOf } from './words';
 
@@ -18,7 +20,8 @@ const figures = computed(() =>
 </script>
 
 <template>
-  <div class="text-sm text-ink-muted">
+  <p v-if="link === 'lost'" class="text-sm text-ink-muted">{{ t('jobs.notKnown') }}</p>
+  <div v-else class="text-sm text-ink-muted">
     <UiProgress class="mb-1.5" :value="share" :max="1" :label="titleOf(job)" />
     <p class="flex justify-between gap-3">
       <span class="min-w-0 truncate" :title="step ?? undefined">{{ step }}</span>

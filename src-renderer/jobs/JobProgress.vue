@@ -3,6 +3,7 @@ import { CircleCheck } from '@lucide/vue';
 import type { Job } from '@shared/contract/jobs';
 import { computed, watch } from 'vue';
 import { t } from '../i18n/text';
+import { failureOf } from '../rpc/failure';
 import UiBanner from '../ui/UiBanner.vue';
 import UiButton from '../ui/buttons/UiButton.vue';
 import UiFailure from '../ui/UiFailure.vue';
@@ -18,11 +19,13 @@ const { job } = defineProps<{ job: Job }>();
 const jobs = useJobs();
 const title = computed(() => titleOf(job));
 
-// A failure shown here needs no badge in the status bar.
+// A failure shown here needs no badge in the status bar, unless this place may close with its connection.
 watch(
   () => job.status.state,
-  (state) => {
-    if (state === 'failed') jobs.look([job.id]);
+  () => {
+    const { status } = job;
+    if (status.state === 'failed' && failureOf(troubleOf(status.trouble))?.code !== 'CONNECTION_CHANGED')
+      jobs.look([job.id]);
   },
   { immediate: true },
 );

@@ -3,6 +3,7 @@ import { CircleAlert, ListChecks } from '@lucide/vue';
 import { computed, onScopeDispose, ref, watch } from 'vue';
 import { t } from '../i18n/text';
 import { registerCommands } from '../actions/commands';
+import { link } from '../rpc/engine';
 import UiPopover from '../ui/overlays/UiPopover.vue';
 import UiProgressRing from '../ui/UiProgressRing.vue';
 import JobsPanel from './JobsPanel.vue';
@@ -13,6 +14,8 @@ import { shareOf, titleOf } from './words';
 const jobs = useJobs();
 const open = ref(false);
 
+/** While the link is lost, nobody knows what runs. */
+const isBusy = computed(() => jobs.running.length > 0 && link.value !== 'lost');
 /** The mean of all running jobs; null when it is unknown for one of them. */
 const share = computed(() => {
   const shares = jobs.running.map(({ progress }) => shareOf(progress));
@@ -21,7 +24,7 @@ const share = computed(() => {
 });
 const text = computed(() => {
   const [first, ...others] = jobs.running;
-  if (!first) return t('jobs.title');
+  if (!first || !isBusy.value) return t('jobs.title');
   if (others.length > 0) return t('jobs.running', { n: jobs.running.length });
   const title = titleOf(first);
   return share.value === null ? title : t('jobs.measured', { title, percent: Math.floor(share.value * 100) });
@@ -64,9 +67,9 @@ registerCommands(() => [
         type="button"
         class="flex h-5 min-w-0 items-center gap-1.5 rounded-sm px-1.5 hover:bg-hover hover:text-ink data-[state=open]:bg-hover data-[state=open]:text-ink"
       >
-        <UiProgressRing v-if="jobs.running.length > 0" :share="share" />
+        <UiProgressRing v-if="isBusy" :share="share" />
         <ListChecks v-else class="size-3.5" aria-hidden="true" />
-        <span v-if="jobs.running.length > 0" class="sr-only">{{ t('jobs.title') }}:</span>
+        <span v-if="isBusy" class="sr-only">{{ t('jobs.title') }}:</span>
         <span class="max-w-72 truncate">{{ text }}</span>
         <span v-if="jobs.unseen.length > 0" class="flex items-center gap-1 font-medium text-danger">
           <CircleAlert class="size-3" aria-hidden="true" />

@@ -88,6 +88,8 @@ export interface JobOf<K extends JobKind> {
   readonly about: JobAbout<K>;
   /** The connection it works on; null when it works on none. */
   readonly connection: v.InferOutput<typeof connectionRef> | null;
+  /** The connection that a copy reads from. */
+  readonly source?: v.InferOutput<typeof connectionRef>;
   readonly startedAt: string;
   /** How far it has come, or had when it ended; null when that is not measured. */
   readonly progress: JobProgress | null;
@@ -119,6 +121,7 @@ const variants = Object.entries(jobKinds).map(([kind, shape]) =>
     kind: v.literal(kind),
     about: shape.about,
     connection: v.nullable(connectionRef),
+    source: v.optional(connectionRef),
     startedAt: instant,
     progress: v.nullable(jobProgress),
     step: v.nullable(stepOf(shape)),

@@ -152,7 +152,7 @@ const connection = v.object({ connection: connectionRef });
 export const workload = {
   /** The connection's workload, the one that runs or the last one; null when there was none. */
   watch: live(connection, v.object({ run: v.nullable(workloadRun) })),
-  /** Does nothing while one runs. READ_ONLY; NOT_FOUND for an unknown endpoint; and as granting a lease fails. */
+  /** WORKLOAD_RUNNING; READ_ONLY; NOT_FOUND for an unknown endpoint; and as granting a lease fails. */
   start: procedure.input(v.object({ connection: connectionRef, plan: workloadPlan })).output(v.void()),
   /** Resolves when it has ended. */
   stop: procedure.input(connection).output(v.void()),

@@ -10,6 +10,7 @@ import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import type { openArea as showArea } from '../../navigation/shown-area';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { fakeLive } from '../../rpc/fake-live.fixture';
 import ConnectionDialog from './ConnectionDialog.vue';
 
 type Remotes = StorePart<typeof useRemotes, 'connections' | 'secretsKept' | 'asking' | 'save'>;
@@ -31,6 +32,8 @@ vi.mock('../../connection/current', () => ({ useConnection: () => current }));
 vi.mock('./endpoint-test/connection-test', () => ({ useConnectionTest: () => test }));
 vi.mock('../../navigation/shown-area', () => ({ openArea }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+
+fakeLive(fakeEngine.jobs.watch);
 
 /** Renders dialogs in place. */
 const plainDialog = {

@@ -6,6 +6,7 @@ import { computed, ref, shallowRef, toRefs, useId, watch } from 'vue';
 import { failureText } from '../../i18n/failure-text';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
+import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import { failureOf } from '../../rpc/failure';
 import { openArea } from '../../navigation/shown-area';
 import { askBeforeLeaving } from '../../ui/form/unsaved';
@@ -265,6 +266,7 @@ function askToDelete(): void {
         :title="t('connections.form.changedElsewhere')"
         :text="t('connections.form.changedElsewhereText')"
       />
+      <UnfinishedJobs v-if="connection" :keys="{ kind: 'remote', id: connection.id }" />
       <ConnectionFields
         :form="form"
         :errors="errors"

@@ -8,6 +8,8 @@ import { fakeLive } from '../../rpc/fake-live.fixture';
 import DeleteConnection from './DeleteConnection.vue';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+
+fakeLive(fakeEngine.jobs.watch);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 
 fakeLive(fakeEngine.connections.watch);

@@ -2,6 +2,7 @@
 import type { RemoteConnection } from '@shared/contract/connections';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { t } from '../../i18n/text';
+import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../ui/UiFailure.vue';
@@ -47,6 +48,7 @@ async function confirm(): Promise<void> {
     <p v-if="keptAlive > 0" class="mt-3 font-medium text-warn">
       {{ t('connections.remove.keptAlive', {}, keptAlive) }}
     </p>
+    <UnfinishedJobs class="mt-3" :keys="{ kind: 'remote', id: connection.id }" />
     <UiFailure v-if="failed" class="mt-3" :error="failed.error" />
     <template #footer>
       <UiButton @click="open = false">{{ t('connections.remove.cancel') }}</UiButton>

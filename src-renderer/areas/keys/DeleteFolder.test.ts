@@ -220,7 +220,7 @@ describe('the deletion of a folder', () => {
     });
     const warns = async (...all: Job[]) => {
       await tell(...all);
-      return wrapper.text().includes('to /new/ has not finished');
+      return wrapper.text().includes('A job has not finished');
     };
     const cancelled = copy({ state: 'cancelled', endedAt });
     expect(await warns(copy({ state: 'running', cancelling: false }))).toBe(true);

@@ -6,6 +6,7 @@ import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { partsFor, rangeText } from '../../i18n/range-text';
 import { t } from '../../i18n/text';
+import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import JobProgress from '../../jobs/JobProgress.vue';
 import { troubleOf } from '../../jobs/words';
 import KeyText from '../../values/KeyText.vue';
@@ -25,7 +26,6 @@ import { useAttempt } from '../../actions/attempt';
 import { failureOf } from '../../rpc/failure';
 import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
-import UnfinishedCopy from './copy/UnfinishedCopy.vue';
 import { usePrefixCount } from './folder/prefix-count';
 import { useRemovalJob } from './removal-job';
 
@@ -200,8 +200,6 @@ watch(
       <p v-if="!ended" class="text-xs text-ink-faint">{{ t('keys.removeFolder.background') }}</p>
     </div>
     <form v-else :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
-      <KubernetesWarning :connection="connection" />
-      <UnfinishedCopy :prefix="name" />
       <p
         class="max-h-32 overflow-y-auto rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text"
       >
@@ -240,6 +238,8 @@ watch(
           </p>
         </template>
       </div>
+      <KubernetesWarning :connection="connection" />
+      <UnfinishedJobs :keys="name" deletes />
       <template v-if="inBatches && !gone">
         <UiRadios v-model="scope" :options="scopes" :label="t('keys.removeFolder.scope')" />
         <p v-if="many" class="text-xs text-ink-muted">
@@ -266,7 +266,12 @@ watch(
     </form>
     <template #footer>
       <div ref="footer" class="flex flex-1 items-center justify-end gap-2">
-        <WriteCancel :sender="sender" :sent="busy" :ended="job !== null || gone" @leave="open = false" />
+        <WriteCancel
+          :sender="sender"
+          :sent="busy || starting"
+          :ended="job !== null || gone"
+          @leave="open = false"
+        />
         <UiButton
           v-if="!job && !gone"
           variant="danger"

@@ -7,6 +7,8 @@ import { fakeLive } from '../../rpc/fake-live.fixture';
 import DeleteCluster from './DeleteCluster.vue';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+
+fakeLive(fakeEngine.jobs.watch);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 
 fakeLive(fakeEngine.local.watch);

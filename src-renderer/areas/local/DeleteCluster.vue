@@ -2,6 +2,7 @@
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import type { Cluster, LinkedFolder } from '@shared/contract/local';
 import { t } from '../../i18n/text';
+import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../ui/overlays/UiDialogCancel.vue';
@@ -61,6 +62,7 @@ async function confirm(): Promise<void> {
           </li>
         </ul>
       </template>
+      <UnfinishedJobs :keys="{ kind: 'local', cluster: cluster.id }" deletes />
       <UiField v-slot="field" :label="t('local.remove.type', { name: cluster.name })">
         <UiTextInput ref="first" v-bind="field" v-model="typed" />
       </UiField>

@@ -338,6 +338,14 @@ export default {
     what: 'The change was not sent: the cluster stopped answering while the change waited for a leader.',
     next: 'Try again when the cluster is back.',
   },
+  WORKLOAD_RUNNING: {
+    what: 'Another workload is already running on this cluster.',
+    next: 'Stop it, then start this one.',
+  },
+  CONNECTION_CHANGED: {
+    what: 'A connection was changed or deleted while this job used it.',
+    next: 'If its cluster still exists, start the job again to do the rest.',
+  },
   CUT_SHORT: {
     what: 'Quorate was closed, or crashed, while this was under way.',
     next: 'Start it again to do the rest.',

@@ -22,6 +22,10 @@ export default {
   steps: 'Steps',
   noSteps: 'No steps yet',
   droppedSteps: '{n} earlier step is no longer kept | {n} earlier steps are no longer kept',
+  unfinished: 'A job has not finished | {n} jobs have not finished',
+  unfinishedText: 'If you continue now, the result may be incomplete.',
+  unfinishedLost: 'If you continue now, you may lose keys that have not been copied.',
+  notKnown: 'This window is disconnected, so the job may have ended.',
   onlyPermitted: '{prefix} (in the permitted ranges only)',
   /** For each kind of job: its title in each state, and its steps. */
   kind: {

@@ -317,8 +317,6 @@ export default {
     countParts: 'One key is in these ranges. | {n} keys are in these ranges.',
     noneInParts: 'No keys are in these ranges.',
     ownKey: 'The folder is also a key with a value of its own. That key is deleted, too.',
-    copying: 'The copy of {prefix} to {target} has not finished',
-    copyingText: 'If you delete its keys now, the copy may stay incomplete.',
     filtered: 'Your search does not limit this: the keys that it hides are deleted, too.',
     everywhere: 'Counted by the cluster at revision {revision}.',
     changed: 'Keys were created since you confirmed. Nothing was deleted.',

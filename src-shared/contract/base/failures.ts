@@ -420,6 +420,10 @@ const single = {
   WRITE_DROPPED: v.object({}),
   /** The caller cancelled. `action` is a call of etcd, or a word of the engine's own, such as download. */
   CANCELLED: v.object({ action: v.string() }),
+  /** A connection has one workload at a time. */
+  WORKLOAD_RUNNING: v.object({}),
+  /** A connection was edited or deleted while a job used it. */
+  CONNECTION_CHANGED: v.object({}),
   /** The app was killed while a job ran. */
   CUT_SHORT: v.object({}),
 } as const;

@@ -101,6 +101,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     const cluster = store.add(await startCluster({ folder, size: 3 }));
     const { client, workload, figures, acknowledged, keysLeft } = await workloadOn(cluster);
     await workload.start(plan);
+    await expect(workload.start(plan)).rejects.toMatchObject({ code: 'WORKLOAD_RUNNING' });
     await acknowledged(100);
     expect(await keysLeft()).toBeGreaterThan(0);
 

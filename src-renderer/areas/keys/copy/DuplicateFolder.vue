@@ -6,6 +6,7 @@ import { computed, ref, useId, useTemplateRef, watch } from 'vue';
 import { isSameConnection } from '../../../connection/choice';
 import { partsFor } from '../../../i18n/range-text';
 import { t } from '../../../i18n/text';
+import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import JobProgress from '../../../jobs/JobProgress.vue';
 import { useJobs } from '../../../jobs/jobs';
 import { troubleOf } from '../../../jobs/words';
@@ -90,6 +91,7 @@ watch(
       </p>
     </div>
     <form v-else :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit()">
+      <UnfinishedJobs v-if="!busy" :keys="toText(prefix)" />
       <TargetFields
         v-model:connection="to"
         v-model:text="text"
@@ -102,7 +104,7 @@ watch(
     </form>
     <template #footer>
       <div ref="footer" class="flex flex-1 items-center justify-end gap-2">
-        <UiDialogCancel :sent="busy" :ended="job !== null" @leave="open = false" />
+        <UiDialogCancel :sent="busy" :ended="started !== null" @leave="open = false" />
         <UiButton v-if="!job" variant="primary" type="submit" :form="form" :busy="busy || started !== null">
           {{ t('contents.duplicate.submit') }}
         </UiButton>

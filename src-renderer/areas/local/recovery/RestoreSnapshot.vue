@@ -3,6 +3,7 @@ import type { Cluster, SnapshotFile } from '@shared/contract/local';
 import { computed, ref, shallowRef, watch } from 'vue';
 import PathField from '../../../app/PathField.vue';
 import { t } from '../../../i18n/text';
+import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import { failureOf } from '../../../rpc/failure';
 import type { Outcome } from '../../../rpc/outcome';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -104,6 +105,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
           <p v-if="words.goesBack" class="text-warn">{{ words.goesBack }}</p>
         </RecoverySteps>
       </template>
+      <UnfinishedJobs :keys="{ kind: 'local', cluster: cluster.id }" deletes />
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>

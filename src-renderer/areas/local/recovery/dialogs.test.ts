@@ -19,6 +19,8 @@ import RecoverCluster from './RecoverCluster.vue';
 import RestoreSnapshot from './RestoreSnapshot.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+
+fakeLive(fakeEngine.jobs.watch);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
 
 fakeLive(fakeEngine.local.watch);

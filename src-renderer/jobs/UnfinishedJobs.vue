@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { t } from '../i18n/text';
+import UiBanner from '../ui/UiBanner.vue';
+import { useJobs } from './jobs';
+import { incompleteCopiesOf, type Keys, runningOn } from './unfinished';
+import { titleOf } from './words';
+
+/** Warns in a dialog when its action would get in the way of a job. */
+const { keys, deletes } = defineProps<{
+  keys: Keys;
+  /** Whether the action deletes those keys. People move keys by copying and then deleting them. */
+  deletes?: boolean;
+}>();
+const jobs = useJobs();
+const unfinished = computed(() => [
+  ...runningOn(keys, jobs.all),
+  ...(deletes ? incompleteCopiesOf(keys, jobs.all) : []),
+]);
+const losesKeys = computed(() => deletes && unfinished.value.some(({ kind }) => kind === 'duplicateFolder'));
+</script>
+
+<template>
+  <UiBanner v-if="unfinished.length > 0" tone="warn" :title="t('jobs.unfinished', {}, unfinished.length)">
+    <ul class="my-1 list-disc pl-4 break-words">
+      <li v-for="job in unfinished" :key="job.id">{{ titleOf(job) }}</li>
+    </ul>
+    <p class="text-ink-muted">{{ t(losesKeys ? 'jobs.unfinishedLost' : 'jobs.unfinishedText') }}</p>
+  </UiBanner>
+</template>

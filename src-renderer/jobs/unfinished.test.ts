@@ -1,0 +1,33 @@
+import type { Job } from '@shared/contract/jobs';
+import { expect, it } from 'vitest';
+import { incompleteCopiesOf, runningOn } from './unfinished';
+
+const local = (cluster: string) => ({ kind: 'local', cluster }) as const;
+const copy: Job = {
+  id: 'j1',
+  kind: 'duplicateFolder',
+  about: { prefix: '/old/', target: '/new/' },
+  source: local('from'),
+  connection: local('to'),
+  startedAt: '2026-11-27T12:00:00.000Z',
+  progress: null,
+  step: null,
+  status: { state: 'running', cancelling: false },
+};
+
+it.each([
+  [local('from'), 1, 1],
+  [local('to'), 1, 0],
+  [local('other'), 0, 0],
+  ['/', 1, 1],
+  ['/old/a/', 1, 1],
+  ['/new/', 1, 0],
+  ['/other/', 0, 0],
+])(
+  'a copy needs both sides while it runs, and its source until it is complete: %j',
+  (keys, running, incomplete) => {
+    const cancelled: Job = { ...copy, status: { state: 'cancelled', endedAt: copy.startedAt } };
+    expect(runningOn(keys, [cancelled, copy])).toHaveLength(running);
+    expect(incompleteCopiesOf(keys, [cancelled])).toHaveLength(incomplete);
+  },
+);
