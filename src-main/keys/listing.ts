@@ -20,6 +20,9 @@ export interface ListingOptions {
   readonly progress: (progress: ListingProgress) => void;
 }
 
+/** After a range of up to so many keys, so many ranges are asked for at once. */
+const [SMALL_RANGE, RANGES_AHEAD] = [100, 8];
+
 /**
  * Makes `keys` match the cluster's keys in these ranges (merged, in order), all at one revision, which it returns.
  * Never blocks the event loop for longer than a slice. Fetches the next page while it processes one. When it fails
@@ -61,10 +64,10 @@ export async function list(
     keys.tell();
   };
 
-  for (const [at, range] of ranges.entries()) {
+  for await (const { at, range, pages } of inTurn(source, ranges, () => ({ revision, loaded }), signal)) {
     await clearRest(new Reconcile(keys, gapBefore(ranges[at - 1], range)));
     const reconcile = new Reconcile(keys, range);
-    for await (const page of ahead((asking) => source.pages(range, revision, asking), signal)) {
+    for await (const page of pages) {
       signal.throwIfAborted();
       revision ??= page.revision;
       await take(
@@ -90,11 +93,44 @@ function gapBefore(last: KeyRange | undefined, next: KeyRange): KeyRange {
   return Buffer.compare(key, next.key) < 0 ? { key, rangeEnd: next.key } : nothing;
 }
 
-/** The same items, but requests two ahead: a small page arrives long before a large one is processed. */
-async function* ahead<T>(
-  open: (signal: AbortSignal) => AsyncIterable<T>,
+/**
+ * Each range with its pages. After a small range the next few are asked for early, or a role with many ranges would cost two round trips
+ * for each. `soFar` tells the revision, and how many keys were taken.
+ */
+async function* inTurn(
+  source: KeySource,
+  ranges: readonly KeyRange[],
+  soFar: () => { readonly revision: bigint | null; readonly loaded: number },
   signal: AbortSignal,
-): AsyncGenerator<T, void, void> {
+) {
+  const asked = new Map<KeyRange, Ahead<KeyPage>>();
+  const pagesOf = (range: KeyRange) => {
+    const pages =
+      asked.get(range) ?? ahead((asking) => source.pages(range, soFar().revision, asking), signal);
+    asked.set(range, pages);
+    return pages;
+  };
+  try {
+    for (const [at, range] of ranges.entries()) {
+      const [pages, before] = [pagesOf(range), soFar().loaded];
+      yield { at, range, pages };
+      asked.delete(range);
+      await pages.close();
+      const { revision, loaded } = soFar();
+      if (revision !== null && loaded - before <= SMALL_RANGE)
+        ranges.slice(at + 1, at + 1 + RANGES_AHEAD).forEach(pagesOf);
+    }
+  } finally {
+    await Promise.all([...asked.values()].map((pages) => pages.close()));
+  }
+}
+
+interface Ahead<T> extends AsyncIterable<T> {
+  close(): Promise<void>;
+}
+
+/** The same items, but requests two ahead, from now on: a small page arrives long before a large one is processed. */
+function ahead<T>(open: (signal: AbortSignal) => AsyncIterable<T>, signal: AbortSignal): Ahead<T> {
   const asking = linkedAbort(signal);
   const iterator = open(asking.signal)[Symbol.asyncIterator]();
   const request = () => {
@@ -104,17 +140,20 @@ async function* ahead<T>(
     return item;
   };
   let [next, later] = [request(), request()];
-  try {
-    for (;;) {
-      const result = await next;
-      if (result.done === true) return;
-      [next, later] = [later, request()];
-      yield result.value;
-    }
-  } finally {
-    // An iterator ends only after the items that were requested, which can take minutes.
-    asking.abort();
-    await asking.dispose();
-    await iterator.return?.();
-  }
+  return {
+    async *[Symbol.asyncIterator]() {
+      for (;;) {
+        const result = await next;
+        if (result.done === true) return;
+        [next, later] = [later, request()];
+        yield result.value;
+      }
+    },
+    async close() {
+      // An iterator ends only after the items that were requested, which can take minutes.
+      asking.abort();
+      await asking.dispose();
+      await iterator.return?.();
+    },
+  };
 }
