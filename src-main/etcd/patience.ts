@@ -10,8 +10,11 @@ const SLOWEST_MS = 3000;
 const TO_FIRST_ANSWER = 5;
 /** An SSH tunnel hands over whole packets of 32 kB, which take 3.3 s at 10 kB a second. Milliseconds. */
 const TUNNEL_GAP_MS = 4500;
-/** How long a call may wait behind data that keeps arriving. etcd's largest value by default, 1.5 MiB, takes 157 s at 10 kB a second. Milliseconds. */
-export const STRETCHED_MS = 180_000;
+/**
+ * How long a call may wait behind data that keeps arriving. etcd's largest value by default, 1.5 MiB, takes 157 s at 10 kB a second,
+ * and a watch may be bringing it at the same time. Milliseconds.
+ */
+export const STRETCHED_MS = 360_000;
 
 /**
  * How long an endpoint may take before something is wrong. Limits for fast links grow with the round trip that was

@@ -24,3 +24,8 @@ export function doubtOf(figure: MemberFigure, { impossible }: MemberStatus): str
   const found = impossible.find((each) => each.figure === figure);
   return found ? t(reasons[found.why], { said: formatNumber(found.said) }) : null;
 }
+
+/** Whether the round trip is long enough to tell the user about it. */
+export function isSlowLink({ roundTripMs }: { readonly roundTripMs: number | null }): boolean {
+  return (roundTripMs ?? 0) >= 400;
+}

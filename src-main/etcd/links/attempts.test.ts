@@ -87,3 +87,20 @@ it('a write that waited for a leader is not sent when its recheck fails', async 
   expect(send).not.toHaveBeenCalled();
   link.dispose();
 });
+
+it('a write that had to wait for its endpoint still gets its whole deadline', async () => {
+  let now = 0;
+  const clock = () => now;
+  const link = new EndpointLink(new EtcdChannel('http://127.0.0.1:1'), clock, () => undefined);
+  const pick = () => {
+    now += 40_000;
+    return Promise.resolve(link);
+  };
+  const given = await attempts(
+    { pick, held: new HeldWrites(), leaderLost: () => false, clock, retries: new Retries(silentLog) },
+    { action: 'Put', read: false, deadlineMs: 5000, signal: undefined },
+    (_link, _signal, leftMs) => Promise.resolve(leftMs),
+  );
+  expect(given).toBe(5000);
+  link.dispose();
+});

@@ -41,7 +41,7 @@ export interface Task {
   readonly heldAs?: string | undefined;
   /** See `CallOptions`. */
   readonly recheck?: (() => Promise<void>) | undefined;
-  /** Milliseconds. The time that a write is held does not count. */
+  /** Milliseconds. The time that a write waits to be sent does not count. */
   readonly deadlineMs: number;
   readonly signal: AbortSignal | undefined;
   /** Cancels the call only while it was not sent. */
@@ -96,8 +96,7 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
     if (picked.held || tries > 1) await task.recheck?.();
     if (picked.held) timed = { ...task, until: client.clock() + task.deadlineMs };
     try {
-      const leftMs = Math.max(1, timed.until - client.clock());
-      const answer = await guarded(link, (attempt) => send(link, attempt, leftMs), guard);
+      const answer = await guarded(link, (attempt) => send(link, attempt, leftMs(client, timed)), guard);
       client.retries.succeeded(task.action);
       return answer;
     } catch (error) {
@@ -118,6 +117,11 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
       avoid = link;
     }
   }
+}
+
+/** The deadline of an attempt. A write gets the whole one, because giving up early would leave its outcome unknown. */
+function leftMs({ clock }: Attempting, { read, until, deadlineMs }: Timed): number {
+  return read ? Math.max(1, until - clock()) : deadlineMs;
 }
 
 /**

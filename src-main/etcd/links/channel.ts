@@ -63,7 +63,7 @@ export interface CallOptions extends Meant {
   /** Milliseconds; the channel's default when omitted. Every call has a deadline. */
   readonly deadlineMs?: number;
   /**
-   * Lets a call go on past its deadline while its connection keeps carrying data, for 3 minutes at most, so that a long answer can
+   * Lets a call go on past its deadline while its connection keeps carrying data, for 6 minutes at most, so that a long answer can
    * cross a narrow link. A client's calls do so by default, unless they name a deadline.
    */
   readonly stretches?: boolean;

@@ -94,7 +94,7 @@ export class EndpointLink implements Disposable {
   /**
    * Asks whether the endpoint answers and knows a leader; concurrent callers share one call. `false` means a
    * member without a leader. Costs a member almost nothing and needs no quorum. Fails within a second, over a slow
-   * link within a few round trips, and behind long answers within 3 minutes.
+   * link within a few round trips, and behind long answers within 6 minutes.
    */
   probe(): Promise<boolean> {
     this.#probe ??= this.#ask().finally(() => (this.#probe = null));

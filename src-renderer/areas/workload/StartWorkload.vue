@@ -4,6 +4,7 @@ import { WORKLOAD_PREFIX, workloadLimits } from '@shared/contract/workload';
 import { computed, ref, useId, watch } from 'vue';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
+import { isSlowLink } from '../../members/figures';
 import { useMembers } from '../../members/members';
 import WriteCancel from '../../members/WriteCancel.vue';
 import { useAttempt } from '../../actions/attempt';
@@ -14,6 +15,7 @@ import UiSegmented from '../../ui/form/UiSegmented.vue';
 import UiSwitch from '../../ui/form/UiSwitch.vue';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
+import UiBanner from '../../ui/UiBanner.vue';
 import UiDisclosure from '../../ui/UiDisclosure.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { formatBytes, formatNumber } from '../../words/format';
@@ -41,6 +43,7 @@ watch(
 
 /** Learners answer no clients. */
 const rows = computed(() => members.state?.rows.filter(({ status }) => status?.isLearner !== true) ?? []);
+const isSlow = computed(() => connection.kind === 'remote' && rows.value.some(isSlowLink));
 const plan = computed(() =>
   planOf(
     form,
@@ -120,6 +123,12 @@ function start(): void {
     :description="t('workload.form.text', { prefix: WORKLOAD_PREFIX })"
   >
     <form :id="id" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
+      <UiBanner
+        v-if="isSlow"
+        tone="warn"
+        :title="t('workload.form.slow')"
+        :text="t('workload.form.slowText')"
+      />
       <UiSegmented v-model="pace" :options="paces" :label="t('workload.form.pace')" />
       <div class="grid grid-cols-2 items-start gap-3">
         <UiField

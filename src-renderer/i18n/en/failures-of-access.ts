@@ -43,7 +43,7 @@ export default {
   },
   TOKEN_REFUSED: {
     what: '{endpoint} refused the token that user “{user}” got at sign-in.',
-    next: 'Try again. If it keeps happening, check that all members have the same --auth-token keys and the right time.',
+    next: 'Try again. If it keeps happening, check that all members have the same --auth-token keys and the right time, and that a token lasts longer than an upload takes.',
   },
   PASSWORD_MISSING: {
     what: 'The password of user “{user}” is no longer available.',

@@ -79,6 +79,9 @@ export default {
     seed: 'Seed',
     seedHint: 'The same seed repeats the same operations.',
     members: 'Nodes that clients talk to',
+    slow: 'The link to this cluster is slow',
+    slowText:
+      'Choose a low rate. Operations that the link cannot carry fail, and the workload may end early.',
     noMember: 'Choose at least one node.',
     wrong: 'Type a whole number from {least} to {most}.',
     submit: 'Start',

@@ -5,6 +5,7 @@ import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
+import { isSlowLink } from '../../members/figures';
 import { formatBytes, formatMs, formatNumber, formatQuota } from '../../words/format';
 import { useMembers } from '../../members/members';
 import { leaderNamed, viewNodes } from '../../members/nodes';
@@ -69,9 +70,7 @@ function leaderHint({ leader, stranger, vacancy }: Summary): string {
   if (stranger) return t('shell.status.strangerHint');
   return leader === null ? t(`shell.status.vacantHint.${vacancy}`) : t('shell.status.leaderHint');
 }
-/** From this round trip on, one waits for what one does. Milliseconds. */
-const SLOW_MS = 400;
-const slow = computed(() => (summary.value?.roundTripMs ?? 0) >= SLOW_MS);
+const slow = computed(() => summary.value !== null && isSlowLink(summary.value));
 const db = computed(() => {
   const { dbSize, quota } = summary.value ?? { dbSize: null, quota: null };
   if (dbSize === null) return null;
