@@ -113,21 +113,22 @@ describe('the keys of a cluster', () => {
     expect(keyspace.keys.index.has(text('other'))).toBe(false);
   });
 
-  it('of many small ranges are asked for several at a time, all at one revision', async () => {
+  it('of many ranges come in pages only for the first range and the large ones', async () => {
     const source = new FakeSource();
     const names = Array.from({ length: 40 }, (_, at) => `${100 + at}/`);
     for (const name of names) source.put(text(name));
     source.refusal = { code: 'PERMISSION_DENIED', data: { user: 'ann', action: 'Range', key: null } };
     source.grants = names.map(prefix);
     const pages = vi.spyOn(source, 'pages');
-    const askedSoFar: number[] = [];
-    source.betweenPages = () => askedSoFar.push(source.listings);
+    for (let n = 0; n < 20; n++) source.put(text(`120/${n}`));
     const keyspace = open(source);
     await until(() => isLive(keyspace));
-    expect(keysOf(keyspace)).toHaveLength(40);
-    // The refused listing and the first range, then eight more.
-    expect(askedSoFar.slice(0, 2)).toEqual([2, 10]);
-    expect(new Set(pages.mock.calls.slice(2).map(([, revision]) => revision))).toEqual(new Set([41n]));
+    expect(keysOf(keyspace)).toEqual(source.keysAt(source.revision).map(String));
+    // The first call is the refused listing of all keys.
+    expect(pages.mock.calls.slice(1).map(([range, revision]) => [range, revision])).toEqual([
+      [prefix('100/'), null],
+      [prefix('120/'), 61n],
+    ]);
   });
 
   it('are refused when the granted ranges are too large to be told with each state', async () => {

@@ -20,9 +20,6 @@ export interface ListingOptions {
   readonly progress: (progress: ListingProgress) => void;
 }
 
-/** After a range of up to so many keys, so many ranges are asked for at once. */
-const [SMALL_RANGE, RANGES_AHEAD] = [100, 8];
-
 /**
  * Makes `keys` match the cluster's keys in these ranges (merged, in order), all at one revision, which it returns.
  * Never blocks the event loop for longer than a slice. Fetches the next page while it processes one. When it fails
@@ -64,10 +61,11 @@ export async function list(
     keys.tell();
   };
 
-  for await (const { at, range, pages } of inTurn(source, ranges, () => ({ revision, loaded }), signal)) {
+  const pagesOf = pagesInTurn(source, ranges, signal);
+  for (const [at, range] of ranges.entries()) {
     await clearRest(new Reconcile(keys, gapBefore(ranges[at - 1], range)));
     const reconcile = new Reconcile(keys, range);
-    for await (const page of pages) {
+    for await (const page of pagesOf(range, revision)) {
       signal.throwIfAborted();
       revision ??= page.revision;
       await take(
@@ -84,6 +82,28 @@ export async function list(
   return revision ?? 0n;
 }
 
+/** So many ranges are looked into at once. */
+const AT_ONCE = 8;
+
+/**
+ * The result gives the pages of each range, and must be called in their order. Once the revision is known, it asks for the small ranges
+ * together: a role with many of them would cost two round trips for each. Large ones wait for their turn, so that they do not share a narrow link.
+ */
+function pagesInTurn(source: KeySource, ranges: readonly KeyRange[], signal: AbortSignal) {
+  let small: (KeyPage | null)[] = [];
+  return async function* (range: KeyRange, revision: bigint | null): AsyncGenerator<KeyPage, void, void> {
+    if (revision !== null && small.length === 0) {
+      const at = ranges.indexOf(range);
+      small = await Promise.all(
+        ranges.slice(at, at + AT_ONCE).map((each) => source.few(each, revision, signal)),
+      );
+    }
+    const whole = small.shift();
+    if (whole) yield whole;
+    else yield* ahead((asking) => source.pages(range, revision, asking), signal);
+  };
+}
+
 /** The range of no keys. */
 const nothing: KeyRange = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0, 0) };
 
@@ -93,44 +113,11 @@ function gapBefore(last: KeyRange | undefined, next: KeyRange): KeyRange {
   return Buffer.compare(key, next.key) < 0 ? { key, rangeEnd: next.key } : nothing;
 }
 
-/**
- * Each range with its pages. After a small range the next few are asked for early, or a role with many ranges would cost two round trips
- * for each. `soFar` tells the revision, and how many keys were taken.
- */
-async function* inTurn(
-  source: KeySource,
-  ranges: readonly KeyRange[],
-  soFar: () => { readonly revision: bigint | null; readonly loaded: number },
+/** The same items, but requests two ahead: a small page arrives long before a large one is processed. */
+async function* ahead<T>(
+  open: (signal: AbortSignal) => AsyncIterable<T>,
   signal: AbortSignal,
-) {
-  const asked = new Map<KeyRange, Ahead<KeyPage>>();
-  const pagesOf = (range: KeyRange) => {
-    const pages =
-      asked.get(range) ?? ahead((asking) => source.pages(range, soFar().revision, asking), signal);
-    asked.set(range, pages);
-    return pages;
-  };
-  try {
-    for (const [at, range] of ranges.entries()) {
-      const [pages, before] = [pagesOf(range), soFar().loaded];
-      yield { at, range, pages };
-      asked.delete(range);
-      await pages.close();
-      const { revision, loaded } = soFar();
-      if (revision !== null && loaded - before <= SMALL_RANGE)
-        ranges.slice(at + 1, at + 1 + RANGES_AHEAD).forEach(pagesOf);
-    }
-  } finally {
-    await Promise.all([...asked.values()].map((pages) => pages.close()));
-  }
-}
-
-interface Ahead<T> extends AsyncIterable<T> {
-  close(): Promise<void>;
-}
-
-/** The same items, but requests two ahead, from now on: a small page arrives long before a large one is processed. */
-function ahead<T>(open: (signal: AbortSignal) => AsyncIterable<T>, signal: AbortSignal): Ahead<T> {
+): AsyncGenerator<T, void, void> {
   const asking = linkedAbort(signal);
   const iterator = open(asking.signal)[Symbol.asyncIterator]();
   const request = () => {
@@ -140,20 +127,17 @@ function ahead<T>(open: (signal: AbortSignal) => AsyncIterable<T>, signal: Abort
     return item;
   };
   let [next, later] = [request(), request()];
-  return {
-    async *[Symbol.asyncIterator]() {
-      for (;;) {
-        const result = await next;
-        if (result.done === true) return;
-        [next, later] = [later, request()];
-        yield result.value;
-      }
-    },
-    async close() {
-      // An iterator ends only after the items that were requested, which can take minutes.
-      asking.abort();
-      await asking.dispose();
-      await iterator.return?.();
-    },
-  };
+  try {
+    for (;;) {
+      const result = await next;
+      if (result.done === true) return;
+      [next, later] = [later, request()];
+      yield result.value;
+    }
+  } finally {
+    // An iterator ends only after the items that were requested, which can take minutes.
+    asking.abort();
+    await asking.dispose();
+    await iterator.return?.();
+  }
 }

@@ -8,6 +8,7 @@ import { endOf, nextKey } from '../ranges';
 import { linkedAbort } from '../signals';
 import { PageEnds } from './page-ends';
 import { rangeStream } from './range-stream';
+import { isOverLimit } from './value-pages';
 
 /** Some keys of a listing, in etcd's byte order. */
 export interface KeyPage {
@@ -37,6 +38,8 @@ const PAGE_DEADLINE_MS = 60_000;
 const SLOW_MS = 3000;
 const PACE_MS = 20_000;
 
+const FEW = { keys: 32, bytes: 16 * 1024 };
+
 /** A stream that takes longer has its keys counted, so that it can show its progress. Milliseconds. */
 const COUNT_AFTER_MS = 2000;
 
@@ -56,17 +59,7 @@ export async function* keyPages(
   rest.revision ||= (
     await onePage(client, { ...rest, rangeEnd: new Uint8Array() }, FIRST_PAGE, signal)
   ).page.revision;
-  const asked = client.lineage.ask();
-  function* runsOf(page: RawPage) {
-    const newest = yield* page.runs((error) => unreadable(error, client));
-    if (newest) client.lineage.saw(asked, newest);
-  }
-  const take = (page: RawPage, count: number | null): KeyPage => {
-    if (page.lastKey && !endsBefore(page.lastKey, range)) throw unreadable(new Damaged('other-key'), client);
-    rest.count -= page.length;
-    if (page.lastKey) rest.key = nextKey(page.lastKey);
-    return { revision: rest.revision, count, runs: () => runsOf(page) };
-  };
+  const take = takerOf(client, range, rest);
   for await (const { page, count } of streamed(client, { ...rest }, signal)) yield take(page, count);
   // A range of one key has no rest.
   if (rest.key !== range.key && !endsBefore(rest.key, range)) return;
@@ -79,6 +72,39 @@ export async function* keyPages(
   rest.count = first.page.count;
   yield take(first.page, rest.count);
   for await (const page of paged(client, rest, { first, most }, signal)) yield take(page, rest.count);
+}
+
+/** All keys of a small range at a revision, in one round trip; null when it has more than 32 keys or 16 KiB. */
+export async function fewKeys(
+  client: EtcdClient,
+  range: KeyRange,
+  revision: bigint,
+  signal: AbortSignal,
+): Promise<KeyPage | null> {
+  const rest: Rest = { ...range, revision, count: Infinity };
+  const take = takerOf(client, range, rest);
+  try {
+    const { page } = await onePage(client, rest, FEW.keys, signal, FEW.bytes);
+    return page.more ? null : take(page, page.count);
+  } catch (error) {
+    if (isTooLarge(error) || isOverLimit(error)) return null;
+    throw error;
+  }
+}
+
+/** The result checks a page of `range`, and moves `rest` past it. Call this before the first page is asked for. */
+function takerOf(client: EtcdClient, range: KeyRange, rest: Rest) {
+  const asked = client.lineage.ask();
+  function* runsOf(page: RawPage) {
+    const newest = yield* page.runs((error) => unreadable(error, client));
+    if (newest) client.lineage.saw(asked, newest);
+  }
+  return (page: RawPage, count: number | null): KeyPage => {
+    if (page.lastKey && !endsBefore(page.lastKey, range)) throw unreadable(new Damaged('other-key'), client);
+    rest.count -= page.length;
+    if (page.lastKey) rest.key = nextKey(page.lastKey);
+    return { revision: rest.revision, count, runs: () => runsOf(page) };
+  };
 }
 
 /** What a listing still has to read; it shrinks with each page. At one revision the count is fixed. */
@@ -219,11 +245,12 @@ async function onePage(
   { count: left, ...range }: Rest,
   limit: number,
   signal: AbortSignal,
+  mostBytes?: number,
 ): Promise<Answer> {
   const startedAt = performance.now();
   const request = { ...range, limit: BigInt(limit), keysOnly: true };
   try {
-    const answer = await client.call(rawRange, request, { signal, deadlineMs: PAGE_DEADLINE_MS });
+    const answer = await client.call(rawRange, request, { signal, mostBytes, deadlineMs: PAGE_DEADLINE_MS });
     const page = rawPage(answer, range.key);
     // Without a revision no listing continues, and no watch follows it.
     if (page.revision === 0n) throw new Damaged('no-header');

@@ -8,7 +8,7 @@ import { Event_EventType } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import { GrantsWatch } from './grants-watch';
 import { WatchSession } from '../../etcd/watch/watch';
-import { keyPages } from '../../etcd/calls/key-pages';
+import { fewKeys, keyPages } from '../../etcd/calls/key-pages';
 import type { KeyEvent, KeyListener, KeySource, Missed, OtherHistory } from './source';
 
 /** The keys of a cluster, read through any endpoint that answers. Does not own the client. */
@@ -16,6 +16,7 @@ export function etcdSource(client: EtcdClient, log: Log): KeySource {
   const grants = new GrantsWatch(client);
   return {
     pages: (range, revision, signal) => keyPages(client, range, revision, signal),
+    few: (range, revision, signal) => fewKeys(client, range, revision, signal),
     watch: (range, from, listener) => watchKeys(client, range, from, listener, log),
     onReconnect: (listener) => client.onReconnect(listener),
     onOtherHistory: (listener) => client.lineage.onWentBack((told) => listener(otherHistory(told))),

@@ -93,6 +93,13 @@ export class FakeSource implements KeySource {
     }
   }
 
+  few(range: KeyRange, revision: bigint): Promise<KeyPage | null> {
+    const keys = this.keysAt(revision).filter((key) => within(range, key));
+    return Promise.resolve(
+      keys.length > this.pageSize ? null : { revision, count: keys.length, runs: () => runsOf(keys) },
+    );
+  }
+
   watch(range: KeyRange, from: bigint, listener: KeyListener) {
     const watcher = { range, listener };
     const refusal = this.watchRefusal;

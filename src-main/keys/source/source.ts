@@ -40,6 +40,8 @@ export interface KeyListener {
 export interface KeySource {
   /** Pages at the given revision, or at the newest. REVISION_COMPACTED when it is compacted meanwhile. */
   pages(range: KeyRange, revision: bigint | null, signal: AbortSignal): AsyncIterable<KeyPage>;
+  /** All keys of a range in one page; null unless they are very few. */
+  few(range: KeyRange, revision: bigint, signal: AbortSignal): Promise<KeyPage | null>;
   /** Delivers the events of a range from a revision on, until disposed of. */
   watch(range: KeyRange, from: bigint, listener: KeyListener): Disposable;
   /**
