@@ -23,6 +23,8 @@ export async function leaveWhenIdle(window: BrowserWindow, leave: () => void): P
   const { webContents } = window;
   const isEmpty = webContents.isCrashed() || webContents.isLoadingMainFrame();
   const mayLeave = isEmpty || (await answers(webContents)) || (await givesUp(window));
+  // A window must not be closed from within its own `close` event.
+  await pause(0);
   waitedFor.delete(window);
   if (mayLeave && !window.isDestroyed()) leave();
 }
