@@ -120,6 +120,13 @@ describe('a cluster without keys', () => {
     await vi.waitFor(() => expect(selection.value).toBeNull());
   });
 
+  it('is not called empty while its keys are loading', async () => {
+    const wrapper = show([{ kind: 'stopped' }]);
+    status.value = { ...empty, phase: { kind: 'loading', loaded: 0, total: null } };
+    await flushPromises();
+    expect(wrapper.text()).not.toContain('No keys yet');
+  });
+
   it('offers none while it is stopped, because none could be written', async () => {
     const wrapper = show([{ kind: 'stopped' }]);
     status.value = empty;

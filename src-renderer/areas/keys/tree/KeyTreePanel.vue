@@ -70,7 +70,9 @@ const empty = computed<'noKeys' | 'noMatch' | null>(() => {
   const revision = status.value?.revision ?? null;
   if (tree.version.value === 0 || tree.length.value > 0 || !status.value || revision === null) return null;
   if (tree.filtered.value) return 'noMatch';
-  return status.value.keys === 0 && !broken.value ? 'noKeys' : null;
+  // The first of several ranges may be empty.
+  const { keys, phase } = status.value;
+  return keys === 0 && phase.kind !== 'loading' && !broken.value ? 'noKeys' : null;
 });
 
 async function reload(): Promise<void> {
