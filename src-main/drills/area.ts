@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { Failure } from '../base/failure';
 import type { DrillRun } from '@shared/contract/drills';
 import { LiveValue } from '../base/live';
 import type { Area } from '../rpc/area';
@@ -29,7 +30,7 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
     remove: os.remove.handler(({ input }) => library.remove(input.id)),
     watch: os.watch.handler(({ signal }) => serveLive(state, signal)),
     start: os.start.handler(({ input }) => {
-      if (drill) return;
+      if (drill) throw new Failure('DRILL_OPEN', {});
       drill = new Drill(input, needs);
       drill.state.onChange(publish);
       publish();

@@ -135,7 +135,7 @@ export const drills = {
   remove: procedure.input(v.object({ id: v.string() })).output(v.void()),
   /** The one drill that runs, or has ended and is not closed. */
   watch: live(v.object({}), v.object({ run: v.nullable(drillRun) })),
-  /** Runs a drill on a new cluster. Does nothing while another is not closed. */
+  /** Runs a drill on a new cluster. DRILL_OPEN while another is not closed. */
   start: procedure.input(order).output(v.void()),
   /** Goes on after that step, if the drill waits there. */
   next: procedure.input(v.object({ after: count })).output(v.void()),

@@ -49,7 +49,13 @@ export const useDrills = defineStore('drills', () => {
     present,
     start: (order: DrillOrder) => {
       onCluster = order.isStepwise ? present : showCluster;
-      return act('start drill', () => engine.drills.start(order));
+      return act('start drill', () =>
+        engine.drills.start(order).catch((error: unknown) => {
+          // The next cluster may be that of another window's drill.
+          onCluster = null;
+          throw error;
+        }),
+      );
     },
     next: () => act('next step', () => engine.drills.next({ after: run.value?.step ?? 0 })),
     close: () => act('close drill', () => engine.drills.close()),

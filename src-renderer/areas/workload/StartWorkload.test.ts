@@ -2,6 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { reactive, ref } from 'vue';
 import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import type { useMembers } from '../../members/members';
@@ -13,7 +14,9 @@ import { useWorkload } from './store';
 
 const calls = fakeEngine.workload;
 fakeLive(calls.watch);
-const shown: StorePart<typeof useConnection, 'ref' | 'name' | 'cluster'> = {
+const endpoints = ref(['http://x:2379']);
+const shown: StorePart<typeof useConnection, 'ref' | 'name' | 'cluster'> & { remote: object } = {
+  remote: reactive({ endpoints }),
   ref: null,
   name: 'prod',
   cluster: null,
@@ -74,6 +77,14 @@ it('on a remote one it first asks, with the name of the connection and what will
   await question.findAll('button').at(-1)?.trigger('click');
   await flushPromises();
   expect(calls.start).toHaveBeenCalledOnce();
+});
+
+it('the question is withdrawn when another window changes the endpoints', async () => {
+  const { wrapper } = await show({ kind: 'remote', id: 'r1' });
+  await wrapper.get('form').trigger('submit');
+  endpoints.value = ['http://y:2379'];
+  await flushPromises();
+  expect(wrapper.find('[aria-label="Write to “prod”?"]').exists()).toBe(false);
 });
 
 it('a wrong number is told beside its field, and nothing starts', async () => {

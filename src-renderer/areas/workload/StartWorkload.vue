@@ -13,6 +13,7 @@ import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiSegmented from '../../ui/form/UiSegmented.vue';
 import UiSwitch from '../../ui/form/UiSwitch.vue';
+import { showToast } from '../../ui/overlays/toast';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiBanner from '../../ui/UiBanner.vue';
@@ -94,6 +95,15 @@ const question = computed(() => {
     minutes,
   });
 });
+
+// The user must not confirm for one cluster and write to another.
+watch(
+  () => shown.remote?.endpoints.join(),
+  () => {
+    if (isConfirming.value) showToast({ tone: 'warn', title: t('workload.confirm.withdrawn') });
+    isConfirming.value = false;
+  },
+);
 
 function submit(): void {
   if (!plan.value) {

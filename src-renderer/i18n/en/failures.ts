@@ -338,6 +338,7 @@ export default {
     what: 'The change was not sent: the cluster stopped answering while the change waited for a leader.',
     next: 'Try again when the cluster is back.',
   },
+  DRILL_OPEN: { what: 'Another drill is already open.', next: 'Close it, then start this one.' },
   WORKLOAD_RUNNING: {
     what: 'Another workload is already running on this cluster.',
     next: 'Stop it, then start this one.',

@@ -87,6 +87,7 @@ export default {
     submit: 'Start',
   },
   confirm: {
+    withdrawn: 'The connection’s endpoints have changed. Check them before you start the workload.',
     title: 'Write to “{name}”?',
     rate: 'The workload sends {n} operations a second to this cluster.',
     full: 'The workload sends operations to this cluster as fast as it goes, which slows down its other clients.',

@@ -420,6 +420,8 @@ const single = {
   WRITE_DROPPED: v.object({}),
   /** The caller cancelled. `action` is a call of etcd, or a word of the engine's own, such as download. */
   CANCELLED: v.object({ action: v.string() }),
+  /** The app has one drill at a time. */
+  DRILL_OPEN: v.object({}),
   /** A connection has one workload at a time. */
   WORKLOAD_RUNNING: v.object({}),
   /** A connection was edited or deleted while a job used it. */
