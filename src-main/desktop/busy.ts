@@ -17,16 +17,17 @@ export function answers(page: WebContents): Promise<boolean> {
  * Runs `leave` once the page is able to object, or the user has given up on it. Chromium waits only a second for a busy page, and then
  * drops it with its unsaved edits. Does nothing while an earlier call for this window waits.
  */
-export async function leaveWhenIdle(window: BrowserWindow, leave: () => void): Promise<void> {
+export async function leaveWhenIdle(window: BrowserWindow, leave: (isIdle: boolean) => void): Promise<void> {
   if (waitedFor.has(window)) return;
   waitedFor.add(window);
   const { webContents } = window;
   const isEmpty = webContents.isCrashed() || webContents.isLoadingMainFrame();
-  const mayLeave = isEmpty || (await answers(webContents)) || (await givesUp(window));
+  const isIdle = isEmpty || (await answers(webContents));
+  const mayLeave = isIdle || (await givesUp(window));
   // A window must not be closed from within its own `close` event.
   await pause(0);
   waitedFor.delete(window);
-  if (mayLeave && !window.isDestroyed()) leave();
+  if (mayLeave && !window.isDestroyed()) leave(isIdle);
 }
 
 async function givesUp(window: BrowserWindow): Promise<boolean> {

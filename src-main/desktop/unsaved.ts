@@ -17,9 +17,10 @@ export function askAboutUnsaved(window: BrowserWindow, insist: () => boolean): v
   window.on('close', (event) => {
     if (closing || insist()) return;
     event.preventDefault();
-    void leaveWhenIdle(window, () => {
+    void leaveWhenIdle(window, (isIdle) => {
       closing = true;
-      window.close();
+      if (isIdle) window.close();
+      else window.destroy();
     });
   });
   // The edits may get saved while the user is asked. The page then goes without objecting, and the next one must ask again.

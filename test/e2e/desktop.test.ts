@@ -89,6 +89,18 @@ describe('the desktop window', () => {
     expect((await answers())[0]).toBe('Wait');
   });
 
+  it.each(['hangs', 'has crashed'])('can be closed while its page %s', async (trouble) => {
+    const { app } = await openUnsaved();
+    await app.electron.evaluate(async ({ BrowserWindow, dialog }, hangs) => {
+      const page = BrowserWindow.getAllWindows()[0]?.webContents;
+      dialog.showMessageBox = () => new Promise(() => undefined);
+      if (hangs) void page?.executeJavaScript('for (;;);');
+      else
+        await new Promise((resolve) => page?.once('render-process-gone', resolve).forcefullyCrashRenderer());
+    }, trouble === 'hangs');
+    expect(await app.close()).toBe(0);
+  });
+
   it('asks again after an edit was saved during the last question', async () => {
     const { app, answers } = await openUnsaved();
     const loaded = app.page.waitForEvent('load');
