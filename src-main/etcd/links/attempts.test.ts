@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { Failure } from '../../base/failure';
 import { silentLog } from '../../base/log';
-import { attempts } from './attempts';
+import { attempts, type Task } from './attempts';
 import { EtcdChannel } from './channel';
 import { EndpointLink } from './endpoint-link';
 import { HeldWrites } from './held-writes';
@@ -88,7 +88,8 @@ it('a write that waited for a leader is not sent when its recheck fails', async 
   link.dispose();
 });
 
-it('a write that had to wait for its endpoint still gets its whole deadline', async () => {
+/** The deadline with which a call of 5 s is sent, when finding its endpoint took 40 s. */
+async function deadlineAfterWaiting(call: Pick<Task, 'action' | 'read'>): Promise<number> {
   let now = 0;
   const clock = () => now;
   const link = new EndpointLink(new EtcdChannel('http://127.0.0.1:1'), clock, () => undefined);
@@ -98,9 +99,17 @@ it('a write that had to wait for its endpoint still gets its whole deadline', as
   };
   const given = await attempts(
     { pick, held: new HeldWrites(), leaderLost: () => false, clock, retries: new Retries(silentLog) },
-    { action: 'Put', read: false, deadlineMs: 5000, signal: undefined },
+    { ...call, deadlineMs: 5000, signal: undefined },
     (_link, _signal, leftMs) => Promise.resolve(leftMs),
   );
-  expect(given).toBe(5000);
   link.dispose();
+  return given;
+}
+
+it('a write that had to wait for its endpoint still gets its whole deadline', async () => {
+  expect(await deadlineAfterWaiting({ action: 'Put', read: false })).toBe(5000);
+});
+
+it('a read that had to wait for its endpoint still gets time for an answer', async () => {
+  expect(await deadlineAfterWaiting({ action: 'Range', read: true })).toBe(1000);
 });

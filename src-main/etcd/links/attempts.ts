@@ -15,6 +15,8 @@ export const FRESH_MS = 1000;
 /** How long a member may take to answer a probe before a read moves to another member, or a write is given up. */
 const READ_HUNG_MS = 500;
 const WRITE_HUNG_MS = 1000;
+/** A read gets this long for its answer, however long it has waited for an endpoint. Milliseconds. */
+const LEAST_READ_MS = 1000;
 /** A cluster that has had no leader for this long has lost its quorum, however long the call could wait. Milliseconds. */
 const ELECTION_MS = 5000;
 /** The members are looked at often for so long after their leader was lost. Milliseconds. */
@@ -96,7 +98,11 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
     if (picked.held || tries > 1) await task.recheck?.();
     if (picked.held) timed = { ...task, until: client.clock() + task.deadlineMs };
     try {
-      const answer = await guarded(link, (attempt) => send(link, attempt, leftMs(client, timed)), guard);
+      const answer = await guarded(
+        link,
+        (attempt) => send(link, attempt, leftMs(client, timed, link)),
+        guard,
+      );
       client.retries.succeeded(task.action);
       return answer;
     } catch (error) {
@@ -120,8 +126,13 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
 }
 
 /** The deadline of an attempt. A write gets the whole one, because giving up early would leave its outcome unknown. */
-function leftMs({ clock }: Attempting, { read, until, deadlineMs }: Timed): number {
-  return read ? Math.max(1, until - clock()) : deadlineMs;
+function leftMs(
+  { clock }: Attempting,
+  { read, until, deadlineMs }: Timed,
+  { patience }: EndpointLink,
+): number {
+  if (!read) return deadlineMs;
+  return Math.max(until - clock(), Math.min(deadlineMs, patience.answerMs(LEAST_READ_MS)));
 }
 
 /**

@@ -157,18 +157,23 @@ export class EndpointLink implements Disposable {
     return true;
   }
 
-  /** When the status is hidden, this finds out who answers. It waits for that only if a write may depend on it. */
   async #status() {
     try {
       return await statusOf(this.channel, this.gapMs);
     } catch (error) {
-      if (isFailure(error) && isAccessDenied(error.code)) {
-        const identified = identify(this.channel);
-        const isNew = this.#answeredAt === -Infinity;
-        if (!this.isAlone() && (isNew || this.channel.lineage.sights.hasTwins)) await identified;
-      }
+      if (isFailure(error) && isAccessDenied(error.code)) await this.#identify();
       throw error;
     }
+  }
+
+  /** Finds out who answers when the status is hidden. If a write may depend on that, this waits for it, and fails without an answer. */
+  async #identify(): Promise<void> {
+    const isNew = this.#answeredAt === -Infinity;
+    const isNeeded = !this.isAlone() && (isNew || this.channel.lineage.sights.hasTwins);
+    const identified = identify(this.channel, { stretches: isNeeded });
+    if (!isNeeded) return;
+    const found = await identified;
+    if (isFailure(found) && !showsLife(found)) throw found;
   }
 
   #answered(): void {

@@ -15,14 +15,14 @@ const MOST_BYTES = 4096;
  * everybody, with a header that names cluster, member, term and revision (tested on 3.5 to 3.7). Costs one round trip, and needs no user.
  * Returns the member's ID, 0 for a gRPC proxy, or the failure, such as NO_LEADER or LEARNER.
  */
-export async function identify(channel: EtcdChannel): Promise<bigint | Failure> {
+export async function identify(channel: EtcdChannel, { stretches = false } = {}): Promise<bigint | Failure> {
   const { endpoint, lineage, patience } = channel;
   const { order } = lineage.ask();
   return exchange(
     channel,
     Watch.method.watch,
     { requestUnion: { case: 'createRequest', value: EMPTY_RANGE } },
-    { anonymous: true, mostBytes: MOST_BYTES, deadlineMs: patience.answerMs(DEADLINE_MS) },
+    { anonymous: true, stretches, mostBytes: MOST_BYTES, deadlineMs: patience.answerMs(DEADLINE_MS) },
   ).then(({ header }) => {
     if (header?.clusterId) lineage.sights.note(endpoint, order, header, null);
     return header?.memberId ?? 0n;

@@ -5,10 +5,12 @@ import { ObservedMembers } from '../../../src-main/connections/observed-members'
 import { put } from '../../../src-main/etcd/calls/kv';
 import { status } from '../../../src-main/etcd/calls/maintenance';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
+import { Watch } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
+import { LyingServer } from '../../support/etcd/lying-server';
 import { enableAuth } from '../../support/etcd/secured';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
@@ -106,4 +108,20 @@ describe.each(etcdFolders())('a user who is not root, on etcd $version,', ({ fol
     const told = () => state.value.rows.map((row) => row.hidden?.alarm ?? row.status?.errors).join();
     await expect.poll(told).toMatch(/nospace/i);
   });
+});
+
+it('nothing is written to endpoints that do not tell which cluster they are', async ({ onTestFinished }) => {
+  const start = () =>
+    LyingServer.start([
+      [
+        Maintenance.method.status,
+        (reply) => reply.end({ code: 7, message: 'etcdserver: permission denied' }),
+      ],
+      [Watch.method.watch, () => undefined],
+    ]);
+  const servers = await Promise.all([start(), start()]);
+  for (const server of servers) onTestFinished(() => server.stop());
+  const client = store.add(new EtcdClient({ endpoints: servers.map(({ endpoint }) => endpoint), log }));
+  await expect(put(client, { key })).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+  expect(servers.filter(({ calls }) => calls.has('Put'))).toEqual([]);
 });
