@@ -10,6 +10,7 @@ import { setBack } from '../base/pace/set-back';
 import { grantLease, revokeLease } from '../etcd/calls/lease';
 import type { EtcdClient } from '../etcd/links/client';
 import type { Access } from '../etcd/links/credentials';
+import type { Meant } from '../etcd/meant';
 import type { Timeline } from '../timeline/timeline';
 import { placeForHistory } from './history-folder';
 import type { Order, Progress } from './protocol';
@@ -38,7 +39,7 @@ export interface WorkloadNeeds {
   readonly log: Log;
 }
 
-interface StartOptions {
+interface StartOptions extends Meant {
   /** See `Order`. */
   readonly isAudited?: boolean;
   /** Cancels the start while it waits for a leader. */
@@ -89,12 +90,12 @@ export class Workload implements Disposable {
     await this.#ended;
   }
 
-  async #start(plan: WorkloadPlan, { isAudited = false, unsent }: StartOptions): Promise<void> {
+  async #start(plan: WorkloadPlan, { isAudited = false, ...options }: StartOptions): Promise<void> {
     const { client, folder, quota } = this.#needs;
     const access = await this.#accessOf(plan);
     const id = randomBytes(4).toString('hex');
     const history = placeForHistory(folder, id);
-    const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS }, { unsent });
+    const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS }, options);
     this.#run({ id, plan, isAudited, access, quota: quota(), lease, history }, client());
   }
 

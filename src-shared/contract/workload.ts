@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { count } from './base/numbers';
 import { live, procedure } from './base/procedures';
+import { clusterId } from './base/read-from';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
 
@@ -152,8 +153,10 @@ const connection = v.object({ connection: connectionRef });
 export const workload = {
   /** The connection's workload, the one that runs or the last one; null when there was none. */
   watch: live(connection, v.object({ run: v.nullable(workloadRun) })),
-  /** WORKLOAD_RUNNING; READ_ONLY; NOT_FOUND for an unknown endpoint; and as granting a lease fails. */
-  start: procedure.input(v.object({ connection: connectionRef, plan: workloadPlan })).output(v.void()),
+  /** WORKLOAD_RUNNING; READ_ONLY; OTHER_CLUSTER; NOT_FOUND for an unknown endpoint; and as granting a lease fails. */
+  start: procedure
+    .input(v.object({ connection: connectionRef, clusterId, plan: workloadPlan }))
+    .output(v.void()),
   /** Resolves when it has ended. */
   stop: procedure.input(connection).output(v.void()),
   /** Forgets the one that has ended. */

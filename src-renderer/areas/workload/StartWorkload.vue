@@ -8,6 +8,7 @@ import { isSlowLink } from '../../members/figures';
 import { useMembers } from '../../members/members';
 import WriteCancel from '../../members/WriteCancel.vue';
 import { useAttempt } from '../../actions/attempt';
+import { engine } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
@@ -32,6 +33,8 @@ const form = useWorkloadForms().of(JSON.stringify(connection));
 const id = useId();
 const isConfirming = ref(false);
 const isMoreOpen = ref(false);
+/** The cluster that was shown when the form was sent. */
+let clusterId: string | undefined;
 
 const { busy, error, attempt, sender } = useAttempt({
   isOpen: () => workload.asking,
@@ -111,6 +114,7 @@ function submit(): void {
     isMoreOpen.value = true;
     return;
   }
+  clusterId = rows.value.find(({ status, failure }) => status && !failure)?.status?.clusterId;
   if (connection.kind === 'remote') isConfirming.value = true;
   else start();
 }
@@ -119,7 +123,7 @@ function start(): void {
   const asked = plan.value;
   if (!asked) return;
   void attempt(async () => {
-    await workload.start(connection, asked, sender);
+    await engine.workload.start({ connection, clusterId, plan: asked }, sender);
     workload.asking = false;
   });
 }

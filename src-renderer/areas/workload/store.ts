@@ -1,5 +1,4 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { WorkloadPlan } from '@shared/contract/workload';
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../actions/under-way';
@@ -8,7 +7,6 @@ import { isRunning } from '../../connection/running';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
-import type { Sender } from '../../rpc/wire';
 import { copyAnnounced } from '../../words/announce';
 
 /** The workload of the window's connection. */
@@ -42,8 +40,6 @@ export const useWorkload = defineStore('workload', () => {
       () => connection.ref !== null && (!connection.cluster || isRunning(connection.cluster)),
     ),
     asking,
-    start: (to: ConnectionRef, plan: WorkloadPlan, sender: Sender) =>
-      engine.workload.start({ connection: to, plan }, sender),
     stop: () => on('stop', (to) => engine.workload.stop(to)),
     isStopping: computed(() => busy('workload stop')),
     dismiss: () => on('dismiss', (to) => engine.workload.dismiss(to)),

@@ -91,3 +91,16 @@ it.for(newest)(
     });
   },
 );
+
+it.for(newest)(
+  'a workload that was confirmed for another cluster does not start',
+  async (etcd, { onTestFinished }) => {
+    const cluster = await startCluster({ size: 1 });
+    onTestFinished(() => cluster.dispose());
+    await withGround(etcd, async ({ remotes, workloads }) => {
+      const id = await remotes.save(null, { ...draft, endpoints: [...cluster.endpoints] });
+      const workload = workloads.get({ kind: 'remote', id });
+      await expect(workload.start(plan, { clusterId: 1n })).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
+    });
+  },
+);
