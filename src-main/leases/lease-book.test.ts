@@ -23,6 +23,7 @@ const left = (id: bigint) => {
   const expiry = book.leases.get(id)?.expiry;
   return expiry ? expectedAt(expiry) - clock() : null;
 };
+const ids = () => [...book.leases].map(([id]) => id);
 const leftThere = (id: bigint) => (source.leases.get(id)?.end ?? NaN) - clock();
 const askedFor = (id: bigint) => source.asked.filter((each) => each.id === id).length;
 
@@ -33,7 +34,7 @@ it('2,000 leases are asked for once each, a few at a time, and then left alone',
   expect(book.leases.size).toBe(2000);
   expect(source.asked).toHaveLength(2000);
   expect(source.mostUnderWay).toBeLessThanOrEqual(5);
-  expect([...book.leases.keys()].every((id) => Math.abs((left(id) ?? 0) - leftThere(id)) <= 600)).toBe(true);
+  expect(ids().every((id) => Math.abs((left(id) ?? 0) - leftThere(id)) <= 600)).toBe(true);
   await pass(60_000);
   expect(source.asked).toHaveLength(2000);
   expect(source.listed).toBeLessThanOrEqual(71);
@@ -112,13 +113,13 @@ it('a member that lags lists a granted lease not yet and an ended one still: nei
   book.hear(7n, asked, { earliest: clock() + 9000, latest: clock() + 9000 }, 9);
   source.add(8n, 100);
   await pass(120);
-  expect([...book.leases.keys()].sort()).toEqual([7n, 8n]);
+  expect(ids().sort()).toEqual([7n, 8n]);
   await pass(880);
   book.hearEnd(8n);
   await pass(200);
   expect(book.leases.has(8n)).toBe(false);
   await pass(2000);
-  expect([...book.leases.keys()]).toEqual([8n]);
+  expect(ids()).toEqual([8n]);
 });
 
 it('a new leader gives leases more time: all are asked for anew', async () => {
@@ -213,7 +214,7 @@ it('of a sorted listing only those in sight are asked for, and all once the lead
   source.isByEnd = false;
   await pass(2000);
   expect(book.byEnd).toBeNull();
-  expect([...book.leases.keys()].map(left)).not.toContain(null);
+  expect(ids().map(left)).not.toContain(null);
 });
 
 it('reading the TTLs stops when nobody needs them, and later goes on where it was', async () => {

@@ -1,10 +1,12 @@
 import { setMaxListeners } from 'node:events';
-import type { LeasesStatus, RanOutLease } from '@shared/contract/leases';
+import type { LeasesStatus, RanOutLease, UncountedKeys } from '@shared/contract/leases';
 import { type Disposable, toDisposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { LiveValue, pause } from '../base/live';
+import { IdMap } from '../base/memory/id-map';
 import { Backoff } from '../base/pace/backoff';
 import { eachInSlices } from '../base/pace/slices';
+import { isOverLimit } from '../etcd/calls/value-pages';
 import { hexId } from '../etcd/ids';
 import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
@@ -24,6 +26,8 @@ const KEPT_RAN_OUT = 3;
 const WITNESSED_MS = 5000;
 /** When every call for a lease's time has failed for this long, the window says why. An election is shorter. Milliseconds. */
 const UNTOLD_MS = 3000;
+/** etcd counts the keys of a lease only by sending them all. A row gives up beyond this size. */
+const COUNTED_BYTES = 8 * 2 ** 20;
 
 export interface LeaseBookOptions {
   readonly source: LeaseSource;
@@ -42,9 +46,9 @@ export class LeaseBook implements Disposable {
   readonly phase = new LiveValue<LeasesStatus['phase']>({ kind: 'loading' });
   readonly #source: LeaseSource;
   readonly #clock: () => number;
-  readonly #leases = new Map<bigint, TrackedLease>();
+  readonly #leases = new IdMap<TrackedLease>();
   /** Leases that ended lately, and when we learned it; a member that lags may still list them. */
-  readonly #ended = new Map<bigint, number>();
+  readonly #ended = new IdMap<number>();
   readonly #asks: AskQueue<TrackedLease>;
   readonly #backoff: Backoff;
   readonly #sights = new Map<object, readonly bigint[]>();
@@ -76,7 +80,7 @@ export class LeaseBook implements Disposable {
   }
 
   /** Unordered. */
-  get leases(): ReadonlyMap<bigint, TrackedLease> {
+  get leases(): Omit<IdMap<TrackedLease>, 'set' | 'delete'> {
     return this.#leases;
   }
 
@@ -274,7 +278,11 @@ export class LeaseBook implements Disposable {
     const keys = this.#inSight.has(lease.id) && askedAt >= lease.countAt;
     lease.askedAt = askedAt;
     try {
-      const life = await this.#source.timeToLive(lease.id, { keys, signal: this.#end.signal });
+      const life = await this.#source.timeToLive(lease.id, {
+        keys,
+        signal: this.#end.signal,
+        ...(keys && { mostBytes: COUNTED_BYTES }),
+      });
       if (this.#leases.get(lease.id) !== lease) return;
       this.#untold = null;
       const asked = { askedAt, answeredAt: this.#clock() };
@@ -282,13 +290,13 @@ export class LeaseBook implements Disposable {
       this.hear(lease.id, asked, heardExpiry(life.ttl, asked), life.grantedTtl);
     } catch (error) {
       if (this.#leases.get(lease.id) !== lease || this.#end.signal.aborted) return;
-      const { code } = failureOf(error);
-      if (code === 'LEASE_NOT_FOUND') {
+      if (failureOf(error).code === 'LEASE_NOT_FOUND') {
         this.hearEnd(lease.id);
         return;
       }
-      if (code === 'PERMISSION_DENIED' && keys) {
-        if (lease.hearKeys('denied', { askedAt, answeredAt: this.#clock() })) this.#changed();
+      const uncounted = keys && whyUncounted(error);
+      if (uncounted) {
+        if (lease.hearKeys(uncounted, { askedAt, answeredAt: this.#clock() })) this.#changed();
         lease.askedAt = before;
       } else {
         lease.missAnswer(askedAt);
@@ -338,6 +346,13 @@ export class LeaseBook implements Disposable {
   #changed(): void {
     this.#listeners.tell();
   }
+}
+
+/** null when the keys of the lease are not why the call has failed. */
+function whyUncounted(error: unknown): UncountedKeys | null {
+  const { code } = failureOf(error);
+  if (code === 'PERMISSION_DENIED') return 'denied';
+  return code === 'ANSWER_TOO_LARGE' || isOverLimit(error) ? 'too-large' : null;
 }
 
 /** A function, because the compiler would otherwise assume that the flag cannot change during an await. */

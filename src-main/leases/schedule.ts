@@ -1,3 +1,4 @@
+import type { UncountedKeys } from '@shared/contract/leases';
 import { restAfter } from '../base/pace/backoff';
 import type { Expiry } from './expiry';
 
@@ -17,8 +18,8 @@ const KEYS_MS_EACH = 2;
 const KEY_BYTES_EACH_MS = 1000;
 /** A link of 10 kB a second that eight calls share. */
 const SLOWEST_MS_EACH_BYTE = 0.8;
-/** How often to retry without the right to read the keys, since roles change. Milliseconds. */
-const DENIED_MS = 60_000;
+/** How often to retry when the keys could not be counted, since roles and keys change. Milliseconds. */
+const UNCOUNTED_MS = 60_000;
 
 /** What determines when a lease is asked for next. Instants in milliseconds. */
 export interface AskState {
@@ -56,8 +57,8 @@ export function nextAskAmong(lease: AskState, count: number): number {
 }
 
 /** How long to wait before the keys of a lease in sight are counted again, after a count that took `tookMs`. */
-export function countWait(keys: readonly Uint8Array[] | 'denied', tookMs: number): number {
-  if (keys === 'denied') return DENIED_MS;
+export function countWait(keys: readonly Uint8Array[] | UncountedKeys, tookMs: number): number {
+  if (typeof keys === 'string') return UNCOUNTED_MS;
   const bytes = keys.reduce((sum, { length }) => sum + length, 0);
   // A small answer that took long has waited for an election, which says nothing about its cost.
   const costMs = Math.min(tookMs, bytes * SLOWEST_MS_EACH_BYTE);

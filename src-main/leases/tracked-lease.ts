@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type AttachedKey, LEASE_KEY_BYTES } from '@shared/contract/leases';
+import { type AttachedKey, LEASE_KEY_BYTES, type UncountedKeys } from '@shared/contract/leases';
 import { hexId } from '../etcd/ids';
 import { type Asked, type Expiry, narrowed } from './expiry';
 import { AGAIN_MS, type AskState, countWait } from './schedule';
@@ -12,7 +12,7 @@ export class TrackedLease implements AskState {
   expiry: Expiry | null = null;
   /** Seconds. */
   grantedTtl: number | null = null;
-  keys: number | 'denied' | null = null;
+  keys: number | UncountedKeys | null = null;
   firstKey: AttachedKey | null = null;
   /** When the last listing that had it was requested. */
   listedAt = -Infinity;
@@ -47,10 +47,10 @@ export class TrackedLease implements AskState {
   }
 
   /** Applies the attached keys, which come unordered. Returns whether the change is visible. */
-  hearKeys(keys: readonly Uint8Array[] | 'denied', { askedAt, answeredAt }: Asked): boolean {
+  hearKeys(keys: readonly Uint8Array[] | UncountedKeys, { askedAt, answeredAt }: Asked): boolean {
     const before = [this.keys, this.firstKey];
-    this.keys = keys === 'denied' ? keys : keys.length;
-    this.firstKey = keys === 'denied' || keys.length === 0 ? null : shownKey(keys.reduce(lower));
+    this.keys = typeof keys === 'string' ? keys : keys.length;
+    this.firstKey = typeof keys === 'string' || keys.length === 0 ? null : shownKey(keys.reduce(lower));
     // A client writes its keys just after the grant, so the first count may have come too soon.
     this.countAt =
       askedAt + (this.keys === 0 && before[0] === null ? AGAIN_MS : countWait(keys, answeredAt - askedAt));

@@ -55,14 +55,15 @@ export const leaseRow = v.object({
   ),
   /** The engine's clock when the row was made: milliseconds, monotonic, with an arbitrary start. */
   at: v.number(),
-  /** The number of attached keys: null until asked for, `denied` when the user may not read them all. */
-  keys: v.nullable(v.union([count, v.literal('denied')])),
+  /** The number of attached keys: null until asked for, `denied` when the user may not read them all, `too-large` when they take too many bytes. */
+  keys: v.nullable(v.union([count, v.picklist(['denied', 'too-large'])])),
   /** The lowest of its keys, which tells whose lease it is; null when none is known. */
   firstKey: v.nullable(attachedKey),
   /** null when this app does not keep it alive. */
   keepAlive: v.nullable(keepAliveState),
 });
 export type LeaseRow = v.InferOutput<typeof leaseRow>;
+export type UncountedKeys = Extract<LeaseRow['keys'], string>;
 
 /** The state of one lease. */
 export const leaseState = v.variant('kind', [

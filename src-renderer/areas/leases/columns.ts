@@ -35,7 +35,7 @@ export function useLeaseColumns(): ListColumns<LeaseColumn> {
 /** How many keys a lease has, in words; '' while it is not known. */
 export function keysWords({ keys }: LeaseRow): string {
   if (keys === null) return '';
-  return keys === 'denied' ? t('leases.keysDenied') : formatNumber(keys);
+  return typeof keys === 'string' ? t(`leases.uncounted.${keys}`) : formatNumber(keys);
 }
 
 /** The first key of a lease, or the start of a long one; '' when none is known. */

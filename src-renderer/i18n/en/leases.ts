@@ -30,7 +30,7 @@ export default {
     left: '{left} of {granted} left',
     keys: 'no keys | 1 key | {n} keys',
   },
-  keysDenied: 'hidden',
+  uncounted: { denied: 'hidden', 'too-large': 'many' },
   copyId: 'Copy ID',
   idCopied: 'Lease ID copied',
   column: {

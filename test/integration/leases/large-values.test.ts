@@ -17,5 +17,5 @@ it('a search for the leases of keys does not download all of their large values'
     code: 'LEASE_SEARCH_TOO_WIDE',
     data: { count: 36, limit: 32 },
   });
-  expect(await ofKeys('big/3')).toEqual(new Set());
+  expect(await ofKeys('big/3')).toHaveProperty('size', 0);
 });
