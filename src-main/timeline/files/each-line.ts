@@ -4,7 +4,7 @@ import { LineSplitter } from '../../logs/line-splitter';
 /** No line of etcd or of a recording is longer. Bytes. */
 export const LONGEST_LINE = 2 ** 16;
 /** Bytes between two looks at the clock. */
-const AT_ONCE = 2 ** 14;
+const AT_ONCE = 2 ** 12;
 
 export type Chunks = Iterable<Buffer> | AsyncIterable<Buffer>;
 

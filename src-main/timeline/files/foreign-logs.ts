@@ -11,6 +11,8 @@ import { foreignLine } from './foreign-line';
 const MOST_LINES = 300_000;
 /** Their fields together, at most. Each takes about 50 bytes, however short it is. */
 const MOST_FIELDS = 10 * MOST_LINES;
+/** Lines of other programs, at most. They are not kept, but each can take 10 µs. */
+const MOST_UNREAD = 1_000_000;
 /** The year 2100. Microseconds since 1970. */
 const LATEST = 4.1e15;
 
@@ -47,6 +49,7 @@ export class ForeignLogs {
     const at = microsOf(line?.record.at ?? '');
     if (!line || !(at > 0 && at < LATEST)) {
       if (text.trim() !== '') this.unread++;
+      if (this.unread > MOST_UNREAD) throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
       return;
     }
     const { source, record } = line;
@@ -74,14 +77,15 @@ export class ForeignLogs {
 
   /** The name of each member, by its ID. One without a name of its own goes by its ID. */
   names(): ReadonlyMap<string, string> {
-    const streams = [...this.#streams.values()].filter(({ memberIds }) => memberIds.size === 1);
+    const ofStreams = new Map<string, string>();
+    for (const { memberIds, name } of this.#streams.values()) {
+      const [id = ''] = memberIds;
+      if (memberIds.size === 1 && !ofStreams.has(id)) ofStreams.set(id, name);
+    }
     const guesses = [...this.#published].map(([id, published]) => ({
       id,
       isSure: published !== null,
-      name: (published ?? streams.find(({ memberIds }) => memberIds.has(id))?.name ?? '').slice(
-        0,
-        LONGEST_NAME,
-      ),
+      name: (published ?? ofStreams.get(id) ?? '').slice(0, LONGEST_NAME),
     }));
     const isUnique = (name: string) =>
       name !== '' && guesses.filter((each) => each.name === name).length === 1;

@@ -37,3 +37,11 @@ it('a fault of the largest cluster is read', async () => {
   const groups = Array.from({ length: 9 }, (_, index) => [`n${index + 1}`]);
   expect((await parse(HEAD, split(groups), END)).moments).toHaveLength(1);
 });
+
+it('a file with more items than the app ever writes is refused at the first one too many', async () => {
+  const outages = Array<string>(200_000).fill('["outages",{"from":1,"to":2}]').join('\n');
+  await expect(parse(HEAD, outages, END)).rejects.toMatchObject({
+    code: 'RECORDING_DAMAGED',
+    data: { line: 100_002 },
+  });
+});

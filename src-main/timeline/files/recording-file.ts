@@ -27,6 +27,8 @@ const format = FileFormat.first(recordingHead).next(recordingHead, (head) => hea
 const schemas = { moments: moment, samples: clientSample, outages: period, lines: logLine };
 type Kind = keyof typeof schemas;
 const KINDS = ['moments', 'samples', 'outages', 'lines'] as const satisfies readonly Kind[];
+/** More than the app ever writes, whether from a live timeline or from logs. */
+const MOST_ITEMS = { moments: 310_000, samples: 100_000, outages: 100_000, lines: 700_000 };
 const item = v.tuple([v.picklist(KINDS), v.unknown()]);
 const END = '["end"]';
 /** Characters of a log line that are kept. */
@@ -85,7 +87,7 @@ export function readRecording(path: string, signal?: AbortSignal): Promise<Conte
   );
 }
 
-/** Throws FILE_NEWER; RECORDING_DAMAGED for a line that is wrong or out of order, and for a file that is cut short. */
+/** Throws FILE_NEWER; RECORDING_DAMAGED for a line that is wrong, out of order or one too many, and for a file that is cut short. */
 export async function parseRecording(chunks: Chunks, path: string, signal?: AbortSignal): Promise<Content> {
   const items: { [K in Kind]: v.InferOutput<(typeof schemas)[K]>[] } = {
     moments: [],
@@ -105,7 +107,7 @@ export async function parseRecording(chunks: Chunks, path: string, signal?: Abor
     const alike: (typeof each)[] = items[kind];
     const last = alike.at(-1);
     if (last && 'at' in last && 'at' in each && each.at < last.at) throw new RangeError('order');
-    alike.push(each);
+    if (alike.push(each) > MOST_ITEMS[kind]) throw new RangeError('count');
   };
   await eachLine(chunks, signal, (text) => {
     if (read.line++ === 0) read.head = headOf(text, path);
