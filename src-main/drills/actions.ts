@@ -46,7 +46,10 @@ async function* onNodes(
 ): AsyncGenerator<DrillNote> {
   const { id, clusters, cluster } = subject;
   if (verb !== 'start' && verb !== 'resume') subject.noteLeader();
-  const nodes = chosen.filter((node) => isOpenTo(verb, node)).map(({ name }) => name);
+  const open = chosen.filter((node) => isOpenTo(verb, node));
+  // Only members that run can take in a node.
+  if (verb === 'start') open.sort((one, other) => Number(one.joins !== null) - Number(other.joins !== null));
+  const nodes = open.map(({ name }) => name);
   if (nodes.length === 0) return;
   const rest = cluster.nodes.map(({ name }) => name).filter((name) => !nodes.includes(name));
   const act: Readonly<Record<NodeVerb, (node: string) => Promise<unknown>>> = {
@@ -85,6 +88,7 @@ async function* onNodes(
 /** A presenter may have done it by hand already. */
 function isOpenTo(verb: NodeVerb, { state }: ClusterNode): boolean {
   if (verb === 'resume') return state.kind === 'paused';
+  if (verb === 'pause') return 'pid' in state && state.kind !== 'paused';
   if (verb === 'kill' || verb === 'stop') return 'pid' in state;
   return verb !== 'start' || !('pid' in state);
 }

@@ -18,6 +18,8 @@ async function healthy() {
     state: { value: { clusters: [{ id: 'c', nodes, faults: [] }] } },
     observer: () => ({ state: { value: members } }),
     killNode: () => Promise.resolve(),
+    pauseNode: () => Promise.resolve(),
+    startNode: () => Promise.resolve(),
   } as unknown as LocalClusters;
   const client = { callAt: () => Promise.resolve() } as unknown as EtcdClient;
   const subject = new Subject('c', clusters, client, new Timeline(), new AbortController().signal);
@@ -58,4 +60,17 @@ it.each([
   for (const { state } of nodes.slice(-paused)) state.kind = 'paused';
   vi.spyOn(subject.client, 'callAt').mockRejectedValueOnce(new Failure('NO_LEADER', { endpoint: '' }));
   expect((await act({ read: 'n1' })).value).toMatchObject({ linearizable, serializable: true });
+});
+
+it('pausing all nodes leaves out one that is down', async () => {
+  const { nodes, act } = await healthy();
+  Object.assign(nodes[1] ?? {}, { state: { kind: 'stopped' } });
+  expect((await act({ pause: 'all' })).value).toHaveProperty('nodes', expect.not.arrayContaining(['n2']));
+});
+
+it.each([0, 1, 2])('a node that is to join starts after the others, also from place %i', async (place) => {
+  const { nodes, act } = await healthy();
+  for (const [at, node] of nodes.entries())
+    Object.assign(node, { state: { kind: 'stopped' }, joins: at === place ? 'voter' : null });
+  expect((await act({ start: 'all' })).value).toHaveProperty('nodes.2', `n${place + 1}`);
 });
