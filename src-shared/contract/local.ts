@@ -159,6 +159,8 @@ export const clusterNode = v.object({
   isLinked: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */
   joins: v.nullable(v.picklist(['voter', 'learner'])),
+  /** The peer port at which the members still look for it, after it got other ports. */
+  movedFrom: v.optional(v.number()),
   /** Whether it last answered as a learner, also in an earlier run of the app. */
   isLearner: v.boolean(),
   /** Whether its member was removed outside Quorate: it said so when it ended, or the others do not list it. */

@@ -98,6 +98,7 @@ export class Membership {
       });
       // The cluster may be stopped and updated before the node has caught up.
       await saveIndex(channel, this.#cluster);
+      await saveCommit(channel);
     });
   }
 
@@ -201,8 +202,10 @@ export class Membership {
         }
         // An earlier try may have made the change and lost its answer.
         retireCopies(this.#cluster.nodes);
-        if (member) await saveIndex(channel, this.#cluster);
-        if (member) node.joinAs(null);
+        if (!member) return;
+        await saveIndex(channel, this.#cluster);
+        await saveCommit(channel);
+        node.joinAs(null);
       });
       await this.#cluster.observer().refresh(node.name);
     } catch (error) {

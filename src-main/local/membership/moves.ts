@@ -12,6 +12,7 @@ import { checkPorts, consecutive } from '../process/ports';
 import { retireCopies } from './data-faults';
 import type { MemberCalls } from './member-calls';
 import type { MembersOf } from './members-of';
+import { saveCommit } from './save-index';
 
 /** Moves nodes to other ports, and keeps their addresses in the member list up to date. */
 export class Moves {
@@ -100,6 +101,7 @@ export class Moves {
       await this.#members.ask(null, async (channel) => {
         const member = memberOf(node, await memberList(channel));
         if (member) await this.tellPort(channel, member, url);
+        if (node.record.movedFrom !== undefined) await saveCommit(channel);
       });
       if (node.record.movedFrom !== undefined) retireCopies(this.#cluster.nodes);
       if (peerUrl(node.record) === url) node.notePlaced();

@@ -31,8 +31,8 @@ export async function saveIndex(channel: EtcdChannel, { etcdVersion, did }: Memb
 
 /**
  * Makes the members save how far their log is committed, which they do only with its next entry. Without that, a member of 3.4 to
- * 3.6 that is killed after a removal can wait for the removed member's vote for ever. Listing the alarms adds an entry and changes
- * nothing. A failed call is ignored.
+ * 3.6 that is killed after a change of the members starts with the old ones, and may never find a quorum. Listing the alarms adds
+ * an entry and changes nothing. A failed call is ignored.
  */
 export async function saveCommit(channel: EtcdChannel): Promise<void> {
   await alarms(channel, { needsLeader: true }).catch((error: unknown) => {

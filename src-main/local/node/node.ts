@@ -128,6 +128,7 @@ export class LocalNode {
       openToPages: this.#process && openingOf(this.#process, this.#record),
       isLinked: this.isLinked,
       joins: this.#record.joins ?? null,
+      ...(this.#record.movedFrom !== undefined && { movedFrom: this.#record.movedFrom }),
       isLearner: this.#record.isLearner ?? false,
       isRemoved: this.isRemoved && !busy && !isAside,
       copiedAt: this.#record.copiedAt ?? null,
@@ -251,6 +252,7 @@ export class LocalNode {
     if (this.#record.movedFrom === undefined) return;
     this.#record = { ...this.#record, movedFrom: undefined };
     this.#events.recordChanged();
+    this.#events.changed();
   }
 
   /** There is a copy of its data from that moment; undefined for none that it could start with. */

@@ -19,7 +19,7 @@ import NodeLogButton from './node/NodeLogButton.vue';
 import NodeToolbar from './node/NodeToolbar.vue';
 import { useJustElected } from './just-elected';
 import { settled, type Story, tellStory } from './story';
-import { notJoinedLines, useStoryLines } from './story-lines';
+import { movedLines, notJoinedLines, useStoryLines } from './story-lines';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
 
@@ -65,7 +65,11 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
       menu: actions.menu(shown, menuOfCluster),
       badges: shown.keepRunning ? [kept] : [],
       story: told.value
-        ? [...linesOf(told.value, quorum.value, isApart(shown)), ...notJoinedLines(shown)]
+        ? [
+            ...linesOf(told.value, quorum.value, isApart(shown)),
+            ...notJoinedLines(shown),
+            ...movedLines(shown, quorum.value),
+          ]
         : [],
       ringLabel: t('members.ring.label', { name }),
       linkTrouble: (from: string, to: string) => linkTrouble(shown, from, to),

@@ -138,6 +138,16 @@ export function notJoinedLines(cluster: Cluster): readonly StoryLine[] {
   ];
 }
 
+/** Names the way back for a node that runs at ports which the members do not know. Only a quorum can learn them. */
+export function movedLines({ nodes }: Cluster, quorum: Quorum): readonly StoryLine[] {
+  if (quorum.kind === 'held' || nodes.length === 1) return [];
+  return nodes.filter(isAlive).flatMap(({ name, movedFrom, busy }) => {
+    if (movedFrom === undefined || busy) return [];
+    const text = t('local.quorum.moved', { node: name, port: String(movedFrom - 1) });
+    return { icon: CircleAlert, tone: 'text-warn', text };
+  });
+}
+
 /** What brings a lost quorum back, or why no start can. */
 function adviceFor(quorum: Extract<Quorum, { kind: 'lost' }>, isApart: boolean, obstacle?: Obstacle): string {
   const named = { ...quorum };

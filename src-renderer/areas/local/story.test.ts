@@ -7,6 +7,7 @@ import {
   memberIds,
   sampleCluster,
   sampleMembers,
+  sampleNode,
   sampleRow,
   sampleStatus,
   unreachable,
@@ -14,7 +15,7 @@ import {
 } from '../../members/sample';
 import { quorumState } from '../../members/quorum';
 import { settled, tellStory } from './story';
-import { useStoryLines } from './story-lines';
+import { movedLines, useStoryLines } from './story-lines';
 
 const change: LeaderChange = {
   leader: 'n1',
@@ -318,4 +319,13 @@ describe('the story of a cluster', () => {
     const lines = useStoryLines()({ kind: 'stopping' }, quorumState(3, 1));
     expect(lines.map(({ text }) => text)).toEqual(['Stopping…']);
   });
+});
+
+it('names the old port of a node that moved, while there is no quorum to learn the new one', () => {
+  const cluster = {
+    ...sampleCluster(),
+    nodes: [sampleNode(0), sampleNode(1), { ...sampleNode(2), movedFrom: 2384 }],
+  };
+  expect(movedLines(cluster, quorumOfNodes([], null))[0]?.text).toMatch(/ports of n3 .* back to 2383$/);
+  expect(movedLines(cluster, quorumOfNodes(viewNodes(cluster, sampleMembers()), null))).toEqual([]);
 });

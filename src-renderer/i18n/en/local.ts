@@ -134,6 +134,8 @@ export default {
     leaderless: '{up} of {voters} up, enough to elect a leader once they reach each other in time',
     notJoined:
       '{nodes} has not finished joining; start it to continue | {nodes} have not finished joining; start them to continue',
+    moved:
+      'The others do not know the new ports of {node} yet. If they do not find it, change its client port back to {port}',
     assumed: 'Authentication hides the member list, so only Quorate’s own nodes are counted',
     untold:
       '{n} more member runs outside Quorate, or not at all | {n} more members run outside Quorate, or not at all',

@@ -51,3 +51,29 @@ it.each(etcdFolders().filter(isLast))(
     }
   },
 );
+
+it.each(etcdFolders())(
+  'a node keeps its vote when all are killed right after it got it; etcd $version',
+  async (etcd) => {
+    const { clusters, id } = await running(etcd, 2);
+    await clusters.addNode(id, true);
+    await until('n3 votes', () => nodeOf(clusters, id, 'n3').joins === null);
+    await Promise.all(['n1', 'n2', 'n3'].map((node) => clusters.killNode(id, node)));
+    for (const node of ['n1', 'n3']) await clusters.startNode(id, node);
+    await expect.poll(() => nodeOf(clusters, id, 'n3').state.kind).toBe('up');
+  },
+);
+
+it.each(etcdFolders())(
+  'the members keep a new port when all are killed right after they learned it; etcd $version',
+  async (etcd) => {
+    const { clusters, id } = await running(etcd, 2);
+    const port = await findPorts(nodeOf(clusters, id, 'n2').peerPort + 1, { count: 4, reserved: new Map() });
+    await clusters.moveNode(id, 'n1', port);
+    await until('the members know', () => nodeOf(clusters, id, 'n1').movedFrom === undefined);
+    await Promise.all(['n1', 'n2'].map((node) => clusters.killNode(id, node)));
+    await clusters.moveNode(id, 'n2', port + 2);
+    await clusters.start(id);
+    await expect.poll(() => nodeOf(clusters, id, 'n2').state.kind).toBe('up');
+  },
+);
