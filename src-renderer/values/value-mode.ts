@@ -42,9 +42,7 @@ const read = once((value) => {
 /** The text that a value is; null when it is none (see `isText`). */
 export const textIn = once((value): string | null => {
   const found = read(value);
-  return !found || (found.firstSign >= 0 && hasManySigns(found.text.slice(found.firstSign)))
-    ? null
-    : found.text;
+  return !found || (found.firstSign >= 0 && hasManySigns(found.text)) ? null : found.text;
 });
 
 /** Each of these controls is a sign, too. */

@@ -1,6 +1,19 @@
-/** What an editor draws as a sign each, since nobody would see it otherwise (`ui/editor/signs.ts`). */
-export const SIGNS =
-  /[\u0000-\u0008\u000b-\u000c\u000e-\u001f\u007f-\u009f\u00ad\u061c\u200b\u200e\u200f\u2028-\u2029\u202d-\u202e\u2066-\u2069\ufeff\ufff9-\ufffc]|\r(?!\n)/g;
+const CONTROL = String.raw`[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ufff9-\ufffc]|\r(?!\n)`;
+/** Where a character without ink shapes the one before it: in emoji and scripts that join, on a keycap, and in a flag. */
+const SHAPING = String.raw`\P{ASCII}[\u200c\u200d\p{Variation_Selector}]|\ufe0f(?=\u20e3)|\u{1f3f4}[\u{e0061}-\u{e007f}]{1,6}`;
+/** The pattern of one character that nobody would see. */
+export const UNSEEN = String.raw`${CONTROL}|\p{Default_Ignorable_Code_Point}(?<!${SHAPING})`;
+
+const NO_WIDTH = String.raw`[\p{M}\p{Default_Ignorable_Code_Point}]`;
+const MOST_ACCENTS = 10;
+/**
+ * The pattern of a letter's accents after the first ten. Accents have no width, so all of them would be on the screen at once:
+ * 30 letters with 20,000 accents each take 5 s to draw.
+ */
+export const PILE = `${NO_WIDTH}(?<=${NO_WIDTH}{${MOST_ACCENTS + 1}})${NO_WIDTH}{0,65535}`;
+
+/** What an editor draws as a sign each (`ui/editor/signs.ts`). A pile is the first group. */
+export const SIGNS = new RegExp(`${UNSEEN}|(${PILE})`, 'gu');
 /** In what the editor draws at once: 2,000 take a browser 0.3 s to lay out, 20,000 take 7 s, and 50,000 more than a minute. */
 export const MOST_SIGNS = 2000;
 /** What is drawn at once, about, and what a new line takes of it at least. Characters. */
@@ -9,11 +22,12 @@ const [DRAWN, LINE] = [16_384, 100];
 /** Whether there are too many signs in any part that is drawn at once. */
 export function hasManySigns(text: string): boolean {
   const places: number[] = [];
-  let lines = 0;
+  let [lines, accents] = [0, 0];
   let end = text.indexOf('\n');
-  for (const { index } of text.matchAll(SIGNS)) {
+  for (const { index, 1: pile } of text.matchAll(SIGNS)) {
     for (; end >= 0 && end < index; end = text.indexOf('\n', end + 1)) lines++;
-    const place = index + lines * LINE;
+    const place = index + lines * LINE - accents;
+    if (pile) accents += MOST_ACCENTS + pile.length - 1;
     if (place - (places[places.length - MOST_SIGNS] ?? -Infinity) < DRAWN) return true;
     places.push(place);
   }

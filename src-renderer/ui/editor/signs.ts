@@ -7,16 +7,8 @@ import {
   type ViewUpdate,
   WidgetType,
 } from '@codemirror/view';
-import { MOST_SIGNS, SIGNS } from '@shared/values/signs';
+import { MOST_SIGNS, PILE, SIGNS, UNSEEN } from '@shared/values/signs';
 import { t, type TextKey } from '../../i18n/text';
-
-/** Accents and other characters without width, such as joiners. */
-const NO_WIDTH = String.raw`[\p{M}\p{Default_Ignorable_Code_Point}]`;
-/**
- * After a letter's first ten accents, one sign replaces the rest. Accents have no width, so all of them would be on the
- * screen at once: 30 letters with 20,000 accents each take 5 s to draw.
- */
-const PILED_ACCENTS = `(?<=${NO_WIDTH}{10})${NO_WIDTH}+`;
 
 const RETURN = 0x0d;
 /** Unicode has a picture for each character below the space, from here on. */
@@ -78,15 +70,17 @@ class Sign extends WidgetType {
   }
 }
 
-const asSigns = new MatchDecorator({
-  regexp: new RegExp(`${SIGNS.source}|${PILED_ACCENTS}`, 'gu'),
-  decoration: ([found]) => Decoration.replace({ widget: new Sign(found.codePointAt(0) ?? 0) }),
-});
+const signFor = (found: string) => Decoration.replace({ widget: new Sign(found.codePointAt(0) ?? 0) });
+
+const asSigns = new MatchDecorator({ regexp: new RegExp(SIGNS), decoration: ([found]) => signFor(found) });
 
 const asDots = new MatchDecorator({
-  regexp: new RegExp(`(?:${SIGNS.source})+|${PILED_ACCENTS}`, 'gu'),
-  decoration: () =>
-    Decoration.mark({ class: 'cm-specialChar cm-dots', attributes: { title: t('ui.editor.manySigns') } }),
+  regexp: new RegExp(`(?:${UNSEEN})+|(${PILE})`, 'gu'),
+  // A pile would be a single dot, but the browser would lay out all its accents.
+  decoration: ([, pile]) =>
+    pile
+      ? signFor(pile)
+      : Decoration.mark({ class: 'cm-specialChar cm-dots', attributes: { title: t('ui.editor.manySigns') } }),
 });
 
 /** The browser draws the dots as it does those of a password. They cost what letters cost, and the cursor moves through them. */

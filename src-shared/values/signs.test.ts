@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { hasManySigns, SIGNS } from './signs';
+
+it.each([
+  '\u202a',
+  '\u202b',
+  '\u202c',
+  '\u2060',
+  '\u200d',
+  '\ufe0f',
+  '\u3164',
+  '\u{e0041}',
+  '\r',
+  '\0',
+  '\x85',
+])('the hidden character number %# gets a sign in a word', (hidden) => {
+  expect(`adm${hidden}in`.match(SIGNS)).toEqual([hidden]);
+});
+
+it.each([
+  ['tabs and line ends', 'a\tb\r\nc\n'],
+  ['joined emoji', '\u{1f469}\u200d\u{1f692} \u2764\ufe0f 1\ufe0f\u20e3'],
+  ['flags', '\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}'],
+  ['Persian words', '\u0645\u06cc\u200c\u0631\u0648\u0645'],
+  ['ten accents', `e${'\u0301'.repeat(10)}`],
+])('%s get no sign', (_what, text) => {
+  expect(text.match(SIGNS)).toBeNull();
+});
+
+it.each([12, 200])('piles of %i accents count as signs, and take no room', (accents) => {
+  const letter = `a${'\u0301'.repeat(accents)}`;
+  expect([1000, 3000].map((count) => hasManySigns(letter.repeat(count)))).toEqual([false, true]);
+});
