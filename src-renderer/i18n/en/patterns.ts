@@ -126,7 +126,7 @@ export default {
     saveHint: 'Saves all changes at once, and only if nobody else has changed these settings',
     saved: 'Saved as revision {revision}',
     discard: 'Discard',
-    conflict: 'Nothing was saved, because somebody else changed one of these settings first.',
+    conflict: 'Nothing was saved, because one of these settings has changed meanwhile.',
     invalid: 'Nothing was saved, because the schema does not allow it.',
     schema: 'Schema…',
     schemaTitle: 'JSON Schema',

@@ -20,11 +20,11 @@ enableAutoUnmount(afterEach);
 const siteOf = (value: string) =>
   sampleSite(Array.from({ length: 100 }, (_, index) => sampleEntry({ name: `k${index}`, value })));
 
-async function compare(letters: string, isStale = false): Promise<void> {
+async function compare(letters: string, isStale = false, here = `!${letters.repeat(150)}`): Promise<void> {
   setActivePinia(createPinia());
   local.value = { clusters: [sampleCluster([up])], unreadable: [] };
   theirs.value = siteOf(letters.repeat(150));
-  const ours = siteOf(letters.repeat(151));
+  const ours = siteOf(here);
   useConnection();
   await flushPromises();
   const editor = useConfigEditor({ kind: 'local', cluster: 'c1' }, 'config/', () => ours);
@@ -53,4 +53,10 @@ it('a result is not shown under another prefix', async () => {
 it.each([true, false])('a comparison warns while this side is stale: %s', async (isStale) => {
   await compare('a', isStale);
   expect(document.body.textContent.includes('may be out of date')).toBe(isStale);
+});
+
+it('long values that differ at their ends show the difference', async () => {
+  await compare('abcd', false, 'abcd'.repeat(151));
+  const [, here, there] = [...document.querySelectorAll('tbody td')].map((cell) => cell.textContent.trim());
+  expect(here).toBe(`${there}abcd`);
 });

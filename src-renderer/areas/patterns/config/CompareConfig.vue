@@ -15,6 +15,7 @@ import UiField from '../../../ui/form/UiField.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
+import KeyText from '../../../values/KeyText.vue';
 import SecretsButton from '../../../values/SecretsButton.vue';
 import { compareTexts } from '../../../words/format';
 import { type ConfigEditor, LONGEST_VALUE } from './editor';
@@ -100,12 +101,12 @@ const longest = computed(() => {
       <tbody>
         <tr v-for="{ name, here, there } in rows.slice(0, MOST)" :key="name" class="border-t border-line">
           <td
-            v-for="(text, index) in [name, here, there]"
+            v-for="([text = null, beside], index) in [[name], [here, there], [there, here]]"
             :key="index"
             class="py-1.5 pr-3 break-words"
             :class="text ? 'font-mono' : 'text-ink-muted'"
           >
-            {{ editor.briefly(text, longest) }}
+            <KeyText :text="editor.briefly(text, longest, beside)" />
           </td>
           <td class="text-right">
             <UiButton

@@ -43,10 +43,13 @@ it.each([
   expect(form.text()).toContain('more. Filter to find them.');
 });
 
-it('a value with control characters gets no field', () => {
-  const { form } = formOf({ a: 'a\u0001b', b: 'a\tb' });
-  expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
-});
+it.each(['\u0001', '\u202e', '\u200b'])(
+  'a value with the hidden character number %# gets no field',
+  (hidden) => {
+    const { form } = formOf({ a: `a${hidden}b`, b: 'a\tb' });
+    expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
+  },
+);
 
 it('a long value that is taken from elsewhere stays whole, and out of its field', async () => {
   const { form, editor } = formOf({ a: 'b' });
@@ -121,4 +124,18 @@ it('a conflict shows where a long value changed, and a new lease', () => {
     sampleEntry({ name: 'a', value: `${value}added`, lease: '1f', modRevision: '99' }),
   ]);
   expect(mount(SettingRow, { props: { editor, name: 'a' } }).text()).toMatch(/,added It has a new lease/);
+});
+
+it('several lines that are pasted into a setting of one line keep their line breaks', async () => {
+  const { form, editor } = formOf({ a: '<old>' });
+  const field = form.get<HTMLInputElement>('li input');
+  field.element.setSelectionRange(1, 4);
+  await field.trigger('paste', { clipboardData: { getData: () => 'one\r\ntwo' } });
+  expect(editor.shown('a')).toBe(patternText.escapedOf('<one\ntwo>'));
+  expect(form.find('li textarea').exists()).toBe(true);
+});
+
+it('names that differ only in a blank look different', () => {
+  const { form } = formOf({ port: '1', 'port ': '2' });
+  expect(form.findAll('li').map((row) => row.find('.blank').exists())).toEqual([false, true]);
 });

@@ -44,3 +44,20 @@ it('a rollback first shows what it writes, and stays with that when the history 
   await list.get('dialog button:last-child').trigger('click');
   expect(send.mock.calls).toMatchObject([[[{ name: 'a', value: 'good' }]]]);
 });
+
+it('an earlier change that added a setting can be rolled back, unless it was the first', () => {
+  setActivePinia(createPinia());
+  const revisions = ['3', '2'];
+  const state = sampleSite(
+    revisions.map((revision) => sampleEntry({ name: revision, value: 'on', createRevision: revision })),
+    revisions.map((revision) => ({
+      revision,
+      at: null,
+      isSum: false,
+      keys: [{ name: revision, service: '', before: null, after: 'on' }],
+    })),
+  );
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
+  const list = mount(ConfigHistory, { props: { editor, history: state.history } });
+  expect(list.findAll('li').map((row) => row.find('button').exists())).toEqual([true, false]);
+});

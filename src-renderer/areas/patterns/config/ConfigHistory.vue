@@ -6,6 +6,7 @@ import { CANARY, SCHEMA } from '@shared/patterns/config';
 import { computed, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
+import KeyText from '../../../values/KeyText.vue';
 import { formatNumber, shortened } from '../../../words/format';
 import { clockOf } from '../site/words';
 import type { ConfigEditor, Draft } from './editor';
@@ -17,11 +18,14 @@ const { editor, history } = defineProps<{ editor: ConfigEditor; history: readonl
 const asked = shallowRef<{ readonly title: string; readonly edits: readonly Draft[] } | null>(null);
 
 const MOST_KEYS = 5;
+const hadKeysBefore = ({ revision }: SiteChange) =>
+  [...editor.entries.values()].some(({ createRevision }) => BigInt(createRevision) < BigInt(revision));
 /** A trial has buttons of its own, and a change that only created all keys is where the configuration began. */
 const changes = computed(() =>
   history.map((change) => {
     const keys = change.keys.filter(({ name }) => name !== CANARY);
-    const isBeginning = change.at === null && keys.every(({ before }) => before === null);
+    const isBeginning =
+      change.at === null && keys.every(({ before }) => before === null) && !hadKeysBefore(change);
     return {
       ...change,
       title: t(change.isSum ? 'patterns.history.rollBackUpTo' : 'patterns.history.rollBackOf', {
@@ -75,8 +79,8 @@ const changes = computed(() =>
         }}</template>
         <template v-else-if="name === SCHEMA">{{ t('patterns.history.schema') }}</template>
         <template v-else
-          >{{ shortened(name, 60) }}: {{ editor.briefly(before, 16) }} →
-          <span class="text-ink">{{ editor.briefly(after) }}</span></template
+          ><KeyText :text="shortened(name, 60)" one-line />: {{ editor.briefly(before, 16, after) }} →
+          <span class="text-ink">{{ editor.briefly(after, 60, before) }}</span></template
         >
       </p>
       <p v-if="keys.length > MOST_KEYS" class="text-ink-muted">

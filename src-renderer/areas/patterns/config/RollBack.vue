@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import KeyText from '../../../values/KeyText.vue';
 import { shortened } from '../../../words/format';
 import type { ConfigEditor, Draft } from './editor';
 
@@ -13,6 +15,9 @@ const { editor, title, edits } = defineProps<{
   edits: readonly Draft[];
 }>();
 const emit = defineEmits<{ close: [] }>();
+
+/** The fewer keys change, the more of each value is shown. Characters. */
+const longest = computed(() => Math.max(60, Math.floor(1000 / edits.length)));
 
 const keepsLease = ({ value, lease, readLease }: Draft) =>
   value !== null &&
@@ -35,11 +40,11 @@ function confirm(): void {
   >
     <ul class="space-y-2 text-sm wrap-anywhere">
       <li v-for="edit in edits" :key="edit.name">
-        <p class="font-mono font-medium">{{ shortened(editor.prefix + edit.name) }}</p>
+        <p class="font-mono font-medium"><KeyText :text="shortened(editor.prefix + edit.name)" /></p>
         <p class="text-ink-muted">
-          {{ editor.briefly(edit.read, 60, edit.value) }} →
+          {{ editor.briefly(edit.read, longest, edit.value) }} →
           <span v-if="edit.value === null" class="text-danger">{{ t('patterns.history.deleted') }}</span>
-          <span v-else class="text-ink">{{ editor.briefly(edit.value, 60, edit.read) }}</span>
+          <span v-else class="text-ink">{{ editor.briefly(edit.value, longest, edit.read) }}</span>
         </p>
         <p v-if="keepsLease(edit)" class="text-warn">{{ t('patterns.history.keepsLease') }}</p>
       </li>

@@ -3,7 +3,8 @@ import { Trash2, Undo2 } from '@lucide/vue';
 import { isOfType, type Property, typeOf } from '@shared/patterns/config';
 import { escapedOf } from '@shared/patterns/text';
 import { maskSecrets } from '@shared/values/secrets';
-import { computed, ref, useId, useTemplateRef, watch } from 'vue';
+import { SIGNS } from '@shared/values/signs';
+import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -12,6 +13,7 @@ import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import KeyText from '../../../values/KeyText.vue';
 import { shortened } from '../../../words/format';
 import { type ConfigEditor, LONGEST_VALUE } from './editor';
 import { hasSecret, readingOf } from './reading';
@@ -36,13 +38,14 @@ const text = computed({
 });
 const savedText = computed(() => readingOf(editor.saved(name)).plain ?? '');
 const type = computed(() => typeOf(savedText.value, property));
-/** A browser's fields change carriage returns. Other control characters are hard to see there, and slow to draw. */
+/** A browser's fields change carriage returns. They also hide characters that change how a value reads. */
 const isEditable = computed(
   () =>
     plain.value !== null &&
     savedText.value.length <= LONGEST_VALUE &&
     !/[\r\0]/.test(plain.value) &&
-    !/[^\P{Cc}\t\n]/u.test(savedText.value),
+    !savedText.value.includes('\r') &&
+    savedText.value.search(SIGNS) < 0,
 );
 /** A field that the user types a password into stays until the edit ends, or the secrets are hidden again. */
 const isTyped = ref(false);
@@ -74,6 +77,26 @@ function keepMine(): void {
   row.value?.querySelector<HTMLElement>('input, textarea, button, a')?.focus();
   if (draft.value) editor.keepMine(draft.value);
 }
+const hasLines = computed(() => type.value === 'json' || (savedText.value + text.value).includes('\n'));
+const field = () => row.value?.querySelector<HTMLInputElement | HTMLTextAreaElement>('input, textarea');
+// One field replaces the other, and takes over its caret.
+watch(hasLines, async () => {
+  const before = field();
+  if (!before || before !== document.activeElement) return;
+  const caret = text.value.length - before.value.length + (before.selectionEnd ?? 0);
+  await nextTick();
+  field()?.focus();
+  field()?.setSelectionRange(caret, caret);
+});
+/** A field of one line would turn line breaks into blanks. */
+function onPaste(event: ClipboardEvent): void {
+  const pasted = event.clipboardData?.getData('text/plain').replace(/\r\n?/g, '\n') ?? '';
+  const input = field();
+  if (!input || hasLines.value || !pasted.trimEnd().includes('\n')) return;
+  event.preventDefault();
+  const { value, selectionStart, selectionEnd } = input;
+  text.value = value.slice(0, selectionStart ?? 0) + pasted + value.slice(selectionEnd ?? 0);
+}
 const leaseChange = computed(() => draft.value && editor.leaseChangeOf(draft.value));
 const typeText = computed(() => t(`patterns.config.type.${type.value}`));
 </script>
@@ -85,7 +108,9 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
     :class="draft ? 'border-accent' : 'border-transparent'"
   >
     <label :for="id" class="min-w-0">
-      <span class="block truncate font-mono text-sm" :data-hint="label">{{ label }}</span>
+      <span class="block truncate font-mono text-sm" :data-hint="label"
+        ><KeyText :text="label" one-line
+      /></span>
       <span class="block truncate text-xs text-ink-muted">{{
         shortened(property?.description ?? typeText)
       }}</span>
@@ -110,13 +135,14 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
       {{ editor.briefly(editor.shown(name), 200) }}
     </p>
     <component
-      :is="type === 'json' || (savedText + text).includes('\n') ? UiTextArea : UiTextInput"
+      :is="hasLines ? UiTextArea : UiTextInput"
       v-else
       :id="id"
       v-model="text"
       mono
       :invalid="problems.length > 0"
       :described-by="`${id}-notes`"
+      @paste="onPaste"
     />
     <UiIconButton
       :icon="draft ? Undo2 : Trash2"
