@@ -25,6 +25,7 @@ it('any keys and values are read back exactly', () => {
 it.each([
   ['a: 1\nb: c: d', 'syntax', 2],
   ['a: {b: 1}\na/b: 2', 'twice', 2],
+  ['a: 1\n---\nb: 2', 'documents', 2],
   ['a: &x 1\nb: *x', 'shape', 2],
   ['', 'shape', 1],
   ['a: {}', 'shape', 1],

@@ -6,7 +6,7 @@ export type Texts = ReadonlyMap<string, string>;
 
 /** Why a text describes no keys. Lines count from 1. */
 export interface YamlMistake {
-  readonly why: 'syntax' | 'twice' | 'shape';
+  readonly why: 'syntax' | 'documents' | 'twice' | 'shape';
   readonly line: number;
   readonly detail: string;
 }
@@ -73,7 +73,10 @@ export function fromYaml(text: string, delimiter: string): Texts | YamlMistake {
     stringKeys: true,
     prettyErrors: false,
   });
-  if (errors[0]) return { why: 'syntax', line: lineAt(errors[0].pos[0]), detail: errors[0].message };
+  if (errors[0]) {
+    const { code, pos, message } = errors[0];
+    return { why: code === 'MULTIPLE_DOCS' ? 'documents' : 'syntax', line: lineAt(pos[0]), detail: message };
+  }
   const texts = new Map<string, string>();
   const mistakes: YamlMistake[] = [];
   function visit(node: unknown, path: readonly string[]): void {

@@ -12,6 +12,7 @@ export default {
   },
   mistake: {
     syntax: 'Line {line}: {detail}',
+    documents: 'Line {line}: a second document begins here. Put all keys in one.',
     twice: 'Line {line}: {detail} is defined twice.',
     shape:
       'Line {line}: use only mappings and lists of scalars, without aliases or tags. Put anything else in quotes.',
