@@ -43,7 +43,7 @@ export const watchOptions = v.object({
 export type WatchOptions = v.InferOutput<typeof watchOptions>;
 export const defaultOptions: WatchOptions = { withPrevious: true, types: 'all', budget: 'medium' };
 
-/** Why an alert would miss changes on a watch with these options; null when it would not. */
+/** Why an alert or a filter would misjudge changes on a watch with these options; null when it would not. */
 export function blindSpot(
   rule: Pick<AlertRule, 'changes' | 'condition'>,
   { types, withPrevious }: WatchOptions,

@@ -137,3 +137,10 @@ it.each<[string, Partial<EventFilter>]>([
   expect([...log.span(0, 2)].map((entry) => matches?.(entry))).toEqual([false, true]);
   for (const search of searches) expect(search.mock.calls.flat()).not.toContainEqual(Buffer.from(almost));
 });
+
+it('a change whose previous value is unknown does not count as unchanged', () => {
+  const log = new EventLog();
+  log.add([create(EventSchema, { kv: event(2n).kv })], 0);
+  const matches = matcherOf({ condition: { ...noCondition, test: 'changed' } });
+  expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([true]);
+});

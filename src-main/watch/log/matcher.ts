@@ -72,7 +72,8 @@ function byValue({ field, test, operand }: Condition): Matcher | null {
     if (test !== 'changed' || entry.chunk.what(entry.index) !== place.modified)
       return now !== null && holds(now);
     const previous = previousOf(entry);
-    if (!previous) return false;
+    // It may have changed, and hiding it would say that it has not.
+    if (!previous) return true;
     const before = read(previous);
     return now && before ? !now.equals(before) : now !== before;
   };

@@ -288,6 +288,14 @@ describe('the watch area', () => {
     expect(wrapper.get('[role="alert"]').text()).toContain('The disk is full');
   });
 
+  it('says what a filter cannot tell without previous values', async () => {
+    const watch = watchOf('a');
+    state.value = { watches: [{ ...watch, options: { ...watch.options, withPrevious: false } }] };
+    const wrapper = area();
+    useWatchFilter().form.test = 'changed';
+    await expect.poll(() => wrapper.text()).toContain('every modification counts as changed');
+  });
+
   it('filters in the engine, refuses an invalid search, and says when nothing matches', async () => {
     vi.useFakeTimers();
     try {

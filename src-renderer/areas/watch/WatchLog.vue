@@ -1,6 +1,12 @@
 <script setup lang="ts">
 import { Eye, EyeOff, FunnelX } from '@lucide/vue';
-import type { EventRow, WatchInfo, WatchQuery, WatchRow } from '@shared/contract/watch';
+import {
+  blindSpot,
+  type EventRow,
+  type WatchInfo,
+  type WatchQuery,
+  type WatchRow,
+} from '@shared/contract/watch';
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
@@ -106,6 +112,7 @@ const empty = computed(() => {
   return whyEmpty(info);
 });
 const withPrevious = computed(() => info.options.withPrevious);
+const blind = computed(() => blindSpot(filter.applied, info.options));
 const what = computed(() => rangeName(info.range));
 defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
 </script>
@@ -120,6 +127,9 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
       @pause="watches.togglePause(info)"
       @clear="watches.clear(info.id)"
     />
+    <p v-if="blind" class="border-b border-line px-3 py-1 text-sm text-warn" role="status">
+      {{ t(`watch.blind.${blind}`) }}
+    </p>
     <div v-if="error !== null" class="p-3"><UiFailure :error="error" /></div>
     <div class="flex min-h-0 flex-1">
       <div class="flex min-w-0 flex-1 flex-col">

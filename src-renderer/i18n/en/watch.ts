@@ -241,6 +241,11 @@ export default {
       'Another cluster answers at this address. The watch was at revision {last} of the first cluster and continues after revision {revision} of this one',
     ended: 'Ended: {reason}',
   },
+  blind: {
+    unwatched: 'This watch does not receive the kind of change that the filter asks for.',
+    cannotCompare: 'This watch has no previous values, so every modification counts as changed.',
+    deletedUnknown: 'This watch has no previous values, so no deletion matches this condition.',
+  },
   empty: {
     noConnection: 'No cluster, nothing to watch',
     noConnectionText: 'Create a cluster or connect to one to follow every change to its keys here, live.',
