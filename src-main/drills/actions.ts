@@ -1,6 +1,7 @@
 import { type DatabaseTask, type DrillAction, type NodeVerb, nodeVerbs } from '@shared/contract/drill-script';
 import type { DrillNote } from '@shared/contract/drills';
 import type { ClusterNode } from '@shared/contract/local';
+import { Failure } from '../base/failure';
 import { put } from '../etcd/calls/kv';
 import { KV } from '../etcd/gen/kv_pb';
 import { defragment, disarm, presentRevision } from '../members/alarm-steps';
@@ -61,15 +62,7 @@ async function* onNodes(
     resume: (node) => clusters.resumeNode(id, node),
     'cut-off': (node) => clusters.disturb(id, { kind: 'cut-off', node }),
     flap: (node) => clusters.disturb(id, { kind: 'cut-off', node, flap: FLAP }),
-    'fail-disk': async (node) => {
-      await clusters.onData(id, node, 'failDisk');
-      subject.timeline.add({
-        at: Date.now() * 1000,
-        node,
-        what: { kind: 'damaged', how: 'failDisk' },
-        line: null,
-      });
-    },
+    'fail-disk': (node) => subject.failDisk(node),
     replace: (node) => clusters.replaceNode(id, node),
   };
   if (verb === 'cut-off' && nodes.length > 1 && rest.length > 0)
@@ -102,16 +95,17 @@ async function splitInto(count: number, subject: Subject): Promise<void> {
   await subject.clusters.disturb(subject.id, { kind: 'split', groups });
 }
 
-async function writeOften(times: number, { client, signal }: Subject): Promise<void> {
+async function writeOften(times: number, subject: Subject): Promise<void> {
   let left = times;
   const writer = async () => {
-    while (left-- > 0) await put(client, { key: PROBE_KEY }, { signal });
+    while (left-- > 0) await subject.whenLed((options) => put(subject.client, { key: PROBE_KEY }, options));
   };
   await Promise.all(Array.from({ length: WRITERS }, writer));
 }
 
 async function onDatabase(task: DatabaseTask, subject: Subject): Promise<void> {
   const { id, clusters, client, signal, running } = subject;
+  if (running.length === 0) throw new Failure('DRILL_NO_TARGET', { target: 'survivor' });
   switch (task) {
     case 'fill':
       return subject.fill();
@@ -127,6 +121,6 @@ async function onDatabase(task: DatabaseTask, subject: Subject): Promise<void> {
       return;
     case 'disarm':
       await clusters.observer(id).refresh();
-      for (const alarm of subject.alarms) await disarm(client, alarm, { signal });
+      for (const alarm of subject.alarms) await subject.whenLed((options) => disarm(client, alarm, options));
   }
 }

@@ -136,6 +136,7 @@ export class Drill implements Disposable {
       for (const [index, step] of this.#order.script.steps.entries())
         if (!(await this.#take(index, step, subject))) break;
       this.#tell({ phase: { kind: 'checking' } });
+      await subject.endFailingDisks();
       await this.#perform(RESTORE, subject);
       const isBack = subject.alarms.length > 0 || (await subject.expect('healthy'));
       if (!isBack) this.#note({ kind: 'expected', what: 'healthy', isMet: false });

@@ -6,6 +6,8 @@ import { Failure, isFailure } from '../base/failure';
 import { pause } from '../base/live';
 import { put, range } from '../etcd/calls/kv';
 import { kvCalls } from '../etcd/calls/kv-answers';
+import { asFailure } from '../etcd/failures';
+import type { CallOptions } from '../etcd/links/channel';
 import type { EtcdClient } from '../etcd/links/client';
 import type { LocalClusters } from '../local/local-clusters';
 import type { Timeline } from '../timeline/timeline';
@@ -25,6 +27,8 @@ export const PROBE_KEY = Buffer.from('quorate-drill/probe');
 /** The cluster of a drill: who is who in it, and whether it is as expected. Throws NOT_FOUND once it is deleted, and as `signal` does. */
 export class Subject {
   #filledBytes = 0;
+  /** The processes whose disks were made to fail. */
+  readonly #doomed = new Set<number>();
   /** The nodes of the latest action, and who led before the latest fault. */
   #chosen: readonly ClusterNode[] = [];
   #ledBefore: MembersState['leader'] = null;
@@ -177,12 +181,49 @@ export class Subject {
     return (await Promise.all(tries)).some(Boolean);
   }
 
-  /** Writes until etcd refuses. DRILL_FILL_LIMIT. */
+  /** Runs a write. It waits a minute for a leader, since only a later step might bring one back: DRILL_NO_TARGET. */
+  async whenLed(write: (options: CallOptions) => Promise<unknown>): Promise<void> {
+    const unsent = AbortSignal.timeout(EXPECTED_WITHIN_MS);
+    try {
+      await write({ signal: this.signal, unsent });
+    } catch (error) {
+      throw unsent.aborted ? new Failure('DRILL_NO_TARGET', { target: 'leader' }, { cause: error }) : error;
+    }
+  }
+
+  /** Writes until etcd has no space left. DRILL_FILL_LIMIT, and as `whenLed` and a put. */
   async fill(): Promise<void> {
     const filler = { key: PROBE_KEY, value: Buffer.alloc(FILLER_BYTES, '.') };
-    for (; this.#filledBytes < this.mostFillMib * 2 ** 20; this.#filledBytes += FILLER_BYTES)
-      if (!(await succeeds(put(this.client, filler, { signal: this.signal })))) return;
+    for (; this.#filledBytes < this.mostFillMib * 2 ** 20; this.#filledBytes += FILLER_BYTES) {
+      const failure = await this.whenLed((options) => put(this.client, filler, options)).then(
+        () => null,
+        asFailure,
+      );
+      if (failure?.code === 'NO_SPACE') return;
+      this.#refuseFullDisk();
+      if (failure && failure.code !== 'OUTCOME_UNKNOWN') throw failure;
+    }
     throw new Failure('DRILL_FILL_LIMIT', { mib: this.mostFillMib });
+  }
+
+  /** Makes the disk of a node fail, until its process ends. */
+  async failDisk(node: string): Promise<void> {
+    const state = this.cluster.nodes.find(({ name }) => name === node)?.state;
+    await this.clusters.onData(this.id, node, 'failDisk');
+    if (state && 'pid' in state) this.#doomed.add(state.pid);
+    this.timeline.add({
+      at: Date.now() * 1000,
+      node,
+      what: { kind: 'damaged', how: 'failDisk' },
+      line: null,
+    });
+  }
+
+  /** Kills the nodes whose disks fail, and which have not noticed it yet. They would end after all others were started. */
+  async endFailingDisks(): Promise<void> {
+    for (const { name, state } of this.cluster.nodes)
+      if ('pid' in state && this.#doomed.has(state.pid))
+        await succeeds(this.clusters.killNode(this.id, name));
   }
 
   async #until(isTrue: () => boolean | Promise<boolean>): Promise<boolean> {

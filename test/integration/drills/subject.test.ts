@@ -2,6 +2,7 @@ import type { DrillAction } from '@shared/contract/drill-script';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Failure } from '../../../src-main/base/failure';
 import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import { orCancelled } from '../../../src-main/etcd/signals';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { Timeline } from '../../../src-main/timeline/timeline';
 import { perform } from '../../../src-main/drills/actions';
@@ -12,16 +13,17 @@ async function healthy() {
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 20_000));
   onTestFinished(() => clock.mockRestore());
-  const nodes = ['n1', 'n2', 'n3'].map((name) => ({ name, state: { kind: 'up', pid: 1 }, joins: null }));
+  const nodes = ['n1', 'n2', 'n3'].map((name, pid) => ({ name, state: { kind: 'up', pid }, joins: null }));
   const members = { leader: { name: 'n1', term: '2' } };
   const clusters = {
     state: { value: { clusters: [{ id: 'c', nodes, faults: [] }] } },
     observer: () => ({ state: { value: members } }),
     killNode: () => Promise.resolve(),
+    onData: () => Promise.resolve(),
     pauseNode: () => Promise.resolve(),
     startNode: () => Promise.resolve(),
   } as unknown as LocalClusters;
-  const client = { callAt: () => Promise.resolve() } as unknown as EtcdClient;
+  const client = { callAt: () => Promise.resolve(), call: () => Promise.resolve() } as unknown as EtcdClient;
   const subject = new Subject('c', clusters, client, new Timeline(), new AbortController().signal);
   await subject.expect('healthy');
   return { subject, nodes, members, act: (action: DrillAction) => perform(action, subject).next() };
@@ -73,4 +75,33 @@ it.each([0, 1, 2])('a node that is to join starts after the others, also from pl
   for (const [at, node] of nodes.entries())
     Object.assign(node, { state: { kind: 'stopped' }, joins: at === place ? 'voter' : null });
   expect((await act({ start: 'all' })).value).toHaveProperty('nodes.2', `n${place + 1}`);
+});
+
+it.each<DrillAction>([{ write: 1 }, { database: 'fill' }])(
+  '%j gives up when no leader comes',
+  async (action) => {
+    const { subject, act } = await healthy();
+    const minute = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(AbortSignal.abort());
+    onTestFinished(() => minute.mockRestore());
+    vi.spyOn(subject.client, 'call').mockImplementation((_method, _request, options) =>
+      orCancelled(new Promise(() => undefined), options?.unsent, 'Put'),
+    );
+    await expect(act(action)).rejects.toMatchObject({ code: 'DRILL_NO_TARGET', data: { target: 'leader' } });
+  },
+);
+
+it('a database that nobody reaches counts as neither filled nor defragmented', async () => {
+  const { subject, nodes, act } = await healthy();
+  vi.spyOn(subject.client, 'call').mockRejectedValue(new Failure('WRITE_DROPPED', {}));
+  await expect(act({ database: 'fill' })).rejects.toMatchObject({ code: 'WRITE_DROPPED' });
+  for (const { state } of nodes) state.kind = 'paused';
+  await expect(act({ database: 'defragment' })).rejects.toMatchObject({ code: 'DRILL_NO_TARGET' });
+});
+
+it('the clean-up ends a node that still runs on a failing disk', async () => {
+  const { subject, act } = await healthy();
+  const kill = vi.spyOn(subject.clusters, 'killNode');
+  await act({ 'fail-disk': 'n2' });
+  await subject.endFailingDisks();
+  expect(kill).toHaveBeenCalledExactlyOnceWith('c', 'n2');
 });
