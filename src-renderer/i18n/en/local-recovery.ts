@@ -33,6 +33,7 @@ export default {
     quorumBack: 'The cluster has a quorum again',
     quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',
+    maybeBehind: '{node} may be behind {known}. Any writes that it lacks would be lost.',
     behind: '{node} is behind {ahead}. Choose {ahead} to keep more writes.',
     cutOff: 'cut off; {hint}',
     choose:

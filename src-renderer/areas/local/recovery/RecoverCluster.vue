@@ -108,6 +108,11 @@ const ahead = computed(() => {
   const isKnown = own && most && !hadAuth.value && !isBusy.value && !isDone.value;
   return isKnown && BigInt(most) > BigInt(own) ? best.value?.name : undefined;
 });
+/** The best node, if its last entry is known and that of the chosen one is not. */
+const known = computed(() => {
+  const [own, most] = [chosen.value, best.value].map((view) => view && indexOf(view));
+  return !own && most && !isBusy.value && !isDone.value ? best.value?.name : undefined;
+});
 // When the quorum returns and is lost again, the earlier choice is out of date.
 watch([open, isNeedless], () => {
   picked.value = null;
@@ -145,6 +150,9 @@ async function confirm(): Promise<void> {
         :busy="isBusy"
         ><p v-if="ahead" class="text-warn">
           {{ t('local.recovery.node.behind', { node: survivor, ahead }) }}
+        </p>
+        <p v-else-if="known" class="text-warn">
+          {{ t('local.recovery.node.maybeBehind', { node: survivor, known }) }}
         </p>
         <p v-if="isDowngrading && nodes.length > 1" class="text-warn">
           {{ t('local.recovery.node.isDowngrading') }}

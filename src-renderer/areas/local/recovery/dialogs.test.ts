@@ -38,6 +38,18 @@ it('suggests a node that runs, and does not claim that the others still have the
   expect(text.match(/ha[sd] entries/g)).toEqual(['had entries', 'had entries', 'has entries']);
 });
 
+it('warns of a node whose last entry is unknown', async () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, up]);
+  const nodes = viewNodes(cluster, sampleMembers([sampleRow(2)]), sampleTrail);
+  const dialog = mount(RecoverCluster, {
+    props: { open: true, cluster, nodes },
+    global: { stubs: { UiDialog } },
+  });
+  await dialog.get('[role=radio]').trigger('click');
+  expect(dialog.text()).toContain('n1 may be behind n3');
+});
+
 it('follows the best node until the user picks one, warns of a worse one, and forgets it in the next outage', async () => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([killed, killed, up]);
