@@ -289,3 +289,16 @@ it('stops saying that the password is wrong once a read works, and keeps the edi
   expect(open.saveError.value).toBeNull();
   expect(open.draft.value?.text).toBe('new');
 });
+
+it('a read that a save has overtaken does not bring back the old value', async () => {
+  const open = await opened();
+  let answer = (): void => undefined;
+  calls.get.mockReturnValue(
+    new Promise((resolve) => (answer = () => resolve({ current: now, revision: '2' }))),
+  );
+  void open.reload();
+  await saves(open, 'new', () => hears({ kind: 'put', revision: '3' }));
+  answer();
+  await flushPromises();
+  expect([open.view.shown.value.text, compared().at(-1)]).toEqual(['new', '3']);
+});

@@ -173,7 +173,13 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   /** Returns how many bytes there are to show. */
   async function get(why: Why): Promise<number> {
     const wanted = { connection, key, revision: null, unasked: why !== 'asked', decode: true };
+    const before = state.value;
     const answer = await engine.keys.get(wanted, { signal: abort.signal });
+    // A save has overtaken the read, whose answer may be older.
+    if (state.value !== before) {
+      next ??= 'unsure';
+      return 0;
+    }
     if (answer.current) decodedAhead.set(answer.current.value, answer);
     take(answer.current, answer.revision, answer.clusterId);
     return (answer.decoded?.content ?? answer.current?.value ?? NOTHING).length;
