@@ -111,6 +111,7 @@ export default {
     },
     otherType: 'This is no longer {type}.',
     masked: 'Choose “Show secrets” to read or edit this value',
+    invisible: 'This value has invisible characters.',
     inKeys: 'Edit it under Keys',
     undo: 'Undo the edit of {name}',
     remove: 'Delete {name}',

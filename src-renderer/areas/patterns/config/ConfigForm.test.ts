@@ -47,7 +47,7 @@ it.each(['\u0001', '\u202e', '\u200b'])(
   'a value with the hidden character number %# gets no field',
   (hidden) => {
     const { form } = formOf({ a: `a${hidden}b`, b: 'a\tb' });
-    expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
+    expect(form.findAll('li').map((row) => row.find('textarea').exists())).toEqual([false, true]);
   },
 );
 
@@ -55,7 +55,7 @@ it('a long value that is taken from elsewhere stays whole, and out of its field'
   const { form, editor } = formOf({ a: 'b' });
   editor.set('a', LONG);
   await nextTick();
-  expect(form.get<HTMLInputElement>('li input').element.value).toHaveLength(0);
+  expect(form.get<HTMLTextAreaElement>('li textarea').element.value).toHaveLength(0);
   expect(editor.draftOf('a')?.value).toBe(LONG);
 });
 
@@ -70,17 +70,17 @@ it('a password is hidden in the form and in a trial until the user asks for it',
   const { form, editor } = formOf({ dsn: DSN, $canary: JSON.stringify({ apps: ['app-1'], edits }) });
   expect(form.text()).toContain('dsn: postgres://app:••••••••@db/shop2');
   expect(form.html()).not.toContain('hunter2');
-  expect(form.find('li input').exists()).toBe(false);
+  expect(form.find('li textarea').exists()).toBe(false);
   editor.toggleSecrets();
   await nextTick();
-  expect(form.get<HTMLInputElement>('li input').element.value).toBe(DSN);
+  expect(form.get<HTMLTextAreaElement>('li textarea').element.value).toBe(DSN);
 });
 
 it('a field stays while a password is typed into it, but one that is taken from elsewhere is hidden', async () => {
   const { form, editor } = formOf({ taken: '', typed: '' });
   editor.set('taken', DSN);
-  await form.get('li:last-child input').setValue(DSN);
-  expect(form.findAll('li').map((row) => row.find('input').exists())).toEqual([false, true]);
+  await form.get('li:last-child textarea').setValue(DSN);
+  expect(form.findAll('li').map((row) => row.find('textarea').exists())).toEqual([false, true]);
   expect(editor.drafts.map(({ value }) => value)).toEqual([DSN, DSN]);
 });
 
@@ -126,13 +126,18 @@ it('a conflict shows where a long value changed, and a new lease', () => {
   expect(mount(SettingRow, { props: { editor, name: 'a' } }).text()).toMatch(/,added It has a new lease/);
 });
 
-it('several lines that are pasted into a setting of one line keep their line breaks', async () => {
-  const { form, editor } = formOf({ a: '<old>' });
-  const field = form.get<HTMLInputElement>('li input');
-  field.element.setSelectionRange(1, 4);
-  await field.trigger('paste', { clipboardData: { getData: () => 'one\r\ntwo' } });
-  expect(editor.shown('a')).toBe(patternText.escapedOf('<one\ntwo>'));
-  expect(form.find('li textarea').exists()).toBe(true);
+it('a setting keeps its field, and so its undo history, when it gets line breaks', async () => {
+  const { form, editor } = formOf({ a: 'old' });
+  const field = form.get('li textarea');
+  await field.setValue('one\ntwo');
+  expect(editor.shown('a')).toBe(patternText.escapedOf('one\ntwo'));
+  expect(form.get('li textarea').element).toBe(field.element);
+});
+
+it('an edit with an invisible character says so before it is saved', async () => {
+  const { form } = formOf({ a: 'old' });
+  await form.get('li textarea').setValue('ad\u200bmin');
+  expect(form.text()).toContain('has invisible characters');
 });
 
 it('names that differ only in a blank look different', () => {

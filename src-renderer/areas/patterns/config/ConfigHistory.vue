@@ -79,9 +79,10 @@ const changes = computed(() =>
         }}</template>
         <template v-else-if="name === SCHEMA">{{ t('patterns.history.schema') }}</template>
         <template v-else
-          ><KeyText :text="shortened(name, 60)" one-line />: {{ editor.briefly(before, 16, after) }} →
-          <span class="text-ink">{{ editor.briefly(after, 60, before) }}</span></template
-        >
+          ><KeyText :text="shortened(name, 60)" one-line />:
+          <KeyText :text="editor.briefly(before, 16, after)" one-line /> →
+          <KeyText class="text-ink" :text="editor.briefly(after, 60, before)" one-line
+        /></template>
       </p>
       <p v-if="keys.length > MOST_KEYS" class="text-ink-muted">
         {{ t('patterns.history.more', { n: keys.length - MOST_KEYS }) }}

@@ -42,9 +42,9 @@ function confirm(): void {
       <li v-for="edit in edits" :key="edit.name">
         <p class="font-mono font-medium"><KeyText :text="shortened(editor.prefix + edit.name)" /></p>
         <p class="text-ink-muted">
-          {{ editor.briefly(edit.read, longest, edit.value) }} →
+          <KeyText :text="editor.briefly(edit.read, longest, edit.value)" /> →
           <span v-if="edit.value === null" class="text-danger">{{ t('patterns.history.deleted') }}</span>
-          <span v-else class="text-ink">{{ editor.briefly(edit.value, longest, edit.read) }}</span>
+          <KeyText v-else class="text-ink" :text="editor.briefly(edit.value, longest, edit.read)" />
         </p>
         <p v-if="keepsLease(edit)" class="text-warn">{{ t('patterns.history.keepsLease') }}</p>
       </li>

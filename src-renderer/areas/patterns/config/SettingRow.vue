@@ -4,7 +4,7 @@ import { isOfType, type Property, typeOf } from '@shared/patterns/config';
 import { escapedOf } from '@shared/patterns/text';
 import { maskSecrets } from '@shared/values/secrets';
 import { SIGNS } from '@shared/values/signs';
-import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
+import { computed, ref, useId, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -12,7 +12,6 @@ import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiTextArea from '../../../ui/form/UiTextArea.vue';
-import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import KeyText from '../../../values/KeyText.vue';
 import { shortened } from '../../../words/format';
 import { type ConfigEditor, LONGEST_VALUE } from './editor';
@@ -78,24 +77,11 @@ function keepMine(): void {
   if (draft.value) editor.keepMine(draft.value);
 }
 const hasLines = computed(() => type.value === 'json' || (savedText.value + text.value).includes('\n'));
-const field = () => row.value?.querySelector<HTMLInputElement | HTMLTextAreaElement>('input, textarea');
-// One field replaces the other, and takes over its caret.
-watch(hasLines, async () => {
-  const before = field();
-  if (!before || before !== document.activeElement) return;
-  const caret = text.value.length - before.value.length + (before.selectionEnd ?? 0);
-  await nextTick();
-  field()?.focus();
-  field()?.setSelectionRange(caret, caret);
-});
-/** A field of one line would turn line breaks into blanks. */
-function onPaste(event: ClipboardEvent): void {
-  const pasted = event.clipboardData?.getData('text/plain').replace(/\r\n?/g, '\n') ?? '';
-  const input = field();
-  if (!input || hasLines.value || !pasted.trimEnd().includes('\n')) return;
+/** Each field is a text area, so that a paste keeps its line breaks. While it has one line, Enter saves. */
+function onEnter(event: KeyboardEvent): void {
+  if (hasLines.value || event.isComposing) return;
   event.preventDefault();
-  const { value, selectionStart, selectionEnd } = input;
-  text.value = value.slice(0, selectionStart ?? 0) + pasted + value.slice(selectionEnd ?? 0);
+  row.value?.closest('form')?.requestSubmit();
 }
 const leaseChange = computed(() => draft.value && editor.leaseChangeOf(draft.value));
 const typeText = computed(() => t(`patterns.config.type.${type.value}`));
@@ -134,15 +120,16 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
     <p v-else-if="isMasked" class="truncate font-mono text-sm" :data-hint="t('patterns.config.masked')">
       {{ editor.briefly(editor.shown(name), 200) }}
     </p>
-    <component
-      :is="hasLines ? UiTextArea : UiTextInput"
+    <UiTextArea
       v-else
       :id="id"
       v-model="text"
       mono
       :invalid="problems.length > 0"
       :described-by="`${id}-notes`"
-      @paste="onPaste"
+      :rows="hasLines ? 3 : 1"
+      :class="{ 'resize-none! overflow-hidden whitespace-pre': !hasLines }"
+      @keydown.enter.exact="onEnter"
     />
     <UiIconButton
       :icon="draft ? Undo2 : Trash2"
@@ -160,6 +147,9 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
         }}
         {{ leaseChange ? t(`patterns.config.${leaseChange}`) : '' }}
         <UiButton size="sm" @click="keepMine">{{ t('patterns.config.keepMine') }}</UiButton>
+      </p>
+      <p v-else-if="draft && text.search(SIGNS) >= 0" class="text-warn">
+        {{ t('patterns.config.invisible') }}
       </p>
       <p v-else-if="draft && draft.value !== null && !isOfType[type](text)" class="text-warn">
         {{ t('patterns.config.otherType', { type: typeText }) }}
