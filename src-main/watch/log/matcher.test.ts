@@ -144,3 +144,10 @@ it('a change whose previous value is unknown does not count as unchanged', () =>
   const matches = matcherOf({ condition: { ...noCondition, test: 'changed' } });
   expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([true]);
 });
+
+it('integers of 64 bits are compared exactly', () => {
+  const log = new EventLog();
+  log.add([create(EventSchema, { kv: { value: Buffer.from('9007199254740993'), modRevision: 2n } })], 0);
+  const matches = matcherOf({ condition: { ...noCondition, test: 'above', operand: '9007199254740992' } });
+  expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([true]);
+});

@@ -81,6 +81,7 @@ function byValue({ field, test, operand }: Condition): Matcher | null {
 
 function comparison(test: Condition['test'], operand: string): (value: Buffer) => boolean {
   const bytes = bytesOf(operand);
+  const bound = numberIn(Buffer.from(operand));
   switch (test) {
     case 'any':
     case 'changed':
@@ -94,14 +95,15 @@ function comparison(test: Condition['test'], operand: string): (value: Buffer) =
     case 'matches':
       return patternOf(operand);
     case 'above':
-      return (value) => numberIn(value) > Number(operand);
+      return (value) => numberIn(value) > bound;
     case 'below':
-      return (value) => numberIn(value) < Number(operand);
+      return (value) => numberIn(value) < bound;
   }
 }
 
-/** NaN when the value is not a number. */
-function numberIn(value: Buffer): number {
+/** NaN when the value is not a number. An integer of 64 bits stays exact. */
+function numberIn(value: Buffer): number | bigint {
   const text = value.toString('latin1').trim();
+  if (/^-?\d{16,20}$/.test(text)) return BigInt(text);
   return text === '' ? NaN : Number(text);
 }

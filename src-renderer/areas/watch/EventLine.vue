@@ -25,8 +25,8 @@ const looks = {
 } as const;
 const pieceLooks = {
   same: '',
-  removed: 'bg-danger/20 text-ink line-through decoration-danger',
-  added: 'bg-ok/20 text-ink no-underline forced-colors:underline',
+  removed: 'bg-danger/20 whitespace-pre text-ink line-through decoration-danger',
+  added: 'bg-ok/20 whitespace-pre text-ink no-underline forced-colors:underline',
 } as const;
 const tags = { same: 'span', removed: 'del', added: 'ins' } as const;
 
