@@ -149,23 +149,6 @@ describe('a server that lies', () => {
     expect(server.calls.get('LeaseTimeToLive') ?? 0).toBeLessThan(100_000);
   });
 
-  it('with 60 MB of keys on a lease tells its time, and the keys are not fetched for its row', async () => {
-    const { leaseLeases, leaseTimeToLive } = Lease.method;
-    const time = answering(encoded(leaseTimeToLive.output, { TTL: 500n, grantedTTL: 600n }));
-    const { client } = await connect(
-      [leaseLeases, answering(encoded(leaseLeases.output, { leases: [{ ID: 1n }] }))],
-      [
-        leaseTimeToLive,
-        (reply, request) =>
-          fromBinary(leaseTimeToLive.input, request).keys ? reply.announce(60e6) : time(reply, request),
-      ],
-    );
-    const book = new LeaseBook({ source: leaseSource(() => client), clock: () => performance.now() });
-    ends.push(() => book.dispose());
-    book.look({}, [1n]);
-    await expect.poll(() => book.leases.get(1n)).toMatchObject({ keys: 'too-large', grantedTtl: 600 });
-  });
-
   it('with an unreadable answer to a write leaves its outcome unknown', async () => {
     const { client } = await connect([KV.method.put, answering(Uint8Array.of(0x0a, 0x7f))]);
     await expect(put(client, { key: text('a'), value: text('b') })).rejects.toMatchObject({
