@@ -1,3 +1,6 @@
+import { jsonOf } from '@shared/patterns/text';
+import { maySlowParser } from '@shared/values/slow-json';
+
 /** Formatted JSON, or where the syntax error is: `at` counts UTF-16 units from 0. */
 export type FormattedJson =
   { readonly ok: true; readonly text: string } | { readonly ok: false; readonly at: number };
@@ -162,13 +165,9 @@ class Copy {
 
 /** Where the syntax error of a text is; null when it is JSON. Much faster than formatting it. */
 export function jsonMistake(text: string): number | null {
-  try {
-    JSON.parse(text);
-    return null;
-  } catch {
-    const found = formatJson(text);
-    return found.ok ? null : found.at;
-  }
+  if (!maySlowParser(text) && jsonOf(text) !== undefined) return null;
+  const found = formatJson(text);
+  return found.ok ? null : found.at;
 }
 
 /** Where the blanks at `at` end. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { maySlowParser } from '../values/slow-json';
 import { edit } from '../contract/patterns';
 import { jsonOf, plainOf } from './text';
 
@@ -24,9 +25,15 @@ const atMost = <T extends v.GenericSchema>(most: number, item: T) =>
 const canary = v.object({ apps: atMost(100, v.string()), edits: atMost(MOST_PROPERTIES, edit) });
 export type Canary = v.InferOutput<typeof canary>;
 
+/** undefined when an escaped value is not JSON, or could freeze the parser. */
+function jsonIn(escaped: string): unknown {
+  const plain = plainOf(escaped);
+  return plain === null || maySlowParser(plain) ? undefined : jsonOf(plain);
+}
+
 /** Reads the escaped value of `CANARY`; null when there is none, or it is something else. */
 export function canaryOf(value = ''): Canary | null {
-  return v.parse(v.fallback(v.nullable(canary), null), jsonOf(plainOf(value)));
+  return v.parse(v.fallback(v.nullable(canary), null), jsonIn(value));
 }
 
 export type SettingType = 'boolean' | 'integer' | 'number' | 'duration' | 'json' | 'string';
@@ -41,10 +48,7 @@ export type Property = v.InferOutput<typeof property>;
 
 /** What a form can use of the escaped value of `SCHEMA`, by the names of the settings. */
 export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefined> {
-  const read = v.safeParse(
-    v.object({ properties: v.record(v.string(), v.unknown()) }),
-    jsonOf(plainOf(schema)),
-  );
+  const read = v.safeParse(v.object({ properties: v.record(v.string(), v.unknown()) }), jsonIn(schema));
   const properties = read.success ? read.output.properties : {};
   const names = Object.keys(properties).slice(0, MOST_PROPERTIES);
   return new Map(

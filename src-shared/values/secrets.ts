@@ -1,3 +1,5 @@
+import { maySlowParser } from './slow-json';
+
 /** Stands for a secret of any length. */
 export const MASK = '••••••••';
 
@@ -84,7 +86,7 @@ function secretsInJson(
   text: string,
 ): { readonly whole?: unknown; readonly secrets: readonly Fields[] } | null {
   if (!/"kind"\s*:\s*"Secret(List)?"/.test(text)) return { secrets: [] };
-  if (text.length > LONGEST_PARSED) return null;
+  if (text.length > LONGEST_PARSED || maySlowParser(text)) return null;
   const found: unknown[] = [];
   function visit(part: unknown, depth: number): boolean {
     if (!hasFields(part)) return true;

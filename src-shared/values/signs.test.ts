@@ -31,3 +31,12 @@ it.each([12, 200])('piles of %i accents count as signs, and take no room', (acce
   const letter = `a${'\u0301'.repeat(accents)}`;
   expect([1000, 3000].map((count) => hasManySigns(letter.repeat(count)))).toEqual([false, true]);
 });
+
+it('every character that joins the letter before it can form a pile', () => {
+  const segmenter = new Intl.Segmenter();
+  const missed = Array.from({ length: 0x20000 }, (_, point) => String.fromCodePoint(point)).filter(
+    (each) =>
+      segmenter.segment(`a${each}`).containing(1)?.index === 0 && `a${each.repeat(11)}`.search(SIGNS) < 0,
+  );
+  expect(missed).toEqual([]);
+});

@@ -4,13 +4,14 @@ const SHAPING = String.raw`\P{ASCII}[\u200c\u200d\p{Variation_Selector}]|\ufe0f(
 /** The pattern of one character that nobody would see. */
 export const UNSEEN = String.raw`${CONTROL}|\p{Default_Ignorable_Code_Point}(?<!${SHAPING})`;
 
-const NO_WIDTH = String.raw`[\p{M}\p{Default_Ignorable_Code_Point}]`;
+/** What joins the letter before it. The Thai and Lao vowel "am" does so without being a mark. */
+const JOINING = String.raw`[\p{M}\p{Grapheme_Extend}\p{Emoji_Modifier}\p{Default_Ignorable_Code_Point}\u0e33\u0eb3]`;
 const MOST_ACCENTS = 10;
 /**
  * The pattern of a letter's accents after the first ten. Accents have no width, so all of them would be on the screen at once:
  * 30 letters with 20,000 accents each take 5 s to draw.
  */
-export const PILE = `${NO_WIDTH}(?<=${NO_WIDTH}{${MOST_ACCENTS + 1}})${NO_WIDTH}{0,65535}`;
+export const PILE = `${JOINING}(?<=${JOINING}{${MOST_ACCENTS + 1}})${JOINING}{0,65535}`;
 
 /** What an editor draws as a sign each (`ui/editor/signs.ts`). A pile is the first group. */
 export const SIGNS = new RegExp(`${UNSEEN}|(${PILE})`, 'gu');

@@ -130,7 +130,9 @@ it('a change of such values shows what changed', async () => {
   for (const [key, value] of values) {
     await watch.event('PUT', key).click();
     const diff = watch.page.getByRole('textbox', { name: 'After' });
-    await expect.poll(async () => (await diff.innerText()).slice(0, 100)).toContain(value.slice(0, 50));
+    await expect
+      .poll(async () => (await diff.innerText()).slice(0, 100))
+      .toContain(value.slice(0, key.includes('accents') ? 11 : 50));
     await watch.event('PUT', 'small').click();
     await expect.poll(() => diff.innerText()).toContain('next value');
   }
@@ -143,6 +145,12 @@ it('a long line of tabs that was removed is not drawn as a whole', async () => {
   const drawn = async () => (await diff.allTextContents()).join('');
   await expect.poll(drawn).toMatch(/first\t+second/);
   expect((await drawn()).length).toBeLessThan(50_000);
+});
+
+it('a hidden character in a removed line gets its sign', async () => {
+  for (const value of ['role=\u202enimda', 'visitor']) await putAll(endpoint, [['role', value]]);
+  await watch.page.getByRole('option').filter({ hasText: 'visitor' }).click();
+  await expect.poll(() => watch.page.getByTitle(/right.to.left override/).count()).toBe(1);
 });
 
 it('many shorter lines of tabs that were removed lie beside the others', async () => {

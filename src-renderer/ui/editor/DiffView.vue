@@ -9,7 +9,7 @@ import { steadyHeights, stopCircles } from './diff/aligning';
 import { copiesFrom } from './diff/copying';
 import { forAnyDepth } from './any-depth';
 import { useEditorPhrases } from './phrases';
-import { removesMuch } from './removed-lines';
+import { removesMuch, removesSigns } from './removed-lines';
 import { basics, reading } from './setup';
 import { withShortLines } from './diff/short-lines';
 import { type ShownDiff, shownDiff } from './diff/shown-diff';
@@ -59,10 +59,11 @@ const hasBreaks = ref(false);
 
 const folding = () => (collapsed ? { collapseUnchanged: { margin: 3, minSize: 6 } } : {});
 
-/** null when too much was removed to draw it between the other lines. */
+/** null when what was removed cannot be drawn between the other lines. */
 function inline(parent: HTMLElement, diff: ShownDiff): EditorView | null {
   const [original, doc, diffConfig] = [documentOf(diff.before), documentOf(diff.after), configOf(diff)];
-  if (removesMuch(original, Chunk.build(original, doc, diffConfig))) return null;
+  const chunks = Chunk.build(original, doc, diffConfig);
+  if (removesMuch(original, chunks) || removesSigns(original, chunks)) return null;
   const merge = unifiedMergeView({ original, mergeControls: false, diffConfig, ...folding() });
   const view = new EditorView({ parent, doc, extensions: [side(afterLabel, after), merge] });
   redrawGaps(view);

@@ -1,5 +1,6 @@
 import type { Chunk } from '@codemirror/merge';
 import type { Text } from '@codemirror/state';
+import { SIGNS } from '@shared/values/signs';
 
 /**
  * What was removed is drawn at once where it stands between the other lines: 30,000 lines take 4 s. Where the texts lie side by
@@ -25,4 +26,9 @@ export function removesMuch(original: Text, chunks: readonly Chunk[]): boolean {
     for (const line of original.sliceString(fromA, toA).split('\n')) effort += effortOf(line);
   }
   return effort > MOST_REMOVED.effort;
+}
+
+/** Whether these chunks remove hidden characters. Between the other lines those would get no sign, and could reorder the text. */
+export function removesSigns(original: Text, chunks: readonly Chunk[]): boolean {
+  return chunks.some(({ fromA, toA }) => original.sliceString(fromA, toA).search(SIGNS) >= 0);
 }
