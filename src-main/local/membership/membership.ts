@@ -196,7 +196,8 @@ export class Membership {
     try {
       await this.#members.ask(node, async (channel) => {
         const member = memberOf(node, await memberList(channel));
-        if (member?.isLearner && node.record.joins === 'voter') {
+        const { joins } = node.record;
+        if (member?.isLearner && joins === 'voter') {
           await promoteMember(channel, member.ID);
           this.#cluster.did({ words: ['member', 'promote'], args: [hexId(member.ID)] });
         }
@@ -205,7 +206,8 @@ export class Membership {
         if (!member) return;
         await saveIndex(channel, this.#cluster);
         await saveCommit(channel);
-        node.joinAs(null);
+        // The user may have asked for its vote meanwhile.
+        if (node.record.joins === joins) node.joinAs(null);
       });
       await this.#cluster.observer().refresh(node.name);
     } catch (error) {
