@@ -2,10 +2,9 @@ import { type DatabaseTask, type DrillAction, type NodeVerb, nodeVerbs } from '@
 import type { DrillNote } from '@shared/contract/drills';
 import type { ClusterNode } from '@shared/contract/local';
 import { Failure } from '../base/failure';
-import { put } from '../etcd/calls/kv';
 import { KV } from '../etcd/gen/kv_pb';
 import { defragment, disarm, presentRevision } from '../members/alarm-steps';
-import { PROBE_KEY, type Subject, succeeds } from './subject';
+import { type Subject, succeeds } from './subject';
 
 const FLAP = { upMs: 1500, downMs: 1500 };
 const WRITERS = 50;
@@ -82,7 +81,7 @@ async function* onNodes(
 function isOpenTo(verb: NodeVerb, { state }: ClusterNode): boolean {
   if (verb === 'resume') return state.kind === 'paused';
   if (verb === 'pause') return 'pid' in state && state.kind !== 'paused';
-  if (verb === 'kill' || verb === 'stop') return 'pid' in state;
+  if (verb === 'kill' || verb === 'stop' || verb === 'fail-disk') return 'pid' in state;
   return verb !== 'start' || !('pid' in state);
 }
 
@@ -98,7 +97,7 @@ async function splitInto(count: number, subject: Subject): Promise<void> {
 async function writeOften(times: number, subject: Subject): Promise<void> {
   let left = times;
   const writer = async () => {
-    while (left-- > 0) await subject.whenLed((options) => put(subject.client, { key: PROBE_KEY }, options));
+    while (left-- > 0) await subject.write();
   };
   await Promise.all(Array.from({ length: WRITERS }, writer));
 }

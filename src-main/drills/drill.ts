@@ -138,7 +138,7 @@ export class Drill implements Disposable {
       this.#tell({ phase: { kind: 'checking' } });
       await subject.endFailingDisks();
       await this.#perform(RESTORE, subject);
-      const isBack = subject.alarms.length > 0 || (await subject.expect('healthy'));
+      const isBack = await subject.recovers();
       if (!isBack) this.#note({ kind: 'expected', what: 'healthy', isMet: false });
     } catch (error) {
       if (isRunning()) void workload.stop();

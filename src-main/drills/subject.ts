@@ -18,11 +18,11 @@ const LOOK_EVERY_MS = 100;
 /** A member with a quorum answers within this time. Milliseconds. */
 const ANSWER_MS = 2000;
 /** Together they outlast an election, and the 7 s for which etcd may wait for a lost read index. */
-const READ_TRIES = 5;
+const TRIES = 5;
 /** `fill` writes values of this size. */
 const FILLER_BYTES = 2 ** 18;
 /** What a drill writes and reads itself, beside its workload. */
-export const PROBE_KEY = Buffer.from('quorate-drill/probe');
+const PROBE_KEY = Buffer.from('quorate-drill/probe');
 
 /** The cluster of a drill: who is who in it, and whether it is as expected. Throws NOT_FOUND once it is deleted, and as `signal` does. */
 export class Subject {
@@ -84,11 +84,18 @@ export class Subject {
     return isMet;
   }
 
+  /** Whether the cluster becomes healthy in time. An alarm ends the wait, since no node counts as healthy while one is raised. */
+  async recovers(): Promise<boolean> {
+    const isBack = await this.#until(() => this.alarms.length > 0 || this.#isHealthy());
+    this.#refuseFullDisk();
+    return isBack;
+  }
+
   /** Whether that node itself serves a read. With a quorum and no link faults it gets several tries, so that a stall is not shown as a refusal. */
   async reads(node: ClusterNode, serializable: boolean): Promise<boolean> {
     const { cluster, running } = this;
     const hasQuorum = running.length >= quorumOf(cluster.nodes.length) && cluster.faults.length === 0;
-    const tries = hasQuorum && running.some(({ name }) => name === node.name) ? READ_TRIES : 1;
+    const tries = hasQuorum && running.some(({ name }) => name === node.name) ? TRIES : 1;
     for (let tried = 0; tried < tries; tried++) if (await this.#answers(node, serializable)) return true;
     return false;
   }
@@ -191,17 +198,26 @@ export class Subject {
     }
   }
 
+  /** Writes the drill's own key. After an unknown outcome it writes again, because a second write does no harm there. */
+  async write(value: Uint8Array = new Uint8Array()): Promise<void> {
+    for (let tried = 1; ; tried++) {
+      try {
+        await this.whenLed((options) => put(this.client, { key: PROBE_KEY, value }, options));
+        return;
+      } catch (error) {
+        this.#refuseFullDisk();
+        if (asFailure(error).code !== 'OUTCOME_UNKNOWN' || tried === TRIES) throw error;
+      }
+    }
+  }
+
   /** Writes until etcd has no space left. DRILL_FILL_LIMIT, and as `whenLed` and a put. */
   async fill(): Promise<void> {
-    const filler = { key: PROBE_KEY, value: Buffer.alloc(FILLER_BYTES, '.') };
+    const filler = Buffer.alloc(FILLER_BYTES, '.');
     for (; this.#filledBytes < this.mostFillMib * 2 ** 20; this.#filledBytes += FILLER_BYTES) {
-      const failure = await this.whenLed((options) => put(this.client, filler, options)).then(
-        () => null,
-        asFailure,
-      );
+      const failure = await this.write(filler).then(() => null, asFailure);
       if (failure?.code === 'NO_SPACE') return;
-      this.#refuseFullDisk();
-      if (failure && failure.code !== 'OUTCOME_UNKNOWN') throw failure;
+      if (failure) throw failure;
     }
     throw new Failure('DRILL_FILL_LIMIT', { mib: this.mostFillMib });
   }

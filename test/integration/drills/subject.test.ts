@@ -64,11 +64,14 @@ it.each([
   expect((await act({ read: 'n1' })).value).toMatchObject({ linearizable, serializable: true });
 });
 
-it('pausing all nodes leaves out one that is down', async () => {
-  const { nodes, act } = await healthy();
-  Object.assign(nodes[1] ?? {}, { state: { kind: 'stopped' } });
-  expect((await act({ pause: 'all' })).value).toHaveProperty('nodes', expect.not.arrayContaining(['n2']));
-});
+it.each<DrillAction>([{ pause: 'all' }, { 'fail-disk': 'all' }])(
+  '%j leaves out a node that is down',
+  async (action) => {
+    const { nodes, act } = await healthy();
+    Object.assign(nodes[1] ?? {}, { state: { kind: 'stopped' } });
+    expect((await act(action)).value).toHaveProperty('nodes', expect.not.arrayContaining(['n2']));
+  },
+);
 
 it.each([0, 1, 2])('a node that is to join starts after the others, also from place %i', async (place) => {
   const { nodes, act } = await healthy();
@@ -104,4 +107,21 @@ it('the clean-up ends a node that still runs on a failing disk', async () => {
   await act({ 'fail-disk': 'n2' });
   await subject.endFailingDisks();
   expect(kill).toHaveBeenCalledExactlyOnceWith('c', 'n2');
+});
+
+it('a write whose outcome is unknown is repeated, five times at most', async () => {
+  const { subject, act } = await healthy();
+  const unknown = new Failure('OUTCOME_UNKNOWN', { endpoint: '', action: 'Put', because: [] });
+  const call = vi.spyOn(subject.client, 'call').mockRejectedValue(unknown);
+  await expect(act({ write: 1 })).rejects.toBe(unknown);
+  expect(call).toHaveBeenCalledTimes(5);
+});
+
+it('an alarm that returns during the clean-up ends the wait', async () => {
+  const { subject, nodes } = await healthy();
+  for (const { state } of nodes) state.kind = 'unhealthy';
+  vi.spyOn(subject, 'alarms', 'get')
+    .mockReturnValueOnce([])
+    .mockReturnValue([{ kind: 'nospace', memberId: '1' }]);
+  expect(await subject.recovers()).toBe(true);
 });
