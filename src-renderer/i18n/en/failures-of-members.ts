@@ -13,8 +13,8 @@ export default {
     next: 'Give the drill a smaller quota, or fill the database less often.',
   },
   PREFIX_TOO_LARGE: {
-    what: 'This prefix holds more than {keys} keys or {kib} KiB, which is too much for this view.',
-    next: 'Open a longer prefix, or browse it under Keys.',
+    what: 'This view takes at most {keys} keys or {kib} KiB under a prefix.',
+    next: 'Open a longer prefix, or browse and edit it under Keys.',
   },
   SCHEMA_TOO_COMPLEX: {
     what: 'The schema is too complex to check these settings, so nothing was saved.',

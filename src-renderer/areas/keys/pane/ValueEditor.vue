@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { AlignLeft } from '@lucide/vue';
+import { MASK } from '@shared/values/secrets';
 import { computed, useId, useTemplateRef } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -42,7 +43,8 @@ const modes = computed(() =>
   })),
 );
 const check = useValueCheck(() => [shown, generated && mode !== 'json' ? 'text' : mode] as const);
-const problem = computed(() => check.value.problem);
+/** A value that is hidden whole has no syntax to judge. */
+const problem = computed(() => (readonly && shown.text === MASK ? null : check.value.problem));
 const describedBy = computed(
   () =>
     [problem.value ? described : '', error ? `${described}-error` : ''].filter(Boolean).join(' ') ||

@@ -144,3 +144,16 @@ it('names that differ only in a blank look different', () => {
   const { form } = formOf({ port: '1', 'port ': '2' });
   expect(form.findAll('li').map((row) => row.find('.blank').exists())).toEqual([false, true]);
 });
+
+it.each(['true', 'a\r\nb'])('an edit keeps its field when another client writes %j', async (value) => {
+  setActivePinia(createPinia());
+  const state = shallowRef(sampleSite([sampleEntry({ name: 'a', value: '1' })]));
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state.value);
+  const row = mount(SettingRow, { props: { editor, name: 'a' } });
+  await row.get('textarea').setValue('12');
+  state.value = sampleSite([
+    sampleEntry({ name: 'a', value: patternText.escapedOf(value), modRevision: '3' }),
+  ]);
+  await nextTick();
+  expect(row.get('textarea').element.value).toBe('12');
+});

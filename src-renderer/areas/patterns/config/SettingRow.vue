@@ -4,7 +4,7 @@ import { isOfType, type Property, typeOf } from '@shared/patterns/config';
 import { escapedOf } from '@shared/patterns/text';
 import { maskSecrets } from '@shared/values/secrets';
 import { SIGNS } from '@shared/values/signs';
-import { computed, ref, useId, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -36,16 +36,20 @@ const text = computed({
   },
 });
 const savedText = computed(() => readingOf(editor.saved(name)).plain ?? '');
-const type = computed(() => typeOf(savedText.value, property));
-/** A browser's fields change carriage returns. They also hide characters that change how a value reads. */
-const isEditable = computed(
-  () =>
-    plain.value !== null &&
-    savedText.value.length <= LONGEST_VALUE &&
-    !/[\r\0]/.test(plain.value) &&
-    !savedText.value.includes('\r') &&
-    savedText.value.search(SIGNS) < 0,
+/** Another client's write does not replace the control while the user types in it. */
+const type = computed(() =>
+  typeOf(draft.value ? (readingOf(draft.value.read).plain ?? '') : savedText.value, property),
 );
+/** A browser's fields change carriage returns. They also hide characters that change how a value reads. */
+const isEditable = computed(() => {
+  if (plain.value === null || plain.value.includes('\r')) return false;
+  if (draft.value && isTyped.value) return true;
+  return (
+    !plain.value.includes('\0') &&
+    savedText.value.length <= LONGEST_VALUE &&
+    savedText.value.search(SIGNS) < 0
+  );
+});
 /** A field that the user types a password into stays until the edit ends, or the secrets are hidden again. */
 const isTyped = ref(false);
 watch(
@@ -83,6 +87,13 @@ function onEnter(event: KeyboardEvent): void {
   event.preventDefault();
   row.value?.closest('form')?.requestSubmit();
 }
+// A selected value stays selected when another client replaces it. Otherwise typing would append to theirs.
+watch(savedText, async () => {
+  const field = row.value?.querySelector<HTMLTextAreaElement>('textarea:focus');
+  if (draft.value || !field || field.selectionEnd - field.selectionStart < field.value.length) return;
+  await nextTick();
+  field.select();
+});
 const leaseChange = computed(() => draft.value && editor.leaseChangeOf(draft.value));
 const typeText = computed(() => t(`patterns.config.type.${type.value}`));
 </script>

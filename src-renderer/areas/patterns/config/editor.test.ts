@@ -116,3 +116,19 @@ describe('while a save waits for a leader', () => {
     expect(toasts.value.at(-1)?.text).toContain('Nothing was saved');
   });
 });
+
+it.each([
+  ['a later change', sampleSite([{ ...entry, value: 'theirs', modRevision: '10' }]), 'theirs'],
+  ['another listing', { ...state, listedAt: 1 }, 'old'],
+])('a save shows before its watch reports it, and gives way to %s', async (_what, later, value) => {
+  setActivePinia(createPinia());
+  const now = shallowRef(state);
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => now.value);
+  editor.set('a', 'mine');
+  editor.set('b', 'new');
+  await editor.send(editor.drafts);
+  expect(['a', 'b'].map(editor.shown)).toEqual(['mine', 'new']);
+  expect(editor.editOf('a', 'more').modRevision).toBe('9');
+  now.value = later;
+  expect(['a', 'b'].map(editor.shown)).toEqual([value, null]);
+});

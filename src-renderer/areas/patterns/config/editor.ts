@@ -13,6 +13,7 @@ import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatNumber, sharedStart, shortened } from '../../../words/format';
 import { hasSecret, readingOf } from './reading';
+import { useSettings } from './settings';
 
 /** A longer value needs a real editor. Characters. */
 export const LONGEST_VALUE = 20_000;
@@ -65,7 +66,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     get: () => all.get(id)?.drafts ?? [],
     set: (now) => all.set(id, { connection, prefix, drafts: now }),
   });
-  const entries = computed(() => new Map(state().entries.map((entry) => [entry.name, entry])));
+  const { entries, noteSaved } = useSettings(state);
   const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
   const { error, attempt, isClosed } = useAttempt({ write: { does: 'save', name: prefix } });
   const busy = computed(() => saves.has(id));
@@ -131,6 +132,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
         refuse(result);
         return;
       }
+      if (!canary) noteSaved(edits, result.revision);
       drafts.value = drafts.value.flatMap((draft) => {
         const sent = canary ? undefined : edits.find(({ name }) => name === draft.name);
         if (edits.includes(draft) || sent?.value === draft.value) return [];
