@@ -15,6 +15,8 @@ export const READ = [
   'aria-description',
   'aria-roledescription',
   'aria-valuetext',
+  // A style draws it.
+  'data-preview',
 ];
 
 /**

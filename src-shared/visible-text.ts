@@ -8,6 +8,8 @@ const SEEN = String.raw` -~\u00a0-\u00ac\u00ae-\u034e\u0350-\u061b\u061d-\u115e\
 const seenLine = new RegExp(`^[${SEEN}]*$`);
 const seenLines = new RegExp(`^[\t\n${SEEN}]*$`);
 
+/** The flags of England, Scotland and Wales spell their names in tags, which could hide any text. */
+export const FLAG_NAME = String.raw`\u{e0067}\u{e0062}(?:\u{e0065}\u{e006e}\u{e0067}|\u{e0073}\u{e0063}\u{e0074}|\u{e0077}\u{e006c}\u{e0073})\u{e007f}`;
 const emoji = String.raw`\p{Extended_Pictographic}(?:\ufe0f|[\u{1f3fb}-\u{1f3ff}])?`;
 /** Where characters that are not seen change the one before them, as they should. */
 const JOINED = [
@@ -15,8 +17,8 @@ const JOINED = [
   String.raw`${emoji}(?:\u200d${emoji})*\ufe0e?`,
   // A digit on a key.
   String.raw`[0-9#*]\ufe0f\u20e3`,
-  // The flags of England, Scotland and Wales: a black flag with the name in tags, which could hide any text.
-  String.raw`\u{1f3f4}\u{e0067}\u{e0062}(?:\u{e0065}\u{e006e}\u{e0067}|\u{e0073}\u{e0063}\u{e0074}|\u{e0077}\u{e006c}\u{e0073})\u{e007f}`,
+  // A black flag with a name.
+  String.raw`\u{1f3f4}${FLAG_NAME}`,
   // One of the ways to write an ideograph.
   String.raw`\p{Unified_Ideograph}[\u{e0100}-\u{e01ef}]`,
 ]

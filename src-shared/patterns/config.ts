@@ -56,13 +56,13 @@ export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefi
   );
 }
 
-/** Whether a text is a value of that type. A duration is one as Go writes it. */
+/** Whether a text is a value of that type. A duration is one as Go writes it. JSON that could freeze the parser is judged by its start. */
 export const isOfType: Readonly<Record<SettingType, (text: string) => boolean>> = {
   boolean: (text) => text === 'true' || text === 'false',
   integer: (text) => /^-?(0|[1-9]\d*)$/.test(text),
-  number: (text) => text.trim() === text && typeof jsonOf(text) === 'number',
+  number: (text) => /^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i.test(text),
   duration: (text) => /^(\d+(\.\d+)?(ns|us|µs|ms|s|m|h)){1,7}$/.test(text),
-  json: (text) => /^\s*[[{]/.test(text) && jsonOf(text) !== undefined,
+  json: (text) => /^\s*[[{]/.test(text) && (maySlowParser(text) || jsonOf(text) !== undefined),
   string: () => true,
 };
 

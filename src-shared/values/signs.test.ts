@@ -40,3 +40,10 @@ it('every character that joins the letter before it can form a pile', () => {
   );
   expect(missed).toEqual([]);
 });
+
+it.each(['jos\u00e9\u200d', '\u043c\u200c\u0438', '\u00e9\u{e0141}', '\u{1f3f4}\u{e0065}'])(
+  'the hidden character number %# gets a sign, because it shapes nothing there',
+  (text) => {
+    expect(text.match(SIGNS)).toHaveLength(1);
+  },
+);

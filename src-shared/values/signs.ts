@@ -1,6 +1,16 @@
+import { FLAG_NAME } from '../visible-text';
+
 const CONTROL = String.raw`[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ufff9-\ufffc]|\r(?!\n)`;
-/** Where a character without ink shapes the one before it: in emoji and scripts that join, on a keycap, and in a flag. */
-const SHAPING = String.raw`\P{ASCII}[\u200c\u200d\p{Variation_Selector}]|\ufe0f(?=\u20e3)|\u{1f3f4}[\u{e0061}-\u{e007f}]{1,6}`;
+/** Where a character without ink shapes the one before it. */
+const SHAPING = [
+  // The scripts from Arabic to Mongolian.
+  String.raw`[\u0620-\u18af][\u200c\u200d\p{Variation_Selector}]`,
+  String.raw`[\p{Extended_Pictographic}\p{Emoji_Modifier}]\ufe0f?\u200d`,
+  String.raw`[\p{Extended_Pictographic}\p{Unified_Ideograph}]\p{Variation_Selector}`,
+  // A digit on a key.
+  String.raw`\ufe0f(?=\u20e3)`,
+  String.raw`\u{1f3f4}(?=${FLAG_NAME}).{1,6}`,
+].join('|');
 /** The pattern of one character that nobody would see. */
 export const UNSEEN = String.raw`${CONTROL}|\p{Default_Ignorable_Code_Point}(?<!${SHAPING})`;
 

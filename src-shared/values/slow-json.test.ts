@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { canaryOf, propertiesOf } from '../patterns/config';
+import { canaryOf, propertiesOf, typeOf } from '../patterns/config';
 import { maskSecrets } from './secrets';
 import { maySlowParser } from './slow-json';
 
@@ -15,7 +15,7 @@ it.each([
   expect(maySlowParser(secretWith(item, count))).toBe(isSlow);
 });
 
-it('such a value is not parsed as a Secret, a schema or a trial, and its secret stays hidden', () => {
+it('such a value is not parsed as a Secret, a schema, a trial or a setting, and its secret stays hidden', () => {
   const text = secretWith('"12"', 20_000);
   const parse = vi.spyOn(JSON, 'parse');
   onTestFinished(() => parse.mockRestore());
@@ -24,5 +24,6 @@ it('such a value is not parsed as a Secret, a schema or a trial, and its secret 
     0,
     null,
   ]);
+  expect(typeOf(text)).toBe('json');
   expect(parse).not.toHaveBeenCalled();
 });
