@@ -132,7 +132,7 @@ it('a change of such values shows what changed', async () => {
     const diff = watch.page.getByRole('textbox', { name: 'After' });
     await expect
       .poll(async () => (await diff.innerText()).slice(0, 100))
-      .toContain(value.slice(0, key.includes('accents') ? 11 : 50));
+      .toContain(key.includes('accents') ? `changed ${value.slice(0, 11)}•` : value.slice(0, 50));
     await watch.event('PUT', 'small').click();
     await expect.poll(() => diff.innerText()).toContain('next value');
   }
