@@ -13,7 +13,7 @@ import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatNumber, sharedStart, shortened } from '../../../words/format';
 import { hasSecret, readingOf } from './reading';
-import { useSettings } from './settings';
+import { useEntries } from './entries';
 
 /** A longer value needs a real editor. Characters. */
 export const LONGEST_VALUE = 20_000;
@@ -66,7 +66,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     get: () => all.get(id)?.drafts ?? [],
     set: (now) => all.set(id, { connection, prefix, drafts: now }),
   });
-  const { entries, noteSaved } = useSettings(state);
+  const { entries, noteSaved } = useEntries(state);
   const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
   const { error, attempt, isClosed } = useAttempt({ write: { does: 'save', name: prefix } });
   const busy = computed(() => saves.has(id));

@@ -11,7 +11,7 @@ interface Save {
 }
 
 /** The keys of a configuration by name. A save counts as soon as etcd acknowledges it, which is before its watch reports it. */
-export function useSettings(state: () => SiteState) {
+export function useEntries(state: () => SiteState) {
   const saves = shallowRef<readonly Save[]>([]);
 
   function isAhead({ revision, listedAt }: Save): boolean {
