@@ -37,9 +37,8 @@ const text = computed({
 });
 const savedText = computed(() => readingOf(editor.saved(name)).plain ?? '');
 /** Another client's write does not replace the control while the user types in it. */
-const type = computed(() =>
-  typeOf(draft.value ? (readingOf(draft.value.read).plain ?? '') : savedText.value, property),
-);
+const original = computed(() => (draft.value ? draft.value.read : editor.saved(name)));
+const type = computed(() => typeOf(readingOf(original.value).plain ?? '', property));
 /** A browser's fields change carriage returns. They also hide characters that change how a value reads. */
 const isEditable = computed(() => {
   if (plain.value === null || plain.value.includes('\r')) return false;
