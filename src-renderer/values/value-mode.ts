@@ -29,11 +29,11 @@ export type TypedValue =
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const encoder = new TextEncoder();
 
-/** A value as UTF-8, and where its first sign is; null when it is not UTF-8. Most texts have no sign, and need no further look. */
+/** A value as UTF-8, and whether it has signs; null when it is not UTF-8. Most texts have no sign, and need no further look. */
 const read = once((value) => {
   try {
     const text = strict.decode(value);
-    return { text, firstSign: text.search(SIGNS) };
+    return { text, hasSigns: text.search(SIGNS) >= 0 };
   } catch {
     return null;
   }
@@ -42,13 +42,13 @@ const read = once((value) => {
 /** The text that a value is; null when it is none (see `isText`). */
 export const textIn = once((value): string | null => {
   const found = read(value);
-  return !found || (found.firstSign >= 0 && hasManySigns(found.text)) ? null : found.text;
+  return !found || (found.hasSigns && hasManySigns(found.text)) ? null : found.text;
 });
 
 /** Each of these controls is a sign, too. */
 const hasControls = once((value) => {
   const found = read(value);
-  return found !== null && found.firstSign >= 0 && CONTROLS.test(found.text);
+  return found !== null && found.hasSigns && CONTROLS.test(found.text);
 });
 
 const laidOut = once((value): FormattedJson => (isText(value) ? formatJson(value) : { ok: false, at: 0 }));
