@@ -235,7 +235,7 @@ export class Subject {
     });
   }
 
-  /** Kills the nodes whose disks fail, and which have not noticed it yet. They would end after all others were started. */
+  /** Kills the nodes that still run on a failing disk. Otherwise they could crash after the final restart. */
   async endFailingDisks(): Promise<void> {
     for (const { name, state } of this.cluster.nodes)
       if ('pid' in state && this.#doomed.has(state.pid))

@@ -348,7 +348,7 @@ export class LeaseBook implements Disposable {
   }
 }
 
-/** null when the keys of the lease are not why the call has failed. */
+/** Why the keys could not be counted; null when the call failed for another reason. */
 function whyUncounted(error: unknown): UncountedKeys | null {
   const { code } = failureOf(error);
   if (code === 'PERMISSION_DENIED') return 'denied';

@@ -1,13 +1,13 @@
 import { FLAG_NAME } from '../visible-text';
 
 const CONTROL = String.raw`[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ufff9-\ufffc]|\r(?!\n)`;
-/** Where a character without ink shapes the one before it. */
+/** Where an invisible character shapes the one before it. */
 const SHAPING = [
   // The scripts from Arabic to Mongolian.
   String.raw`[\u0620-\u18af][\u200c\u200d\p{Variation_Selector}]`,
   String.raw`[\p{Extended_Pictographic}\p{Emoji_Modifier}]\ufe0f?\u200d`,
   String.raw`[\p{Extended_Pictographic}\p{Unified_Ideograph}]\p{Variation_Selector}`,
-  // A digit on a key.
+  // A keycap emoji.
   String.raw`\ufe0f(?=\u20e3)`,
   String.raw`\u{1f3f4}(?=${FLAG_NAME}).{1,6}`,
 ].join('|');
