@@ -13,7 +13,6 @@ import type { ConnectionDraft } from '@shared/contract/connections';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Secrets } from '../base/host';
 import { silentLog } from '../base/log';
-import { Patience } from '../etcd/patience';
 import { RemoteConnections } from './remotes';
 
 const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
@@ -134,9 +133,7 @@ describe('a connection', () => {
     const locked = { ...weak, decrypt: () => Promise.reject(new Error('locked')) };
     const again = open(locked);
     const { tokens } = again.credentialsOf(id, { ...draft, password: null });
-    await expect(
-      tokens.get(() => Promise.reject(new Error('not asked')), new Patience(0)),
-    ).rejects.toMatchObject({
+    await expect(tokens.get(() => Promise.reject(new Error('not asked')))).rejects.toMatchObject({
       code: 'PASSWORD_MISSING',
       data: { user: 'alice' },
     });

@@ -37,8 +37,7 @@ export class ChannelUser {
   /** The token for a call. Fails as `Tokens.get` does; the call then counts as never sent. */
   token(options: SignInOptions): Promise<string | null> {
     if (this.#signingIn) return this.#signingIn.then(() => this.token(options));
-    const { endpoint, patience } = this.#channel;
-    return this.#tokens.at(endpoint).get(this.#authenticate(options), patience).catch(failUnsent);
+    return this.#tokens.at(this.#channel.endpoint).get(this.#authenticate(options)).catch(failUnsent);
   }
 
   /** Forgets `token` if gRPC's `error` refuses it. True when a new token may help. */

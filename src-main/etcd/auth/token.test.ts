@@ -4,10 +4,10 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { Failure } from '../../base/failure';
 import { AuthenticateResponseSchema } from '../gen/auth_pb';
 import { Patience } from '../patience';
+import { ChannelUser } from './channel-user';
 import { SignIns } from './sign-ins';
 import { UserTokens } from './token';
 
-const fast = new Patience(0);
 const never = () => new Promise<never>(() => undefined);
 const answer = (token: string) => () => Promise.resolve(create(AuthenticateResponseSchema, { token }));
 const late = new Failure('DEADLINE_EXCEEDED', { endpoint: 'a', afterMs: 1 });
@@ -16,41 +16,45 @@ const by = (send: ReturnType<typeof answer>) => ({ send, needsLeader: true, wait
 it('a token is asked for once for all who want it at the same time', async () => {
   const tokens = new UserTokens('ann', 'secret');
   const other = vi.fn(answer('other'));
-  expect(await Promise.all([tokens.get(answer('one'), fast), tokens.get(other, fast)])).toEqual([
-    'one',
-    'one',
-  ]);
+  expect(await Promise.all([tokens.get(answer('one')), tokens.get(other)])).toEqual(['one', 'one']);
   expect(other).not.toHaveBeenCalled();
 });
 
 it('a member that hangs does not hold up who asks another for a token', async () => {
   const tokens = new UserTokens('ann', 'secret');
-  void tokens.get(never, fast);
-  expect(await tokens.get(answer('other'), fast)).toBe('other');
-  expect(await tokens.get(never, fast)).toBe('other');
+  void tokens.get(never);
+  expect(await tokens.get(answer('other'))).toBe('other');
+  expect(await tokens.get(never)).toBe('other');
 });
 
-it('callers wait longer for the first sign-in on a slow link', async () => {
+it('on a slow link the callers of a member share one sign-in, and do not wait for a member that hangs', async () => {
   const tokens = new UserTokens('ann', 'secret');
+  const whenIdle = () => ({ dispose: () => undefined });
+  const tokenAt = (endpoint: string, send: ReturnType<typeof answer>) =>
+    new ChannelUser({ endpoint, patience: new Patience(600_000), whenIdle }, tokens, send).token({
+      deadlineMs: 60_000,
+    });
   const slow = vi.fn(() => delay(700).then(answer('one')));
-  await Promise.all(Array.from({ length: 30 }, () => tokens.get(slow, new Patience(2000))));
+  void tokenAt('hung', never);
+  const got = await Promise.all(Array.from({ length: 30 }, () => tokenAt('slow', slow)));
+  expect(new Set(got)).toEqual(new Set(['one']));
   expect(slow).toHaveBeenCalledOnce();
 });
 
 it('after a failed sign-in only one of the waiting callers tries again', async () => {
   const tokens = new UserTokens('ann', 'secret');
   const signIn = vi.fn(answer('one')).mockRejectedValueOnce(new Error('refused'));
-  await Promise.allSettled(Array.from({ length: 30 }, () => tokens.get(signIn, new Patience(2000))));
+  await Promise.allSettled(Array.from({ length: 30 }, () => tokens.get(signIn)));
   expect(signIn).toHaveBeenCalledTimes(2);
 });
 
 it('an endpoint keeps the shared token when its own sign-in fails, and does not try again at once', async () => {
   const tokens = new UserTokens('ann', 'secret');
-  await tokens.get(answer('shared'), fast);
+  await tokens.get(answer('shared'));
   await expect(tokens.separate('a', () => Promise.reject(new Error('late')))).rejects.toThrow('late');
   for (const endpoint of ['a', 'b']) await tokens.separate(endpoint, answer('own'));
-  expect(await tokens.at('a').get(never, fast)).toBe('shared');
-  expect(await tokens.at('b').get(never, fast)).toBe('own');
+  expect(await tokens.at('a').get(never)).toBe('shared');
+  expect(await tokens.at('b').get(never)).toBe('own');
 });
 
 it.each([

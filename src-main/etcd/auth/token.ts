@@ -2,7 +2,6 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import { isFailure } from '../../base/failure';
 import { soon } from '../../base/live';
 import type { AuthenticateRequestSchema, AuthenticateResponse } from '../gen/auth_pb';
-import type { Patience } from '../patience';
 import { isAuthOff, SignIns } from './sign-ins';
 
 /** Asks the member behind a channel for a token. */
@@ -13,11 +12,8 @@ export type Authenticate = (
 /** The user of calls: etcd recognises a user by a token, which it issues for a password. */
 export interface Tokens {
   readonly user: string | null;
-  /**
-   * The token, requested at the first call; null without a user, or when the cluster has authentication off. `patience` is
-   * that of the link which `authenticate` uses.
-   */
-  get(authenticate: Authenticate, patience: Patience): Promise<string | null>;
+  /** The token, requested at the first call; null without a user, or when the cluster has authentication off. */
+  get(authenticate: Authenticate): Promise<string | null>;
   /** `token` was refused, so the next `get` requests another. False when a new token cannot help. */
   renew(token: string | null): boolean;
   /** What to use at an endpoint: these tokens, or its own after `separate`. */
@@ -51,7 +47,7 @@ export type Password = string | (() => Promise<string>);
 
 /**
  * How long to wait for another member's answer, whose token usually works for all. A hung member delays the others
- * no longer than this, or a few round trips. Milliseconds.
+ * no longer than this. On a slower link each member gets one sign-in, which its callers share: see `SignIns`. Milliseconds.
  */
 const PATIENCE_MS = 500;
 /** Each sign-in costs the cluster a password hash and a Raft entry. Milliseconds. */
@@ -82,8 +78,8 @@ export class UserTokens implements Tokens {
   }
 
   /** Fails with AUTH_FAILED for a wrong name or password, and as calls do. */
-  async get(authenticate: Authenticate, patience: Patience): Promise<string | null> {
-    const until = performance.now() + patience.answerMs(PATIENCE_MS);
+  async get(authenticate: Authenticate): Promise<string | null> {
+    const until = performance.now() + PATIENCE_MS;
     // After a failure the first caller asks again, and the others go on waiting.
     while (!this.#token && this.#asking && performance.now() < until)
       await soon(this.#asking, until - performance.now());
