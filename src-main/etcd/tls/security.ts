@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import type { SecureContext, SecureContextOptions } from 'node:tls';
 import { createSecureContext, DEFAULT_CIPHERS } from 'node:tls';
 import type { FailureValue } from '@shared/contract/base/failures';
-import { Failure } from '../../base/failure';
+import { Failure, isFailure } from '../../base/failure';
 import type { Route } from '../route';
 import { type CertificateFiles, commonName, readCertificates, systemCas } from './certificates';
 import { diagnose, type TlsAttempt } from './diagnosis';
@@ -39,6 +39,9 @@ export const systemTls: TlsSettings = {
   skipVerify: false,
 };
 
+/** When the files have changed but cannot be used, these would blame certificates that are no longer on the disk. */
+const ABOUT_OUR_FILES = ['CLIENT_CERTIFICATE_REFUSED', 'CERTIFICATE_UNTRUSTED'];
+
 /** The shortest time between the starts of two diagnoses. They never overlap. Milliseconds. */
 const DIAGNOSIS_STANDS_MS = 3000;
 
@@ -68,6 +71,8 @@ class ContextSecurity implements Security {
   /** The `stampOf` the files when they were last read. */
   #stamp: string;
   #certificates: SecureContextOptions;
+  /** Why the files that have changed since cannot be used. */
+  #renewalFailure: Failure | null = null;
   #made: SecureContext | null = null;
   /** By endpoint. */
   readonly #diagnoses = new Map<string, Diagnosis>();
@@ -96,8 +101,10 @@ class ContextSecurity implements Security {
     try {
       this.#certificates = readCertificates(this.#settings);
       this.#made = null;
-    } catch {
+      this.#renewalFailure = null;
+    } catch (error) {
       // A renewal writes one file after the other. The old certificates stay until all files fit.
+      this.#renewalFailure = isFailure(error) ? error : null;
     }
   }
 
@@ -115,7 +122,9 @@ class ContextSecurity implements Security {
     if (!isUnclear(failure)) return failure;
     try {
       const found = await this.#diagnose(endpoint, route, tryMs);
-      return found ? new Failure(found.code, found.data, { cause: failure }) : failure;
+      if (!found) return failure;
+      const { code, data } = (ABOUT_OUR_FILES.includes(found.code) && this.#renewalFailure?.value) || found;
+      return new Failure(code, data, { cause: failure });
     } catch {
       // When nothing is found out, the original failure stands.
       return failure;

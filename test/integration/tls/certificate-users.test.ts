@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { copyFile, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -94,8 +94,13 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
   it('that has expired works again once its files are renewed', async () => {
     const { secure } = await start('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
     const expired = { from: new Date('2020-01-01'), until: new Date('2021-01-01') };
-    const client = clientOf(secure, ca.issue('alice', { name: 'alice', ...expired }));
+    const files = ca.issue('alice', { name: 'alice', ...expired });
+    const client = clientOf(secure, files);
     await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CLIENT_CERTIFICATE_REFUSED' });
+    await copyFile(ca.issue('new', { name: 'alice' }).certificate, files.certificate);
+    await expect
+      .poll(() => getKey(client, key).catch((error: unknown) => error), { timeout: 20_000 })
+      .toMatchObject({ code: 'CERTIFICATE_KEY_MISMATCH' });
     ca.issue('alice', { name: 'alice' });
     await until('a read is answered', () =>
       getKey(client, key).then(
