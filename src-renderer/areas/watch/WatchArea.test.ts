@@ -296,6 +296,18 @@ describe('the watch area', () => {
     await expect.poll(() => wrapper.text()).toContain('every modification counts as changed');
   });
 
+  it('keeps a filter for each watch', async () => {
+    state.value = { watches: [watchOf('a'), watchOf('b')] };
+    await area().get('input[aria-label="Search keys and values"]').setValue('x');
+    useWatchFilter().changes = 'deleted';
+    useWatches().select('a');
+    await nextTick();
+    expect(useWatchFilter()).toMatchObject({ typed: '', narrows: false });
+    useWatches().select('b');
+    await nextTick();
+    expect(asked()).toMatchObject({ watch: 'b', search: bytes('x'), changes: ['deleted'] });
+  });
+
   it('filters in the engine, refuses an invalid search, and says when nothing matches', async () => {
     vi.useFakeTimers();
     try {

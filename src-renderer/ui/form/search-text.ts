@@ -11,6 +11,8 @@ interface SearchText {
    * empty.
    */
   readonly search: Readonly<Ref<string>>;
+  /** Sets both at once. */
+  readonly setText: (text: string) => void;
 }
 
 /** The text of a search field over a long list. */
@@ -27,5 +29,5 @@ export function useSearchText(): SearchText {
     },
     { flush: 'sync' },
   );
-  return { typed, search };
+  return { typed, search, setText: (text) => void (typed.value = search.value = text) };
 }

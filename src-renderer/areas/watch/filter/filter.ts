@@ -10,6 +10,7 @@ import {
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useSearchText } from '../../../ui/form/search-text';
+import { useWatches } from '../watches';
 import { conditionOf, formOf } from './condition-form';
 
 /** The choices of the filter, and the changes they let through. */
@@ -37,10 +38,10 @@ export function changeChoiceOf(changes: readonly KeyChangeKind[]): ChangeChoice 
 /** So many bytes always fit into a pattern, with a star after them. */
 const PATTERN_BYTES = MAX_RULE_TEXT / 4 - 1;
 
-/** The filter of a watch's log. A store, so that it survives switching areas. */
+/** The filter of the visible watch. Each watch has its own, which survives switching areas. */
 export const useWatchFilter = defineStore('watch-filter', () => {
   /** Escaped text. */
-  const { typed, search } = useSearchText();
+  const { typed, search, setText } = useSearchText();
   const within = ref<WatchQuery['within']>('any');
   const changes = ref<ChangeChoice>('all');
 
@@ -88,6 +89,31 @@ export const useWatchFilter = defineStore('watch-filter', () => {
     within.value = 'any';
     form.value = formOf(noCondition);
   }
+
+  const save = () => ({
+    typed: typed.value,
+    bytes: bytes.value,
+    within: within.value,
+    changes: changes.value,
+    form: { ...form.value },
+    condition: condition.value,
+  });
+  const empty = save();
+  const hidden = new Map<string | undefined, typeof empty>();
+  const watches = useWatches();
+  watch(
+    () => watches.current?.id,
+    (id, before) => {
+      const saved = hidden.set(before, save()).get(id) ?? empty;
+      setText(saved.typed);
+      bytes.value = saved.bytes;
+      within.value = saved.within;
+      changes.value = saved.changes;
+      form.value = { ...saved.form };
+      condition.value = saved.condition;
+    },
+    { flush: 'sync' },
+  );
 
   return { typed, within, changes, mistake, narrows, grouped, form, condition, applied, showKey, clear };
 });
