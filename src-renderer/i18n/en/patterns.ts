@@ -124,6 +124,7 @@ export default {
     newName: 'New setting',
     add: 'Add',
     save: 'Save {n} change | Save {n} changes',
+    saveCommand: 'Save the configuration',
     saveHint: 'Saves all changes at once, and only if nobody else has changed these settings',
     saved: 'Saved as revision {revision}',
     discard: 'Discard',

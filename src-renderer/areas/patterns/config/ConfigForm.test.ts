@@ -1,8 +1,9 @@
 import * as patternText from '@shared/patterns/text';
-import { mount } from '@vue/test-utils';
+import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { nextTick, shallowRef } from 'vue';
+import { runCommand } from '../../../actions/commands';
 import { sampleEntry, sampleSite } from '../site/site.fixture';
 import ConfigForm from './ConfigForm.vue';
 import { useConfigEditor } from './editor';
@@ -11,13 +12,15 @@ import SettingRow from './SettingRow.vue';
 vi.mock('../../../rpc/engine', () => ({ engine: {} }));
 vi.mock('../../../connection/current', () => ({ useConnection: () => ({ isRemoved: () => false }) }));
 
+enableAutoUnmount(afterEach);
+
 const LONG = 'x'.repeat(50_000);
 
 function formOf(values: Readonly<Record<string, string>>) {
   setActivePinia(createPinia());
   const state = sampleSite(Object.entries(values).map(([name, value]) => sampleEntry({ name, value })));
   const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
-  return { editor, form: mount(ConfigForm, { props: { editor, apps: ['app-1'] } }) };
+  return { editor, form: mount(ConfigForm, { attachTo: document.body, props: { editor, apps: ['app-1'] } }) };
 }
 const schemaOf = (properties: object) => ({ $schema: JSON.stringify({ properties }) });
 const many = <T>(count: number, each: T) =>
@@ -156,4 +159,15 @@ it.each(['true', 'a\r\nb'])('an edit keeps its field when another client writes 
   ]);
   await nextTick();
   expect(row.get('textarea').element.value).toBe('12');
+});
+
+it('a new setting gets the focus, and the keyboard saves it', async () => {
+  const { form, editor } = formOf({ a: '1', c: '3' });
+  const send = vi.spyOn(editor, 'send').mockImplementation(() => new Promise(() => undefined));
+  await form.get('form:not(#settings) input').setValue('b');
+  await form.get('form:not(#settings)').trigger('submit');
+  await flushPromises();
+  expect(document.activeElement).toBe(form.get('li:nth-child(2) textarea').element);
+  runCommand('patterns.save');
+  expect(send).toHaveBeenCalledExactlyOnceWith([expect.objectContaining({ name: 'b' })]);
 });

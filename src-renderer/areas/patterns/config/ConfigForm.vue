@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { CANARY, canaryOf, isSetting, propertiesOf, SCHEMA } from '@shared/patterns/config';
 import { escapedOf } from '@shared/patterns/text';
-import { computed, ref } from 'vue';
+import { computed, nextTick, ref, useTemplateRef } from 'vue';
+import { registerCommands } from '../../../actions/commands';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -62,12 +63,28 @@ const otherProblems = computed(() =>
     : [],
 );
 
+function save(): void {
+  if (editor.drafts.length > 0) void editor.send(editor.drafts);
+}
+registerCommands(() => [
+  {
+    id: 'patterns.save',
+    group: t('patterns.title'),
+    title: t('patterns.config.saveCommand'),
+    shortcut: 'Mod+S',
+    run: save,
+  },
+]);
+
+const list = useTemplateRef<HTMLElement>('list');
 const newName = ref('');
-function add(): void {
+async function add(): Promise<void> {
   const name = escapedOf(newName.value.trim());
   if (editor.shown(name) === null) editor.set(name, '');
   else filter.value = name;
   newName.value = '';
+  await nextTick();
+  list.value?.children[shown.value.indexOf(name)]?.querySelector('textarea')?.focus();
 }
 
 const canary = computed(() => (apps.length > 0 ? canaryOf(editor.saved(CANARY) ?? '') : null));
@@ -119,8 +136,8 @@ const stages = computed(() =>
           :placeholder="t('patterns.config.filter')"
         />
       </div>
-      <form id="settings" @submit.prevent="editor.drafts.length > 0 && editor.send(editor.drafts)">
-        <ul :aria-label="t('patterns.config.label')">
+      <form id="settings" @submit.prevent="save">
+        <ul ref="list" :aria-label="t('patterns.config.label')">
           <SettingRow
             v-for="name in shown"
             :key="name"
