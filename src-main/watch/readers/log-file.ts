@@ -1,4 +1,5 @@
-import { access, stat } from 'node:fs/promises';
+import { access, stat, statfs } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import type { EventFilter, FileInfo, FilePurpose } from '@shared/contract/watch';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
@@ -17,6 +18,10 @@ export interface LogFileOptions extends NewFile {
 
 /** How long a file that is stopped may go on with the entries that wait. The app has 5 s to close. Milliseconds. */
 const FINISH_MS = 2000;
+/** A server decides how fast a file grows, and a full disk ends local nodes. So a large file leaves this much free. Bytes. */
+const RESERVE = 2 ** 30;
+/** How much is written between two checks of the free space. Bytes. */
+const UNCHECKED = 2 ** 25;
 
 /** Writes a log to a file, in slices; see `filePurposes`. After a failure the file ends with a whole line. */
 export class LogFile implements Disposable {
@@ -29,6 +34,7 @@ export class LogFile implements Disposable {
   #info: FileInfo;
   /** Includes a line that is not whole yet, which `info` leaves out. Bytes. */
   #written = 0;
+  #checkAt = UNCHECKED;
 
   /** Takes ownership of the file. Calls `changed` after each change of `info`. */
   constructor(watch: Followed, { path, handle, purpose, filter }: LogFileOptions, changed: () => void) {
@@ -107,6 +113,7 @@ export class LogFile implements Disposable {
     this.#cut.signal.throwIfAborted();
     if (text === '') return;
     const bytes = Buffer.from(text);
+    await this.#keepReserve();
     // A write to a file that was truncated would first fill it up with NULs.
     await this.#refuseDeleted();
     await this.#handle.appendFile(bytes);
@@ -114,6 +121,16 @@ export class LogFile implements Disposable {
     const inLines = bytes.lastIndexOf('\n') + 1;
     if (inLines > 0) this.#set({ events: this.#info.events + events, bytes: this.#written + inLines });
     this.#written += bytes.length;
+  }
+
+  async #keepReserve(): Promise<void> {
+    if (this.#written < this.#checkAt) return;
+    this.#checkAt = this.#written + UNCHECKED;
+    const { path } = this.#info;
+    // The file may have been moved, and some network drives report no size.
+    const disk = await statfs(dirname(path)).catch(() => null);
+    if (disk && disk.blocks > 0 && disk.bavail * disk.bsize < RESERVE)
+      throw new Failure('DISK_NEARLY_FULL', { path });
   }
 
   /** A file that was deleted or replaced takes writes and loses them. One that was only moved still has a link. */

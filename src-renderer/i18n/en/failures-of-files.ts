@@ -62,6 +62,10 @@ export default {
     what: 'The disk is full: nothing more can be written to {path}.',
     next: 'Free some space, then try again.',
   },
+  DISK_NEARLY_FULL: {
+    what: 'Quorate stopped writing to {path}, because its disk has less than 1 GiB left.',
+    next: 'Free some space or choose another disk, then start a new file.',
+  },
   DISK_READ_ONLY: {
     what: 'Nothing can be written to {path}: its disk is read-only.',
     next: 'Make the disk writable, then try again. If it was writable before, check it for errors: the system protects a damaged disk this way.',

@@ -176,6 +176,8 @@ const single = {
   PACKAGE_FAILED: v.object({ command: v.string(), reason: packageReason }),
   /** No space is left, or the quota of the file system is exhausted. */
   DISK_FULL: v.object({ path: v.string() }),
+  /** A file that keeps growing was stopped before it filled its disk. */
+  DISK_NEARLY_FULL: v.object({ path: v.string() }),
   /** The file system takes no writes: it was mounted so, or the system made it so after an error of the disk. */
   DISK_READ_ONLY: v.object({ path: v.string() }),
   /** The system refused access. */
