@@ -1,5 +1,4 @@
 import { LazyThread } from '../base/pace/lazy-thread';
-import { ThreadApart } from '../base/pace/thread-apart';
 import type { TaskInput, TaskName, TaskOutput } from './decoding/tasks';
 
 /** Viewing a value gets less time than saving one, since anybody may have stored it. Milliseconds. */
@@ -15,7 +14,7 @@ export class TaskThread {
   readonly #thread: LazyThread;
 
   constructor(...[file, limits]: ConstructorParameters<typeof LazyThread>) {
-    this.#thread = new LazyThread(file, limits, ThreadApart);
+    this.#thread = new LazyThread(file, limits);
   }
 
   /** VALUE_TOO_COMPLEX when the task runs out of time or memory. */

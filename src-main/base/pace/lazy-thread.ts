@@ -1,33 +1,23 @@
-import type { EventEmitter } from 'node:events';
-import { type ResourceLimits, Worker } from 'node:worker_threads';
-import { Failure, systemErrorCode } from '../failure';
+import { Failure } from '../failure';
+import { ThreadApart } from './thread-apart';
 
 /** How long a task may take, how long it may go on once nobody waits for it, and how long a thread idles. Milliseconds. */
 const LIMITS = { task: 30_000, abandoned: 500, idle: 120_000 };
 const resourceLimits = { maxOldGenerationSizeMb: 1024 };
 
-/** What a `Worker` and a `ThreadApart` have in common. */
-interface Thread extends EventEmitter {
-  postMessage(task: unknown): void;
-  terminate(): Promise<unknown>;
-}
-type ThreadKind = new (file: string, options: { resourceLimits: ResourceLimits }) => Thread;
-
-/** Runs tasks in turn in a thread, which starts with the first one and ends when it has nothing to do. */
+/** Runs tasks in turn in a `ThreadApart`, which starts with the first one and ends when it has nothing to do. */
 export class LazyThread {
   readonly #file: string | null;
   readonly #limits: typeof LIMITS;
-  readonly #Kind: ThreadKind;
   readonly #disposed = new AbortController();
-  #worker: Thread | null = null;
+  #worker: ThreadApart | null = null;
   #last: Promise<unknown> = Promise.resolve();
   #idle: NodeJS.Timeout | undefined;
 
   /** `file` is the built thread; null to run in this one, without limits, for tests. */
-  constructor(file: string | null, limits = LIMITS, Kind: ThreadKind = Worker) {
+  constructor(file: string | null, limits = LIMITS) {
     this.#file = file;
     this.#limits = limits;
-    this.#Kind = Kind;
   }
 
   /**
@@ -53,15 +43,15 @@ export class LazyThread {
   }
 
   /** A thread that ends between two tasks is forgotten. */
-  #start(file: string): Thread {
-    const worker = new this.#Kind(file, { resourceLimits });
+  #start(file: string): ThreadApart {
+    const worker = new ThreadApart(file, { resourceLimits });
     const forget = () => {
       if (this.#worker === worker) void this.#end();
     };
     return worker.on('exit', forget).on('error', forget);
   }
 
-  async #ask<T>(worker: Thread, task: unknown, limitMs: number, signal?: AbortSignal): Promise<T> {
+  async #ask<T>(worker: ThreadApart, task: unknown, limitMs: number, signal?: AbortSignal): Promise<T> {
     clearTimeout(this.#idle);
     const endIn = (ms: number) => setTimeout(() => void this.#end(), ms).unref();
     const timers = [endIn(limitMs)];
@@ -93,14 +83,12 @@ export class LazyThread {
   }
 }
 
-function answerOf<T>(worker: Thread, task: unknown): Promise<T> {
+function answerOf<T>(worker: ThreadApart, task: unknown): Promise<T> {
   return new Promise((resolve, reject) => {
     const ended = () => reject(new Failure('VALUE_TOO_COMPLEX', {}));
-    const failed = (error: Error) =>
-      systemErrorCode(error) === 'ERR_WORKER_OUT_OF_MEMORY' ? ended() : reject(error);
-    worker.once('exit', ended).once('error', failed);
+    worker.once('exit', ended).once('error', reject);
     worker.once('message', (answer: T) => {
-      worker.off('exit', ended).off('error', failed);
+      worker.off('exit', ended).off('error', reject);
       resolve(answer);
     });
     worker.postMessage(task);

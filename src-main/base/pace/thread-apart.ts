@@ -9,7 +9,7 @@ export type Told =
 
 /**
  * A `Worker` in a process of its own, with its events `message`, `error` and `exit`. V8 aborts the whole process when a thread
- * asks for much memory near its limit, and nothing stops a thread inside `JSON.parse`.
+ * asks for much memory near its limit, and nothing stops a thread inside `JSON.parse` or while it compiles a regular expression.
  */
 export class ThreadApart extends EventEmitter {
   readonly #child: ChildProcess;

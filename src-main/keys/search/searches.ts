@@ -35,6 +35,8 @@ interface Kept {
 
 /** A window keeps one search for each connection. The oldest goes first. */
 const MOST_KEPT = 8;
+/** The limit in `sift` cannot stop V8 while it compiles an expression, so the process is killed after this time. */
+const STUCK_SECONDS = 5;
 
 /** The latest searches of all windows. */
 export class Searches implements Disposable {
@@ -124,7 +126,12 @@ export class Searches implements Disposable {
   }
 
   async #sift(batch: Batch, signal: AbortSignal): Promise<Sifted[]> {
-    const sifted = await this.#thread.run(batch, sift, signal);
+    const isRegex = batch.pattern.mode === 'regex';
+    const limitMs = isRegex ? STUCK_SECONDS * 1000 : undefined;
+    const sifted = await this.#thread.run(batch, sift, signal, limitMs).catch((error: unknown) => {
+      const isStuck = isRegex && isFailure(error) && error.code === 'VALUE_TOO_COMPLEX';
+      throw isStuck ? new Failure('REGEX_TOO_SLOW', { seconds: STUCK_SECONDS }) : error;
+    });
     if (!sifted) throw new Failure('REGEX_TOO_SLOW', { seconds: REGEX_SECONDS });
     return sifted;
   }

@@ -135,6 +135,7 @@ it('refuses a wrong regular expression, stops a catastrophic one, and runs the n
   for (const [text, said] of [
     ['(z+', 'is not valid: Unterminated group.'],
     ['(z+)+$', 'was stopped after 1 s'],
+    [`${'(a?|b?)'.repeat(34)}cdef`, 'was stopped after 5 s'],
     ['z+!$', '1 hit in 5 keys.'],
   ] as const) {
     await sought().fill(text);
