@@ -251,6 +251,18 @@ it('a tar with megabytes of extended headers is refused', async () => {
   await expect(unpacked(entries, LINUX)).rejects.toMatchObject({ data: { reason: { kind: 'too-large' } } });
 });
 
+it('a program with a very long path is refused before the library works on that path', async () => {
+  const record = ` path=${'\u0301\u0316'.repeat(1000)}/etcd\n`;
+  const body = Buffer.from(`${Buffer.byteLength(record) + 4}${record}`);
+  const entries: ArchiveEntry[] = [
+    { name: 'header', kind: 'pax', body },
+    { name: 'etcd', body: program(LINUX, '') },
+  ];
+  await expect(unpacked(entries, LINUX)).rejects.toMatchObject({
+    data: { reason: { kind: 'too-large', name: 'etcd' } },
+  });
+});
+
 it.runIf(process.platform === 'linux')('an archive that is refused halfway leaves no file open', async () => {
   const archive = join(folder, 'archive');
   await writeFile(archive, tarball([{ name: 'x/etcd', body: randomBytes(4e6) }]).subarray(0, 2e6));

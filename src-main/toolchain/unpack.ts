@@ -26,6 +26,8 @@ const MAX_BYTES = 1024 * 1024 * 1024;
 const MAX_RATIO = 100;
 /** A release has its programs in one folder. A path of 1,000 folders took 5 s to unpack. */
 const MAX_DEPTH = 8;
+/** Characters in a program's path. The tar library normalizes it, which took 24 s for 200,000 accents. */
+const MAX_PATH = 1024;
 /** Far more than a release has. A zip with 60,000 empty files took more than 12 s to read, and a tar with a million 29 s. */
 const MAX_ENTRIES = 2000;
 /** Of all extended headers in a tar, or all names, extra fields and comments in a zip. A tar with 90 MB of them took 23 s to read. */
@@ -110,7 +112,8 @@ function judge(entry: ArchiveEntry, wanted: readonly string[], taken: readonly s
   if (!wanted.includes(name) || entry.kind === 'folder') return false;
   if (entry.kind !== 'file') throw new ArchiveError({ kind: 'no-file', name });
   if (taken.includes(name)) throw new ArchiveError({ kind: 'twice', name });
-  if (entry.size > MAX_PROGRAM_BYTES) throw new ArchiveError({ kind: 'too-large', name });
+  if (entry.size > MAX_PROGRAM_BYTES || entry.path.length > MAX_PATH)
+    throw new ArchiveError({ kind: 'too-large', name });
   return true;
 }
 
