@@ -109,6 +109,8 @@ export default {
       json: 'JSON',
       string: 'text',
     },
+    brokenJson: 'This is no longer a JSON object or array',
+    brokenJsonText: 'Programs that read {names} may fail.',
     otherType: 'This is no longer {type}.',
     masked: 'Choose “Show secrets” to read or edit this value',
     invisible: 'This value has invisible characters.',

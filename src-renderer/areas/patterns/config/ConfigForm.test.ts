@@ -4,6 +4,7 @@ import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { nextTick, shallowRef } from 'vue';
 import { runCommand } from '../../../actions/commands';
+import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { sampleEntry, sampleSite } from '../site/site.fixture';
 import ConfigForm from './ConfigForm.vue';
 import { useConfigEditor } from './editor';
@@ -169,5 +170,15 @@ it('a new setting gets the focus, and the keyboard saves it', async () => {
   await flushPromises();
   expect(document.activeElement).toBe(form.get('li:nth-child(2) textarea').element);
   runCommand('patterns.save');
-  expect(send).toHaveBeenCalledExactlyOnceWith([expect.objectContaining({ name: 'b' })]);
+  expect(send).toHaveBeenCalledExactlyOnceWith([expect.objectContaining({ name: 'b' })], undefined);
+});
+
+it('asks before it saves broken JSON', async () => {
+  const { form, editor } = formOf({ a: '{"b":1}' });
+  const send = vi.spyOn(editor, 'send').mockImplementation(() => new Promise(() => undefined));
+  editor.set('a', '{"b":');
+  await form.get('#settings').trigger('submit');
+  expect(send).not.toHaveBeenCalled();
+  form.getComponent(UiConfirm).vm.$emit('confirm');
+  expect(send).toHaveBeenCalledOnce();
 });

@@ -1,13 +1,14 @@
 <script setup lang="ts">
-import { CANARY, canaryOf, isSetting, propertiesOf, SCHEMA } from '@shared/patterns/config';
+import { CANARY, canaryOf, isOfType, isSetting, propertiesOf, SCHEMA } from '@shared/patterns/config';
 import { escapedOf } from '@shared/patterns/text';
-import { computed, nextTick, ref, useTemplateRef } from 'vue';
+import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { registerCommands } from '../../../actions/commands';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiSearchInput from '../../../ui/form/UiSearchInput.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
@@ -63,8 +64,15 @@ const otherProblems = computed(() =>
     : [],
 );
 
-function save(): void {
-  if (editor.drafts.length > 0) void editor.send(editor.drafts);
+/** A save that would break the JSON in these settings, while it waits for the user's answer. */
+const doubted = shallowRef<{ readonly names: string; readonly send: () => void } | null>(null);
+function save(triedBy?: string[]): void {
+  const isJson = (value: string | null) => isOfType.json(readingOf(value).plain ?? '');
+  const broken = editor.drafts.filter(({ read, value }) => value !== null && isJson(read) && !isJson(value));
+  const send = () => void editor.send(editor.drafts, triedBy);
+  if (broken.length > 0)
+    doubted.value = { names: shortened(formatList(broken.map(({ name }) => name))), send };
+  else if (editor.drafts.length > 0) send();
 }
 registerCommands(() => [
   {
@@ -72,7 +80,7 @@ registerCommands(() => [
     group: t('patterns.title'),
     title: t('patterns.config.saveCommand'),
     shortcut: 'Mod+S',
-    run: save,
+    run: () => save(),
   },
 ]);
 
@@ -95,7 +103,7 @@ const stages = computed(() =>
       kind: 'item' as const,
       id,
       label: formatList(some),
-      run: () => void editor.send(editor.drafts, some),
+      run: () => save(some),
     };
   }),
 );
@@ -136,7 +144,7 @@ const stages = computed(() =>
           :placeholder="t('patterns.config.filter')"
         />
       </div>
-      <form id="settings" @submit.prevent="save">
+      <form id="settings" @submit.prevent="save()">
         <ul ref="list" :aria-label="t('patterns.config.label')">
           <SettingRow
             v-for="name in shown"
@@ -188,5 +196,14 @@ const stages = computed(() =>
         <UiButton variant="ghost" @click="editor.undo()">{{ t('patterns.config.discard') }}</UiButton>
       </div>
     </div>
+    <UiConfirm
+      v-if="doubted"
+      open
+      :title="t('patterns.config.brokenJson')"
+      :text="t('patterns.config.brokenJsonText', { names: doubted.names })"
+      :submit="t('keys.invalid.save')"
+      @confirm="doubted.send"
+      @update:open="doubted = null"
+    />
   </div>
 </template>
