@@ -75,10 +75,9 @@ const tabs = (['steps', 'yaml'] as const).map((value) => ({ value, label: t(`dri
 const tab = ref(draft.value || drill.path ? 'yaml' : 'steps');
 const sizes = [3, 4, 5, 6, 7, 8, 9].map((n) => ({ value: String(n), label: t('drills.nodes', { n }) }));
 const size = ref('3');
-watch(
-  () => script.value?.nodes,
-  (nodes) => nodes && (size.value = String(nodes)),
-);
+/** It stays while the YAML has a mistake, so that typing does not reset the user's choice. */
+const scripted = computed<number | undefined>((last) => script.value?.nodes ?? last);
+watch(scripted, (nodes) => (size.value = String(nodes)));
 const etcds = useEtcdOptions();
 const etcdPath = ref<string | null>(null);
 
