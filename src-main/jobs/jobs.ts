@@ -1,6 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import {
   ENDED_JOBS,
+  incompleteCopies,
   type Job,
   type JobKind,
   type JobLog,
@@ -12,7 +13,7 @@ import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue, pause } from '../base/live';
 import type { Log } from '../base/log';
 import { type JobClock, type JobStart, RunningJob } from './running-job';
-import type { UnderWay } from './under-way';
+import { asCutShort, type UnderWay } from './under-way';
 
 export interface JobsOptions {
   readonly log: Log;
@@ -36,6 +37,8 @@ const CLOCK: JobClock = { monotonic: () => performance.now(), date: () => new Da
 const CANCEL_MS = 5000;
 /** Work cleans up within about a second. The app has 5 s to close, and other parts need their share. */
 const CLOSE_MS = 2000;
+/** Incomplete copies leave room in the list for the jobs that have just ended. */
+const KEPT_COPIES = ENDED_JOBS / 2;
 
 /** A job of any kind, once it runs. */
 type AnyJob = Pick<RunningJob<JobKind>, 'state' | 'steps' | 'connection' | 'running' | 'cancel'> & {
@@ -57,8 +60,9 @@ export class Jobs implements Disposable {
   constructor({ underWay, ...options }: JobsOptions) {
     this.#options = { clock: CLOCK, cancelMs: CANCEL_MS, closeMs: CLOSE_MS, ...options };
     this.#underWay = underWay ?? null;
-    this.#jobs = (underWay?.cutShort ?? []).slice(-ENDED_JOBS).map(endedBefore);
+    this.#jobs = (underWay?.left ?? []).slice(-ENDED_JOBS).map(endedBefore);
     this.#publish();
+    if (this.#jobs.length > 0) this.#save();
   }
 
   get state(): Live<JobsState> {
@@ -72,11 +76,11 @@ export class Jobs implements Disposable {
     this.#jobs = [...this.#jobs, job];
     job.state.onChange(() => this.#publish());
     void job.ended.then(() => {
-      this.#keepRunning();
+      this.#save();
       this.#forgetOldest();
     });
     this.#publish();
-    this.#keepRunning();
+    this.#save();
     if (this.#closing) job.cancel();
     return { id: job.id, ended: job.ended };
   }
@@ -135,19 +139,30 @@ export class Jobs implements Disposable {
     return this.#jobs.find((job) => job.id === id) ?? null;
   }
 
-  /** Keeps the jobs that run, and those that closing has left half done, for the next start. */
-  #keepRunning(): void {
-    const isLeft = (job: AnyJob) =>
-      this.#interrupted.includes(job) && job.state.value.status.state !== 'done';
+  /** Keeps for the next start: the jobs that run, those that closing has left half done, and incomplete copies. */
+  #save(): void {
     this.#underWay?.write(
-      this.#jobs.filter((job) => job.running || isLeft(job)).map(({ state }) => state.value),
+      this.#jobs.flatMap((job) => {
+        const state: Job = job.state.value;
+        if (this.#interrupted.includes(job) && state.status.state !== 'done') return asCutShort(state);
+        return job.running || this.#isIncompleteCopy(job) ? state : [];
+      }),
     );
   }
 
+  /** Incomplete copies go last, because a dialog warns of them before it deletes their originals. */
   #forgetOldest(): void {
-    const ended = this.#jobs.filter((job) => !job.running);
+    const ended = this.#jobs
+      .filter((job) => !job.running)
+      .toSorted((a, b) => Number(this.#isIncompleteCopy(a)) - Number(this.#isIncompleteCopy(b)));
     const gone = new Set(ended.slice(0, Math.max(0, ended.length - ENDED_JOBS)));
     this.#keep((job) => !gone.has(job));
+  }
+
+  #isIncompleteCopy({ id }: AnyJob): boolean {
+    return incompleteCopies(this.#state.value.jobs)
+      .slice(-KEPT_COPIES)
+      .some((copy) => copy.id === id);
   }
 
   #keep(isKept: (job: AnyJob) => boolean): void {
@@ -155,6 +170,7 @@ export class Jobs implements Disposable {
     if (kept.length === this.#jobs.length) return;
     this.#jobs = kept;
     this.#publish();
+    this.#save();
   }
 
   #publish(): void {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ENDED_JOBS } from '@shared/contract/jobs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { Failure } from '../base/failure';
 import { silentLog } from '../base/log';
 import { Jobs } from './jobs';
 import { UnderWay } from './under-way';
@@ -87,4 +88,33 @@ it('of very many jobs that were cut short the latest are told', async () => {
   const ids = Array.from({ length: ENDED_JOBS + 5 }, (_, at) => remove(killed, `/${at}/`).id);
   expect(open().state.value.jobs.map(({ id }) => id)).toEqual(ids.slice(5));
   await killed.dispose();
+});
+
+it('a failed copy outlasts later jobs and restarts, until it is dismissed', async () => {
+  const jobs = open();
+  const permitted = [{ key: Uint8Array.of(1), rangeEnd: Uint8Array.of(2), access: 'read' as const }];
+  const { id } = jobs.run({
+    kind: 'duplicateFolder',
+    about: { prefix: '/a/', target: '/b/' },
+    connection: null,
+    work: () =>
+      Promise.reject(
+        new Failure('PERMISSION_DENIED', { user: 'ann', action: 'Range', key: '/a/', permitted }),
+      ),
+  });
+  for (let count = 0; count <= ENDED_JOBS; count++)
+    await jobs.run({
+      kind: 'searchValues',
+      about: {},
+      connection: null,
+      work: () => Promise.resolve({ count }),
+    }).ended;
+  await jobs.dispose();
+  await open().dispose();
+  const later = open();
+  expect(later.state.value.jobs).toMatchObject([
+    { id, status: { trouble: { failure: { code: 'FAILED_EARLIER' } } } },
+  ]);
+  later.dismiss(id);
+  expect(open().state.value.jobs).toEqual([]);
 });

@@ -1,7 +1,8 @@
 import { prefixEnd, startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type GlancesAsked, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
-import type { Counted, KeyFolder } from '@shared/contract/keys';
+import { type Counted, type KeyFolder, MAX_PATH } from '@shared/contract/keys';
+import { shown } from '../base/large-parts';
 import type { Connections } from '../connections/connections';
 import { namingPermitted } from '../etcd/calls/grants';
 import { readSmallRange } from '../etcd/calls/small-range';
@@ -78,7 +79,11 @@ export class Contents {
     const isInside = source === target && startsWith(to.path, from.path);
     return jobs.run({
       kind: 'duplicateFolder',
-      about: { prefix: toText(some(from.path)), target: toText(some(to.path)) },
+      about: {
+        prefix: toText(some(from.path)),
+        target: toText(some(to.path)),
+        ...(parts && { only: 'permitted' as const }),
+      },
       connection: to.connection,
       source: from.connection,
       work: async ({ signal, step, progress }) => {
@@ -91,14 +96,22 @@ export class Contents {
         const all = await countOf(from.path);
         step('reading', { revision: all.revision });
         const total = all.count - (isInside ? (await countOf(to.path, BigInt(all.revision))).count : 0);
-        const { copied, skipped } = await duplicate(this.#pagesOf(from, all, signal, parts), target, {
-          from: from.path,
-          to: to.path,
-          isInside,
-          signal,
-          progress: (done) => progress({ done, total, unit: 'keys' }),
-        });
-        return { copied, count: skipped };
+        const { copied, skipped, different } = await duplicate(
+          this.#pagesOf(from, all, signal, parts),
+          target,
+          {
+            from: from.path,
+            to: to.path,
+            isInside,
+            signal,
+            progress: (done) => progress({ done, total, unit: 'keys' }),
+          },
+        );
+        return {
+          copied,
+          count: skipped,
+          ...(different && { different: shown(toText(different.subarray(0, MAX_PATH))) }),
+        };
       },
     }).id;
   }

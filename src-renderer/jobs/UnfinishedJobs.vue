@@ -7,14 +7,16 @@ import { incompleteCopiesOf, type Keys, runningOn } from './unfinished';
 import { titleOf } from './words';
 
 /** Warns in a dialog when its action would get in the way of a job. */
-const { keys, deletes } = defineProps<{
+const { keys, target, deletes } = defineProps<{
   keys: Keys;
+  /** The key or prefix that the action copies them to. */
+  target?: string;
   /** Whether the action deletes those keys. People move keys by copying and then deleting them. */
   deletes?: boolean;
 }>();
 const jobs = useJobs();
 const unfinished = computed(() => [
-  ...runningOn(keys, jobs.all),
+  ...new Set([...runningOn(keys, jobs.all), ...(target ? runningOn(target, jobs.all) : [])]),
   ...(deletes ? incompleteCopiesOf(keys, jobs.all) : []),
 ]);
 const losesKeys = computed(() => deletes && unfinished.value.some(({ kind }) => kind === 'duplicateFolder'));

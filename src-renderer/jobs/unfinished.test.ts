@@ -1,6 +1,7 @@
 import type { Job } from '@shared/contract/jobs';
 import { expect, it } from 'vitest';
 import { incompleteCopiesOf, runningOn } from './unfinished';
+import { titleOf } from './words';
 
 const local = (cluster: string) => ({ kind: 'local', cluster }) as const;
 const copy: Job = {
@@ -31,3 +32,28 @@ it.each([
     expect(incompleteCopiesOf(keys, [cancelled])).toHaveLength(incomplete);
   },
 );
+
+it.each([
+  ['that skipped only equal values is complete', {}, {}, null],
+  [
+    'that skipped another value is not complete',
+    {},
+    { different: '/new/a' },
+    'At least one has a different value: /new/a',
+  ],
+  [
+    'of the permitted ranges is not complete',
+    { only: 'permitted' },
+    {},
+    'Only the permitted ranges of /old/ were copied.',
+  ],
+] as const)('a copy %s', (_, about, result, says) => {
+  const done: Job = {
+    ...copy,
+    about: { ...copy.about, ...about },
+    status: { state: 'done', endedAt: copy.startedAt, result: { copied: 1, count: 1, ...result } },
+  };
+  expect(incompleteCopiesOf('/old/', [done]).map(titleOf)).toEqual(
+    says ? [expect.stringContaining(says)] : [],
+  );
+});

@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { Job } from '@shared/contract/jobs';
+import { incompleteCopies, type Job } from '@shared/contract/jobs';
 import { isSameConnection } from '../connection/choice';
 
 /** All keys of a connection, or those with a prefix. A prefix counts in every connection, because two may lead to one cluster. */
@@ -10,14 +10,9 @@ export function runningOn(keys: Keys, jobs: readonly Job[]): readonly Job[] {
   return jobs.filter((job) => job.status.state === 'running' && overlaps(keys, keysOf(job)));
 }
 
-/** The copies of these keys that have failed or were cancelled, and that nobody has started again. */
+/** The `incompleteCopies` of these keys. */
 export function incompleteCopiesOf(keys: Keys, jobs: readonly Job[]): readonly Job[] {
-  const copies = jobs.filter((job) => job.kind === 'duplicateFolder');
-  const latest = new Map(copies.map((job) => [JSON.stringify([job.about, job.source, job.connection]), job]));
-  return [...latest.values()].filter(
-    ({ about, source = null, status: { state } }) =>
-      (state === 'failed' || state === 'cancelled') && overlaps(keys, [source, about.prefix]),
-  );
+  return incompleteCopies(jobs).filter(({ about, source = null }) => overlaps(keys, [source, about.prefix]));
 }
 
 function keysOf({ kind, about, connection, source }: Job): readonly (Keys | null)[] {

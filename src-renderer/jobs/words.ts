@@ -1,10 +1,12 @@
-import type { Job, JobProgress, JobStep, JobTrouble } from '@shared/contract/jobs';
+import { isCutShort, type Job, type JobProgress, type JobStep, type JobTrouble } from '@shared/contract/jobs';
+import { inTurn } from '../i18n/list';
 import { t, type TextKey } from '../i18n/text';
 import { withMarks } from '../values/key-text';
 import { formatBytes, formatMs, formatNumber } from '../words/format';
 
 /** What a job is doing, or how it ended and how far it had come, in a few words. A result's `count` chooses the plural form. */
-export function titleOf({ kind, about, status, progress }: Job): string {
+export function titleOf(job: Job): string {
+  const { kind, about, status, progress } = job;
   const result: TextData = status.state === 'done' ? status.result : {};
   const named = written({
     ...about,
@@ -14,19 +16,24 @@ export function titleOf({ kind, about, status, progress }: Job): string {
   });
   const count = result['count'];
   const ending = isCutShort(status) ? 'cutShort' : status.state;
-  return t(`jobs.kind.${kind}.${ending}`, named, typeof count === 'number' ? count : undefined);
+  const title = t(`jobs.kind.${kind}.${ending}`, named, typeof count === 'number' ? count : undefined);
+  return inTurn([title, ...leftBehindBy(job)]);
+}
+
+/** What a finished copy did not bring to its target. */
+function leftBehindBy({ kind, about, status }: Job): string[] {
+  if (kind !== 'duplicateFolder' || status.state !== 'done') return [];
+  const { different } = status.result;
+  return [
+    ...(different === undefined ? [] : [t('jobs.differentValue', { key: withMarks(different) })]),
+    ...(about.only ? [t('jobs.copiedPermitted', { prefix: withMarks(about.prefix) })] : []),
+  ];
 }
 
 /** The prefix, and whether the job is limited to a part of it. */
 function prefixText(about: { readonly prefix: string; readonly only?: 'permitted' }): string {
   const prefix = withMarks(about.prefix);
   return about.only ? t('jobs.onlyPermitted', { prefix }) : prefix;
-}
-
-/** Whether the app was killed or closed meanwhile, so that nobody knows how far the job came and when it ended. */
-function isCutShort(status: Job['status']): boolean {
-  if (status.state !== 'failed' || status.trouble.kind !== 'failure') return false;
-  return status.trouble.failure.code === 'CUT_SHORT';
 }
 
 type TextData = Readonly<Record<string, string | number>>;

@@ -73,11 +73,18 @@ export type Sorting = v.InferOutput<typeof sorting>;
 
 /** See `jobs.ts`. */
 export const contentsJobs = {
-  /** Both prefixes are escaped, as shown. `count` is how many keys existed at the target, and were left as they are. */
+  /**
+   * Prefixes and keys are escaped, as shown. `count` is how many keys existed at the target, and were left as they are. `different` is
+   * the first of them with another value than its original.
+   */
   duplicateFolder: {
-    about: v.object({ prefix: v.string(), target: v.string() }),
+    about: v.object({
+      prefix: v.string(),
+      target: v.string(),
+      only: v.exactOptional(v.literal('permitted')),
+    }),
     steps: { copying: v.object({}), reading: v.object({ revision: v.string() }) },
-    result: v.object({ copied: count, count }),
+    result: v.object({ copied: count, count, different: v.exactOptional(v.string()) }),
   },
 } as const;
 

@@ -168,3 +168,23 @@ export const jobs = {
   /** Forgets all jobs that have ended. */
   dismissEnded: procedure.output(v.void()),
 };
+
+/** The copies that have ended without all of their keys at the target, and that nobody has started again. */
+export function incompleteCopies(all: readonly Job[]): Extract<Job, { kind: 'duplicateFolder' }>[] {
+  const copies = all.filter((each) => each.kind === 'duplicateFolder');
+  const latest = new Map(
+    copies.map((each) => [
+      JSON.stringify([each.about.prefix, each.about.target, each.source, each.connection]),
+      each,
+    ]),
+  );
+  return [...latest.values()].filter(({ about, status }) =>
+    status.state === 'done' ? 'only' in about || 'different' in status.result : status.state !== 'running',
+  );
+}
+
+/** Whether the app was killed or closed meanwhile, so that nobody knows how far the job came and when it ended. */
+export function isCutShort(status: Job['status']): boolean {
+  if (status.state !== 'failed' || status.trouble.kind !== 'failure') return false;
+  return status.trouble.failure.code === 'CUT_SHORT';
+}

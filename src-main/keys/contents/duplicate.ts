@@ -1,6 +1,6 @@
 import { startsWith } from '@shared/bytes';
 import { Failure, isFailure } from '../../base/failure';
-import { putOperation, rangeOperation, txn, unchangedSince } from '../../etcd/calls/kv';
+import { hasValue, putOperation, rangeOperation, txn, unchangedSince } from '../../etcd/calls/kv';
 import type { CallOptions } from '../../etcd/links/channel';
 import type { EtcdClient } from '../../etcd/links/client';
 import type { Meant } from '../../etcd/meant';
@@ -26,6 +26,13 @@ interface Duplication {
   readonly progress: (done: number) => void;
 }
 
+interface Duplicated {
+  readonly copied: number;
+  readonly skipped: number;
+  /** The first skipped key whose value differs from its original's; null for none. */
+  readonly different: Uint8Array | null;
+}
+
 /**
  * Writes the scanned keys under another prefix, without leases. etcd checks each key in the transaction that writes it, and
  * skips one that exists. After the signal it ends before the next batch. OTHER_CLUSTER when the target changes meanwhile.
@@ -34,9 +41,10 @@ export async function duplicate(
   pages: AsyncIterable<ScanPage>,
   target: EtcdClient,
   { from, to, isInside = false, signal, progress }: Duplication,
-): Promise<{ readonly copied: number; readonly skipped: number }> {
+): Promise<Duplicated> {
   let [done, copied] = [0, 0];
   let meant: Meant | undefined;
+  let different: Uint8Array | null = null;
   let most = BATCH_KEYS;
   for await (const { kvs } of pages) {
     const originals = isInside ? kvs.filter(({ key }) => !startsWith(key, to)) : kvs;
@@ -47,8 +55,9 @@ export async function duplicate(
     while (copies.length > 0) {
       if (signal.aborted) throw new Failure('CANCELLED', { action: 'duplicateFolder' });
       const batch = firstBatch(copies, most);
+      let created: readonly Pair[];
       try {
-        copied += await create(target, batch, { unsent: signal, ...meant });
+        created = await create(target, batch, { unsent: signal, ...meant });
         meant ??= target.lineage.present;
       } catch (error) {
         if (batch.length === 1 || !isTooMuch(error)) throw error;
@@ -57,17 +66,24 @@ export async function duplicate(
       }
       copies.splice(0, batch.length);
       done += batch.length;
+      copied += created.length;
       progress(done);
+      const skipped = batch.filter((pair) => !created.includes(pair));
+      different ??= await firstDifferent(target, skipped, { signal, ...meant });
     }
   }
-  return { copied, skipped: done - copied };
+  return { copied, skipped: done - copied, different };
 }
 
 /**
- * Puts the pairs whose keys do not exist, and counts them. A nested transaction for each would take one call, but older servers check neither
+ * Puts the pairs whose keys do not exist, and returns them. A nested transaction for each would take one call, but older servers check neither
  * permissions (3.4.23) nor the quota (3.5.30) inside it.
  */
-async function create(target: EtcdClient, pairs: readonly Pair[], options: CallOptions): Promise<number> {
+async function create(
+  target: EtcdClient,
+  pairs: readonly Pair[],
+  options: CallOptions,
+): Promise<readonly Pair[]> {
   const compare = pairs.map(({ key }) => unchangedSince(key, 0n));
   const failure = pairs.map(({ key }) => rangeOperation({ key, countOnly: true }));
   const { succeeded, responses } = await txn(
@@ -80,7 +96,27 @@ async function create(target: EtcdClient, pairs: readonly Pair[], options: CallO
     return answer?.case === 'responseRange' && answer.value.count === 0n;
   });
   if (absent.length > 0 && absent.length < pairs.length) return create(target, absent, options);
-  return succeeded ? pairs.length : 0;
+  return succeeded ? pairs : [];
+}
+
+/** The first key that has another value in `target`. etcd compares them, because the values there may have any size. */
+async function firstDifferent(
+  target: EtcdClient,
+  pairs: readonly Pair[],
+  options: CallOptions,
+): Promise<Uint8Array | null> {
+  const [first] = pairs;
+  if (!first) return null;
+  const compare = pairs.map(({ key, value }) => hasValue(key, value));
+  // Without an operation the transaction would be serializable, and a member that is behind could miss the keys.
+  const success = [rangeOperation({ key: first.key, countOnly: true })];
+  if ((await txn(target, { compare, success }, options)).succeeded) return null;
+  if (pairs.length === 1) return first.key;
+  const half = pairs.length >> 1;
+  return (
+    (await firstDifferent(target, pairs.slice(0, half), options)) ??
+    firstDifferent(target, pairs.slice(half), options)
+  );
 }
 
 /** Whether the server has lower limits than the default. It has written nothing then. */

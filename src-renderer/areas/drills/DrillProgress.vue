@@ -9,10 +9,14 @@ import {
   summaryOf,
   throwawayCluster,
 } from '@shared/contract/drills';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { useClusterFeed } from '../../connection/local-feed';
 import { t } from '../../i18n/text';
+import { useJobs } from '../../jobs/jobs';
+import { incompleteCopiesOf, runningOn } from '../../jobs/unfinished';
+import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
+import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { formatMicros, formatNumber } from '../../words/format';
@@ -29,6 +33,15 @@ const report = computed(() => (run.phase.kind === 'ended' ? run.phase.report : n
 const tones = { held: 'ok', broken: 'danger', undecided: 'warn' } as const;
 const orDash = (value: number | null, format: (value: number) => string) =>
   value === null ? '–' : format(value);
+
+const jobs = useJobs();
+const keys = computed(() => ({ kind: 'local', cluster: run.cluster?.id ?? '' }) as const);
+const isAsking = ref(false);
+function close(): void {
+  const unfinished = [...runningOn(keys.value, jobs.all), ...incompleteCopiesOf(keys.value, jobs.all)];
+  if (deletes.value && unfinished.length > 0) isAsking.value = true;
+  else void drills.close();
+}
 
 function hintOn({ outcome, promises }: DrillReport): string | undefined {
   if (promises.lease.outcome === 'broken') return t('drills.revokedHint');
@@ -51,7 +64,7 @@ function hintOn({ outcome, promises }: DrillReport): string | undefined {
           :class="{ destroys: deletes }"
           :icon="deletes ? Trash2 : undefined"
           :busy="drills.isClosing"
-          @click="drills.close"
+          @click="close"
           >{{ t(deletes ? 'drills.close' : 'drills.closeOnly') }}</UiButton
         >
       </header>
@@ -120,5 +133,14 @@ function hintOn({ outcome, promises }: DrillReport): string | undefined {
         />
       </div>
     </div>
+    <UiConfirm
+      v-model:open="isAsking"
+      :title="t('drills.closing.title')"
+      :text="t('drills.closing.text')"
+      :submit="t('drills.close')"
+      @confirm="drills.close"
+    >
+      <UnfinishedJobs class="mt-3" :keys="keys" deletes />
+    </UiConfirm>
   </div>
 </template>

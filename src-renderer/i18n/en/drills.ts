@@ -47,6 +47,7 @@ export default {
   earlier: 'An earlier step. The cluster is shown as it is now.',
   openReport: 'Open the report',
   close: 'Close and delete its cluster',
+  closing: { title: 'Close the drill?', text: 'This deletes its cluster with all keys.' },
   closeOnly: 'Close the drill',
   phase: {
     preparing: 'Starting the cluster and its clients…',

@@ -347,6 +347,10 @@ export default {
     what: 'A connection was changed or deleted while this job used it.',
     next: 'If its cluster still exists, start the job again to do the rest.',
   },
+  FAILED_EARLIER: {
+    what: 'This failed before Quorate was restarted.',
+    next: 'Start it again, or dismiss it.',
+  },
   CUT_SHORT: {
     what: 'Quorate was closed, or crashed, while this was under way.',
     next: 'Start it again to do the rest.',

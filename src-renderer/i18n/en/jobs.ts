@@ -27,6 +27,8 @@ export default {
   unfinishedLost: 'If you continue now, you may lose keys that have not been copied.',
   notKnown: 'This window is disconnected, so the job may have ended.',
   onlyPermitted: '{prefix} (in the permitted ranges only)',
+  copiedPermitted: 'Only the permitted ranges of {prefix} were copied.',
+  differentValue: 'At least one has a different value: {key}.',
   /** For each kind of job: its title in each state, and its steps. */
   kind: {
     installEtcd: {

@@ -20,6 +20,7 @@ function confirm(): void {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="title">
     <p>{{ text }}</p>
+    <slot />
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
       <UiButton variant="danger" @click="confirm">{{ submit }}</UiButton>

@@ -430,6 +430,8 @@ const single = {
   CONNECTION_CHANGED: v.object({}),
   /** The app was killed while a job ran. */
   CUT_SHORT: v.object({}),
+  /** A job failed before the app was restarted. */
+  FAILED_EARLIER: v.object({}),
 } as const;
 
 /** A failure that is not made of others, as data. */

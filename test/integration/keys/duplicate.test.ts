@@ -49,6 +49,13 @@ it('a second duplicate into the folder itself adds the rest, and copies no copy'
   expect(await cluster.etcdctl(['get', '--prefix', '/app/old/old/'])).toBe('');
 });
 
+it('a copy names the first skipped key that has a different value', async () => {
+  await copy('/large/', '/twice/');
+  expect(await copy('/large/', '/twice/')).toHaveProperty('result', { copied: 0, count: 40 });
+  for (const key of ['/twice/13', '/twice/7']) await cluster.etcdctl(['put', key, 'other']);
+  expect(await copy('/large/', '/twice/')).toHaveProperty('result.different', '/twice/13');
+});
+
 it('a copy stops when its source turns into another cluster, and has no key of that one', async () => {
   const other = await startCluster({ size: 1 });
   const source = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });

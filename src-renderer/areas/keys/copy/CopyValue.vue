@@ -8,6 +8,7 @@ import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../actions/attempt';
 import { engine } from '../../../rpc/engine';
+import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { showToast } from '../../../ui/overlays/toast';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -104,6 +105,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
         </template>
       </UiBanner>
       <UiBanner v-else-if="conflict" tone="warn" :title="t('contents.copyTo.gone')" />
+      <UnfinishedJobs v-if="text" :keys="text" />
       <UiFailure v-if="error" :error="error" />
     </form>
     <ConfirmObject v-if="word !== null" :word="word" @answer="answer" />

@@ -13,14 +13,18 @@ const bytes = (text: string) => new TextEncoder().encode(text);
 const connection = { kind: 'local', cluster: 'c1' } as const;
 const jobs = fakeLive(fakeEngine.jobs.watch);
 
-it('a folder that may be read only in part is duplicated in those ranges, when that is chosen', async () => {
-  const { duplicate } = fakeEngine.keys.contents;
-  duplicate.mockResolvedValue({ job: 'j1' });
+function dialog() {
   const stubs = { UiDialog: { template: '<div><slot /></div>' }, TargetFields: true };
-  const wrapper = mount(DuplicateFolder, {
+  return mount(DuplicateFolder, {
     props: { open: true, connection, prefix: bytes('/app/') },
     global: { plugins: [createPinia()], stubs },
   });
+}
+
+it('a folder that may be read only in part is duplicated in those ranges, when that is chosen', async () => {
+  const { duplicate } = fakeEngine.keys.contents;
+  duplicate.mockResolvedValue({ job: 'j1' });
+  const wrapper = dialog();
   await wrapper.getComponent(TargetFields).setValue('/copy/', 'text');
   await wrapper.get('form').trigger('submit');
   await flushPromises();
@@ -58,4 +62,22 @@ it('a folder that may be read only in part is duplicated in those ranges, when t
     ?.trigger('click');
   await flushPromises();
   expect(duplicate.mock.lastCall?.[0]).toMatchObject({ to: { path: bytes('/copy/') }, within: [readable] });
+});
+
+it('warns when the target is being deleted', async () => {
+  const status = { state: 'running', cancelling: false } as const;
+  const job = {
+    id: 'j1',
+    connection,
+    startedAt: '2026-11-27T12:00:00.000Z',
+    progress: null,
+    step: null,
+    status,
+  };
+  jobs.state.value = { jobs: [{ ...job, kind: 'removePrefix', about: { prefix: '/old/' } }] };
+  const wrapper = dialog();
+  await flushPromises();
+  expect(wrapper.text()).not.toContain('A job has not finished');
+  await wrapper.getComponent(TargetFields).setValue('/old/app/', 'text');
+  expect(wrapper.text()).toContain('A job has not finished');
 });

@@ -91,7 +91,6 @@ watch(
       </p>
     </div>
     <form v-else :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit()">
-      <UnfinishedJobs v-if="!busy" :keys="toText(prefix)" />
       <TargetFields
         v-model:connection="to"
         v-model:text="text"
@@ -100,6 +99,7 @@ watch(
         :hint="hint"
         :mistake="mistake"
       />
+      <UnfinishedJobs v-if="!busy" :keys="toText(prefix)" :target="text" />
       <UiFailure v-if="error" :error="error" />
     </form>
     <template #footer>

@@ -4,6 +4,7 @@ import { awaitsDowngrade, keepsStatus, raisedAlarms } from '@shared/contract/mem
 import { computed, ref, shallowRef, watch } from 'vue';
 import { isAlive, isDataDamaged, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
+import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import type { NodeView } from '../../../members/nodes';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
@@ -162,6 +163,7 @@ async function confirm(): Promise<void> {
         </p></RecoverySteps
       >
       <p v-else-if="candidates.length > 0" class="text-warn">{{ t('local.recovery.node.choose') }}</p>
+      <UnfinishedJobs :keys="{ kind: 'local', cluster: cluster.id }" />
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>
     <template #footer>
