@@ -198,13 +198,25 @@ export class Drill implements Disposable {
     const times = repeat === 'per-follower' ? this.#order.nodes - 1 : repeat;
     for (let time = 0; time < times; time++) if (!(await this.#perform(actions, subject))) return false;
     subject.signal.throwIfAborted();
-    await new Promise<void>((resolve) => {
-      this.#goOn = resolve;
-      if (!this.#order.isStepwise) void pause(seconds * 1000, subject.signal).then(resolve);
-      this.#tell({ phase: { kind: 'waiting' } });
-    });
+    await this.#wait(seconds, subject);
     subject.signal.throwIfAborted();
     return true;
+  }
+
+  /** The pause after a step. NOT_FOUND when the cluster is deleted meanwhile. */
+  async #wait(seconds: number, { id, signal, cluster: { name } }: Subject): Promise<void> {
+    const { state } = this.#needs.clusters;
+    const isDeleted = () => !state.value.clusters.some((each) => each.id === id);
+    const watching = state.onChange(() => {
+      if (isDeleted()) this.#goOn();
+    });
+    await new Promise<void>((resolve) => {
+      this.#goOn = resolve;
+      if (!this.#order.isStepwise) void pause(seconds * 1000, signal).then(resolve);
+      this.#tell({ phase: { kind: 'waiting' } });
+    });
+    await watching.dispose();
+    if (isDeleted()) throw new Failure('NOT_FOUND', { what: 'cluster', name });
   }
 
   async #perform(actions: readonly DrillAction[], subject: Subject): Promise<boolean> {

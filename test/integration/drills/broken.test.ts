@@ -194,6 +194,15 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }),
   );
 
+  it('a drill offers no next step once its cluster is deleted', () =>
+    withGround(etcd, async (ground) => {
+      const { drill } = await waitingDrill(ground, await doing({ heal: 'all' }));
+      const { id = '', name = '' } = drill.state.value.cluster ?? {};
+      await ground.clusters.remove(id, name);
+      await drill.ended;
+      expect(drill.state.value.phase).toMatchObject({ kind: 'failed', failure: { code: 'NOT_FOUND' } });
+    }));
+
   it.each(['preparing', 'waiting'])('a drill that is closed while %s leaves nothing', (phase) =>
     withGround(etcd, async (ground) => {
       const drill = new Drill(
