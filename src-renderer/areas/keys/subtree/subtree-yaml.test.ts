@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { MAX_SUBTREE } from '@shared/contract/keys';
 import { fromYaml, toYaml } from './subtree-yaml';
 
 it('indices become lists, and a name with a value keeps its children beside it', () => {
@@ -41,4 +42,13 @@ it('a deep key takes nine lines at most', () => {
       .trimEnd()
       .split('\n'),
   ).toHaveLength(9);
+});
+
+it('the largest edit is read, and a pasted dump is refused before it is parsed', () => {
+  const length = MAX_SUBTREE.keys + MAX_SUBTREE.changes;
+  const largest = new Map(Array.from({ length }, (_, at) => [`k${at}${'/a'.repeat(20)}`, 'v\nw']));
+  expect(fromYaml(toYaml(largest, '/'), '/')).toEqual(largest);
+  expect(fromYaml(Array.from({ length: 70_000 }, (_, at) => `k${at}: v\n`).join(''), '/')).toMatchObject({
+    why: 'long',
+  });
 });

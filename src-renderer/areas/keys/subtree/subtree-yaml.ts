@@ -1,12 +1,12 @@
 import { tooDeepAt } from '@shared/values/yaml-depth';
-import { isMap, isNode, isScalar, isSeq, parseDocument, Scalar, stringify } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, Lexer, parseDocument, Scalar, stringify } from 'yaml';
 
 /** The values of a folder, by their keys without its prefix. */
 export type Texts = ReadonlyMap<string, string>;
 
 /** Why a text describes no keys. Lines count from 1. */
 export interface YamlMistake {
-  readonly why: 'syntax' | 'documents' | 'twice' | 'shape';
+  readonly why: 'syntax' | 'documents' | 'twice' | 'shape' | 'long';
   readonly line: number;
   readonly detail: string;
 }
@@ -15,6 +15,14 @@ export interface YamlMistake {
 export const MAX_DEPTH = 8;
 /** A text that nests deeper is refused before it is parsed. */
 const DEEPEST_TYPED = 200;
+/** More than the largest edit that can be saved has. The library needs half a minute for 70,000 names in one mapping. */
+const MOST_TOKENS = 40_000;
+
+function isTooLong(text: string): boolean {
+  const tokens = new Lexer().lex(text);
+  for (let count = 0; count <= MOST_TOKENS; count++) if (tokens.next().done) return false;
+  return true;
+}
 
 /** An empty text is valid without quotes, but looks like a mistake. */
 const scalarOf = (text = '') => text || Object.assign(new Scalar(''), { type: Scalar.QUOTE_DOUBLE });
@@ -66,6 +74,7 @@ export function toYaml(texts: Texts, delimiter: string): string {
 /** The keys that a text describes. Every scalar is text as it is written: `010` and `no` stay that. */
 export function fromYaml(text: string, delimiter: string): Texts | YamlMistake {
   const lineAt = (at = 0) => text.slice(0, at).split('\n').length;
+  if (isTooLong(text)) return { why: 'long', line: 1, detail: '' };
   const tooDeep = tooDeepAt(text, DEEPEST_TYPED);
   if (tooDeep !== null) return { why: 'shape', line: lineAt(tooDeep), detail: '' };
   const { contents, errors } = parseDocument(text, {
