@@ -7,6 +7,7 @@ import { EtcdClient } from '../etcd/links/client';
 import { type Credentials, openCredentials } from '../etcd/links/credentials';
 import { Lineage } from '../etcd/links/lineage';
 import { Traffic } from '../etcd/patience';
+import { onRenewedUser } from '../etcd/tls/renewed-user';
 import { ObservedMembers } from './observed-members';
 import type { ConnectionRecord } from './records';
 import type { ConnectionNow } from './remote-shell';
@@ -27,6 +28,7 @@ export class Remote implements Disposable {
   readonly #now: LiveValue<ConnectionNow>;
   #client: EtcdClient | null = null;
   #members: ObservedMembers | null = null;
+  #renewals: Disposable | null = null;
 
   constructor(record: ConnectionRecord, options: RemoteOptions) {
     this.#now = new LiveValue<ConnectionNow>({ record, newPassword: null, clusters: [], formerClusters: [] });
@@ -83,14 +85,20 @@ export class Remote implements Disposable {
     };
     const isSame = password === null && isDeepStrictEqual(whatConnects(before), whatConnects(record));
     // Only new connections can show that an endpoint no longer leads to several clusters.
-    if (isSame && !this.#lineage.sights.isMixed) return;
-    const { endpoints } = record;
+    if (!isSame || this.#lineage.sights.isMixed) this.#reconnect();
+  }
+
+  #reconnect(): void {
+    const { endpoints } = this.record;
+    void this.#renewals?.dispose();
+    this.#renewals = null;
     this.#lineage.restart(endpoints);
     this.#client?.reconnect({ endpoints, credentials: this.#credentials() });
     this.#members?.reconnect({ endpoints, credentials: this.#credentials() });
   }
 
   dispose(): void {
+    void this.#renewals?.dispose();
     this.#client?.dispose();
     this.#members?.dispose();
   }
@@ -100,13 +108,16 @@ export class Remote implements Disposable {
     const { user, tls, roundTripMs } = record;
     const password = () => this.#options.password(record);
     const identity = user === null ? null : { name: user, password };
-    return openCredentials({
+    const credentials = openCredentials({
       user: identity,
       tls,
       roundTripMs,
       lineage: this.#lineage,
       traffic: this.#traffic,
     });
+    if (user === null)
+      this.#renewals ??= onRenewedUser(tls, credentials.security.certificateUser, () => this.#reconnect());
+    return credentials;
   }
 }
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
+import { Remote } from '../../../src-main/connections/remote';
 import { getKey } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
@@ -89,6 +90,30 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
     await until('the sockets are closed', async () => (await countOpen()) <= before + 2, {
       deadlineMs: 15_000,
     });
+  });
+
+  it('that is renewed for another user signs in as that user', async () => {
+    const { secure } = await start('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
+    const tls = { ...systemTls, ca: ca.file, ...ca.issue('client', { name: 'nobody' }) };
+    const { client } = store.add(
+      new Remote(
+        {
+          id: 'r',
+          name: 'r',
+          colour: 'teal',
+          endpoints: [secure],
+          user: null,
+          password: null,
+          tls,
+          roundTripMs: 0,
+        },
+        { password: vi.fn(), intervalMs: () => 1000, log: silentLog },
+      ),
+    );
+    await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_USER_UNKNOWN' });
+    ca.issue('client', { name: 'alice' });
+    await until('it is another user', () => client.user === 'alice');
+    await expect(getKey(client, key)).resolves.toBeDefined();
   });
 
   it('that has expired works again once its files are renewed', async () => {
