@@ -18,6 +18,11 @@ export function failUnsent(error: unknown): never {
   throw error;
 }
 
+/** Whether `failUnsent` threw it. */
+export function isUnsent(failure: Failure): boolean {
+  return unsent.has(failure);
+}
+
 export function verdictOf(failure: Failure): Verdict {
   const verdict = verdictIfSent(failure);
   if (!unsent.has(failure)) return verdict;

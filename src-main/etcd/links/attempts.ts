@@ -7,7 +7,7 @@ import type { EndpointLink } from './endpoint-link';
 import { guarded, type GuardOptions } from './guard';
 import type { HeldWrites } from './held-writes';
 import type { Retries } from './retries';
-import { verdictOf } from '../verdict';
+import { isUnsent, verdictOf } from '../verdict';
 import { REFUSED_REST_MS } from './wire';
 
 /** An endpoint that answered within this time is sent a write without being probed first. Milliseconds. */
@@ -104,16 +104,17 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
         guard,
       );
       client.retries.succeeded(task.action);
+      link.noteOnTime(task.action);
       return answer;
     } catch (error) {
       const failure = asFailure(error);
       const verdict = verdictOf(failure);
-      // The member may answer probes and nothing else, so the next call goes to another one.
-      if (failure.code === 'DEADLINE_EXCEEDED')
+      // The member may answer probes and nothing else, so the next calls go to another one.
+      if (failure.code === 'DEADLINE_EXCEEDED') {
+        link.noteLate(task.action);
         void client.pick({ freshMs: 0, avoid: link }).catch(asFailure);
-      // The caller did not cancel it: its endpoint was dropped or dialled again, and the member may have the write.
-      const isDropped = failure.code === 'CANCELLED' && signal?.aborted !== true;
-      if (!read && (isDropped || (verdict !== 'elsewhere' && verdict !== 'final')))
+      }
+      if (!read && (isDropped(failure, task) || (verdict !== 'elsewhere' && verdict !== 'final')))
         throw outcomeUnknown(failure, link.endpoint, task.action);
       if (verdict === 'final' || verdict === 'answered') throw failure;
       learners = failure.code === 'LEARNER' ? learners + 1 : 0;
@@ -123,6 +124,16 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
       avoid = link;
     }
   }
+}
+
+/** Whether a call was cancelled, but not by its caller: its endpoint was dropped or dialled again, and the member may have the write. */
+function isDropped(failure: Failure, { signal, unsent }: Task): boolean {
+  return failure.code === 'CANCELLED' && !signal?.aborted && !(unsent?.aborted && isUnsent(failure));
+}
+
+/** Waits for something that comes before an attempt. Both of the task's signals end the wait with CANCELLED. */
+function beforeSending<T>(waiting: Promise<T>, { signal, unsent, action }: Task): Promise<T> {
+  return orCancelled(orCancelled(waiting, signal, action), unsent, action);
 }
 
 /** The deadline of an attempt. A write gets the whole one, because giving up early would leave its outcome unknown. */
@@ -149,7 +160,7 @@ async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | nu
   for (;;) {
     try {
       const picking = client.pick({ freshMs, ...(avoid && { avoid }) });
-      return { link: await orCancelled(picking, task.signal, task.action), held: false };
+      return { link: await beforeSending(picking, task), held: false };
     } catch (error) {
       const failure = asFailure(error);
       const unreachable = NO_ANSWER.has(failure.code);
@@ -193,14 +204,14 @@ function heldUntilLed(
 /** Pauses before another attempt; fails with `failure` when too little time is left for one. */
 async function waitBefore(
   { clock, retries }: Attempting,
-  { until, action, signal }: Timed,
+  task: Timed,
   failure: Failure,
   waitMs: number,
 ): Promise<void> {
+  const { until, action, signal } = task;
   if (signal?.aborted || clock() + waitMs >= until) throw failure;
   retries.again(action, failure);
-  await pause(waitMs, signal);
-  if (signal?.aborted) throw new Failure('CANCELLED', { action });
+  await beforeSending(pause(waitMs, signal), task);
 }
 
 function outcomeUnknown(failure: Failure, endpoint: string, action: string): Failure {

@@ -21,11 +21,12 @@ import { Maintenance } from '../gen/maintenance_pb';
 import type { Meant } from '../meant';
 import { Patience, type Traffic } from '../patience';
 import { direct, type Route } from '../route';
+import { orCancelled } from '../signals';
 import { type Subject, subjectOf } from '../subject';
 import { withCertificateUser } from '../tls/certificate-user';
 import { TRY_MS } from '../tls/diagnosis';
 import { plainSecurity, type Security } from '../tls/security';
-import { showsLife } from '../verdict';
+import { failUnsent, showsLife } from '../verdict';
 import { checkedOutput, checkOf } from './answer';
 import { Lineage } from './lineage';
 import { EtcdStream, type OpenStream, type StreamListener } from './stream';
@@ -167,7 +168,8 @@ export class EtcdChannel implements Disposable {
   ): Promise<MessageShape<O>> {
     const message = create(method.input, request);
     this.#wire.admit(method, message);
-    const token = await this.#token(options);
+    const getToken = () => orCancelled(this.#token(options), options.unsent, method.name).catch(failUnsent);
+    const token = await getToken();
     if (this.lineage.hasLeft(options))
       throw new Failure('OTHER_CLUSTER', { endpoint: this.endpoint, action: method.name });
     try {
@@ -176,7 +178,7 @@ export class EtcdChannel implements Disposable {
       const renewable = options.anonymous !== true && this.user.renewAfter(error, token);
       if (!renewable) throw await this.#explain(error, method, message, options);
     }
-    return this.#told(method, message, options, await this.#token(options));
+    return this.#told(method, message, options, await getToken());
   }
 
   /**

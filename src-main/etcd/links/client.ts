@@ -173,7 +173,7 @@ export class EtcdClient implements Disposable {
     }: CallOptions = {},
   ): Promise<MessageShape<O>> {
     const { present } = this.lineage;
-    const message = await this.#prepared(method, request, signal);
+    const message = await orCancelled(this.#prepared(method, request, signal), unsent, method.name);
     deadlineMs ??= this.#deadlineMs();
     if (writes(method, message)) deadlineMs += uploadMs(toBinary(method.input, message).length);
     const task = {
@@ -191,6 +191,7 @@ export class EtcdClient implements Disposable {
           ...(writes(method, message) && present),
           ...meant,
           signal: attempt,
+          unsent,
           deadlineMs: leftMs,
           stretches,
           needsLeader: true,

@@ -23,6 +23,8 @@ export interface EndpointHealth {
 
 /** On a link without delay, a member that does not answer a probe within this time counts as hung. Milliseconds. */
 const PROBE_MS = 1000;
+/** After a call has timed out, the other endpoints get a head start for a while. Milliseconds. */
+const LATE = { forMs: 600_000, headStartMs: 250 };
 /** Probes are sent without a user, which would cost an extra call. */
 const probeOptions = { needsLeader: true, anonymous: true };
 
@@ -35,6 +37,7 @@ export class EndpointLink implements Disposable {
   readonly #losses: Backoff;
   readonly #ended = new AbortController();
   #answeredAt = -Infinity;
+  #late: { readonly action: string; readonly until: number } | null = null;
   #version = '';
   #isLearner = false;
   /** Whether a probe is already scheduled after a lost connection. */
@@ -84,6 +87,20 @@ export class EndpointLink implements Disposable {
   /** Whether its member is a learner, by its latest status. */
   get isLearner(): boolean {
     return this.#isLearner;
+  }
+
+  /** How long to wait for another endpoint once this one has answered a probe. Milliseconds. */
+  get handicapMs(): number {
+    return this.#late && this.#clock() < this.#late.until ? LATE.headStartMs + this.patience.roundTripMs : 0;
+  }
+
+  /** A call has timed out. The endpoint has a handicap for ten minutes, or until it answers such a call. */
+  noteLate(action: string): void {
+    this.#late = { action, until: this.#clock() + LATE.forMs };
+  }
+
+  noteOnTime(action: string): void {
+    if (this.#late?.action === action) this.#late = null;
   }
 
   /** Whether it answered within the last `ms`, and has neither failed nor lost its leader since. */

@@ -3,7 +3,7 @@ import type { EndpointLink } from './endpoint-link';
 
 /**
  * The first endpoint to answer that it knows a leader. Asks all at once, so that a hung one costs nothing; the
- * findings update their health. A learner serves next to nothing and names its leader even when that is long gone, so it
+ * findings update their health. One whose calls timed out has a handicap. A learner serves next to nothing and names its leader even when that is long gone, so it
  * counts only when no voter answers. Fails when all have failed: with NO_LEADER when at least one answers, else with
  * the failure of the only endpoint, the failure they all agree on, or NO_ENDPOINT.
  */
@@ -22,11 +22,15 @@ export function firstWithLeader(links: readonly EndpointLink[]): Promise<Endpoin
       failures.set(link, failure);
       judge();
     };
+    const win = (link: EndpointLink) => {
+      if (link.handicapMs > 0 && links.length > 1) setTimeout(resolve, link.handicapMs, link);
+      else resolve(link);
+    };
     for (const link of links) {
       link.probe().then(
         (hasLeader) => {
           if (!hasLeader) fail(link, new Failure('NO_LEADER', { endpoint: link.endpoint }));
-          else if (!link.isLearner) resolve(link);
+          else if (!link.isLearner) win(link);
           else {
             learners.push(link);
             judge();

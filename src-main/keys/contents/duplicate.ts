@@ -9,6 +9,8 @@ import type { ScanPage } from '../source/scan';
 /** By default etcd takes 128 operations and 1.5 MiB in one transaction. A larger value travels alone. */
 const BATCH_KEYS = 100;
 const BATCH_BYTES = 512 * 1024;
+/** The answers have only headers and counts. */
+const ANSWER_BYTES = 64 * 1024;
 
 interface Pair {
   readonly key: Uint8Array;
@@ -57,7 +59,7 @@ export async function duplicate(
       const batch = firstBatch(copies, most);
       let created: readonly Pair[];
       try {
-        created = await create(target, batch, { unsent: signal, ...meant });
+        created = await create(target, batch, { unsent: signal, mostBytes: ANSWER_BYTES, ...meant });
         meant ??= target.lineage.present;
       } catch (error) {
         if (batch.length === 1 || !isTooMuch(error)) throw error;
@@ -69,7 +71,7 @@ export async function duplicate(
       copied += created.length;
       progress(done);
       const skipped = batch.filter((pair) => !created.includes(pair));
-      different ??= await firstDifferent(target, skipped, { signal, ...meant });
+      different ??= await firstDifferent(target, skipped, { signal, mostBytes: ANSWER_BYTES, ...meant });
     }
   }
   return { copied, skipped: done - copied, different };

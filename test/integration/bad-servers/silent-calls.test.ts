@@ -1,9 +1,12 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { range } from '../../../src-main/etcd/calls/kv';
+import { put, range } from '../../../src-main/etcd/calls/kv';
+import { Auth } from '../../../src-main/etcd/gen/auth_pb';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
+import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
@@ -58,7 +61,7 @@ it('a watch does not resume while the check of its history gets no answer', asyn
   expect(server.calls.has('Watch')).toBe(false);
 });
 
-it('a member that answers probes but no read does not get the next call', async () => {
+it('a member that answers probes but no read does not get the next calls', async () => {
   const silent = () => LyingServer.start([[KV.method.range, () => undefined]]);
   const servers = await Promise.all([silent(), silent()]);
   const client = clientOf(...servers);
@@ -67,6 +70,34 @@ it('a member that answers probes but no read does not get the next call', async 
   });
   const unasked = servers.find(({ calls }) => !calls.has('Range'));
   await expect.poll(async () => (await client.pick({ freshMs: Infinity })).endpoint).toBe(unasked?.endpoint);
+  for (let race = 0; race < 20; race++)
+    expect((await client.pick({ freshMs: -1 })).endpoint).toBe(unasked?.endpoint);
+});
+
+it.each([
+  ['for a first answer', Maintenance.method.status],
+  ['for its sign-in', Auth.method.authenticate],
+])('a write can be taken back while it waits %s', async (_, method) => {
+  const cancel = new AbortController();
+  const server = await LyingServer.start([[method, () => cancel.abort()]]);
+  const client = clientOf(server);
+  const credentials = openCredentials({ user: { name: 'ann', password: 'secret' }, tls: null });
+  client.reconnect({ endpoints: [server.endpoint], credentials });
+  await expect(put(client, { key }, { unsent: cancel.signal })).rejects.toMatchObject({ code: 'CANCELLED' });
+  expect(server.calls.has('Put')).toBe(false);
+});
+
+it('a refused write that was taken back is not sent again', async () => {
+  const cancel = new AbortController();
+  const refuse: Lie = (reply) => {
+    cancel.abort();
+    reply.end({ code: 8, message: 'etcdserver: too many requests' });
+  };
+  const server = await LyingServer.start([[KV.method.put, refuse]]);
+  await expect(put(clientOf(server), { key }, { unsent: cancel.signal })).rejects.toMatchObject({
+    code: 'CANCELLED',
+  });
+  expect(server.calls.get('Put')).toBe(1);
 });
 
 it('a server that drops each connection is not dialled again for each call', async () => {
