@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { asBuffer } from '../../base/memory/buffer';
 import { hexId } from '../../etcd/ids';
 import type { Entry } from '../log/event-log';
 import { changeAt } from '../log/rows';
@@ -14,7 +15,7 @@ const PIECE = 3 * 2 ** 15;
 export function* jsonLine({ chunk, index, marker }: Entry): Generator<string> {
   const at = new Date(chunk.at(index)).toISOString();
   if (marker) {
-    yield `${JSON.stringify({ at, marker })}\n`;
+    yield `${JSON.stringify({ at, marker }, withBytes)}\n`;
     return;
   }
   const change = changeAt(chunk.what(index));
@@ -46,6 +47,13 @@ export function* jsonLine({ chunk, index, marker }: Entry): Generator<string> {
     }
   }
   yield `${text}}\n`;
+}
+
+/** Writes the keys in a marker as those of events. It reads `this`, because a Buffer has turned itself into JSON by then. */
+function withBytes(this: Readonly<Record<string, unknown>>, name: string, value: unknown): unknown {
+  const part = this[name];
+  if (!(part instanceof Uint8Array)) return value;
+  return isUtf8(part) ? asBuffer(part).toString() : { base64: asBuffer(part).toString('base64') };
 }
 
 /** The bytes as the inside of a JSON string. */

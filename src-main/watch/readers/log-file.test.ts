@@ -20,7 +20,7 @@ it.each([
   async (_, freeMib, end) => {
     const folder = await mkdtemp(join(tmpdir(), 'quorate-test-'));
     onTestFinished(() => rm(folder, { recursive: true }));
-    vi.mocked(statfs).mockResolvedValue({ ...(await statfs(folder)), bsize: MIB, bavail: freeMib });
+    vi.mocked(statfs).mockResolvedValue(Object.assign(await statfs(folder), { bsize: MIB, bavail: freeMib }));
     const log = new EventLog({ events: 100, bytes: 1e9 });
     const kv = { key: Buffer.from('k'), value: Buffer.alloc(MIB, 'v'), version: 1n };
     for (let at = 1n; at <= 64n; at++)

@@ -2,7 +2,7 @@ import { bytesEqual, prefixEnd, toText } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import type { WatchFrom, WatchInfo, WatchOptions, WatchRange } from '@shared/contract/watch';
 import { defineStore } from 'pinia';
-import { computed, ref, shallowReactive } from 'vue';
+import { computed, ref, shallowReactive, watchSyncEffect } from 'vue';
 import { rangeText } from '../../i18n/range-text';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
@@ -11,6 +11,7 @@ import { withMarks } from '../../values/key-text';
 import { announceFailure } from '../../words/announce';
 import { useConnection } from '../../connection/current';
 import { providePlaceParts } from '../../navigation/place-parts';
+import { useWatchFilter } from './filter/filter';
 
 /** The watches of the window's connection, which one is visible, and the actions on them. */
 export const useWatches = defineStore('watches', () => {
@@ -27,6 +28,8 @@ export const useWatches = defineStore('watches', () => {
   const current = computed(
     () => watches.value.find(({ id }) => id === wanted.value) ?? watches.value.at(-1) ?? null,
   );
+  const filter = useWatchFilter();
+  watchSyncEffect(() => (filter.watchId = current.value?.id ?? ''));
 
   providePlaceParts('watch', {
     now: () => (wanted.value === null ? {} : { watch: wanted.value }),

@@ -178,6 +178,8 @@ export default {
       'An alert notifies you, plays a sound or runs a command when a change matches its rule. It lasts as long as this watch, which ends when Quorate closes.',
     new: 'New alert…',
     newTitle: 'New alert',
+    withoutSearch:
+      'An alert does not use the log’s search text. Enter a key pattern or a value above instead.',
     editTitle: 'Edit alert',
     edit: 'Edit {name}',
     remove: 'Remove {name}',

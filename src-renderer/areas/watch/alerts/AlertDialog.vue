@@ -30,11 +30,13 @@ import { alertFormOf, useAlertForms } from './alert-form';
 import { mayNotify } from './signals';
 
 /** Edits the rule of an alert, or of a new one (`alert` null). Mounted for each edit. */
-const { watch, options, alert, rule } = defineProps<{
+const { watch, options, alert, rule, hasSearch } = defineProps<{
   watch: string;
   options: WatchOptions;
   alert: string | null;
   rule: AlertRule;
+  /** Whether the log is filtered by a search text, which a rule cannot have. */
+  hasSearch?: boolean;
 }>();
 const emit = defineEmits<{ done: [] }>();
 const id = useId();
@@ -110,6 +112,7 @@ async function save(): Promise<void> {
           <UiSelect v-bind="changes" :id="field.id" :label="t('watch.changes')" />
         </UiField>
       </ConditionFields>
+      <p v-if="alert === null && hasSearch" class="text-sm text-warn">{{ t('watch.alert.withoutSearch') }}</p>
       <div class="grid grid-cols-2 gap-2 border-t border-line pt-3">
         <div class="flex flex-col justify-center gap-2 pr-4">
           <UiSwitch v-model="form.notifies" :label="t('watch.alert.notifies')" />

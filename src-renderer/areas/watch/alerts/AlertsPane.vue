@@ -46,6 +46,12 @@ const remove = (alert: string) => engine.watch.removeAlert({ watch, alert }).cat
       />
     </ul>
     <UiEmpty v-else :icon="Bell" :title="t('watch.alert.none')" :text="t('watch.alert.noneText')" />
-    <AlertDialog v-if="edited" v-bind="edited" :options="options" @done="edited = null" />
+    <AlertDialog
+      v-if="edited"
+      v-bind="edited"
+      :options="options"
+      :has-search="filter.typed !== ''"
+      @done="edited = null"
+    />
   </SidePane>
 </template>

@@ -1,6 +1,7 @@
 import { fromText, toText } from '@shared/bytes';
-import type { CutBytes, WatchQuery } from '@shared/contract/watch';
+import { type CutBytes, type WatchQuery, watchQuery } from '@shared/contract/watch';
 import {
+  condition as conditionSchema,
   type KeyChangeKind,
   keyChanges,
   isNarrowing,
@@ -8,9 +9,9 @@ import {
   noCondition,
 } from '@shared/contract/watch-rules';
 import { defineStore } from 'pinia';
+import * as v from 'valibot';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useSearchText } from '../../../ui/form/search-text';
-import { useWatches } from '../watches';
 import { conditionOf, formOf } from './condition-form';
 
 /** The choices of the filter, and the changes they let through. */
@@ -38,7 +39,21 @@ export function changeChoiceOf(changes: readonly KeyChangeKind[]): ChangeChoice 
 /** So many bytes always fit into a pattern, with a star after them. */
 const PATTERN_BYTES = MAX_RULE_TEXT / 4 - 1;
 
-/** The filter of the visible watch. Each watch has its own, which survives switching areas. */
+const storedFilter = v.fallback(
+  v.pipe(
+    v.string(),
+    v.parseJson(),
+    v.object({
+      typed: v.string(),
+      within: watchQuery.entries.within,
+      changes: v.picklist(changeChoiceNames),
+      condition: conditionSchema,
+    }),
+  ),
+  { typed: '', within: 'any', changes: 'all', condition: noCondition },
+);
+
+/** The filter of the visible watch. Each watch has its own, which is stored in the tab and survives a reload. */
 export const useWatchFilter = defineStore('watch-filter', () => {
   /** Escaped text. */
   const { typed, search, setText } = useSearchText();
@@ -90,30 +105,40 @@ export const useWatchFilter = defineStore('watch-filter', () => {
     form.value = formOf(noCondition);
   }
 
-  const save = () => ({
-    typed: typed.value,
-    bytes: bytes.value,
-    within: within.value,
-    changes: changes.value,
-    form: { ...form.value },
-    condition: condition.value,
-  });
-  const empty = save();
-  const hidden = new Map<string | undefined, typeof empty>();
-  const watches = useWatches();
+  /** The visible watch; empty for none. */
+  const watchId = ref('');
+  const storedAs = computed(() => `quorate.watch.filter.${watchId.value}`);
   watch(
-    () => watches.current?.id,
-    (id, before) => {
-      const saved = hidden.set(before, save()).get(id) ?? empty;
-      setText(saved.typed);
-      bytes.value = saved.bytes;
-      within.value = saved.within;
-      changes.value = saved.changes;
-      form.value = { ...saved.form };
-      condition.value = saved.condition;
+    storedAs,
+    (name) => {
+      const stored = v.parse(storedFilter, sessionStorage.getItem(name));
+      setText(stored.typed);
+      bytes.value = parsed.value.ok ? parsed.value.bytes : new Uint8Array(0);
+      within.value = stored.within;
+      changes.value = stored.changes;
+      condition.value = stored.condition;
+      form.value = formOf(stored.condition);
     },
+    { immediate: true, flush: 'sync' },
+  );
+  watch(
+    () => ({ typed: typed.value, within: within.value, changes: changes.value, condition: condition.value }),
+    (now) => sessionStorage.setItem(storedAs.value, JSON.stringify(now)),
     { flush: 'sync' },
   );
 
-  return { typed, within, changes, mistake, narrows, grouped, form, condition, applied, showKey, clear };
+  return {
+    watchId,
+    typed,
+    within,
+    changes,
+    mistake,
+    narrows,
+    grouped,
+    form,
+    condition,
+    applied,
+    showKey,
+    clear,
+  };
 });

@@ -1,0 +1,16 @@
+import { createPinia } from 'pinia';
+import { expect, it } from 'vitest';
+import { nextTick } from 'vue';
+import { useWatchFilter } from './filter';
+
+it('a watch has its filter again after a reload', async () => {
+  const before = useWatchFilter(createPinia());
+  before.watchId = 'a';
+  before.typed = 'x';
+  before.form.key = '/app/*';
+  await nextTick();
+  const after = useWatchFilter(createPinia());
+  expect(after.narrows).toBe(false);
+  after.watchId = 'a';
+  expect(after.applied).toMatchObject({ search: Uint8Array.of(0x78), condition: { key: '/app/*' } });
+});
