@@ -7,6 +7,7 @@ import {
   type JobLog,
   type JobsState,
   type JobStatus,
+  workOf,
 } from '@shared/contract/jobs';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
@@ -77,6 +78,7 @@ export class Jobs implements Disposable {
     job.state.onChange(() => this.#publish());
     void job.ended.then(() => {
       this.#save();
+      this.#forgetRepeated(job);
       this.#forgetOldest();
     });
     this.#publish();
@@ -148,6 +150,13 @@ export class Jobs implements Disposable {
         return job.running || this.#isIncompleteCopy(job) ? state : [];
       }),
     );
+  }
+
+  /** The end of a job replaces those of its earlier tries. */
+  #forgetRepeated(latest: AnyJob): void {
+    const earlier = this.#jobs.slice(0, Math.max(0, this.#jobs.indexOf(latest)));
+    const work = workOf(latest.state.value);
+    this.#keep((job) => job.running || !earlier.includes(job) || workOf(job.state.value) !== work);
   }
 
   /** Incomplete copies go last, because a dialog warns of them before it deletes their originals. */

@@ -118,3 +118,19 @@ it('a failed copy outlasts later jobs and restarts, until it is dismissed', asyn
   later.dismiss(id);
   expect(open().state.value.jobs).toEqual([]);
 });
+
+it('a copy that was cut short does not come back when its repeat is dismissed', async () => {
+  const copy = {
+    kind: 'duplicateFolder',
+    about: { prefix: '/a/', target: '/b/' },
+    connection: null,
+  } as const;
+  const first = open();
+  first.run({ ...copy, work: ({ signal }) => untilEnded(signal) });
+  await first.dispose();
+  const jobs = open();
+  const { id, ended } = jobs.run({ ...copy, work: () => Promise.resolve({ copied: 1, count: 0 }) });
+  await ended;
+  jobs.dismiss(id);
+  expect([...jobs.state.value.jobs, ...open().state.value.jobs]).toEqual([]);
+});

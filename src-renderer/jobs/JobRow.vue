@@ -7,8 +7,9 @@ import UiButton from '../ui/buttons/UiButton.vue';
 import UiDisclosure from '../ui/UiDisclosure.vue';
 import UiFailure from '../ui/UiFailure.vue';
 import UiIconButton from '../ui/buttons/UiIconButton.vue';
-import { formatClock } from '../words/format';
+import { formatDateTime } from '../words/format';
 import JobMeter from './JobMeter.vue';
+import JobPlace from './JobPlace.vue';
 import JobSteps from './JobSteps.vue';
 import { useJobs } from './jobs';
 import { titleOf, tookText, troubleOf } from './words';
@@ -37,8 +38,9 @@ const LOOKS = {
       />
       <div class="min-w-0 flex-1">
         <p class="font-medium break-words">{{ title }}</p>
+        <JobPlace v-if="job.connection" :job="job" :connection="job.connection" />
         <p v-if="job.status.state !== 'running'" class="text-xs text-ink-faint">
-          <time :datetime="job.status.endedAt">{{ formatClock(job.status.endedAt) }}</time>
+          <time :datetime="job.status.endedAt">{{ formatDateTime(job.status.endedAt) }}</time>
           <template v-if="tookText(job)"> · {{ tookText(job) }}</template>
         </p>
       </div>

@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { t } from '../i18n/text';
 import UiBanner from '../ui/UiBanner.vue';
+import JobPlace from './JobPlace.vue';
 import { useJobs } from './jobs';
 import { incompleteCopiesOf, type Keys, runningOn } from './unfinished';
 import { titleOf } from './words';
@@ -25,7 +26,10 @@ const losesKeys = computed(() => deletes && unfinished.value.some(({ kind }) => 
 <template>
   <UiBanner v-if="unfinished.length > 0" tone="warn" :title="t('jobs.unfinished', {}, unfinished.length)">
     <ul class="my-1 list-disc pl-4 break-words">
-      <li v-for="job in unfinished" :key="job.id">{{ titleOf(job) }}</li>
+      <li v-for="job in unfinished" :key="job.id">
+        {{ titleOf(job) }}
+        <JobPlace v-if="job.connection" :job="job" :connection="job.connection" />
+      </li>
     </ul>
     <p class="text-ink-muted">{{ t(losesKeys ? 'jobs.unfinishedLost' : 'jobs.unfinishedText') }}</p>
   </UiBanner>

@@ -24,6 +24,8 @@ it.each([
   ['/old/a/', 1, 1],
   ['/new/', 1, 0],
   ['/other/', 0, 0],
+  [{ kind: 'key', key: '/old/a' } as const, 1, 1],
+  [{ kind: 'key', key: '/old' } as const, 0, 0],
 ])(
   'a copy needs both sides while it runs, and its source until it is complete: %j',
   (keys, running, incomplete) => {

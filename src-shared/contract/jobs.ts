@@ -169,15 +169,15 @@ export const jobs = {
   dismissEnded: procedure.output(v.void()),
 };
 
+/** A text that a copy shares with its repeats. Any other job has its own. */
+export function workOf({ id, kind, about, source, connection }: Job): string {
+  return kind === 'duplicateFolder' ? JSON.stringify([about.prefix, about.target, source, connection]) : id;
+}
+
 /** The copies that have ended without all of their keys at the target, and that nobody has started again. */
 export function incompleteCopies(all: readonly Job[]): Extract<Job, { kind: 'duplicateFolder' }>[] {
   const copies = all.filter((each) => each.kind === 'duplicateFolder');
-  const latest = new Map(
-    copies.map((each) => [
-      JSON.stringify([each.about.prefix, each.about.target, each.source, each.connection]),
-      each,
-    ]),
-  );
+  const latest = new Map(copies.map((each) => [workOf(each), each]));
   return [...latest.values()].filter(({ about, status }) =>
     status.state === 'done' ? 'only' in about || 'different' in status.result : status.state !== 'running',
   );

@@ -8,6 +8,7 @@ import { typed } from './state/drafts';
 import { useKeys } from './state/store';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+fakeLive(fakeEngine.jobs.watch);
 fakeLive(fakeEngine.local.watch);
 fakeLive(fakeEngine.connections.watch);
 enableAutoUnmount(afterEach);

@@ -12,6 +12,7 @@ import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
+import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { formatBytes, formatNumber } from '../../words/format';
@@ -111,6 +112,7 @@ function forget(): void {
         :title="t('keys.remove.changed', { revision: formatNumber(current.modRevision) })"
       />
       <p v-if="keys.draftOf(connection, path)" class="text-warn">{{ t('keys.remove.draft') }}</p>
+      <UnfinishedJobs :keys="{ kind: 'key', key: name }" deletes />
       <UiFailure v-if="error" :error="error">
         <template v-if="!read" #actions>
           <UiButton size="sm" @click="load">{{ t('keys.remove.reload') }}</UiButton>

@@ -13,6 +13,7 @@ import KeyTreeRow from './tree/KeyTreeRow.vue';
 
 withoutFormats();
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+fakeLive(fakeEngine.jobs.watch);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 const connection = { kind: 'local', cluster: 'c1' } as const;
 const shown: StorePart<typeof useConnection, 'ref' | 'connections' | 'readOnly'> = {

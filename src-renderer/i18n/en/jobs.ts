@@ -29,6 +29,12 @@ export default {
   onlyPermitted: '{prefix} (in the permitted ranges only)',
   copiedPermitted: 'Only the permitted ranges of {prefix} were copied.',
   differentValue: 'At least one has a different value: {key}.',
+  place: {
+    in: 'In {name}',
+    within: 'From {prefix} in {name}',
+    between: 'From {prefix} in {source} to {name}',
+    deleted: 'a deleted connection',
+  },
   /** For each kind of job: its title in each state, and its steps. */
   kind: {
     installEtcd: {

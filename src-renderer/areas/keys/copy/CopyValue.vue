@@ -105,7 +105,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
         </template>
       </UiBanner>
       <UiBanner v-else-if="conflict" tone="warn" :title="t('contents.copyTo.gone')" />
-      <UnfinishedJobs v-if="text" :keys="text" />
+      <UnfinishedJobs :keys="{ kind: 'key', key: text }" />
       <UiFailure v-if="error" :error="error" />
     </form>
     <ConfirmObject v-if="word !== null" :word="word" @answer="answer" />

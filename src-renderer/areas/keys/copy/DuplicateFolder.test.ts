@@ -12,6 +12,8 @@ enableAutoUnmount(afterEach);
 const bytes = (text: string) => new TextEncoder().encode(text);
 const connection = { kind: 'local', cluster: 'c1' } as const;
 const jobs = fakeLive(fakeEngine.jobs.watch);
+fakeLive(fakeEngine.local.watch);
+fakeLive(fakeEngine.connections.watch);
 
 function dialog() {
   const stubs = { UiDialog: { template: '<div><slot /></div>' }, TargetFields: true };
