@@ -21,6 +21,23 @@ describe('extra flags for another etcd', () => {
     expect(changes).toEqual([{ from: '--enable-v2=false', to: null }]);
   });
 
+  it('go back to their former names in a downgrade, and lose what did not exist yet', () => {
+    const newest = [
+      '--corrupt-check-time=5s',
+      '--max-learners=2',
+      '--feature-gates=PriorityRequest=true,CompactHashCheck=false',
+    ];
+    expect(flagsFor(newest, '3.7.3')).toEqual({ flags: newest, changes: [] });
+    expect(flagsFor(newest, '3.6.16').flags).toEqual([
+      ...newest.slice(0, 2),
+      '--feature-gates=CompactHashCheck=false',
+    ]);
+    expect(flagsFor(newest, '3.5.30').flags).toEqual([
+      '--experimental-corrupt-check-time=5s',
+      '--experimental-compact-hash-check-enabled=false',
+    ]);
+  });
+
   it('take the names of their successors, with all feature gates in one flag', () => {
     const { flags: now, changes } = flagsFor(flags, '3.7.3');
     expect(now).toEqual([

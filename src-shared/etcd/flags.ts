@@ -57,6 +57,15 @@ export const droppedFlags: ReadonlyMap<string, DroppedFlag> = new Map([
   ['experimental-txn-mode-write-with-shared-buffer', gate('3.7', 'TxnModeWriteWithSharedBuffer')],
 ]);
 
+/** What the version before has under no name, by `etcd --help`. A local cluster has no use for the flags of discovery. */
+const SINCE_36 = [
+  'experimental-warning-unary-request-duration',
+  'log-format',
+  'max-learners',
+  'warning-unary-request-duration',
+];
+const GATES_SINCE_37 = ['FastLeaseKeepAlive', 'PriorityRequest'];
+
 /** A flag that a version refuses, as it was given, and as that version takes it; null when it has to go. */
 export interface FlagChange {
   readonly from: string;
@@ -70,18 +79,46 @@ export function flagsFor(
   flags: readonly string[],
   version: string,
 ): { readonly flags: readonly string[]; readonly changes: readonly FlagChange[] } {
-  const changes = flags.flatMap((from): FlagChange[] => {
-    const { name, value } = parts(from);
-    const dropped = droppedFlags.get(name);
-    if (!dropped || compareMinors(version, dropped.since) < 0) return [];
-    const { now } = dropped;
-    if (now === null) return [{ from, to: null }];
-    if (now.kind === 'gate') return [{ from, to: `--${GATES}=${now.gate}=${value ?? 'true'}` }];
-    return [{ from, to: value === null ? `--${now.name}` : `--${now.name}=${value}` }];
-  });
-  const changed = new Map(changes.map(({ from, to }) => [from, to]));
-  const kept = flags.flatMap((each) => changed.get(each) ?? (changed.has(each) ? [] : each));
-  return { flags: joinGates(kept), changes };
+  const changes: FlagChange[] = [];
+  const kept = flags.flatMap((whole) =>
+    splitGates(whole).flatMap((from) => {
+      const newer = forNewer(from, version);
+      const to = newer === from ? forOlder(from, version) : newer;
+      if (to !== from) changes.push({ from, to });
+      return to ?? [];
+    }),
+  );
+  return { flags: changes.length > 0 ? joinGates(kept) : flags, changes };
+}
+
+/** A flag for a version that may have dropped it. */
+function forNewer(text: string, version: string): string | null {
+  const { name, value } = parts(text);
+  const dropped = droppedFlags.get(name);
+  if (!dropped || compareMinors(version, dropped.since) < 0) return text;
+  const { now } = dropped;
+  if (now === null) return null;
+  return now.kind === 'gate' ? written(GATES, `${now.gate}=${value ?? 'true'}`) : written(now.name, value);
+}
+
+/** A flag for a version that may not know it yet. etcd can be downgraded as far as 3.5. */
+function forOlder(text: string, version: string): string | null {
+  const { name, value } = parts(text);
+  const [gateName = '', isOn = null] = name === GATES ? (value ?? '').split('=') : [];
+  if (compareMinors(version, '3.7') < 0 && GATES_SINCE_37.includes(gateName)) return null;
+  if (compareMinors(version, '3.6') >= 0) return text;
+  if (SINCE_36.includes(name)) return null;
+  if (NO_LONGER_EXPERIMENTAL.includes(name)) return written(`experimental-${name}`, value);
+  if (name !== GATES) return text;
+  const former = [...droppedFlags].find(([, { now }]) => now?.kind === 'gate' && now.gate === gateName);
+  return former ? written(former[0], isOn) : null;
+}
+
+const written = (name: string, value: string | null) => (value === null ? `--${name}` : `--${name}=${value}`);
+
+function splitGates(text: string): readonly string[] {
+  const { name, value } = parts(text);
+  return name === GATES && value ? value.split(',').map((each) => written(GATES, each)) : [text];
 }
 
 /** etcd takes all feature gates in one flag. */

@@ -374,7 +374,7 @@ export default {
       'The data was written by etcd {written}. etcd advises this step before {version}: without it, members that were removed long ago can come back.',
     snapshots:
       'The first run takes Raft snapshots all the time, which slows writes until the nodes restart. Without a snapshot, etcd 3.7 could not start with this data later.',
-    flags: 'etcd {version} no longer knows some of the extra flags',
+    flags: 'etcd {version} does not know some of the extra flags',
     flagTo: '{from} becomes {to}',
     flagGone: '{from} is removed: nothing replaces it',
     notYet: 'Start all nodes of {name} to finish the change to etcd {version}',
