@@ -85,15 +85,18 @@ export class Remote implements Disposable {
     };
     const isSame = password === null && isDeepStrictEqual(whatConnects(before), whatConnects(record));
     // Only new connections can show that an endpoint no longer leads to several clusters.
-    if (!isSame || this.#lineage.sights.isMixed) this.#reconnect();
+    const mayLeadElsewhere =
+      this.#lineage.sights.isMixed || !isDeepStrictEqual(addressOf(before), addressOf(record));
+    if (!isSame || mayLeadElsewhere) this.#reconnect(mayLeadElsewhere);
   }
 
-  #reconnect(): void {
+  /** Signing in as another user is no choice between different clusters, so what is known of the endpoints then stays. */
+  #reconnect(mayLeadElsewhere = false): void {
     const { endpoints } = this.record;
     void this.#renewals?.dispose();
     this.#renewals = null;
-    this.#lineage.restart(endpoints);
-    this.#client?.reconnect({ endpoints, credentials: this.#credentials() });
+    if (mayLeadElsewhere) this.#lineage.restart(endpoints);
+    this.#client?.reconnect({ ...(mayLeadElsewhere && { endpoints }), credentials: this.#credentials() });
     this.#members?.reconnect({ endpoints, credentials: this.#credentials() });
   }
 
@@ -119,6 +122,10 @@ export class Remote implements Disposable {
       this.#renewals ??= onRenewedUser(tls, credentials.security.certificateUser, () => this.#reconnect());
     return credentials;
   }
+}
+
+function addressOf({ endpoints, tls }: ConnectionRecord): unknown {
+  return [endpoints, tls.serverName];
 }
 
 function whatConnects({ endpoints, user, tls, roundTripMs }: ConnectionRecord): unknown {

@@ -137,14 +137,15 @@ export class EtcdClient implements Disposable {
 
   /**
    * Switches to another user or other trusted CAs: cancels calls in progress; watches resume on the new
-   * connections.
+   * connections. With `endpoints` it also forgets which clusters they lead to.
    */
-  reconnect({ endpoints, credentials }: Pick<EtcdClientOptions, 'endpoints' | 'credentials'>): void {
+  reconnect({ endpoints, credentials }: Partial<Pick<EtcdClientOptions, 'endpoints' | 'credentials'>>): void {
     if (this.#disposed) return;
     this.#dial([]);
     this.#credentials = credentials;
-    this.lineage.restart(endpoints);
-    this.setEndpoints(endpoints);
+    if (endpoints) this.lineage.restart(endpoints);
+    else for (const endpoint of this.#endpoints) this.lineage.sights.interrupt(endpoint);
+    this.setEndpoints(endpoints ?? this.#endpoints);
     this.#reconnected.tell();
   }
 

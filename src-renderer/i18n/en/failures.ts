@@ -344,7 +344,7 @@ export default {
     next: 'Stop it, then start this one.',
   },
   CONNECTION_CHANGED: {
-    what: 'A connection was changed or deleted while this job used it.',
+    what: 'A connection was changed or deleted while this job used it, or its certificate names another user now.',
     next: 'If its cluster still exists, start the job again to do the rest.',
   },
   FAILED_EARLIER: {

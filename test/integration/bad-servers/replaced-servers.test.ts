@@ -1,8 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
+import { Remote } from '../../../src-main/connections/remote';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { systemTls } from '../../../src-main/etcd/tls/security';
 import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
 
 it('a waiting write is known not to be sent when the next leader is of another cluster', async () => {
@@ -37,4 +39,37 @@ it('a waiting write is known not to be sent when the next leader is of another c
   restored.leader = 1n;
   expect(await written).toMatchObject({ code: 'DIFFERENT_CLUSTERS' });
   expect(servers.some(({ calls }) => calls.has('Put'))).toBe(false);
+});
+
+it('signing in as another user does not choose the one of two clusters that still answers', async () => {
+  const { status } = Maintenance.method;
+  const serverOf = (clusterId: bigint) => {
+    const told = { header: { clusterId, memberId: clusterId, revision: 5n }, leader: clusterId };
+    return LyingServer.start([[status, answering(encoded(status.output, told))]]);
+  };
+  const [dead, other] = await Promise.all([serverOf(1n), serverOf(2n)]);
+  const endpoints = [dead.endpoint, other.endpoint];
+  const remote = new Remote(
+    {
+      id: 'r',
+      name: 'r',
+      colour: 'teal',
+      endpoints,
+      user: 'ann',
+      password: null,
+      tls: systemTls,
+      roundTripMs: 0,
+    },
+    { password: () => Promise.resolve(''), intervalMs: () => 1000, log: silentLog },
+  );
+  onTestFinished(() => {
+    remote.dispose();
+    return other.stop();
+  });
+  await remote.client.check();
+  await dead.stop();
+  remote.change({ ...remote.record, user: null }, null);
+  await expect(put(remote.client, { key: Uint8Array.of(1) })).rejects.toMatchObject({
+    code: 'DIFFERENT_CLUSTERS',
+  });
 });
