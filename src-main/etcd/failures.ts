@@ -32,7 +32,7 @@ export interface FailedCall {
  */
 export function callFailure(error: unknown, call: FailedCall): Failure {
   const { endpoint, method } = call;
-  const deadlineMs = Math.round(call.deadlineMs);
+  const deadlineMs = Math.round(waitedMsOf(error) ?? call.deadlineMs);
   if (call.cancelled) return new Failure('CANCELLED', { action: method }, { cause: error });
   const damage = error instanceof Damaged ? error.damage : damageTold(error);
   if (damage !== null) {
@@ -57,6 +57,11 @@ export function callFailure(error: unknown, call: FailedCall): Failure {
   }
   const { subject = {}, user = null, bytes = 0 } = call;
   return serverFailure({ endpoint, method, code, message: server ?? details, subject, user, bytes }, error);
+}
+
+/** How long a call has waited whose deadline was stretched; null for any other. */
+function waitedMsOf(error: unknown): number | null {
+  return error instanceof Error && 'waitedMs' in error ? Number(error.waitedMs) : null;
 }
 
 /**

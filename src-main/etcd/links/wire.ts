@@ -19,7 +19,7 @@ import { errorText, Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { type DialTarget, dialTarget } from '../endpoint';
-import { neverConnected, ranOutOfTime } from '../failures';
+import { isNotPermitted, neverConnected, ranOutOfTime } from '../failures';
 import type { Route } from '../route';
 import { mayDiverge } from '../divergent-txn';
 import { TxnRequestSchema } from '../gen/kv_pb';
@@ -70,6 +70,8 @@ export const REFUSED_REST_MS = 200;
 
 /** A longer answer waits for its turn to be decoded: it can have so many fields that it takes milliseconds. Bytes. */
 const AT_ONCE = 8192;
+/** A request that fits into one frame cannot be overtaken on its way to the server. Bytes. */
+const ONE_FRAME = 16_000;
 
 /**
  * The gRPC connection to one endpoint. Only this class dials endpoints for calls, and only it sends calls. Dials
@@ -94,6 +96,8 @@ export class Wire implements Disposable {
   #failedAt = -Infinity;
   #receivedAt = -Infinity;
   #movedBytes = 0;
+  /** When the latest of the calls that were answered was sent. */
+  #answeredUpTo = -Infinity;
   #restMs = 0;
   #closed = false;
 
@@ -140,7 +144,8 @@ export class Wire implements Disposable {
     // A call that waits for a dial keeps gRPC's deadline, whose error says whether the call was ever sent.
     const isStretched = stretches && client.getChannel().getConnectivityState(false) === READY;
     const deadline = Date.now() + (isStretched ? Math.max(deadlineMs, STRETCHED_MS) : deadlineMs);
-    let [isLate, isCancelled] = [false, false];
+    const [sentAt, sent] = [performance.now(), encode(request)];
+    let [isLate, isCancelled, mayBeUnderWay] = [false, false, sent.length > ONE_FRAME];
     const take = (bytes: Buffer) => {
       const answer = tried(decode, bytes);
       if (answer instanceof Error) done(answer);
@@ -148,15 +153,17 @@ export class Wire implements Disposable {
     };
     const told = (error: ServiceError | null, bytes?: Buffer) => {
       void waiting?.dispose();
+      if (!error || isNotPermitted(error)) this.#answeredUpTo = Math.max(this.#answeredUpTo, sentAt);
       if (error && (isLate || ranOutOfTime(error))) late?.();
-      if (error && isLate) done(Object.assign(error, { code: status.DEADLINE_EXCEEDED }));
+      if (error && isLate)
+        done(Object.assign(error, { code: status.DEADLINE_EXCEEDED, waitedMs: performance.now() - sentAt }));
       else if (error || !bytes) done(error && this.#reasonOf(error));
       else if (bytes.length <= AT_ONCE) take(bytes);
       else inTurn(this, () => (isCancelled ? done(null) : take(bytes)));
     };
     const call = client.makeUnaryRequest(
       path,
-      encode,
+      () => sent,
       (bytes) => bytes,
       request,
       metadata(fields),
@@ -167,8 +174,13 @@ export class Wire implements Disposable {
       isLate = true;
       call.cancel();
     };
-    // The bytes of all calls count, because on a narrow link an answer also waits behind the others.
-    const waiting = isStretched ? this.whenIdle(deadlineMs, giveUp) : null;
+    call.on('metadata', () => (mayBeUnderWay = true));
+    // The bytes of all calls count, because on a narrow link an answer also waits behind the others. But when a much later call was
+    // answered before this answer has begun, the link is not to blame.
+    const isOvertaken = () => !mayBeUnderWay && this.#answeredUpTo > sentAt + deadlineMs / 2;
+    const waiting = isStretched
+      ? whenIdle(() => (isOvertaken() ? 0 : this.#movedBytes), deadlineMs, giveUp)
+      : null;
     return {
       cancel() {
         isCancelled = true;

@@ -116,3 +116,18 @@ it('a member that refuses every call still tells its round trip, so that a hang 
   await expect(channel.unary(KV.method.range, { key })).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
   expect(heard).toHaveBeenCalledOnce();
 });
+
+it('the answers to other calls do not stretch the deadline of one that gets none', async () => {
+  const kvs = [{ key, value: new Uint8Array(5000), createRevision: 1n, modRevision: 1n, version: 1n }];
+  const client = clientOf(
+    await LyingServer.start([
+      [KV.method.put, () => undefined],
+      [KV.method.range, answering(encoded(KV.method.range.output, { header, kvs, count: 1n }))],
+    ]),
+  );
+  const reading = setInterval(() => void range(client, { key }).catch(() => undefined), 50);
+  onTestFinished(() => clearInterval(reading));
+  await expect(put(client, { key }, { deadlineMs: 1000, stretches: true })).rejects.toMatchObject({
+    code: 'OUTCOME_UNKNOWN',
+  });
+});
