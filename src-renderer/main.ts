@@ -11,11 +11,13 @@ import { keepFocus } from './shell/keep-focus';
 import { keepPage } from './shell/keep-page';
 import { reportUnexpected } from './shell/unexpected';
 import { keepPressesSingle } from './ui/buttons/one-press';
+import { refuseHugePaste } from './ui/overlays/huge-paste';
 
 document.documentElement.lang = language;
 keepPage();
 keepFocus();
 keepPressesSingle();
+window.addEventListener('beforeinput', refuseHugePaste);
 connection.start();
 const app = createApp(isAudience ? AudienceApp : App);
 app.config.errorHandler = reportUnexpected;

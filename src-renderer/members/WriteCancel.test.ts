@@ -39,7 +39,7 @@ test('a dialog takes back only its own held write, and says what closing does to
 
   await wrapper.setProps({ sent: true });
   await hold({ ...others, dialog: newSender().context.sender });
-  expect(wrapper.text()).toContain('Already sent');
+  expect(wrapper.text()).toContain('Already started');
   expect(wrapper.get('button').text()).toBe('Close');
 
   await hold({ ...others, own: sender.context.sender });

@@ -94,7 +94,7 @@ describe('the deletion of a folder', () => {
     expect(button('Cancel')).toBeDefined();
     await submit();
     expect(button('Cancel')).toBeUndefined();
-    expect(wrapper.text()).toContain('Already sent: closing does not stop it.');
+    expect(wrapper.text()).toContain('Already started: closing does not stop it.');
     await button('Close')?.trigger('click');
     wrapper.unmount();
     fails[0]?.({ code: 'NO_LEADER', data: { endpoint: 'http://e1' } });

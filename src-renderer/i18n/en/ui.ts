@@ -5,7 +5,7 @@ export default {
   close: 'Close',
   cancel: 'Cancel',
   /** Beside the button that closes a dialog whose action is under way. */
-  sent: 'Already sent: closing does not stop it.',
+  sent: 'Already started: closing does not stop it.',
   /** Beside the button that takes it back. */
   held: 'Waiting for a leader: nothing was sent yet. If you close this, it keeps waiting.',
   heldEarlier:
@@ -31,6 +31,7 @@ export default {
   details: 'Details',
   browse: 'Browse for {what}',
   clearSearch: 'Clear search',
+  tooLongToPaste: 'That text is too long for this field, so it was not pasted.',
   tooLongForField: 'Too long to show. Type to replace it.',
   copy: 'Copy {what}',
   reveal: 'Show password',

@@ -100,7 +100,7 @@ describe('a key that two people changed', () => {
   it('says that closing does not take back a write that was sent', async () => {
     const { wrapper } = show('mine', keyValue('theirs', '9'));
     await wrapper.setProps({ busy: true });
-    expect(wrapper.text()).toContain('Already sent');
+    expect(wrapper.text()).toContain('Already started');
   });
 
   it('says that keeping mine creates a key that was deleted', () => {

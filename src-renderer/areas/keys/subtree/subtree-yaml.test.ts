@@ -52,3 +52,10 @@ it('the largest edit is read, and a pasted dump is refused before it is parsed',
     why: 'long',
   });
 });
+
+it.each([
+  ['thousands of very long keys', `? ${'k'.repeat(20_000)}\n: [${'1,'.repeat(3000)}]`],
+  ['countless wrong escapes', `a: "${'\\q'.repeat(300_000)}"`],
+])('a text with %s is refused', (_, text) => {
+  expect(fromYaml(text, '/')).toMatchObject({ why: 'long' });
+});

@@ -17,11 +17,19 @@ export const MAX_DEPTH = 8;
 const DEEPEST_TYPED = 200;
 /** More than the largest edit that can be saved has. The library needs half a minute for 70,000 names in one mapping. */
 const MOST_TOKENS = 40_000;
+/** Of all keys together. A name is repeated in each key below it, so a short text can describe gigabytes. Characters. */
+const MOST_IN_KEYS = 2 ** 22;
+/** The library makes an error of each wrong escape, and needs 4 s for 300,000. */
+const MOST_WRONG_ESCAPES = 1000;
+const ESCAPE = /\\(?:[0abefnrtvNLP_\s"/\\]|x\p{AHex}{2}|u\p{AHex}{4}|U000\p{AHex}{5})/gu;
 
 function isTooLong(text: string): boolean {
-  const tokens = new Lexer().lex(text);
-  for (let count = 0; count <= MOST_TOKENS; count++) if (tokens.next().done) return false;
-  return true;
+  let [tokens, wrongEscapes] = [0, 0];
+  for (const token of new Lexer().lex(text)) {
+    if (token.startsWith('"')) wrongEscapes += token.replace(ESCAPE, '').split('\\').length - 1;
+    if (++tokens > MOST_TOKENS || wrongEscapes > MOST_WRONG_ESCAPES) return true;
+  }
+  return false;
 }
 
 /** An empty text is valid without quotes, but looks like a mistake. */
@@ -88,13 +96,16 @@ export function fromYaml(text: string, delimiter: string): Texts | YamlMistake {
   }
   const texts = new Map<string, string>();
   const mistakes: YamlMistake[] = [];
+  let inKeys = 0;
   function visit(node: unknown, path: readonly string[]): void {
     if (mistakes.length > 0) return;
     const key = path.join(delimiter);
     const refuse = (why: YamlMistake['why']) =>
       mistakes.push({ why, line: lineAt(isNode(node) ? node.range?.[0] : 0), detail: key });
     const isEmpty = (isMap(node) || isSeq(node)) && node.items.length === 0 && path.length > 0;
-    if (isEmpty || (isNode(node) && node.tag)) refuse('shape');
+    inKeys += key.length;
+    if (inKeys > MOST_IN_KEYS) refuse('long');
+    else if (isEmpty || (isNode(node) && node.tag)) refuse('shape');
     else if (isMap(node)) for (const pair of node.items) visit(pair.value, [...path, String(pair.key)]);
     else if (isSeq(node)) node.items.forEach((item, index) => visit(item, [...path, String(index)]));
     else if (!isScalar(node) || path.length === 0) refuse('shape');

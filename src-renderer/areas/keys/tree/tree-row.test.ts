@@ -15,3 +15,7 @@ it.each([
     expect(shown).toEqual(parts);
   },
 );
+
+it('a very long search marks nothing, and does not fail', () => {
+  expect(labelParts('abc', 'abc defg '.repeat(22_000), true)).toEqual([{ text: 'abc', hit: false }]);
+});

@@ -9,9 +9,12 @@ export interface LabelPart {
   readonly hit: boolean;
 }
 
+/** A longer search is not marked: it does not fit into a row, and can be too long for a regular expression. Characters. */
+const LONGEST_MARKED = 1000;
+
 /** The label split at every match of the search, which ignores case or not, like the engine's. */
 export function labelParts(label: string, search: string, ignoreCase = false): readonly LabelPart[] {
-  if (search === '') return [{ text: label, hit: false }];
+  if (search === '' || search.length > LONGEST_MARKED) return [{ text: label, hit: false }];
   const literal = literalSource(search);
   return label
     .split(new RegExp(`(${literal})`, ignoreCase ? 'iu' : 'u'))

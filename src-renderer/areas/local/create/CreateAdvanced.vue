@@ -4,6 +4,7 @@ import { t } from '../../../i18n/text';
 import UiField from '../../../ui/form/UiField.vue';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
+import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import { minimumElectionMs, type Draft, type DraftField } from './form';
 
@@ -33,9 +34,6 @@ function chooseMode(mode: string): void {
   if (mode === 'off') emit('change', { compaction: 'off' });
   if (mode === 'periodic') emit('change', { compaction: 'periodic', retention: '1h' });
   if (mode === 'revision') emit('change', { compaction: 'revision', retention: '1000' });
-}
-function typeFlags(event: Event): void {
-  if (event.target instanceof HTMLTextAreaElement) emit('change', { extraFlags: event.target.value });
 }
 </script>
 
@@ -135,17 +133,15 @@ function typeFlags(event: Event): void {
       :hint="t('local.create.flagsHint')"
       :error="errors.extraFlags"
     >
-      <textarea
+      <UiTextArea
         :id="id"
-        class="field h-14 resize-y py-1 font-mono text-sm"
-        rows="2"
-        spellcheck="false"
-        autocomplete="off"
-        :value="draft.extraFlags"
-        :aria-invalid="invalid || undefined"
-        :aria-describedby="describedBy"
-        @input="typeFlags"
-      ></textarea>
+        mono
+        :rows="2"
+        :model-value="draft.extraFlags"
+        :invalid="invalid"
+        :described-by="describedBy"
+        @update:model-value="(extraFlags) => emit('change', { extraFlags })"
+      />
     </UiField>
     <UiField
       v-slot="field"

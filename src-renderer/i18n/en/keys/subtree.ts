@@ -14,7 +14,7 @@ export default {
     syntax: 'Line {line}: {detail}',
     documents: 'Line {line}: a second document begins here. Put all keys in one.',
     twice: 'Line {line}: {detail} is defined twice.',
-    long: 'This text has too many entries for one transaction. Save it in smaller steps.',
+    long: 'This text is too large or too complex for one transaction. Save it in smaller steps.',
     shape:
       'Line {line}: use only mappings and lists of scalars, without aliases or tags. Put anything else in quotes.',
   },
