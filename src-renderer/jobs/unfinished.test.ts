@@ -41,7 +41,7 @@ it.each([
     'that skipped another value is not complete',
     {},
     { different: '/new/a' },
-    'At least one has a different value: /new/a',
+    'It has a different value: /new/a',
   ],
   [
     'of the permitted ranges is not complete',

@@ -23,9 +23,9 @@ export function titleOf(job: Job): string {
 /** What a finished copy did not bring to its target. */
 function leftBehindBy({ kind, about, status }: Job): string[] {
   if (kind !== 'duplicateFolder' || status.state !== 'done') return [];
-  const { different } = status.result;
+  const { different, count } = status.result;
   return [
-    ...(different === undefined ? [] : [t('jobs.differentValue', { key: withMarks(different) })]),
+    ...(different === undefined ? [] : [t('jobs.differentValue', { key: withMarks(different) }, count)]),
     ...(about.only ? [t('jobs.copiedPermitted', { prefix: withMarks(about.prefix) })] : []),
   ];
 }

@@ -220,7 +220,7 @@ describe('the deletion of a folder', () => {
     });
     const warns = async (...all: Job[]) => {
       await tell(...all);
-      return wrapper.text().includes('A job has not finished');
+      return wrapper.text().includes('A job is not complete');
     };
     const cancelled = copy({ state: 'cancelled', endedAt });
     expect(await warns(copy({ state: 'running', cancelling: false }))).toBe(true);

@@ -109,7 +109,7 @@ export default {
       json: 'JSON',
       string: 'text',
     },
-    brokenJson: 'This is no longer a JSON object or array',
+    brokenJson: 'This is no longer JSON',
     brokenJsonText: 'Programs that read {names} may fail.',
     otherType: 'This is no longer {type}.',
     masked: 'Choose “Show secrets” to read or edit this value',

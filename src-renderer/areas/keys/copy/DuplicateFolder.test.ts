@@ -79,7 +79,7 @@ it('warns when the target is being deleted', async () => {
   jobs.state.value = { jobs: [{ ...job, kind: 'removePrefix', about: { prefix: '/old/' } }] };
   const wrapper = dialog();
   await flushPromises();
-  expect(wrapper.text()).not.toContain('A job has not finished');
+  expect(wrapper.text()).not.toContain('A job is not complete');
   await wrapper.getComponent(TargetFields).setValue('/old/app/', 'text');
-  expect(wrapper.text()).toContain('A job has not finished');
+  expect(wrapper.text()).toContain('A job is not complete');
 });
