@@ -6,7 +6,7 @@ import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { openLink } from './links';
 import { useTerminals } from './open-terminals';
 
-/** Asks before a link opens whose text does not tell where it leads, and shows where. */
+/** Asks before a link opens, and shows where it leads. A program can conceal any part of a link's text. */
 const { wishes } = useTerminals();
 const open = computed({
   get: () => wishes.follow !== null,
@@ -18,6 +18,8 @@ const open = computed({
 const address = computed(() =>
   wishes.follow !== null && URL.canParse(wishes.follow) ? new URL(wishes.follow).href : '',
 );
+/** Shown by itself, because a long user name can push it out of sight. Its end says who owns it. */
+const host = computed(() => address.value && new URL(address.value).host.slice(-260));
 
 function follow(): void {
   openLink(address.value);
@@ -28,7 +30,10 @@ function follow(): void {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="t('terminal.follow.title')">
     <p>{{ t('terminal.follow.text') }}</p>
-    <p class="mt-2 max-h-32 overflow-y-auto font-mono text-xs break-all select-text">{{ address }}</p>
+    <p class="mt-2 font-medium break-all select-text">{{ host }}</p>
+    <p class="mt-1 max-h-32 overflow-y-auto font-mono text-xs break-all text-ink-muted select-text">
+      {{ address }}
+    </p>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
       <UiButton variant="primary" :disabled="address === ''" @click="follow">

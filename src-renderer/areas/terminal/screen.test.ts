@@ -125,7 +125,7 @@ it('lets no printed value type a quote at the prompt', async () => {
   expect(typed).not.toHaveBeenCalled();
 });
 
-it('opens web links, and no others', () => {
+it('offers to open web links, and no others', () => {
   const opened = vi.spyOn(window, 'open').mockReturnValue(null);
   for (const uri of [
     'http://127.0.0.1:2379/health',
@@ -134,7 +134,8 @@ it('opens web links, and no others', () => {
     'javascript:1',
   ])
     links.follow(null, uri);
-  expect(opened.mock.calls.map(([uri]) => uri)).toEqual(['http://127.0.0.1:2379/health', 'https://etcd.io/']);
+  expect(opened).not.toHaveBeenCalled();
+  expect(follow.mock.calls.flat()).toEqual(['http://127.0.0.1:2379/health', 'https://etcd.io/']);
   opened.mockRestore();
 });
 

@@ -14,7 +14,7 @@ import { allText } from './all-text';
 import { keyAction } from './keys';
 import { onTheme } from '../../ui/on-theme';
 import { fontFamily, hitColours, themeOf } from './look';
-import { concealsText, isWebLink, openLink } from './links';
+import { isWebLink } from './links';
 import { limitLinks } from './limits/links';
 import type { OutputSink } from './output';
 import { refuseEndlessRedraws, refuseEndlessRepeats } from './limits/repeats';
@@ -99,11 +99,8 @@ export class Screen implements OutputSink {
       fontFamily: fontFamily(),
       fontSize: FONT_SIZE * scale.value,
       lineHeight: 1.2,
-      // The text of such a link says nothing of where it leads (OSC 8).
       linkHandler: {
-        activate: (_event, uri) => {
-          if (isWebLink(uri)) this.#events.follow(uri);
-        },
+        activate: (_event, uri) => this.#follow(uri),
         hover: (_event, uri) => (this.#element.title = uri),
         leave: () => (this.#element.title = ''),
       },
@@ -208,10 +205,8 @@ export class Screen implements OutputSink {
     this.#terminal.textarea?.setAttribute('aria-label', this.#text.label);
   }
 
-  /** Opens a link whose text is its address. The user is asked first when a part of it may be concealed. */
   #follow(uri: string): void {
-    if (concealsText(this.#terminal)) this.#events.follow(uri);
-    else openLink(uri);
+    if (isWebLink(uri)) this.#events.follow(uri);
   }
 
   #listen(): void {
