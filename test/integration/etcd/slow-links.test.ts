@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, put, range } from '../../../src-main/etcd/calls/kv';
@@ -276,3 +276,30 @@ describe.concurrent('a long value', () => {
       });
     }));
 });
+
+it(
+  'a link that has turned narrow is not taken for dead while the rest of a cancelled answer arrives',
+  { timeout: 120_000 },
+  async ({ onTestFinished }) => {
+    const cluster = await startCluster({ size: 1 });
+    const proxy = await TcpProxy.open(cluster.node('n1').clientPort);
+    const client = new EtcdClient({ endpoints: [proxy.url], credentials: credentials(), log: silentLog });
+    onTestFinished(async () => {
+      client.dispose();
+      await proxy.dispose();
+      await cluster.dispose();
+    });
+    const key = text('/large');
+    await put(client, { key, value: new Uint8Array(600_000) });
+    // This widens the window, so that the whole next answer is sent at once.
+    for (let read = 0; read < 5; read++) await range(client, { key });
+    const lost = vi.fn();
+    (await client.pick()).channel.onLost(lost);
+    proxy.slow({ delayMs: 50, bytesPerSecond: 40_000 });
+    await expect(range(client, { key }, { signal: AbortSignal.timeout(1000) })).rejects.toMatchObject({
+      code: 'CANCELLED',
+    });
+    await put(client, { key: text('/small') });
+    expect(lost).not.toHaveBeenCalled();
+  },
+);

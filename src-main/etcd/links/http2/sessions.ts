@@ -3,6 +3,7 @@ import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import { refuseRenegotiation } from '../../tls/renegotiation';
+import { whileAbandoned } from './abandoned';
 import { copySmallPieces, dropUnreadHeaders } from './received';
 import { whileUploading } from './uploads';
 
@@ -40,6 +41,7 @@ export function prepareSessions(): void {
       answerPing();
       if (ON_DATA in options) (options[ON_DATA] as (bytes: number) => void)(bytes);
     };
+    onStream(session, whileAbandoned(session, moved));
     onStream(session, (stream) => {
       dropUnreadHeaders(stream);
       copySmallPieces(stream);
