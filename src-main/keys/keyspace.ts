@@ -139,6 +139,9 @@ export class Keyspace implements Disposable {
     const others: OtherHistory[] = [];
     const listening = this.#source.onOtherHistory((other) => others.push(other));
     try {
+      await this.#source.checkHistory(signal);
+      const found = others.pop();
+      if (found && this.#status.value.revision !== null) this.#missed(found);
       const listed = await list(this.keys, this.#source, ranges, {
         signal,
         progress: ({ loaded, total, revision }) =>

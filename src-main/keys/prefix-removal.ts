@@ -8,7 +8,7 @@ import { nextKey } from '../etcd/ranges';
 import { fewerThan, isTooLarge, LEAST_PAGE, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range, unchangedSince } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
-import { checkLandmarks } from '../etcd/watch/watch-start';
+import { checkHistory } from '../etcd/watch/watch-start';
 import { checkCount, countPrefix, createdUpTo, deletedBy, PREFIX_DEADLINE_MS } from './edits';
 import { rangesOf } from './folder';
 
@@ -65,11 +65,6 @@ export async function removeInBatches(
   let mostKeys = PAGE;
   deleted(count);
 
-  /** Once this has found another history, no batch is sent any more. */
-  const checkHistory = async () => {
-    await checkLandmarks(client, await client.pick(), signal);
-  };
-
   /** A deleted key that is back and older than its deletion shows a restore, even one that compacted the landmarks. */
   async function checkReturned(key: Uint8Array): Promise<void> {
     const asked = client.lineage.ask();
@@ -90,7 +85,7 @@ export async function removeInBatches(
     if (!answer.succeeded && gone) {
       await checkReturned(gone);
       gone = null;
-      await checkHistory();
+      await checkHistory(client, signal);
       return remove(span);
     }
     reached = answer.header?.revision ?? reached;
@@ -122,7 +117,7 @@ export async function removeInBatches(
       }
       limit = Math.min(nextLimit(limit, performance.now() - askedAt), mostKeys);
       // A read is repeated when its connection breaks, so another history may have sent this page.
-      await checkHistory();
+      await checkHistory(client, signal);
       const spans = upTo === null ? allSpans(page, whole, batch) : spansUpTo(page, upTo, batch);
       for (const span of spans)
         if (!(await remove(span)) && batch > 1) await removeWithin(span, Math.ceil(batch / 2));

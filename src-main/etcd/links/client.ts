@@ -231,6 +231,15 @@ export class EtcdClient implements Disposable {
     return link.call((channel) => channel.unary(method, message, { ...options, stretches, needsLeader }));
   }
 
+  /** Runs reads that need one endpoint. It waits for one and moves to another as `call` does, and fails in the same way. */
+  readAtOne<T>(
+    action: string,
+    read: (link: EndpointLink, signal: AbortSignal) => Promise<T>,
+    signal?: AbortSignal,
+  ): Promise<T> {
+    return attempts(this.#attempting, { action, read: true, deadlineMs: this.#deadlineMs(), signal }, read);
+  }
+
   /** One request and its answer over a bidirectional call such as keep-alive. Fails as `call` does. */
   async exchange<I extends DescMessage, O extends DescMessage>(
     method: DescMethodBiDiStreaming<I, O>,

@@ -14,6 +14,7 @@ import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
 import type { CallOptions } from '../links/channel';
 import type { EtcdClient } from '../links/client';
 import { WatchSession } from './watch';
+import { checkHistory } from './watch-start';
 
 /** What a mirror holds at most: keys, and their size with their values. */
 const MOST = { keys: 1000, kib: 1024 };
@@ -103,6 +104,7 @@ export class Mirror implements Disposable {
     while (!signal.aborted && !this.#client.disposed) {
       const startedAt = performance.now();
       try {
+        if (this.revision !== null) await checkHistory(this.#client, signal);
         const listing = await readKeys(this.#client, this.#range, { signal });
         if (this.#ended.signal.aborted) return;
         ({ keys: this.#keys, bytes: this.bytes, revision: this.revision } = listing);

@@ -72,6 +72,16 @@ export async function checkLandmarks(
   return failures.find((failure) => ['unclear', 'elsewhere'].includes(verdictOf(failure))) ?? null;
 }
 
+/** As `checkLandmarks`, at any member. Call it before a listing, which replaces the landmarks. Fails as `range` does. */
+export async function checkHistory(client: EtcdClient, signal: AbortSignal): Promise<void> {
+  if (client.lineage.landmarks.length === 0) return;
+  const check = async (link: EndpointLink, attempt: AbortSignal) => {
+    const failure = await checkLandmarks(client, link, attempt);
+    if (failure) throw failure;
+  };
+  await client.readAtOne('Range', check, signal);
+}
+
 /**
  * Whether etcd `version` loses a deletion that was made at the revision of a compaction, when a watch starts at that
  * revision (etcd 18089, 19179). Mended in 3.4.36, 3.5.18 and 3.6.0.

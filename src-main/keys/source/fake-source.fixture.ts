@@ -123,6 +123,10 @@ export class FakeSource implements KeySource {
     return toDisposable(() => undefined);
   }
 
+  checkHistory(): Promise<void> {
+    return Promise.resolve();
+  }
+
   onRegranted() {
     return toDisposable(() => undefined);
   }

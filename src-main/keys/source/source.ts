@@ -53,6 +53,8 @@ export interface KeySource {
   onOtherHistory(listener: (other: OtherHistory) => void): Disposable;
   /** The ID of the cluster that answers, in hex; undefined while it is not known. */
   clusterId(): string | undefined;
+  /** Tells `onOtherHistory` when the cluster lacks a change that was seen. Fails as a read does. */
+  checkHistory(signal: AbortSignal): Promise<void>;
   /** Calls `listener` a few seconds after the user's roles let them read other keys than before. */
   onRegranted(listener: () => void): Disposable;
   /** The user that the certificate names when none is set; null when it names none. */

@@ -191,6 +191,18 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
       expect(markers()[2]).toEqual(marker);
     });
 
+    it('by the tree alone, when the connection signs in again', async () => {
+      const { restored, proxy, client } = await histories();
+      await put(client, lost);
+      const { status } = keysOf(client);
+      await until('the keys are live', () => status.value.phase.kind === 'live');
+      proxy.redirect(restored.clientPort);
+      client.reconnect({});
+      await until('they are live again', () => status.value.phase.kind === 'live');
+      expect(client.lineage.epoch).toBe(1);
+      expect(status.value.relisted?.kind).not.toBe('reloaded');
+    });
+
     it.each(['running', 'held back'])('at another endpoint, by a watch that is %s', async (how) => {
       const { restored, client } = await histories();
       const { watch, markers, keys } = await logOf(client, 4n);
