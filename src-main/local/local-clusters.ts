@@ -24,6 +24,7 @@ import type { DataFaults } from './membership/data-faults';
 import { portsOf } from './record/ports-of';
 import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
+import { withFlags } from './cluster/data-version';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { Supervisor } from './cluster/supervisor';
 import { etcdUsers } from './cluster/own-etcd';
@@ -212,6 +213,17 @@ export class LocalClusters implements Disposable {
   async setEtcd(id: string, etcdPath: string): Promise<void> {
     const cluster = this.#cluster(id);
     await cluster.setEtcd(await this.#resolve(etcdPath));
+  }
+
+  /** Replaces the extra flags of a stopped cluster. Throws BUSY, CLUSTER_RUNNING, FLAG_REFUSED. */
+  async setFlags(id: string, extraFlags: string[]): Promise<void> {
+    const cluster = this.#cluster(id);
+    const { name, nodes, busy } = cluster;
+    busy.refuseAny();
+    if (nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name });
+    const changed = withFlags(cluster.record, extraFlags);
+    checkTuning(changed.tuning, nodes.length);
+    await cluster.change(changed);
   }
 
   lookAtData(cluster: string): void {

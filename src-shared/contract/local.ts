@@ -333,9 +333,13 @@ export const local = {
   /**
    * Selects another installed etcd; takes effect at the cluster's next start. Refused while a node has a process, for
    * an older minor version than the one that wrote the data, and for one that is more than one minor version newer.
-   * Extra flags that its version dropped are replaced by their successors, or removed.
+   * Extra flags that its version does not know get the names that it has for them, or are removed.
    */
   setEtcd: procedure.input(v.object({ cluster: v.string(), etcdPath: v.string() })).output(done),
+  /** Replaces the extra flags of a stopped cluster, for its next start. BUSY, CLUSTER_RUNNING, FLAG_REFUSED. */
+  setFlags: procedure
+    .input(v.object({ cluster: v.string(), extraFlags: clusterTuning.entries.extraFlags }))
+    .output(done),
   /** Reads a stopped cluster's `dataVersion` again, because the user may have replaced its data with a backup. */
   lookAtData: procedure.input(ofCluster).output(done),
   startNode: procedure.input(ofNode).output(done),

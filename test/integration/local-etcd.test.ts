@@ -34,6 +34,29 @@ describe('the etcd of a cluster', () => {
     return path;
   }
 
+  it('gets other flags while it is stopped, so that a wrong one can be removed', async () => {
+    await fixture.etcdctl(clusterOf(clusters, id), 'put', 'kept', 'yes');
+    await expect(clusters.setFlags(id, [])).rejects.toMatchObject({ code: 'CLUSTER_RUNNING' });
+    await clusters.stop(id);
+    await expect(clusters.setFlags(id, ['--name=x'])).rejects.toMatchObject({ code: 'FLAG_REFUSED' });
+    await clusters.setFlags(id, ['--auth-token=jwt,priv-key=/missing,sign-method=RS256']);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'exited');
+    expect(clusterOf(clusters, id).nodes[0]?.state).toMatchObject({ reason: { trouble: 'flag-unknown' } });
+    await clusters.setFlags(id, []);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+    expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'kept')).toContain('yes');
+  });
+
+  it('keeps edited flags when its change is undone', async () => {
+    await clusters.stop(id);
+    await clusters.setEtcd(id, await copyAs(newerBy(1)));
+    await clusters.setFlags(id, ['--max-txn-ops=9']);
+    await clusters.setEtcd(id, fixture.binary);
+    expect(clusterOf(clusters, id).tuning.extraFlags).toEqual(['--max-txn-ops=9']);
+  });
+
   it('is changed while it is stopped, for its next start, which has its data', async () => {
     const version = newerBy(1);
     const newer = await copyAs(version);

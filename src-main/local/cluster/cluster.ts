@@ -41,12 +41,13 @@ export class LocalCluster implements Disposable {
   readonly watch: ClusterWatch;
   readonly links: ClusterLinks;
   readonly membership: Membership;
+  readonly busy: Busy;
   readonly recovery = new Recovery({
     nodes: () => this.nodes,
     record: () => this.record,
     note: (change) => this.change(change),
     roleOf: (node) => this.membership.roleOf(node),
-    during: (action, work) => this.#busy.onCluster(action, work),
+    during: (action, work) => this.busy.onCluster(action, work),
     forgetAnswers: (nodes) => this.watch.forgetAnswers(nodes),
     stop: () => this.#stop(),
     start: (node) => this.#start([node]),
@@ -56,7 +57,7 @@ export class LocalCluster implements Disposable {
     writerOf: (file) => writerOf(file, this.#around.table),
   });
   readonly dataFaults = new DataFaults({
-    during: (name, work) => this.#busy.onNode(name, 'copying', work),
+    during: (name, work) => this.busy.onNode(name, 'copying', work),
     refuseCopy: (node, folder) => this.#etcd.refuseCopy(node.name, folder),
     kill: (node) => this.#kill(node),
     forgetAnswers: (node) => this.watch.forgetAnswers([node]),
@@ -67,7 +68,6 @@ export class LocalCluster implements Disposable {
   readonly #nodes: LocalNode[];
   readonly #around: ClusterSurroundings;
   readonly #saver: Saver;
-  readonly #busy: Busy;
   readonly #etcd: ChosenEtcd;
   readonly #keepRunning: KeepRunning;
   readonly #state: LiveValue<Cluster>;
@@ -77,7 +77,7 @@ export class LocalCluster implements Disposable {
     this.id = record.id;
     this.#record = record;
     this.#around = around;
-    this.#busy = new Busy(
+    this.busy = new Busy(
       () => this.name,
       () => this.#publish(),
     );
@@ -112,7 +112,7 @@ export class LocalCluster implements Disposable {
       refuseUnusableEtcd: () => this.#etcd.usable(),
       etcdVersion: () => this.#record.etcd.version,
       mostLearners: () => mostLearners(this.#record.tuning),
-      during: (name, action, work) => this.#busy.onNode(name, action, work),
+      during: (name, action, work) => this.busy.onNode(name, action, work),
       reserved: () => new Map([...around.reserved(), ...portsOf(this.record)]),
       did: around.did,
       log,
@@ -125,7 +125,7 @@ export class LocalCluster implements Disposable {
     });
     this.#keepRunning = new KeepRunning({
       nodes: this.nodes,
-      busy: this.#busy,
+      busy: this.busy,
       isKept: () => this.#record.keepRunning,
       restart: (node) => this.restartNode(node.name),
       refuseUnusableEtcd: () => this.#etcd.usable(),
@@ -192,7 +192,7 @@ export class LocalCluster implements Disposable {
   /** The first start, with ports and binary already checked. Returns the failures. */
   async startNew(): Promise<Failure[]> {
     let failures: Failure[] = [];
-    await this.#busy.onCluster('starting', async () => {
+    await this.busy.onCluster('starting', async () => {
       failures = await this.#launch(this.nodes, null);
     });
     return failures;
@@ -203,14 +203,14 @@ export class LocalCluster implements Disposable {
    * node could not be started.
    */
   async start(): Promise<void> {
-    await this.#busy.onCluster('starting', () =>
+    await this.busy.onCluster('starting', () =>
       startAll(withoutRemoved(this.nodes), (nodes) => this.#start(nodes)),
     );
   }
 
   /** Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. Throws NODE_NOT_ENDED when one survives. */
   async stop(): Promise<void> {
-    await this.#busy.onCluster('stopping', async () => {
+    await this.busy.onCluster('stopping', async () => {
       await this.membership.prepareUpdate();
       await this.#stop();
       await Promise.all(this.nodes.map((node) => this.links.close(node)));
@@ -222,7 +222,7 @@ export class LocalCluster implements Disposable {
    * anything is deleted.
    */
   async delete(remove: () => Promise<void>): Promise<void> {
-    await this.#busy.onCluster('deleting', async () => {
+    await this.busy.onCluster('deleting', async () => {
       await this.#stop();
       await this.dispose();
       // A write that is still under way would bring the folder back.
@@ -233,7 +233,7 @@ export class LocalCluster implements Disposable {
 
   /** Changes fields of the record, and changes them back when it cannot be saved. */
   async change(change: Partial<Omit<ClusterRecord, 'id' | 'nodes'>>): Promise<void> {
-    this.#busy.refuseDuring('deleting');
+    this.busy.refuseDuring('deleting');
     const old: Readonly<Record<string, unknown>> = this.#record;
     this.#record = { ...this.#record, ...change };
     this.#publish();
@@ -251,7 +251,7 @@ export class LocalCluster implements Disposable {
    * BUSY, CLUSTER_RUNNING, and as `ChosenEtcd.usable` for data that it must not have.
    */
   async setEtcd(etcd: ClusterRecord['etcd']): Promise<void> {
-    this.#busy.refuseAny();
+    this.busy.refuseAny();
     await this.change(this.#etcd.changeTo(etcd));
     this.watch.forgetAnswers(this.nodes);
   }
@@ -274,7 +274,7 @@ export class LocalCluster implements Disposable {
   async killNode(name: string): Promise<void> {
     const node = mustLive(this.node(name));
     const kill = () => this.#kill(mustLive(node));
-    await (this.#busy.allows(name) ? this.#busy.onNode(name, 'killing', kill) : kill());
+    await (this.busy.allows(name) ? this.busy.onNode(name, 'killing', kill) : kill());
   }
 
   async pauseNode(name: string): Promise<void> {
@@ -448,7 +448,7 @@ export class LocalCluster implements Disposable {
 
   async #onNode(name: string, action: NodeBusy, work: (node: LocalNode) => Promise<void>): Promise<void> {
     const node = this.node(name);
-    await this.#busy.onNode(name, action, () => work(node));
+    await this.busy.onNode(name, action, () => work(node));
   }
 
   #nodeChanged(): void {
@@ -467,8 +467,8 @@ export class LocalCluster implements Disposable {
     return stateOf(this.#record, {
       folder: this.#around.folder,
       written: this.#etcd.written,
-      nodes: this.nodes.map((node) => node.snapshot(this.#busy.has(node.name), this.recovery.isUnfinished)),
-      busy: this.#busy.cluster,
+      nodes: this.nodes.map((node) => node.snapshot(this.busy.has(node.name), this.recovery.isUnfinished)),
+      busy: this.busy.cluster,
       faults: [...this.links.faults],
       leaderChange: this.watch.leaderChange,
       recoveryUndone: this.#record.recoveryUndone ?? false,

@@ -2,6 +2,7 @@ import {
   ArchiveRestore,
   Copy,
   CopyPlus,
+  Flag,
   FolderOpen,
   LifeBuoy,
   Pencil,
@@ -39,6 +40,7 @@ export const menuOfCluster: readonly string[] = [
   'rename',
   'duplicate',
   'etcd',
+  'flags',
   'openFolder',
   'copyFolder',
   'keepRunning',
@@ -54,6 +56,7 @@ export function pausedNodes({ nodes }: Cluster): Cluster['nodes'] {
   return nodes.filter(({ state }) => state.kind === 'paused');
 }
 
+const whileRunning = (cluster: Cluster) => (isRunning(cluster) ? t('local.header.etcdRunning') : null);
 const hasLinks = ({ nodes }: Cluster) => nodes.length > 1;
 const hasNodesToJoin = ({ nodes }: Cluster) => nodes.some((node) => node.joins !== null && !isAlive(node));
 
@@ -193,7 +196,13 @@ export function useClusterActions(): Actions<Cluster> {
       section: 'shape',
       title: () => t('local.header.etcd'),
       icon: Replace,
-      hindrance: (cluster) => (isRunning(cluster) ? t('local.header.etcdRunning') : null),
+      hindrance: whileRunning,
+    }),
+    asks('flags', {
+      section: 'shape',
+      title: () => t('local.header.flags'),
+      icon: Flag,
+      hindrance: whileRunning,
     }),
     {
       id: 'openFolder',

@@ -56,7 +56,7 @@ export default {
     'hides-raft': 'With {flag}, etcd does not log its elections, so Quorate cannot show them.',
     'one-port':
       'With {flag}, all nodes would need the same port. Each one already serves /metrics at its endpoint.',
-    next: 'Create the cluster without it. Your own flags have the form --name=value.',
+    next: 'Remove it from the extra flags. Your own flags have the form --name=value.',
   },
   PORT_TAKEN: {
     what: 'Port {port} is in use by another program.',

@@ -2,6 +2,7 @@ import { clusterName, type ClusterTuning, type CreateCluster } from '@shared/con
 import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
 import * as v from 'valibot';
 import type { Words } from '../../../i18n/text';
+import { defineKeptForm } from '../../../ui/form/kept-form';
 
 /** The input of the form for a new cluster; numbers may be missing while the user types. */
 export interface Draft {
@@ -101,10 +102,7 @@ export function inputOf(draft: Draft): CreateCluster | null {
     snapshotCount: draft.snapshotCount,
     autoCompaction:
       draft.compaction === 'off' ? null : { mode: draft.compaction, retention: draft.retention },
-    extraFlags: draft.extraFlags
-      .split('\n')
-      .map((line) => line.trim())
-      .filter((line) => line !== ''),
+    extraFlags: flagsIn(draft.extraFlags),
   };
   return {
     name: draft.name.trim(),
@@ -113,6 +111,14 @@ export function inputOf(draft: Draft): CreateCluster | null {
     tuning,
     firstPort: draft.firstPort,
   };
+}
+
+/** The flags of a text that has one on each line. */
+export function flagsIn(text: string): string[] {
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
 }
 
 const INPUT_FIELDS: Readonly<Record<string, DraftField>> = {
@@ -153,3 +159,6 @@ export function fieldOf(failure: FailureValue): DraftField | null {
 export function isAdvanced(field: DraftField): boolean {
   return field !== 'name' && field !== 'size' && field !== 'etcdPath';
 }
+
+/** The edited flags of each cluster; null until the user types. */
+export const useFlagForms = defineKeptForm('flags', (): { typed: string | null } => ({ typed: null }));

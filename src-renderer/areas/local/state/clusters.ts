@@ -17,7 +17,16 @@ const SERVES_WITHIN_MS = 10_000;
 
 /** What a dialog asks about a cluster. */
 export type ClusterQuestion =
-  'rename' | 'duplicate' | 'etcd' | 'addNode' | 'recover' | 'restore' | 'split' | 'links' | 'remove';
+  | 'rename'
+  | 'duplicate'
+  | 'etcd'
+  | 'flags'
+  | 'addNode'
+  | 'recover'
+  | 'restore'
+  | 'split'
+  | 'links'
+  | 'remove';
 /** What a dialog asks about one of its nodes. */
 export type NodeQuestion = 'nodeData' | 'moveNode' | 'replaceNode' | 'removeNode';
 
