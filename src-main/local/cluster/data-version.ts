@@ -1,4 +1,3 @@
-import { MOST_FLAGS } from '@shared/contract/local';
 import { withoutRemoved } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
 import { flagsFor } from '@shared/etcd/flags';
@@ -98,21 +97,4 @@ export function withOther(
 ): Pick<ClusterRecord, 'etcd' | 'tuning'> {
   if (etcd.version === own.version) return { etcd, tuning };
   return { etcd, tuning: { ...tuning, extraFlags: [...flagsFor(tuning.extraFlags, etcd.version).flags] } };
-}
-
-/** The fields of the record with other extra flags. They also apply after going back to the previous etcd, with those that only it knows. */
-export function withFlags(
-  { etcd, tuning, before }: ClusterRecord,
-  extraFlags: string[],
-): Pick<ClusterRecord, 'tuning' | 'before'> {
-  const dropped = flagsFor(before?.extraFlags ?? [], etcd.version).changes.flatMap(({ from, to }) =>
-    to === null && !extraFlags.includes(from) ? from : [],
-  );
-  return {
-    tuning: { ...tuning, extraFlags },
-    before: before && {
-      ...before,
-      extraFlags: [...flagsFor(extraFlags, before.etcd.version).flags, ...dropped].slice(0, MOST_FLAGS),
-    },
-  };
 }

@@ -3,8 +3,8 @@ import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import { refuseRenegotiation } from '../../tls/renegotiation';
-import { whileAbandoned } from './abandoned';
 import { copySmallPieces, dropUnreadHeaders } from './received';
+import { whileUndelivered } from './undelivered';
 import { whileUploading } from './uploads';
 
 /** The option of a channel that holds a function to call with the size of each part of an answer, and of a long request that is on its way. */
@@ -29,25 +29,27 @@ export function prepareSessions(): void {
       return transport;
     },
   );
-  connector.connect = async function (...to) {
-    const transport = await connect.apply(this, to);
+  connector.connect = async function (address, secure, options) {
+    let tcp: Socket | undefined;
+    const noting = Object.create(secure) as typeof secure;
+    noting.connect = (socket: Socket) => secure.connect((tcp = socket));
+    const transport = await connect.call(this, address, noting, options);
     const session = Reflect.get(transport, 'session') as ClientHttp2Session;
     refuseUnasked(session);
     const widenWindow = windowWidener(session);
-    const [, , options] = to;
     if (ON_SESSION in options) (options[ON_SESSION] as (session: ClientHttp2Session) => void)(session);
     const answerPing = pingAnswerer(session);
     const moved = (bytes: number) => {
       answerPing();
       if (ON_DATA in options) (options[ON_DATA] as (bytes: number) => void)(bytes);
     };
-    onStream(session, whileAbandoned(session, moved));
     onStream(session, (stream) => {
       dropUnreadHeaders(stream);
       copySmallPieces(stream);
       stream.on('data', widenWindow).on('data', ({ length }: Buffer) => moved(length));
       whileUploading(session, stream, moved);
     });
+    if (tcp) onStream(session, whileUndelivered(tcp, moved));
     return transport;
   };
 }
