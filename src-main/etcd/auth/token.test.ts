@@ -57,6 +57,14 @@ it('an endpoint keeps the shared token when its own sign-in fails, and does not 
   expect(await tokens.at('b').get(never)).toBe('own');
 });
 
+it('an endpoint that refuses the password after a restore no longer gets the old token, which it would never answer', async () => {
+  const tokens = new UserTokens('ann', 'secret');
+  const refuse = () => Promise.reject(new Failure('AUTH_FAILED', { endpoint: 'a', user: 'ann' }));
+  await tokens.get(answer('old'));
+  await tokens.separate('a', refuse);
+  await expect(tokens.at('a').get(refuse)).rejects.toMatchObject({ code: 'AUTH_FAILED' });
+});
+
 it.each([
   ['a token that expires at once', answer('short')],
   ['no leader', () => Promise.reject(new Failure('NO_LEADER', { endpoint: 'a' }))],

@@ -20,7 +20,7 @@ export interface Tokens {
   at(endpoint: string): Tokens;
   /**
    * Signs in at an endpoint, which has its own token from then on. Does nothing until 10 s after its last try. Fails as `get` does,
-   * and then keeps the old token.
+   * and then keeps the old token. A refused password leaves the endpoint without one, so that the next call reports it.
    */
   separate(endpoint: string, authenticate: Authenticate): Promise<void>;
   /** The connection to an endpoint was lost, so a restored cluster may answer next. */
@@ -107,6 +107,9 @@ export class UserTokens implements Tokens {
     const own = new UserTokens(this.user, this.#password);
     await own
       .#ask(authenticate)
+      .catch((error: unknown) => {
+        if (!isFailure(error) || error.code !== 'AUTH_FAILED') throw error;
+      })
       .finally(() => this.#notBefore.set(endpoint, performance.now() + SEPARATE_AGAIN_MS));
     this.#separate.set(endpoint, own);
     this.#doubted.delete(endpoint);
