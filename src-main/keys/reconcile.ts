@@ -3,7 +3,7 @@ import type { KeyRun } from '../base/memory/key-run';
 import type { LiveKeys } from './index/live-keys';
 import { endOf } from '../etcd/ranges';
 
-/** Maximum keys that one call removes, which takes a fraction of a millisecond. */
+/** After so many removed keys, over any number of calls, a call returns false, so that its caller can pause. */
 const DROPS = 256;
 
 /**
@@ -15,6 +15,7 @@ export class Reconcile {
   readonly #end: Uint8Array | null;
   /** All keys of the range before this ordinal match the listing. */
   #at: number;
+  #drops = 0;
 
   constructor(keys: LiveKeys, range: KeyRange) {
     this.#keys = keys;
@@ -22,7 +23,7 @@ export class Reconcile {
     this.#at = keys.index.rank(range.key);
   }
 
-  /** Removes keys before `key` that the listing lacks; false when more of them are left. */
+  /** Removes keys before `key` that the listing lacks; false when more of them may be left. */
   clearBefore(key: Uint8Array): boolean {
     return this.#isAtEnd || this.#clear((own) => Buffer.compare(own, key) < 0);
   }
@@ -52,12 +53,12 @@ export class Reconcile {
 
   #clear(isSurplus: (own: Uint8Array) => boolean): boolean {
     const { index } = this.#keys;
-    for (let drops = 0; drops < DROPS; drops++) {
+    for (; this.#drops < DROPS; this.#drops++) {
       if (this.#isAtEnd) return true;
-      const own = index.at(this.#at);
-      if (!isSurplus(own)) return true;
-      this.#keys.delete(own);
+      if (!isSurplus(index.view(this.#at))) return true;
+      this.#keys.delete(index.at(this.#at));
     }
+    this.#drops = 0;
     return false;
   }
 }
