@@ -24,7 +24,6 @@ import type { DataFaults } from './membership/data-faults';
 import { portsOf } from './record/ports-of';
 import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
-import { withFlags } from './cluster/data-version';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { Supervisor } from './cluster/supervisor';
 import { etcdUsers } from './cluster/own-etcd';
@@ -221,9 +220,9 @@ export class LocalClusters implements Disposable {
     const { name, nodes, busy } = cluster;
     busy.refuseAny();
     if (nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name });
-    const changed = withFlags(cluster.record, extraFlags);
-    checkTuning(changed.tuning, nodes.length);
-    await cluster.change(changed);
+    const tuning = { ...cluster.record.tuning, extraFlags };
+    checkTuning(tuning, nodes.length);
+    await cluster.change({ tuning });
   }
 
   lookAtData(cluster: string): void {

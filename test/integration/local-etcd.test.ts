@@ -49,12 +49,14 @@ describe('the etcd of a cluster', () => {
     expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'kept')).toContain('yes');
   });
 
-  it('keeps edited flags when its change is undone', async () => {
+  it('takes edited flags to the next etcd, and goes back with those that ran well', async () => {
     await clusters.stop(id);
     await clusters.setEtcd(id, await copyAs(newerBy(1)));
     await clusters.setFlags(id, ['--max-txn-ops=9']);
-    await clusters.setEtcd(id, fixture.binary);
+    await clusters.setEtcd(id, await copyAs(`${newerBy(1)}0`));
     expect(clusterOf(clusters, id).tuning.extraFlags).toEqual(['--max-txn-ops=9']);
+    await clusters.setEtcd(id, fixture.binary);
+    expect(clusterOf(clusters, id).tuning.extraFlags).toEqual([]);
   });
 
   it('is changed while it is stopped, for its next start, which has its data', async () => {

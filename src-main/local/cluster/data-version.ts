@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { withoutRemoved } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
 import { flagsFor } from '@shared/etcd/flags';
@@ -86,8 +87,20 @@ export function withEtcd(
   const canGoBack = before !== undefined && updateOf(written, before.etcd.version).kind !== 'older';
   const kept =
     (canGoBack ? before : undefined) ?? (ranWell ? { etcd: own, extraFlags: tuning.extraFlags } : undefined);
-  const flags = flagsFor(kept?.extraFlags ?? tuning.extraFlags, etcd.version).flags;
+  const flags = flagsFor(
+    originalFlags(kept?.extraFlags ?? [], tuning.extraFlags, own.version),
+    etcd.version,
+  ).flags;
   return { etcd, dataVersion, tuning: { ...tuning, extraFlags: [...flags] }, before: kept };
+}
+
+/** The flags from before a change to `version`, which may have dropped some; the present ones if the user has edited them since. */
+function originalFlags(
+  before: readonly string[],
+  now: readonly string[],
+  version: string,
+): readonly string[] {
+  return isDeepStrictEqual(flagsFor(before, version).flags, now) ? before : now;
 }
 
 /** The fields of the record when another version stands at the path of its etcd: its flags are in that version's words. */

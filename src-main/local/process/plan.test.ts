@@ -93,9 +93,10 @@ describe('the arguments of a node', () => {
 describe('web pages', () => {
   const started = (...extraFlags: string[]) => argumentsOf(record({ extraFlags }));
 
-  it('are let in only by a flag of the user’s, which replaces ours', () => {
+  it('are let in only by a flag of the user’s, which overrides ours', () => {
     const all = started('-enable-grpc-gateway', '--cors=http://127.0.0.1:8080');
     expect(all.filter((each) => /gateway|cors/.test(each))).toEqual([
+      '--enable-grpc-gateway=false',
       '-enable-grpc-gateway',
       '--cors=http://127.0.0.1:8080',
     ]);

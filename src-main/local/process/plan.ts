@@ -99,9 +99,12 @@ export function identityArguments(name: string, dataFolder: string): [string, st
   return [`--name=${name}`, `--data-dir=${dataFolder}`];
 }
 
+/** The gateway is always switched off first: a user's flag that lacks its value swallows the next one. The last flag counts. */
 function pageArguments(extraFlags: readonly string[]): string[] {
   const given = new Set(extraFlags.map(flagName));
-  return CLOSED_TO_PAGES.flatMap(([name, value]) => (given.has(name) ? [] : [`--${name}=${value}`]));
+  return CLOSED_TO_PAGES.flatMap(([name, value]) =>
+    given.has(name) && name !== GATEWAY ? [] : [`--${name}=${value}`],
+  );
 }
 
 function compactionArguments(compaction: ClusterTuning['autoCompaction']): string[] {

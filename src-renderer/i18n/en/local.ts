@@ -342,7 +342,7 @@ export default {
     compactionHint: { periodic: 'A time such as 1h or 30m', revision: 'A number of revisions such as 1000' },
     flags: 'Extra flags',
     flagsHint:
-      'One per line, as --name=value. etcd’s HTTP gateway is off, because every web page could read and write through it; --enable-grpc-gateway=true turns it on.',
+      'One per line, as --name=value. etcd’s HTTP gateway is off, because every web page could read and write through it; --enable-grpc-gateway=true turns it on. --enable-v2 lets web pages in, too.',
     firstPort: 'First port',
     firstPortHint: 'Leave empty to pick {n} free ports',
     range: 'Type a whole number from {min} to {max}.',
@@ -377,6 +377,7 @@ export default {
     snapshots:
       'The first run takes Raft snapshots all the time, which slows writes until the nodes restart. Without a snapshot, etcd 3.7 could not start with this data later.',
     flags: 'etcd {version} does not know some of the extra flags',
+    flagsBack: 'Going back to etcd {version} also restores the flags that it ran with.',
     flagTo: '{from} becomes {to}',
     flagGone: '{from} is removed: nothing replaces it',
     notYet: 'Start all nodes of {name} to finish the change to etcd {version}',

@@ -116,6 +116,7 @@ async function confirm(): Promise<void> {
       <p v-if="isNew && needsSnapshot(cluster.dataVersion, version)" class="text-xs text-ink-muted">
         {{ t('local.etcd.snapshots') }}
       </p>
+      <p v-if="isBack" class="text-xs text-ink-muted">{{ t('local.etcd.flagsBack', { version }) }}</p>
       <UiBanner v-if="flagChanges.length > 0" tone="info" :title="t('local.etcd.flags', { version })">
         <ul class="mt-1 flex flex-col gap-1 break-words select-text">
           <li v-for="{ from, to } in flagChanges" :key="from">

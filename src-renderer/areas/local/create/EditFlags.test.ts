@@ -18,10 +18,10 @@ it('refused flags stay in the field, and saved ones close the dialog', async () 
   });
   const submit = () => dialog.get('form').trigger('submit').then(flushPromises);
   expect(dialog.get('textarea').element.value).toBe('--a=1');
-  await dialog.get('textarea').setValue(' --b=2\n\n--c');
+  await dialog.get('textarea').setValue(' --b=2\n\n--c --d=x y');
   await submit();
   expect(dialog.text()).toContain('Stop all of its nodes first.');
   await submit();
-  expect(setFlags).toHaveBeenLastCalledWith({ cluster: cluster.id, extraFlags: ['--b=2', '--c'] });
+  expect(setFlags).toHaveBeenLastCalledWith({ cluster: cluster.id, extraFlags: ['--b=2', '--c', '--d=x y'] });
   expect(dialog.emitted('update:open')).toEqual([[false]]);
 });

@@ -19,18 +19,22 @@ const form = useId();
 const { busy, error, attempt } = useAttempt({ isOpen: () => open.value });
 
 const forms = useFlagForms();
+const saved = computed(() => cluster.tuning.extraFlags.join('\n'));
+/** An older edit must not undo what a change of etcd has done to the flags. */
+const name = computed(() => `${cluster.id} ${saved.value}`);
 const text = computed({
-  get: () => forms.of(cluster.id).typed ?? cluster.tuning.extraFlags.join('\n'),
-  set: (typed) => (forms.of(cluster.id).typed = typed),
+  get: () => forms.of(name.value).typed ?? saved.value,
+  set: (typed) => (forms.of(name.value).typed = typed),
 });
 
-function finish(): void {
-  forms.clear(cluster.id);
+function finish(edited = name.value): void {
+  forms.clear(edited);
   open.value = false;
 }
 async function save(): Promise<void> {
+  const edited = name.value;
   await engine.local.setFlags({ cluster: cluster.id, extraFlags: flagsIn(text.value) });
-  finish();
+  finish(edited);
 }
 </script>
 
@@ -44,10 +48,13 @@ async function save(): Promise<void> {
       <UiField v-slot="field" :label="t('local.create.flags')" :hint="t('local.create.flagsHint')">
         <UiTextArea v-bind="field" v-model="text" mono :rows="5" />
       </UiField>
+      <p v-if="cluster.etcdBefore" class="text-xs text-ink-muted">
+        {{ t('local.etcd.flagsBack', cluster.etcdBefore) }}
+      </p>
       <UiFailure v-if="error" :error="error" />
     </form>
     <template #footer>
-      <UiDialogCancel :sent="busy" @leave="finish" />
+      <UiDialogCancel :sent="busy" @leave="finish()" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{
         t('local.flags.submit')
       }}</UiButton>

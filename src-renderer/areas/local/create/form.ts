@@ -113,10 +113,10 @@ export function inputOf(draft: Draft): CreateCluster | null {
   };
 }
 
-/** The flags of a text that has one on each line. */
+/** The flags of a text that has one on each line, or several as on a command line. */
 export function flagsIn(text: string): string[] {
   return text
-    .split('\n')
+    .split(/\n|\s(?=--[a-z])/)
     .map((line) => line.trim())
     .filter((line) => line !== '');
 }
