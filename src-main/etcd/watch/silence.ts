@@ -1,6 +1,7 @@
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { EndpointLink } from '../links/endpoint-link';
+import { STRETCHED_MS } from '../patience';
 
 /** The check interval, in milliseconds; the next three times are rounded to it. */
 const STEP_MS = 1000;
@@ -13,6 +14,7 @@ const CREATED_MS = 3000;
 const STALLED_MS = 15_000;
 /** A check that is this late shows that the app did not run meanwhile. */
 const SLEPT_MS = 5000;
+const DAY_MS = 86_400_000;
 
 /** How often one watch has stalled. Each stall doubles the next wait, because the member may just be slow to send a large revision. */
 export interface Stalls {
@@ -37,7 +39,8 @@ export interface SilenceOptions {
  * - its member fails a probe;
  * - it gets no first response although a later read does. After a restore, a member waits for ever for the Raft index in an old
  *   token, and the read signs in again;
- * - it is behind and brings nothing, as when a load balancer has lost the stream but not the connection.
+ * - it is behind and brings nothing, as when a load balancer has lost the stream but not the connection. While
+ *   the connection carries data, it gets as long as a stretched call.
  */
 export class Silence implements Disposable {
   readonly #options: SilenceOptions;
@@ -50,6 +53,7 @@ export class Silence implements Disposable {
   /** The last read that the missing first response caused, and `#quietMs` at its end; null while one is under way. */
   #read: { readonly isAnswered: boolean; readonly atMs: number } | null = { isAnswered: false, atMs: 0 };
   #stalling: Disposable | null = null;
+  #dripping: NodeJS.Timeout | undefined;
 
   constructor(options: SilenceOptions) {
     this.#options = options;
@@ -74,13 +78,17 @@ export class Silence implements Disposable {
   expectEvents(areOwed: boolean): void {
     void this.#stalling?.dispose();
     this.#stalling = null;
+    clearTimeout(this.#dripping);
     if (!areOwed || this.#options.isProxy) return;
     const { link, stalls } = this.#options;
     const afterMs = STALLED_MS * 2 ** stalls.count;
-    this.#stalling = link.channel.whenIdle(afterMs, () => {
+    const stall = (waitedMs: number) => {
       stalls.count++;
-      this.#endAsLate(afterMs);
-    });
+      this.#endAsLate(waitedMs);
+    };
+    this.#stalling = link.channel.whenIdle(afterMs, () => stall(afterMs));
+    const mostMs = Math.min(STRETCHED_MS * 2 ** stalls.count, DAY_MS);
+    this.#dripping = setTimeout(stall, mostMs, mostMs);
   }
 
   dispose(): void {

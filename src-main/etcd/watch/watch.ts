@@ -188,8 +188,11 @@ export class WatchSession implements Disposable {
       this.#state.value = { kind: 'connecting', failure: null };
       wait.abort();
     });
+    // Another history may have other users and roles.
+    const histories = this.#client.lineage.onWentBack(() => wait.abort());
     await (waitMs === null ? aborted(wait.signal) : pause(waitMs, wait.signal));
     void reconnects.dispose();
+    void histories.dispose();
     void wait.dispose();
   }
 

@@ -1,0 +1,35 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { EtcdChannel } from '../links/channel';
+import { EndpointLink } from '../links/endpoint-link';
+import { STRETCHED_MS } from '../patience';
+import { Silence } from './silence';
+
+it.each([
+  [0, STRETCHED_MS],
+  [1, 2 * STRETCHED_MS],
+])('after %i stalls, a watch that is behind ends in %i ms although bytes keep arriving', (count, limitMs) => {
+  vi.useFakeTimers();
+  const link = new EndpointLink(new EtcdChannel('http://127.0.0.1:1'), Date.now, vi.fn());
+  vi.spyOn(link, 'probe').mockResolvedValue(true);
+  vi.spyOn(link.channel, 'whenIdle').mockReturnValue({ dispose: vi.fn() });
+  const end = vi.fn();
+  const silence = new Silence({
+    link,
+    isProxy: false,
+    stalls: { count },
+    ask: vi.fn(),
+    confirm: vi.fn(),
+    end,
+  });
+  onTestFinished(() => {
+    silence.dispose();
+    link.dispose();
+    vi.useRealTimers();
+  });
+  silence.heard();
+  silence.expectEvents(true);
+  vi.advanceTimersByTime(limitMs - 1);
+  expect(end).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(1);
+  expect(end).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ code: 'DEADLINE_EXCEEDED' }));
+});
