@@ -65,6 +65,16 @@ it('an endpoint that refuses the password after a restore no longer gets the old
   await expect(tokens.at('a').get(refuse)).rejects.toMatchObject({ code: 'AUTH_FAILED' });
 });
 
+it('each of a few lost connections gets a new token at once, but a flapping endpoint does not', async () => {
+  const tokens = new UserTokens('ann', 'secret');
+  const signIn = vi.fn(answer('own'));
+  for (let loss = 0; loss < 50; loss++) {
+    tokens.doubt('a');
+    await tokens.separate('a', signIn);
+  }
+  expect(signIn).toHaveBeenCalledTimes(5);
+});
+
 it.each([
   ['a token that expires at once', answer('short')],
   ['no leader', () => Promise.reject(new Failure('NO_LEADER', { endpoint: 'a' }))],

@@ -1,4 +1,5 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
+import { Allowance } from '../../base/allowance';
 import { isFailure } from '../../base/failure';
 import { soon } from '../../base/live';
 import type { AuthenticateRequestSchema, AuthenticateResponse } from '../gen/auth_pb';
@@ -67,6 +68,8 @@ export class UserTokens implements Tokens {
   readonly #notBefore = new Map<string, number>();
   readonly #signIns = new Map<string, SignIns>();
   readonly #doubted = new Set<string>();
+  /** So many lost connections in a row may each get a sign-in at once: a restore can follow right after a restart. */
+  readonly #losses = new Allowance(6, SEPARATE_AGAIN_MS);
   #token: { readonly value: string | null } | null = null;
   #asking: Promise<string | null> | null = null;
 
@@ -116,7 +119,9 @@ export class UserTokens implements Tokens {
   }
 
   doubt(endpoint: string): void {
+    if (this.#doubted.has(endpoint)) return;
     this.#doubted.add(endpoint);
+    if (this.#losses.spend() === 0) this.#notBefore.delete(endpoint);
   }
 
   isDoubted(endpoint: string): boolean {
