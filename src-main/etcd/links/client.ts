@@ -308,6 +308,8 @@ export class EtcdClient implements Disposable {
     });
     // The probe's own answer may have shown different clusters, which has closed the link.
     this.#refuseDivided();
+    // The endpoints may have been replaced meanwhile.
+    if (!this.#links.includes(found)) return this.pick({ freshMs });
     this.#current = found;
     return found;
   }

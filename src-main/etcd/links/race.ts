@@ -23,7 +23,8 @@ export function firstWithLeader(links: readonly EndpointLink[]): Promise<Endpoin
       judge();
     };
     const win = (link: EndpointLink) => {
-      if (link.handicapMs > 0 && links.length > 1) setTimeout(resolve, link.handicapMs, link);
+      const hasBetter = links.some(({ handicapMs, health }) => handicapMs === 0 && health.state !== 'fails');
+      if (link.handicapMs > 0 && hasBetter) setTimeout(resolve, link.handicapMs, link);
       else resolve(link);
     };
     for (const link of links) {
