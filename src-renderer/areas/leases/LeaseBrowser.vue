@@ -189,6 +189,7 @@ function closeDetails(): void {
         class="w-[38%] max-w-[460px] min-w-80"
         :connection="connection"
         :lease="leases.selected"
+        :is-refused="refused !== null"
         :clock="clock"
         :actions="actions"
         @keydown.esc="closeDetails"

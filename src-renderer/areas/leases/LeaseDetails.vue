@@ -24,11 +24,13 @@ import { useLeases } from './store';
 import TimeBar from '../../values/TimeBar.vue';
 
 /** One lease: its remaining time, its attached keys, and the actions on it. */
-const { connection, lease, clock, actions } = defineProps<{
+const { connection, lease, clock, actions, isRefused } = defineProps<{
   connection: ConnectionRef;
   lease: string;
   clock: LeaseClock;
   actions: Actions<LeaseSubject>;
+  /** Whether the leases cannot be listed now. */
+  isRefused?: boolean;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const leases = useLeases();
@@ -136,6 +138,8 @@ const keepAliveWords = computed(() => {
       :text="t(`leases.details.${end}Text`)"
     />
     <UiFailure v-else-if="followed.error.value !== null" class="m-3" :error="followed.error.value" />
-    <p v-else class="p-3 text-ink-muted" role="status">{{ t('leases.details.loading') }}</p>
+    <p v-else class="p-3 text-ink-muted" role="status">
+      {{ t(isRefused ? 'leases.details.refused' : 'leases.details.loading') }}
+    </p>
   </section>
 </template>

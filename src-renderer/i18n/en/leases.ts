@@ -67,6 +67,7 @@ export default {
     label: 'Lease {id}',
     close: 'Close details',
     loading: 'Loading…',
+    refused: 'This lease cannot be read right now.',
     of: 'of {time}',
     decimal: 'Decimal ID',
     seconds: '{n} s',
