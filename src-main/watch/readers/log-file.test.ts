@@ -13,11 +13,17 @@ vi.mock('node:fs/promises', { spy: true });
 const MIB = 2 ** 20;
 
 it.each([
-  ['stops before it fills the disk', 500, { state: 'incomplete', failure: { code: 'DISK_NEARLY_FULL' } }],
-  ['goes on while the disk has room', 5000, { state: 'done', events: 64 }],
-])(
+  [
+    'stops before it fills the disk',
+    'keep',
+    500,
+    { state: 'incomplete', failure: { code: 'DISK_NEARLY_FULL' } },
+  ],
+  ['goes on while the disk has room', 'keep', 5000, { state: 'writing', events: 64 }],
+  ['is finished when it is an export, which has an end', 'export', 500, { state: 'done', events: 64 }],
+] as const)(
   'a large file %s',
-  async (_, freeMib, end) => {
+  async (_, purpose, freeMib, end) => {
     const folder = await mkdtemp(join(tmpdir(), 'quorate-test-'));
     onTestFinished(() => rm(folder, { recursive: true }));
     vi.mocked(statfs).mockResolvedValue(Object.assign(await statfs(folder), { bsize: MIB, bavail: freeMib }));
@@ -29,11 +35,12 @@ it.each([
       { log, holdBack: vi.fn() },
       {
         ...(await createFile(folder)),
-        purpose: 'export',
+        purpose,
         filter: { search: new Uint8Array(0), within: 'any', changes: ['created'] },
       },
       () => undefined,
     );
+    onTestFinished(() => file.dispose());
     await expect.poll(() => file.info, { timeout: 20_000 }).toMatchObject(end);
     expect((await stat(file.info.path)).size).toBe(file.info.bytes);
   },

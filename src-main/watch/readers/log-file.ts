@@ -18,7 +18,7 @@ export interface LogFileOptions extends NewFile {
 
 /** How long a file that is stopped may go on with the entries that wait. The app has 5 s to close. Milliseconds. */
 const FINISH_MS = 2000;
-/** A server decides how fast a file grows, and a full disk ends local nodes. So a large file leaves this much free. Bytes. */
+/** A server decides how fast a file grows, and a full disk ends local nodes. So a file that keeps growing leaves this much free. Bytes. */
 const RESERVE = 2 ** 30;
 /** How much is written between two checks of the free space. Bytes. */
 const UNCHECKED = 2 ** 25;
@@ -113,7 +113,7 @@ export class LogFile implements Disposable {
     this.#cut.signal.throwIfAborted();
     if (text === '') return;
     const bytes = Buffer.from(text);
-    await this.#keepReserve();
+    if (this.#info.purpose !== 'export') await this.#keepReserve();
     // A write to a file that was truncated would first fill it up with NULs.
     await this.#refuseDeleted();
     await this.#handle.appendFile(bytes);
