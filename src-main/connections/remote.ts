@@ -90,7 +90,7 @@ export class Remote implements Disposable {
     if (!isSame || mayLeadElsewhere) this.#reconnect(mayLeadElsewhere);
   }
 
-  /** Signing in as another user is no choice between different clusters, so what is known of the endpoints then stays. */
+  /** Signing in as another user does not choose between different clusters, so it keeps what is known about the endpoints. */
   #reconnect(mayLeadElsewhere = false): void {
     const { endpoints } = this.record;
     void this.#renewals?.dispose();

@@ -59,7 +59,7 @@ export function callFailure(error: unknown, call: FailedCall): Failure {
   return serverFailure({ endpoint, method, code, message: server ?? details, subject, user, bytes }, error);
 }
 
-/** How long a call has waited whose deadline was stretched; null for any other. */
+/** How long a stretched call has waited; null for any other call. */
 function waitedMsOf(error: unknown): number | null {
   return error instanceof Error && 'waitedMs' in error ? Number(error.waitedMs) : null;
 }

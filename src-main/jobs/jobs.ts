@@ -143,16 +143,17 @@ export class Jobs implements Disposable {
 
   /** Keeps for the next start: the jobs that run, those that closing has left half done, and incomplete copies. */
   #save(): void {
+    const copies = this.#keptCopies();
     this.#underWay?.write(
       this.#jobs.flatMap((job) => {
         const state: Job = job.state.value;
         if (this.#interrupted.includes(job) && state.status.state !== 'done') return asCutShort(state);
-        return job.running || this.#isIncompleteCopy(job) ? state : [];
+        return job.running || copies.has(job.id) ? state : [];
       }),
     );
   }
 
-  /** The end of a job replaces those of its earlier tries. */
+  /** A job that has ended replaces its earlier tries in the list. */
   #forgetRepeated(latest: AnyJob): void {
     const earlier = this.#jobs.slice(0, Math.max(0, this.#jobs.indexOf(latest)));
     const work = workOf(latest.state.value);
@@ -161,17 +162,21 @@ export class Jobs implements Disposable {
 
   /** Incomplete copies go last, because a dialog warns of them before it deletes their originals. */
   #forgetOldest(): void {
+    const copies = this.#keptCopies();
     const ended = this.#jobs
       .filter((job) => !job.running)
-      .toSorted((a, b) => Number(this.#isIncompleteCopy(a)) - Number(this.#isIncompleteCopy(b)));
+      .toSorted((a, b) => Number(copies.has(a.id)) - Number(copies.has(b.id)));
     const gone = new Set(ended.slice(0, Math.max(0, ended.length - ENDED_JOBS)));
     this.#keep((job) => !gone.has(job));
   }
 
-  #isIncompleteCopy({ id }: AnyJob): boolean {
-    return incompleteCopies(this.#state.value.jobs)
-      .slice(-KEPT_COPIES)
-      .some((copy) => copy.id === id);
+  /** The IDs of the latest incomplete copies. */
+  #keptCopies(): ReadonlySet<string> {
+    return new Set(
+      incompleteCopies(this.#state.value.jobs)
+        .slice(-KEPT_COPIES)
+        .map(({ id }) => id),
+    );
   }
 
   #keep(isKept: (job: AnyJob) => boolean): void {

@@ -140,6 +140,7 @@ export class Keyspace implements Disposable {
     const listening = this.#source.onOtherHistory((other) => others.push(other));
     try {
       await this.#source.checkHistory(signal);
+      signal.throwIfAborted();
       const found = others.pop();
       if (found && this.#status.value.revision !== null) this.#missed(found);
       const listed = await list(this.keys, this.#source, ranges, {

@@ -333,7 +333,7 @@ export const local = {
   /**
    * Selects another installed etcd; takes effect at the cluster's next start. Refused while a node has a process, for
    * an older minor version than the one that wrote the data, and for one that is more than one minor version newer.
-   * Extra flags that its version does not know get the names that it has for them, or are removed.
+   * Extra flags that its version does not know are renamed or removed.
    */
   setEtcd: procedure.input(v.object({ cluster: v.string(), etcdPath: v.string() })).output(done),
   /** Replaces the extra flags of a stopped cluster, for its next start. BUSY, CLUSTER_RUNNING, FLAG_REFUSED. */

@@ -57,7 +57,7 @@ export const droppedFlags: ReadonlyMap<string, DroppedFlag> = new Map([
   ['experimental-txn-mode-write-with-shared-buffer', gate('3.7', 'TxnModeWriteWithSharedBuffer')],
 ]);
 
-/** What the version before has under no name, by `etcd --help`. A local cluster has no use for the flags of discovery. */
+/** Flags and gates without a predecessor, from `etcd --help`. The discovery flags are left out: a local cluster does not use them. */
 const SINCE_36 = [
   'experimental-warning-unary-request-duration',
   'log-format',

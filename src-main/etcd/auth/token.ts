@@ -68,7 +68,7 @@ export class UserTokens implements Tokens {
   readonly #notBefore = new Map<string, number>();
   readonly #signIns = new Map<string, SignIns>();
   readonly #doubted = new Set<string>();
-  /** So many lost connections in a row may each get a sign-in at once: a restore can follow right after a restart. */
+  /** A few lost connections in a row each get a sign-in at once: a restore can follow right after a restart. */
   readonly #losses = new Allowance(6, SEPARATE_AGAIN_MS);
   #token: { readonly value: string | null } | null = null;
   #asking: Promise<string | null> | null = null;

@@ -96,7 +96,7 @@ export class Wire implements Disposable {
   #failedAt = -Infinity;
   #receivedAt = -Infinity;
   #movedBytes = 0;
-  /** When the latest of the calls that were answered was sent. */
+  /** The send time of the newest answered call. */
   #answeredUpTo = -Infinity;
   #restMs = 0;
   #closed = false;

@@ -15,9 +15,9 @@ export interface YamlMistake {
 export const MAX_DEPTH = 8;
 /** A text that nests deeper is refused before it is parsed. */
 const DEEPEST_TYPED = 200;
-/** More than the largest edit that can be saved has. The library needs half a minute for 70,000 names in one mapping. */
+/** The largest edit that can be saved has fewer. The library needs half a minute for 70,000 names in one mapping. */
 const MOST_TOKENS = 40_000;
-/** Of all keys together. A name is repeated in each key below it, so a short text can describe gigabytes. Characters. */
+/** The total length of all keys. A name is repeated in each key below it, so a short text can describe gigabytes. Characters. */
 const MOST_IN_KEYS = 2 ** 22;
 /** The library makes an error of each wrong escape, and needs 4 s for 300,000. */
 const MOST_WRONG_ESCAPES = 1000;

@@ -29,6 +29,7 @@ const text = computed({
 
 function finish(edited = name.value): void {
   forms.clear(edited);
+  error.value = null;
   open.value = false;
 }
 async function save(): Promise<void> {
