@@ -82,7 +82,7 @@ export class Sights {
     return this.#mixed.size > 0;
   }
 
-  /** Calls `listener` at an endpoint's first jump. Confirming it takes a new status from each connection. */
+  /** Calls `listener` at an endpoint's first jump, and when the next proves nothing. Confirming it takes a new status from each connection. */
   onDoubt(listener: () => void): Disposable {
     return this.#doubts.add(listener);
   }
@@ -151,11 +151,17 @@ export class Sights {
   #lookForJump(endpoint: string, order: number, sight: Sight): void {
     const before = this.#sights.get(endpoint);
     if (!before || this.#mixed.has(endpoint)) return;
-    const isTwin = isSameMember(before, sight) && order > before.order && stepsBack(before, sight);
+    const isTwin = isSameMember(before, sight) && stepsBack(before, sight);
     if (before.clusterId === sight.clusterId && !isTwin) return;
-    const [last, now] = [this.#jumpedAt.get(endpoint) ?? -Infinity, performance.now()];
+    const now = performance.now();
+    const isFirst = now - (this.#jumpedAt.get(endpoint) ?? -Infinity) > JUMPS_WITHIN_MS;
+    // Calls that overlap may be answered in any order, so a doubt that they were to settle needs another look.
+    if (isTwin && order < before.order) {
+      if (!isFirst) this.#doubts.tell();
+      return;
+    }
     this.#jumpedAt.set(endpoint, now);
-    if (now - last > JUMPS_WITHIN_MS) this.#doubts.tell();
+    if (isFirst) this.#doubts.tell();
     else this.#mixed.set(endpoint, [before.clusterId, sight.clusterId]);
   }
 

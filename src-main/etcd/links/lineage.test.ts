@@ -299,3 +299,21 @@ test('behind a proxy, a member that is cut off does not lower the revision that 
   read(lineage, 6n);
   expect(lineage.newest).toBe(6n);
 });
+
+test('a second step back that overlaps another call proves nothing, so it asks for another look', () => {
+  const lineage = new Lineage();
+  lineage.keep(['a']);
+  let doubts = 0;
+  lineage.sights.onDoubt(() => doubts++);
+  const { status } = Maintenance.method;
+  const hear = (raftIndex: bigint, asked = lineage.ask()) => {
+    const told = create(status.output, { header: { clusterId: 1n, memberId: 1n }, raftIndex });
+    lineage.heard('a', asked, status, create(status.input), told);
+  };
+  hear(20n);
+  hear(5n);
+  const overlapping = lineage.ask();
+  hear(20n);
+  hear(5n, overlapping);
+  expect([doubts, lineage.sights.isMixed]).toEqual([2, false]);
+});
