@@ -1,11 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { Remote } from '../../../src-main/connections/remote';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { systemTls } from '../../../src-main/etcd/tls/security';
 import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
+import { remoteOf } from '../../support/etcd/remote';
 
 it('a waiting write is known not to be sent when the next leader is of another cluster', async () => {
   const { status } = Maintenance.method;
@@ -48,20 +47,7 @@ it('signing in as another user does not choose the one of two clusters that stil
     return LyingServer.start([[status, answering(encoded(status.output, told))]]);
   };
   const [dead, other] = await Promise.all([serverOf(1n), serverOf(2n)]);
-  const endpoints = [dead.endpoint, other.endpoint];
-  const remote = new Remote(
-    {
-      id: 'r',
-      name: 'r',
-      colour: 'teal',
-      endpoints,
-      user: 'ann',
-      password: null,
-      tls: systemTls,
-      roundTripMs: 0,
-    },
-    { password: () => Promise.resolve(''), intervalMs: () => 1000, log: silentLog },
-  );
+  const remote = remoteOf([dead.endpoint, other.endpoint], { user: 'ann' });
   onTestFinished(() => {
     remote.dispose();
     return other.stop();

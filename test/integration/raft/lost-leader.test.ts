@@ -1,29 +1,13 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
-import { Remote } from '../../../src-main/connections/remote';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { getAtMember } from '../../../src-main/keys/edits';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { remoteOf } from '../../support/etcd/remote';
 import { planLearner } from '../../support/etcd/learner';
 import { until } from '../../support/until';
-
-function remoteOf(endpoints: readonly string[]): Remote {
-  return new Remote(
-    {
-      id: 'r1',
-      name: 'three',
-      colour: 'teal',
-      endpoints: [...endpoints],
-      user: null,
-      password: null,
-      roundTripMs: 0,
-      tls: { ca: null, certificate: null, key: null, serverName: null, skipVerify: false },
-    },
-    { password: () => Promise.resolve(''), intervalMs: () => 1000, log: silentLog },
-  );
-}
 
 const key = new Uint8Array(Buffer.from('/key'));
 let store = new DisposableStore();

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
-import { Remote } from '../../../src-main/connections/remote';
 import { getKey } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
@@ -12,6 +11,7 @@ import { systemTls } from '../../../src-main/etcd/tls/security';
 import { GrantsWatch } from '../../../src-main/keys/source/grants-watch';
 import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { remoteOf } from '../../support/etcd/remote';
 import { enableAuth } from '../../support/etcd/secured';
 import { freePorts } from '../../support/ports';
 import { until } from '../../support/until';
@@ -95,21 +95,7 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
   it('that is renewed for another user signs in as that user', async () => {
     const { secure } = await start('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
     const tls = { ...systemTls, ca: ca.file, ...ca.issue('client', { name: 'nobody' }) };
-    const { client } = store.add(
-      new Remote(
-        {
-          id: 'r',
-          name: 'r',
-          colour: 'teal',
-          endpoints: [secure],
-          user: null,
-          password: null,
-          tls,
-          roundTripMs: 0,
-        },
-        { password: vi.fn(), intervalMs: () => 1000, log: silentLog },
-      ),
-    );
+    const { client } = store.add(remoteOf([secure], { tls }));
     await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_USER_UNKNOWN' });
     ca.issue('client', { name: 'alice' });
     await until('it is another user', () => client.user === 'alice');

@@ -1,0 +1,22 @@
+import { silentLog } from '../../../src-main/base/log';
+import type { ConnectionRecord } from '../../../src-main/connections/records';
+import { Remote } from '../../../src-main/connections/remote';
+import { systemTls } from '../../../src-main/etcd/tls/security';
+
+/** A connection to these endpoints, by default without a user or certificates. */
+export function remoteOf(endpoints: readonly string[], more: Partial<ConnectionRecord> = {}): Remote {
+  return new Remote(
+    {
+      id: 'r1',
+      name: 'remote',
+      colour: 'teal',
+      endpoints: [...endpoints],
+      user: null,
+      password: null,
+      roundTripMs: 0,
+      tls: systemTls,
+      ...more,
+    },
+    { password: () => Promise.resolve(''), intervalMs: () => 1000, log: silentLog },
+  );
+}
