@@ -189,7 +189,9 @@ export class WatchSession implements Disposable {
       wait.abort();
     });
     // Another history may have other users and roles.
-    const histories = this.#client.lineage.onWentBack(() => wait.abort());
+    const histories = this.#client.lineage.onWentBack(() => {
+      if (waitMs !== null) wait.abort();
+    });
     await (waitMs === null ? aborted(wait.signal) : pause(waitMs, wait.signal));
     void reconnects.dispose();
     void histories.dispose();
