@@ -155,7 +155,7 @@ export class Sights {
     if (before.clusterId === sight.clusterId && !isTwin) return;
     const now = performance.now();
     const isFirst = now - (this.#jumpedAt.get(endpoint) ?? -Infinity) > JUMPS_WITHIN_MS;
-    // Calls that overlap may be answered in any order, so a doubt that they were to settle needs another look.
+    // Overlapping calls may be answered in any order. They cannot confirm an earlier jump, so ask again.
     if (isTwin && order < before.order) {
       if (!isFirst) this.#doubts.tell();
       return;
