@@ -216,13 +216,7 @@ export class LocalClusters implements Disposable {
 
   /** Replaces the extra flags of a stopped cluster. Throws BUSY, CLUSTER_RUNNING, FLAG_REFUSED. */
   async setFlags(id: string, extraFlags: string[]): Promise<void> {
-    const cluster = this.#cluster(id);
-    const { name, nodes, busy } = cluster;
-    busy.refuseAny();
-    if (nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name });
-    const tuning = { ...cluster.record.tuning, extraFlags };
-    checkTuning(tuning, nodes.length);
-    await cluster.change({ tuning });
+    await this.#cluster(id).setFlags(extraFlags);
   }
 
   lookAtData(cluster: string): void {

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Cluster, withoutRemoved } from '@shared/contract/local';
 import type { MemberStatus } from '@shared/contract/members';
-import { errorText, Failure, isFailure } from '../../base/failure';
+import { errorText, Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
-import { LiveValue, pause } from '../../base/live';
+import { LiveValue } from '../../base/live';
 import { Busy, type NodeBusy } from './busy';
 import { ChosenEtcd } from './chosen-etcd';
 import { ClusterWatch } from './cluster-watch';
@@ -25,15 +25,11 @@ import { Recovery } from '../recovery/recovery';
 import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
-import { mostLearners } from '../record/tuning';
+import { checkTuning, mostLearners } from '../record/tuning';
 import { joinedCluster } from './lost-data';
-import { startNodes } from './start-nodes';
+import { Runner } from './runner';
 import { stateOf } from './state';
-import { drainMs, stopNodes } from './stop-nodes';
 import type { ClusterSurroundings } from './surroundings';
-
-/** How long a stop waits until it is saved. Milliseconds. */
-const SAVE_FIRST_MS = 200;
 
 /** A local cluster: its nodes, what is observed of them, and the actions on one node or all. */
 export class LocalCluster implements Disposable {
@@ -41,32 +37,33 @@ export class LocalCluster implements Disposable {
   readonly watch: ClusterWatch;
   readonly links: ClusterLinks;
   readonly membership: Membership;
-  readonly busy: Busy;
   readonly recovery = new Recovery({
     nodes: () => this.nodes,
     record: () => this.record,
     note: (change) => this.change(change),
     roleOf: (node) => this.membership.roleOf(node),
-    during: (action, work) => this.busy.onCluster(action, work),
+    during: (action, work) => this.#busy.onCluster(action, work),
     forgetAnswers: (nodes) => this.watch.forgetAnswers(nodes),
-    stop: () => this.#stop(),
-    start: (node) => this.#start([node]),
-    startAlone: (node) => this.#startAlone(node),
+    stop: () => this.#runner.stop(),
+    start: (node) => this.#runner.start([node]),
+    startAlone: (node) => this.#runner.startAlone(node),
     refuseWithoutEtcd: () => this.#etcd.find(),
     refuseData: (minor) => refuseFor(minor, this.#record.etcd.version),
     writerOf: (file) => writerOf(file, this.#around.table),
   });
   readonly dataFaults = new DataFaults({
-    during: (name, work) => this.busy.onNode(name, 'copying', work),
+    during: (name, work) => this.#busy.onNode(name, 'copying', work),
     refuseCopy: (node, folder) => this.#etcd.refuseCopy(node.name, folder),
-    kill: (node) => this.#kill(node),
+    kill: (node) => this.#runner.kill(node),
     forgetAnswers: (node) => this.watch.forgetAnswers([node]),
     save: () => this.#saver.save(),
-    start: (node) => this.#start([node]),
+    start: (node) => this.#runner.start([node]),
   });
   /** What follows the nodes has this same list. */
   readonly #nodes: LocalNode[];
   readonly #around: ClusterSurroundings;
+  readonly #busy: Busy;
+  readonly #runner: Runner;
   readonly #saver: Saver;
   readonly #etcd: ChosenEtcd;
   readonly #keepRunning: KeepRunning;
@@ -77,7 +74,7 @@ export class LocalCluster implements Disposable {
     this.id = record.id;
     this.#record = record;
     this.#around = around;
-    this.busy = new Busy(
+    this.#busy = new Busy(
       () => this.name,
       () => this.#publish(),
     );
@@ -105,32 +102,32 @@ export class LocalCluster implements Disposable {
       insert: (added) => this.#insert(added),
       drop: (node) => this.#drop(node),
       save: () => this.#saver.save(),
-      start: (node) => this.#start([node]),
-      stop: (node) => this.#stopOne(node).then(() => this.links.close(node)),
+      start: (node) => this.#runner.start([node]),
+      stop: (node) => this.#runner.stopOne(node).then(() => this.links.close(node)),
       forgetAnswers: (node) => this.watch.forgetAnswers([node]),
       refuseLastCopy: (node) => joinedCluster(node, this.nodes),
       refuseUnusableEtcd: () => this.#etcd.usable(),
       etcdVersion: () => this.#record.etcd.version,
       mostLearners: () => mostLearners(this.#record.tuning),
-      during: (name, action, work) => this.busy.onNode(name, action, work),
+      during: (name, action, work) => this.#busy.onNode(name, action, work),
       reserved: () => new Map([...around.reserved(), ...portsOf(this.record)]),
       did: around.did,
       log,
     });
-    this.#etcd = new ChosenEtcd({
+    const recorded = {
       nodes: this.nodes,
       record: () => this.record,
-      note: (change) => (this.#record = { ...this.#record, ...change }),
-      resolve: around.resolve,
-    });
+      note: (change: Partial<ClusterRecord>) => (this.#record = { ...this.#record, ...change }),
+    };
+    this.#etcd = new ChosenEtcd({ ...recorded, resolve: around.resolve });
     this.#keepRunning = new KeepRunning({
       nodes: this.nodes,
-      busy: this.busy,
+      busy: this.#busy,
       isKept: () => this.#record.keepRunning,
       restart: (node) => this.restartNode(node.name),
       refuseUnusableEtcd: () => this.#etcd.usable(),
-      stop: (nodes) => this.#stop(nodes).catch((error: unknown) => this.#notStopped(error)),
-      launch: (nodes) => this.#launch(nodes, null, { closing: () => false }),
+      stop: (nodes) => this.#runner.stop(nodes).catch((error: unknown) => this.#notStopped(error)),
+      launch: (nodes) => this.#runner.launch(nodes, null, { closing: () => false }),
     });
     this.watch = new ClusterWatch(this.nodes, {
       ...around,
@@ -139,6 +136,18 @@ export class LocalCluster implements Disposable {
       served: (statuses) => this.#served(statuses),
       listed: (members, hasLeader) => noteListed(this, members, hasLeader),
     });
+    this.#runner = new Runner(
+      {
+        ...recorded,
+        saver: this.#saver,
+        etcd: this.#etcd,
+        watch: this.watch,
+        links: this.links,
+        membership: this.membership,
+        keepRunning: this.#keepRunning,
+      },
+      around,
+    );
     this.#state = new LiveValue(this.#snapshot());
   }
 
@@ -192,8 +201,8 @@ export class LocalCluster implements Disposable {
   /** The first start, with ports and binary already checked. Returns the failures. */
   async startNew(): Promise<Failure[]> {
     let failures: Failure[] = [];
-    await this.busy.onCluster('starting', async () => {
-      failures = await this.#launch(this.nodes, null);
+    await this.#busy.onCluster('starting', async () => {
+      failures = await this.#runner.launch(this.nodes, null);
     });
     return failures;
   }
@@ -203,16 +212,16 @@ export class LocalCluster implements Disposable {
    * node could not be started.
    */
   async start(): Promise<void> {
-    await this.busy.onCluster('starting', () =>
-      startAll(withoutRemoved(this.nodes), (nodes) => this.#start(nodes)),
+    await this.#busy.onCluster('starting', () =>
+      startAll(withoutRemoved(this.nodes), (nodes) => this.#runner.start(nodes)),
     );
   }
 
   /** Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. Throws NODE_NOT_ENDED when one survives. */
   async stop(): Promise<void> {
-    await this.busy.onCluster('stopping', async () => {
+    await this.#busy.onCluster('stopping', async () => {
       await this.membership.prepareUpdate();
-      await this.#stop();
+      await this.#runner.stop();
       await Promise.all(this.nodes.map((node) => this.links.close(node)));
     });
   }
@@ -222,8 +231,8 @@ export class LocalCluster implements Disposable {
    * anything is deleted.
    */
   async delete(remove: () => Promise<void>): Promise<void> {
-    await this.busy.onCluster('deleting', async () => {
-      await this.#stop();
+    await this.#busy.onCluster('deleting', async () => {
+      await this.#runner.stop();
       await this.dispose();
       // A write that is still under way would bring the folder back.
       await this.#saver.save().catch(() => undefined);
@@ -233,7 +242,7 @@ export class LocalCluster implements Disposable {
 
   /** Changes fields of the record, and changes them back when it cannot be saved. */
   async change(change: Partial<Omit<ClusterRecord, 'id' | 'nodes'>>): Promise<void> {
-    this.busy.refuseDuring('deleting');
+    this.#busy.refuseDuring('deleting');
     const old: Readonly<Record<string, unknown>> = this.#record;
     this.#record = { ...this.#record, ...change };
     this.#publish();
@@ -251,9 +260,18 @@ export class LocalCluster implements Disposable {
    * BUSY, CLUSTER_RUNNING, and as `ChosenEtcd.usable` for data that it must not have.
    */
   async setEtcd(etcd: ClusterRecord['etcd']): Promise<void> {
-    this.busy.refuseAny();
+    this.#busy.refuseAny();
     await this.change(this.#etcd.changeTo(etcd));
     this.watch.forgetAnswers(this.nodes);
+  }
+
+  /** Replaces the extra flags; takes effect at the next start. Throws BUSY, CLUSTER_RUNNING, FLAG_REFUSED. */
+  async setFlags(extraFlags: string[]): Promise<void> {
+    this.#busy.refuseAny();
+    if (this.nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: this.name });
+    const tuning = { ...this.#record.tuning, extraFlags };
+    checkTuning(tuning, this.nodes.length);
+    await this.change({ tuning });
   }
 
   /** Reads the version of the data again, unless a node runs. */
@@ -263,18 +281,18 @@ export class LocalCluster implements Disposable {
   }
 
   async startNode(name: string): Promise<void> {
-    await this.#onNode(name, 'starting', (node) => this.#start([node]));
+    await this.#onNode(name, 'starting', (node) => this.#runner.start([node]));
   }
 
   async stopNode(name: string): Promise<void> {
-    await this.#onNode(name, 'stopping', (node) => this.#stopOne(mustLive(node)));
+    await this.#onNode(name, 'stopping', (node) => this.#runner.stopOne(mustLive(node)));
   }
 
   /** Works while another action is under way, because a kill is how you end a stop that hangs. Never throws BUSY. */
   async killNode(name: string): Promise<void> {
     const node = mustLive(this.node(name));
-    const kill = () => this.#kill(mustLive(node));
-    await (this.busy.allows(name) ? this.busy.onNode(name, 'killing', kill) : kill());
+    const kill = () => this.#runner.kill(mustLive(node));
+    await (this.#busy.allows(name) ? this.#busy.onNode(name, 'killing', kill) : kill());
   }
 
   async pauseNode(name: string): Promise<void> {
@@ -292,8 +310,8 @@ export class LocalCluster implements Disposable {
       // A node that cannot start again must not end: it may still hold the last copy of its data.
       await joinedCluster(node, this.nodes);
       if (node.lives) await this.#etcd.usable();
-      if (node.lives) await this.#stopOne(node);
-      await this.#start([node]);
+      if (node.lives) await this.#runner.stopOne(node);
+      await this.#runner.start([node]);
     });
   }
 
@@ -337,12 +355,6 @@ export class LocalCluster implements Disposable {
     return new LocalNode(record, { clusterFolder, electionMs, table, events });
   }
 
-  /** Starts a node that forgets the other members. */
-  async #startAlone(node: LocalNode): Promise<void> {
-    const [failure] = await this.#launch([node], this.#around.inUse(), { alone: true });
-    if (failure) throw failure;
-  }
-
   async #insert(record: NodeRecord): Promise<LocalNode> {
     const node = this.#make(record);
     this.#nodes.push(node);
@@ -364,19 +376,6 @@ export class LocalCluster implements Disposable {
     await this.links.forget(node);
   }
 
-  async #start(nodes: readonly LocalNode[]): Promise<void> {
-    const idle = nodes.filter((node) => !node.lives);
-    if (idle.length === 0) return;
-    try {
-      await this.#etcd.check();
-    } catch (error) {
-      if (isFailure(error)) for (const node of idle) node.fail(error);
-      throw error;
-    }
-    const [failure] = await this.#launch(idle, this.#around.inUse());
-    if (failure) throw failure;
-  }
-
   #served(statuses: readonly MemberStatus[]): void {
     this.membership.look();
     if (!this.#etcd.served(statuses)) return;
@@ -384,71 +383,14 @@ export class LocalCluster implements Disposable {
     void this.#saver.keepSaved();
   }
 
-  async #launch(
-    nodes: readonly LocalNode[],
-    reserved: ReadonlyMap<number, string> | null,
-    { closing = () => this.#around.closing() && !this.#keepRunning.isFinishing, alone = false } = {},
-  ): Promise<Failure[]> {
-    if (!this.nodes.some((node) => node.lives)) this.watch.begin(new Date());
-    for (const node of nodes) this.watch.nodeStarts(node);
-    this.#record = { ...this.#record, recoveryUndone: undefined };
-    const { table } = this.#around;
-    const record = () => this.record;
-    const save = () => this.#saver.save();
-    const join = (node: LocalNode) => this.membership.join(node);
-    const lead = (node: LocalNode) =>
-      this.#keepRunning.hasDirectLinks ? Promise.resolve(null) : this.links.lead(node);
-    try {
-      // The port of a node that has ended just now may still be ours.
-      await Promise.all(nodes.map((node) => this.links.close(node)));
-      return await startNodes(nodes, {
-        all: this.nodes,
-        record,
-        save,
-        join,
-        lead,
-        table,
-        closing,
-        reserved,
-        alone,
-      });
-    } finally {
-      if (nodes.some((node) => !node.lives)) void this.#saver.keepSaved();
-    }
-  }
-
-  async #stop(nodes = this.nodes, handOverMs = 0): Promise<void> {
-    for (const node of nodes) node.noteStopping(true);
-    // The next app must know of it, in case this one is killed meanwhile. A disk that hangs does not hold up the stop.
-    await Promise.race([this.#saver.keepSaved(), pause(SAVE_FIRST_MS)]);
-    const leader = this.watch.observer.state.value.leader?.name;
-    await stopNodes(nodes, leader, async (node) => {
-      this.watch.lose(node, 'stopped');
-      await node.stop(node.name === leader ? handOverMs : 0);
-    });
-  }
-
-  /** A leader gets the time to hand over to the nodes that go on. Killed earlier, it would leave them waiting for a timeout. */
-  #stopOne(node: LocalNode): Promise<void> {
-    const hasSuccessor = this.nodes.some((other) => other !== node && other.serves);
-    return this.#stop([node], hasSuccessor ? drainMs(this.#record.tuning.electionMs) : 0);
-  }
-
   /** Nobody waits for this process: it is shown as living, and the next app finds it. */
   #notStopped(error: unknown): void {
     this.#around.log.warn('a node was not stopped', { cluster: this.id, reason: errorText(error) });
   }
 
-  async #kill(node: LocalNode): Promise<void> {
-    if (!node.lives) return;
-    const at = new Date().toISOString();
-    this.watch.lose(node, 'killed', at);
-    await node.kill(at);
-  }
-
   async #onNode(name: string, action: NodeBusy, work: (node: LocalNode) => Promise<void>): Promise<void> {
     const node = this.node(name);
-    await this.busy.onNode(name, action, () => work(node));
+    await this.#busy.onNode(name, action, () => work(node));
   }
 
   #nodeChanged(): void {
@@ -467,8 +409,8 @@ export class LocalCluster implements Disposable {
     return stateOf(this.#record, {
       folder: this.#around.folder,
       written: this.#etcd.written,
-      nodes: this.nodes.map((node) => node.snapshot(this.busy.has(node.name), this.recovery.isUnfinished)),
-      busy: this.busy.cluster,
+      nodes: this.nodes.map((node) => node.snapshot(this.#busy.has(node.name), this.recovery.isUnfinished)),
+      busy: this.#busy.cluster,
       faults: [...this.links.faults],
       leaderChange: this.watch.leaderChange,
       recoveryUndone: this.#record.recoveryUndone ?? false,

@@ -1,0 +1,118 @@
+import { type Failure, isFailure } from '../../base/failure';
+import { pause } from '../../base/live';
+import type { ClusterLinks } from '../links/cluster-links';
+import type { Membership } from '../membership/membership';
+import type { LocalNode } from '../node/node';
+import type { ClusterRecord } from '../record/record';
+import type { Saver } from '../record/saver';
+import type { ChosenEtcd } from './chosen-etcd';
+import type { ClusterWatch } from './cluster-watch';
+import type { KeepRunning } from './keep-running';
+import { startNodes } from './start-nodes';
+import { drainMs, stopNodes } from './stop-nodes';
+import type { ClusterSurroundings } from './surroundings';
+
+/** How long a stop waits until it is saved. Milliseconds. */
+const SAVE_FIRST_MS = 200;
+
+/** What it needs of its cluster. */
+interface RunnerParts {
+  readonly nodes: readonly LocalNode[];
+  readonly record: () => ClusterRecord;
+  /** Changes the record without saving it. */
+  readonly note: (change: Partial<ClusterRecord>) => void;
+  readonly saver: Saver;
+  readonly etcd: ChosenEtcd;
+  readonly watch: ClusterWatch;
+  readonly links: ClusterLinks;
+  readonly membership: Membership;
+  readonly keepRunning: KeepRunning;
+}
+
+/** Starts, stops and kills the processes of a cluster. The caller keeps other actions away (see `Busy`). */
+export class Runner {
+  readonly #cluster: RunnerParts;
+  readonly #around: ClusterSurroundings;
+
+  constructor(cluster: RunnerParts, around: ClusterSurroundings) {
+    this.#cluster = cluster;
+    this.#around = around;
+  }
+
+  /** Checks the etcd and the ports, and starts the nodes that have no process. Throws the first failure. */
+  async start(nodes: readonly LocalNode[]): Promise<void> {
+    const idle = nodes.filter((node) => !node.lives);
+    if (idle.length === 0) return;
+    try {
+      await this.#cluster.etcd.check();
+    } catch (error) {
+      if (isFailure(error)) for (const node of idle) node.fail(error);
+      throw error;
+    }
+    const [failure] = await this.launch(idle, this.#around.inUse());
+    if (failure) throw failure;
+  }
+
+  /** Starts a node that forgets the other members. */
+  async startAlone(node: LocalNode): Promise<void> {
+    const [failure] = await this.launch([node], this.#around.inUse(), { alone: true });
+    if (failure) throw failure;
+  }
+
+  /** Starts nodes whose etcd is already checked, and returns the failures. See `startNodes` for the options. */
+  async launch(
+    nodes: readonly LocalNode[],
+    reserved: ReadonlyMap<number, string> | null,
+    { closing = () => this.#around.closing() && !this.#cluster.keepRunning.isFinishing, alone = false } = {},
+  ): Promise<Failure[]> {
+    const { nodes: all, record, note, saver, watch, links, membership, keepRunning } = this.#cluster;
+    if (!all.some((node) => node.lives)) watch.begin(new Date());
+    for (const node of nodes) watch.nodeStarts(node);
+    note({ recoveryUndone: undefined });
+    try {
+      // The port of a node that has ended just now may still be ours.
+      await Promise.all(nodes.map((node) => links.close(node)));
+      return await startNodes(nodes, {
+        all,
+        record,
+        save: () => saver.save(),
+        join: (node) => membership.join(node),
+        lead: (node) => (keepRunning.hasDirectLinks ? Promise.resolve(null) : links.lead(node)),
+        table: this.#around.table,
+        closing,
+        reserved,
+        alone,
+      });
+    } finally {
+      if (nodes.some((node) => !node.lives)) void saver.keepSaved();
+    }
+  }
+
+  /** Ends the nodes; the leader gets `handOverMs` more for that. Throws NODE_NOT_ENDED. */
+  async stop(nodes = this.#cluster.nodes, handOverMs = 0): Promise<void> {
+    const { saver, watch } = this.#cluster;
+    for (const node of nodes) node.noteStopping(true);
+    // The next app must know of it, in case this one is killed meanwhile. A disk that hangs does not hold up the stop.
+    await Promise.race([saver.keepSaved(), pause(SAVE_FIRST_MS)]);
+    const leader = watch.observer.state.value.leader?.name;
+    await stopNodes(nodes, leader, async (node) => {
+      watch.lose(node, 'stopped');
+      await node.stop(node.name === leader ? handOverMs : 0);
+    });
+  }
+
+  /** A leader gets the time to hand over to the nodes that go on. Killed earlier, it would leave them waiting for a timeout. */
+  stopOne(node: LocalNode): Promise<void> {
+    const { nodes, record } = this.#cluster;
+    const hasSuccessor = nodes.some((other) => other !== node && other.serves);
+    return this.stop([node], hasSuccessor ? drainMs(record().tuning.electionMs) : 0);
+  }
+
+  /** Sends SIGKILL, unless the node has already ended. */
+  async kill(node: LocalNode): Promise<void> {
+    if (!node.lives) return;
+    const at = new Date().toISOString();
+    this.#cluster.watch.lose(node, 'killed', at);
+    await node.kill(at);
+  }
+}
