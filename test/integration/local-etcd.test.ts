@@ -44,6 +44,7 @@ describe('the etcd of a cluster', () => {
     await allNodes(clusters, id, 'exited');
     expect(clusterOf(clusters, id).nodes[0]?.state).toMatchObject({ reason: { trouble: 'flag-unknown' } });
     await clusters.setFlags(id, []);
+    expect(clusterOf(clusters, id).nodes[0]?.state).toEqual({ kind: 'stopped' });
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
     expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'kept')).toContain('yes');
