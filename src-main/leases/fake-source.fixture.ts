@@ -13,6 +13,7 @@ interface FakeLease {
 /** A cluster's leases on a clock that the test advances, and a record of the calls. */
 export class FakeLeases implements LeaseSource {
   readonly otherHistories = new Listeners();
+  readonly reconnects = new Listeners();
   readonly leases = new Map<bigint, FakeLease>();
   /** The requested leases, in order. */
   readonly asked: { readonly id: bigint; readonly keys: boolean }[] = [];
@@ -77,6 +78,10 @@ export class FakeLeases implements LeaseSource {
       lease.end = this.clock() + lease.grantedTtl * 1000;
       return lease.grantedTtl;
     }, signal);
+  }
+
+  onReconnect(listener: () => void) {
+    return this.reconnects.add(listener);
   }
 
   onOtherHistory(listener: () => void) {

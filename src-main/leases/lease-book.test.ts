@@ -146,6 +146,18 @@ it('without the right to read its keys the time is told all the same', async () 
   expect(source.asked.filter(({ keys }) => keys)).toHaveLength(1);
 });
 
+it('counts hidden keys again after a new sign-in', async () => {
+  source.add(1n, 60, ['a']);
+  source.readable = false;
+  open();
+  book.look({}, [1n]);
+  await pass(500);
+  source.readable = true;
+  source.reconnects.tell();
+  await pass(1100);
+  expect(book.leases.get(1n)?.keys).toBe(1);
+});
+
 it('while nobody answers what is known stays, few calls are made, and it is said since when', async () => {
   for (let id = 1n; id <= 50n; id++) source.add(id, 600);
   open();

@@ -62,6 +62,7 @@ export class LeaseBook implements Disposable {
   #byEnd: readonly TrackedLease[] | null = null;
   #arrangement = 0;
   #gathering: NodeJS.Timeout | null = null;
+  #reconnects: Disposable | null = null;
   #ttlReaders = 0;
   #withoutTtl = 0;
   #newLeaderAt: string | null = null;
@@ -160,6 +161,7 @@ export class LeaseBook implements Disposable {
   dispose(): void {
     this.#end.abort();
     if (this.#gathering) clearTimeout(this.#gathering);
+    void this.#reconnects?.dispose();
     this.#asks.dispose();
     this.#listeners.clear();
   }
@@ -173,6 +175,7 @@ export class LeaseBook implements Disposable {
         const listing = await this.#source.list(signal);
         if (isAborted(signal)) return;
         took = this.#clock() - askedAt;
+        this.#reconnects ??= this.#source.onReconnect(() => this.#countKeysAgain());
         await this.#apply(listing, askedAt, signal);
         this.#listed();
       } catch (error) {
@@ -306,6 +309,11 @@ export class LeaseBook implements Disposable {
       }
       this.#schedule(lease);
     }
+  }
+
+  /** Another user may read other keys. */
+  #countKeysAgain(): void {
+    for (const lease of this.#leases.values()) lease.countAt = -Infinity;
   }
 
   /** A listing alone is not live: it has no times. */

@@ -34,6 +34,8 @@ export interface LeaseSource {
   present(): Meant;
   /** Calls `listener` when `present` has become another cluster or history. */
   onOtherHistory(listener: () => void): Disposable;
+  /** Calls `listener` when the connection has new settings, such as another user. */
+  onReconnect(listener: () => void): Disposable;
 }
 
 /**
@@ -52,6 +54,7 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
     revoke: (id, unsent, meant) => revokeLease(client(), id, { unsent, ...meant }),
     present: () => client().lineage.present,
     onOtherHistory: (listener) => client().lineage.onWentBack(listener),
+    onReconnect: (listener) => client().onReconnect(listener),
   };
 }
 

@@ -1,5 +1,7 @@
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
-import { isOtherCluster } from '../rpc/failure';
+import { onConnectionSaved } from '../connection/saved';
+import { failureOf, isOtherCluster } from '../rpc/failure';
 import { newSender, type Sender } from '../rpc/wire';
 import { announceConflict, announceFailedWrite, announceFailure, type Write } from '../words/announce';
 
@@ -37,6 +39,14 @@ export function useAttempt({ isOpen = () => true, write }: AttemptOptions = {}):
   let gone = false;
   onScopeDispose(() => (gone = true), true);
   const isClosed = () => gone || !isOpen();
+  // A refusal was about the former sign-in. It is cleared last, so that a refused read is repeated first.
+  onConnectionSaved(
+    () => {
+      const code = failureOf(error.value)?.code;
+      if (code && isAccessDenied(code)) error.value = null;
+    },
+    { flush: 'post' },
+  );
 
   async function attempt(action: () => Promise<void>, onOtherCluster?: () => unknown): Promise<void> {
     if (busy.value) return;

@@ -4,6 +4,7 @@ import { computed, shallowRef } from 'vue';
 import { useLive } from '../rpc/live';
 import type { Outcome } from '../rpc/outcome';
 import { engine } from '../rpc/engine';
+import { noteSaved } from './saved';
 
 /** The open dialog, and the connection it is about. */
 export type Question =
@@ -34,7 +35,11 @@ export const useRemotes = defineStore('remotes', () => {
     asking,
     /** Creates a connection (`id` null) or changes an existing one. Contacts no endpoint. */
     save: (id: string | null, draft: ConnectionDraft) =>
-      outcomeOf(() => engine.connections.save({ id, draft })),
+      outcomeOf(async () => {
+        const saved = await engine.connections.save({ id, draft });
+        if (id !== null) noteSaved();
+        return saved;
+      }),
     remove: (id: string) => outcomeOf(() => engine.connections.remove({ id })),
   };
 });

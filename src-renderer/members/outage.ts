@@ -4,6 +4,7 @@ import { isServing } from '@shared/contract/local';
 import { keepsStatus } from '@shared/contract/members';
 import { onScopeDispose, watch } from 'vue';
 import { useConnection } from '../connection/current';
+import { onConnectionSaved } from '../connection/saved';
 import { failureOf } from '../rpc/failure';
 import { readAgainWhenLinked } from '../rpc/read-again';
 import { useMembers } from './members';
@@ -20,11 +21,14 @@ const BLIND_EVERY_MS = 5000;
 
 /**
  * Repeats a read that failed in an outage, as soon as the cluster on show has a leader or the link to the engine is back.
- * When a local cluster starts, any failed read is repeated. Until the effect scope ends. Not for actions, which the user repeats.
+ * When a local cluster starts or a connection is saved, any failed read is repeated. Until the effect scope ends. Not for actions, which the user repeats.
  */
 export function readAgainAfterOutage(error: () => unknown, read: () => unknown): void {
   const [connection, members] = [useConnection(), useMembers()];
   readAgainWhenLinked(error, read);
+  onConnectionSaved(() => {
+    if (error() !== null) void read();
+  });
   const timer = setInterval(() => {
     if (isOutage(error()) && members.state?.rows.some(keepsStatus)) void read();
   }, BLIND_EVERY_MS);

@@ -1,6 +1,7 @@
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
+import { noteSaved } from '../../connection/saved';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import DeleteKey from './DeleteKey.vue';
@@ -57,4 +58,24 @@ it('deletes nothing in another cluster until the user has reloaded the key', asy
   await flushPromises();
   await dialog.get('form').trigger('submit');
   expect(remove.mock.lastCall?.[0].guard).toMatchObject({ modRevision: '1204' });
+});
+
+it('after a new sign-in, repeats a refused read and forgets a refused deletion', async () => {
+  setActivePinia(createPinia());
+  const { get, remove } = fakeEngine.keys;
+  const refusal = { code: 'PASSWORD_MISSING', data: { user: 'ann' } };
+  get.mockRejectedValueOnce(refusal).mockResolvedValue({ current, revision: '2' });
+  remove.mockRejectedValue(refusal);
+  const dialog = mount(DeleteKey, { props: { open: true, connection, path }, global: { stubs } });
+  async function signIn() {
+    await flushPromises();
+    expect(dialog.text()).toContain('password');
+    noteSaved();
+    await flushPromises();
+    expect(dialog.text()).not.toContain('password');
+  }
+  await signIn();
+  await dialog.get('form').trigger('submit');
+  await signIn();
+  expect(remove).toHaveBeenCalledOnce();
 });
