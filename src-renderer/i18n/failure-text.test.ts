@@ -186,3 +186,9 @@ test('a missing leader is told in a whole sentence when no endpoint is named', (
   const { what } = failureText({ code: 'NO_LEADER', data: { endpoint: '' } });
   expect(what).toMatch(/^The cluster has no working leader/);
 });
+
+test('an HTTP status does not claim that there is no etcd', () => {
+  const found = { kind: 'said', detail: 'Received HTTP status code 401' } as const;
+  const { what } = failureText({ code: 'NOT_ETCD', data: { endpoint: 'http://e', found } });
+  expect(what).toMatch(/^A proxy or web server answers .*401/);
+});

@@ -60,6 +60,7 @@ function bytesAsText(_name: string, value: unknown): unknown {
 /** What happened: the sentence of its code, or one of several where its data changes the wording. */
 function whatKey(failure: FailureValue): TextKey {
   if (isMixed(failure)) return 'failures.DIFFERENT_CLUSTERS.mixed';
+  if (isHttpStatus(failure)) return 'failures.NOT_ETCD.http';
   if (failure.code === 'NOT_FOUND') return `failures.NOT_FOUND.${failure.data.what}`;
   if (failure.code === 'ALERT_BLIND') return `failures.ALERT_BLIND.${failure.data.spot}`;
   if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.${failure.data.why}`;
@@ -102,6 +103,7 @@ function whatKey(failure: FailureValue): TextKey {
 /** What to do next: the advice of its code, or one of several where its data changes it. */
 function nextKey(failure: FailureValue): TextKey {
   if (isMixed(failure)) return 'failures.DIFFERENT_CLUSTERS.nextMixed';
+  if (isHttpStatus(failure)) return 'failures.NOT_ETCD.nextHttp';
   if (isStatusKept(failure)) return 'failures.PERMISSION_DENIED.nextStatus';
   if (failure.code === 'PERMISSION_DENIED' && failure.data.permitted)
     return failure.data.permitted.length > 0
@@ -125,6 +127,11 @@ function nextKey(failure: FailureValue): TextKey {
   if (failure.code === 'ETCD_DOWNGRADE' && canStepBack(failure.data))
     return 'failures.ETCD_DOWNGRADE.nextDown';
   return `failures.${failure.code}.next`;
+}
+
+/** An HTTP status does not prove that no etcd is behind the address. */
+function isHttpStatus(failure: FailureValue): boolean {
+  return failure.code === 'NOT_ETCD' && failure.data.found.kind === 'said';
 }
 
 function isMixed(failure: FailureValue): boolean {

@@ -176,6 +176,8 @@ export default {
   NOT_ETCD: {
     what: '{endpoint} is not etcd: {found}.',
     next: 'Check the address and port: etcd serves clients on 2379 by default, not on its peer port.',
+    http: 'A proxy or web server answers at {endpoint}: {found}.',
+    nextHttp: 'Check the address. A proxy must pass gRPC on to etcd without asking for its own sign-in.',
   },
   TOO_OLD_FOR: {
     what: 'The etcd at {endpoint} does not know this call: {action}.',
