@@ -131,7 +131,9 @@ export class Workload implements Disposable {
   async #stopIfRedirected(used: Access, loading: Loading): Promise<void> {
     const now = await this.#needs.access().catch(() => null);
     const left = used.endpoints.filter((endpoint) => now?.endpoints.includes(endpoint));
-    const hasEndpoints = this.#needs.isLocal ? left.length > 0 : left.length === used.endpoints.length;
+    // With less than half of the nodes, the load could report an outage while a quorum serves.
+    const hasHalf = 2 * left.length >= (now?.endpoints.length ?? Infinity);
+    const hasEndpoints = left.length === used.endpoints.length || (this.#needs.isLocal && hasHalf);
     if (!hasEndpoints || !isDeepStrictEqual({ ...now, endpoints: used.endpoints }, used))
       loading.stop({ kind: 'redirected' });
   }

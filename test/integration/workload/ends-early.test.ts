@@ -1,6 +1,8 @@
 import { expect, it, vi } from 'vitest';
+import { findPorts } from '../../../src-main/local/process/ports';
 import { withGround } from '../../support/drills';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { allNodes, nodeOf, plan as clusterPlan } from '../../support/local-clusters';
 import { until } from '../../support/until';
 
 const plan = {
@@ -104,3 +106,20 @@ it.for(newest)(
     });
   },
 );
+
+it.for(newest)('a workload ends when most nodes of a local cluster have moved', async (etcd) => {
+  await withGround(etcd, async ({ clusters, workloads }) => {
+    const id = await clusters.create(clusterPlan(3));
+    await allNodes(clusters, id, 'up');
+    const workload = workloads.get({ kind: 'local', cluster: id });
+    const phase = () => workload.state.value.run?.phase;
+    await workload.start(plan);
+    const port = await findPorts(nodeOf(clusters, id, 'n3').peerPort + 1, { count: 4, reserved: new Map() });
+    await clusters.moveNode(id, 'n1', port);
+    await until('the members know it', () => nodeOf(clusters, id, 'n1').movedFrom === undefined);
+    expect(phase()?.kind).toBe('running');
+    await clusters.moveNode(id, 'n2', port + 2);
+    await until('it has ended', () => phase()?.kind === 'ended');
+    expect(phase()).toMatchObject({ why: { kind: 'redirected' } });
+  });
+});
