@@ -62,7 +62,7 @@ export class EndpointTest implements Disposable {
 async function ask(channel: EtcdChannel, log: Log): Promise<Outcome> {
   const limit = () => ({ deadlineMs: Math.max(LEAST_MS, Math.ceil(channel.patience.answerMs(SPARE_MS))) });
   try {
-    const told = await unlessDenied(status(channel, limit()));
+    const told = await unlessDenied(status(channel, { ...limit(), signInNeedsLeader: true }));
     await unlessDenied(readNothing(channel, limit()));
     const startedAt = performance.now();
     const { header, members } = await channel.unary(Cluster.method.memberList, {}, limit());

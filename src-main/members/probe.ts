@@ -185,6 +185,8 @@ export class MemberProbe implements Disposable {
       return await this.#answerOf(channel);
     } catch (error) {
       const failure = failureOf(error);
+      if (failure.code === 'NO_LEADER')
+        return { kind: 'failed', failure, hidden: { alarm: null, hasLeader: false } };
       return {
         kind: 'failed',
         failure,
@@ -210,7 +212,7 @@ export class MemberProbe implements Disposable {
     for (const until = clock() + STRETCHED_MS; ;) {
       const [askedAt, deadlineMs] = [clock(), channel.patience.answerMs(STATUS_DEADLINE_MS)];
       try {
-        const answer = await status(channel, { deadlineMs });
+        const answer = await status(channel, { deadlineMs, signInNeedsLeader: true });
         return {
           kind: 'answered',
           status: memberStatus(answer),

@@ -57,6 +57,7 @@ export function marked(row: MemberRow, isMissing: boolean): MemberRow {
  */
 export function isSettled(row: MemberRow): boolean {
   const { status, failure } = row;
+  if (failure?.code === 'NO_LEADER') return false;
   return keepsStatus(row) || (failure === null && status !== null && status.leader !== null);
 }
 

@@ -88,10 +88,11 @@ export type MemberRow = v.InferOutput<typeof memberRow>;
 /**
  * Whether the member answers but hides its status. With authentication on, etcd shows it only to users (since
  * 3.5), and etcd 3.5, from 3.5.28 on, only to those with the role root. Such a member serves everything else that the user
- * may do.
+ * may do. Without a leader, nobody can sign in to see it.
  */
 export function keepsStatus({ failure }: Pick<MemberRow, 'failure'>): boolean {
-  return failure?.code === 'PERMISSION_DENIED' || failure?.code === 'AUTH_REQUIRED';
+  const code = failure?.code;
+  return code === 'PERMISSION_DENIED' || code === 'AUTH_REQUIRED' || code === 'NO_LEADER';
 }
 
 /** Whether members hide their status, and may have a leader. */

@@ -75,6 +75,8 @@ export interface CallOptions extends Meant {
 export interface ChannelCallOptions extends CallOptions {
   /** Makes the member refuse at once, without any effect, while it knows no leader. */
   readonly needsLeader?: boolean;
+  /** The same for a sign-in alone, which would otherwise wait for a leader. */
+  readonly signInNeedsLeader?: boolean;
   /** Sends the call without the user, for calls that need no user. */
   readonly anonymous?: boolean;
 }
@@ -287,7 +289,12 @@ export class EtcdChannel implements Disposable {
   #token(options: ChannelCallOptions): Promise<string | null> {
     if (this.#resting) return this.#resting.then(() => this.#token(options));
     if (options.anonymous === true) return Promise.resolve(null);
-    return this.user.token({ ...options, deadlineMs: options.deadlineMs ?? this.#deadlineMs });
+    const {
+      deadlineMs = this.#deadlineMs,
+      signInNeedsLeader = false,
+      needsLeader = signInNeedsLeader,
+    } = options;
+    return this.user.token({ ...options, deadlineMs, needsLeader });
   }
 
   /** One attempt; fails with a failure. */

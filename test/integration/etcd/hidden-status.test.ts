@@ -67,6 +67,16 @@ describe.each(etcdFolders())('a user who is not root, on etcd $version,', ({ fol
     await expect(put(client, { key })).rejects.toMatchObject({ code: 'DIFFERENT_CLUSTERS' });
   });
 
+  it('is told that there is no leader when she connects during an outage', async () => {
+    const cluster = await secured(2);
+    await cluster.node('n2').kill();
+    const state = connect(cluster.endpoints).observe();
+    await until('n1 says so', () => state.value.rows[0]?.hidden?.hasLeader === false);
+    expect(state.value.rows[0]?.failure?.code).toBe('NO_LEADER');
+    cluster.node('n2').start();
+    await until('she is signed in', () => state.value.rows[0]?.failure?.code !== 'NO_LEADER');
+  });
+
   it('has a write held while the followers still name a dead leader', async () => {
     const cluster = await secured(3);
     const { client, observe } = connect(cluster.endpoints);
