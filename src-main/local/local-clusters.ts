@@ -27,6 +27,7 @@ import { RecordStore } from './record/record-store';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { Supervisor } from './cluster/supervisor';
 import { etcdUsers } from './cluster/own-etcd';
+import { ownProcesses, withRunning } from './cluster/own-processes';
 import { UnreadableCluster } from './cluster/unreadable-cluster';
 
 export interface LocalClustersOptions {
@@ -334,7 +335,10 @@ export class LocalClusters implements Disposable {
     const around = { table: this.#table, changed: () => this.#publish() };
     this.#unreadable = unreadable.map((each) => new UnreadableCluster(each, processes, around));
     this.#publish();
-    for (const record of records) this.#add(record).adopt(processes);
+    for (const record of records) {
+      const running = ownProcesses(this.#store.folderOf(record.id), processes, this.#table);
+      this.#add(withRunning(record, running)).adopt(processes);
+    }
     const living = [...this.#clusters.values()].filter(({ nodes }) => nodes.some(({ lives }) => lives));
     const answers = Promise.all(living.map(({ watch }) => watch.observer.refresh()));
     if (living.length > 0) await Promise.race([answers, pause(FIRST_ANSWERS_MS)]);

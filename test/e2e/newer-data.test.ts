@@ -33,7 +33,7 @@ describe('a data folder that a newer Quorate wrote', () => {
     const before = bytes();
     const { page } = app;
     const alert = (text: string) => page.getByRole('alert').filter({ hasText: text });
-    await alert('1 cluster could not be read').getByText('Update Quorate to open it.').waitFor();
+    await alert('1 local cluster could not be read').getByText('Update Quorate to open it.').waitFor();
     await alert('connections.json was written by a newer Quorate (format 99').waitFor();
 
     const connections = new ConnectionView(page);

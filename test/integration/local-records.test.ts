@@ -14,7 +14,7 @@ import {
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Failure } from '../../src-main/base/failure';
-import { portIsFree } from '../../src-main/local/process/ports';
+import { findPorts, portIsFree } from '../../src-main/local/process/ports';
 import { RecordStore } from '../../src-main/local/record/record-store';
 import { etcdFolders } from '../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeOf, pidOf, plan } from '../support/local-clusters';
@@ -54,6 +54,38 @@ describe('the record of a cluster', () => {
     expect(await readFile(file)).toEqual(before);
     expect(await readdir(folder)).toEqual(['cluster.json']);
     expect(await readdir(fixture.folder)).toEqual(['e757cbb8']);
+  });
+
+  it('from an older copy is corrected by the nodes that run, so none is left behind', async () => {
+    const first = await fixture.open();
+    const id = await first.create(plan(1));
+    await allNodes(first, id, 'up');
+    const file = join(fixture.folder, id, 'cluster.json');
+    const older = await readFile(file);
+    await first.setKeepRunning(id, true);
+    await allNodes(first, id, 'up');
+    const port = await findPorts(nodeOf(first, id, 'n1').peerPort + 1, { count: 2, reserved: new Map() });
+    await first.moveNode(id, 'n1', port);
+    await allNodes(first, id, 'up');
+    await first.addNode(id, false);
+    await allNodes(first, id, 'up');
+    const ports = clusterOf(first, id).nodes.map(({ clientPort }) => clientPort);
+    await fixture.close();
+    await writeFile(file, older);
+
+    const second = await fixture.open();
+    expect(clusterOf(second, id).nodes.map(({ clientPort }) => clientPort)).toEqual(ports);
+    await allNodes(second, id, 'up');
+    await fixture.close();
+    for (const each of ports) expect(await portIsFree(each)).toBe(true);
+  });
+
+  it('that lacks a node never gives its data to a new one', async () => {
+    const clusters = await fixture.open();
+    const id = await clusters.create(plan(1));
+    await allNodes(clusters, id, 'up');
+    await mkdir(join(fixture.folder, id, 'n2/data/member'), { recursive: true });
+    expect(await clusters.addNode(id, false)).toBe('n3');
   });
 
   it('that an older app wrote brings back all that it knew of its cluster', async () => {

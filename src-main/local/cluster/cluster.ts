@@ -96,6 +96,7 @@ export class LocalCluster implements Disposable {
       log,
     });
     this.membership = new Membership({
+      folder: around.folder,
       nodes: this.nodes,
       observer: () => this.watch.observer,
       links: this.links,

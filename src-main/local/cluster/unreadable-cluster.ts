@@ -1,12 +1,10 @@
-import { readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import type { UnreadableState } from '@shared/contract/local';
 import { LocalNode } from '../node/node';
-import { clusterArgument } from '../process/plan';
-import { hasArgument, isNodeProcess, otherProgram } from '../process/process-entry';
-import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
+import type { ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import type { UnreadableRecord } from '../record/record-store';
+import { ownProcesses } from './own-processes';
 
 /** A cluster whose record cannot be used, with the processes that are provably its own. */
 export class UnreadableCluster {
@@ -28,7 +26,7 @@ export class UnreadableCluster {
     this.name = record.name ?? null;
     this.#record = record;
     const events = { changed, recordChanged: () => undefined, ended: () => undefined };
-    this.nodes = nodesOf(record.folder, processes, table).map(({ entry, identity }) => {
+    this.nodes = ownProcesses(record.folder, processes, table).map(({ entry, identity }) => {
       const unknown = { clientPort: 0, peerPort: 0, fate: { kind: 'running' }, logOffset: 0 } as const;
       const node = new LocalNode(
         { name: identity.name, ...unknown },
@@ -59,38 +57,5 @@ export class UnreadableCluster {
   /** Called when the app closes: as for any other cluster. */
   async close(): Promise<void> {
     if (!this.#record.keepRunning) await this.stop();
-  }
-}
-
-/**
- * The processes that name this cluster and one of its folders in their arguments, as only this app starts them. The record
- * would say which program they run; without it, that is whatever the system shows now, and it must stay that.
- */
-function nodesOf(
-  folder: string,
-  processes: readonly ProcessEntry[],
-  table: ProcessTable,
-): { readonly entry: ProcessEntry; readonly identity: NodeIdentity }[] {
-  const own = processes.filter(({ command }) => hasArgument(command, clusterArgument(basename(folder))));
-  if (own.length === 0) return [];
-  return foldersIn(folder).flatMap((name) => {
-    const dataFolder = join(folder, name, 'data');
-    for (const entry of own) {
-      const unknown = { name, dataFolder, path: '', executable: '', runs: null };
-      const identity = { ...unknown, runs: otherProgram(entry, unknown) };
-      const isOurs = isNodeProcess(entry, identity) && !table.worksElsewhere?.(entry.pid, join(folder, name));
-      if (isOurs) return { entry, identity };
-    }
-    return [];
-  });
-}
-
-function foldersIn(folder: string): string[] {
-  try {
-    const entries = readdirSync(folder, { withFileTypes: true });
-    // A node's folder may be a link to another disk.
-    return entries.filter((entry) => entry.isDirectory() || entry.isSymbolicLink()).map(({ name }) => name);
-  } catch {
-    return [];
   }
 }

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { FailureData } from '@shared/contract/base/failures';
 import { MOST_NODES, withoutRemoved } from '@shared/contract/local';
 import { keepsStatus } from '@shared/contract/members';
@@ -10,6 +11,7 @@ import { hexId } from '../../etcd/ids';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
+import { isUnused } from '../data/missing-data';
 import { isElsewhere, memberOf } from '../node/member-of';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import { findPortsNear } from '../process/ports';
@@ -56,7 +58,7 @@ export class Membership {
     const port = await findPortsNear(lowest, { count: 2, reserved: reserved() });
     // When nobody lists the members, the join fails and says why.
     const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
-    const name = unusedName([...nodes, ...members]);
+    const name = unusedName([...nodes, ...members], this.#cluster.folder);
     await this.#alone(name, 'joining', async () => {
       await refuseUnusableEtcd();
       const node = await insert({
@@ -315,9 +317,11 @@ export class Membership {
   }
 }
 
-/** The first of n1, n2 and so on that no node or member has. */
-function unusedName(taken: readonly { readonly name: string }[]): string {
+/** The first of n1, n2 and so on that no node or member has, and that has no data left in the cluster's `folder`. */
+function unusedName(taken: readonly { readonly name: string }[], folder: string): string {
+  const isFree = (name: string) =>
+    taken.every((each) => each.name !== name) && isUnused(join(folder, name, 'data'));
   let index = 0;
-  while (taken.some(({ name }) => name === nodeName(index))) index++;
+  while (!isFree(nodeName(index))) index++;
   return nodeName(index);
 }

@@ -106,6 +106,11 @@ const nodeRecords = v.pipe(
   }),
 );
 
+/** Whether a record with these nodes could be read again. */
+export function areValidNodes(nodes: readonly NodeRecord[]): boolean {
+  return v.is(nodeRecords, nodes);
+}
+
 const version = v.pipe(v.string(), v.check(isVersion));
 /** Flags that would be taken on create, too. */
 const extraFlags = v.pipe(

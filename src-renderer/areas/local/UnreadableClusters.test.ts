@@ -27,6 +27,7 @@ vi.mock('../../connection/current', () => ({ useConnection: () => shown }));
 enableAutoUnmount(afterEach);
 beforeEach(() => {
   reload.mockClear();
+  shown.remote = null;
   tell([]);
 });
 
@@ -54,7 +55,7 @@ it.each<[RecordProblem, RegExp]>([
 ])('says of a cluster with the problem %j what to do', (problem, text) => {
   tell([{ folder, problem, nodes: [] }]);
   const wrapper = show();
-  expect(wrapper.get('[role="alert"]').text()).toContain('1 cluster could not be read');
+  expect(wrapper.get('[role="alert"]').text()).toContain('1 local cluster could not be read');
   expect(wrapper.get('li span').text()).toBe(folder);
   expect(wrapper.get('li p').text()).toMatch(text);
 });
@@ -86,4 +87,12 @@ it('shows what still runs of such a cluster, and stops it', async () => {
   expect(wrapper.text()).toContain('They end when Quorate closes');
   await wrapper.get('button').trigger('click');
   expect(stopUnreadable).toHaveBeenCalledWith(folder);
+});
+
+it('shows it above a remote cluster, too', () => {
+  const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
+  const settings = { endpoints: [], user: null, tls, roundTripMs: 0, hasPassword: false };
+  shown.remote = { id: 'r1', name: 'prod', colour: 'teal', ...settings };
+  tell([{ folder, problem: { kind: 'missing' }, nodes: [] }]);
+  expect(show().text()).toContain(folder);
 });

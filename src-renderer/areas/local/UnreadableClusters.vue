@@ -13,7 +13,8 @@ import { useClusters } from './state/clusters';
 /** Which clusters of this machine cannot be shown, why, and what to do about it. */
 const clusters = useClusters();
 const connection = useConnection();
-const unreadable = computed(() => (connection.remote ? [] : (clusters.state?.unreadable ?? [])));
+/** Also above a remote cluster: they have no entry of their own that the user could choose. */
+const unreadable = computed(() => clusters.state?.unreadable ?? []);
 
 const named = (nodes: UnreadableState['nodes']) =>
   formatList(nodes.map(({ name, pid }) => t('local.unreadable.node', { name, pid: String(pid) })));

@@ -14,7 +14,7 @@ export default {
   },
 
   unreadable: {
-    title: '{n} cluster could not be read | {n} clusters could not be read',
+    title: '{n} local cluster could not be read | {n} local clusters could not be read',
     text: 'Quorate left everything in these folders as it was.',
     newer:
       'A newer Quorate wrote this cluster’s record (format {version}; this one reads up to {known}). Update Quorate to open it.',
