@@ -1,3 +1,5 @@
+import { isJson, parseJson } from '@shared/values/json';
+
 /** A member of a JSON object: its name, and its value as the original JSON text. */
 interface Member {
   readonly name: string;
@@ -31,13 +33,7 @@ export function topLevelMembers(text: string): readonly Member[] | null {
 }
 
 function isJsonObject(text: string): boolean {
-  if (!text.startsWith('{') || !text.trimEnd().endsWith('}')) return false;
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return text.startsWith('{') && text.trimEnd().endsWith('}') && isJson(text);
 }
 
 /** Where the value that begins at `from` ends, in valid JSON. */
@@ -59,5 +55,5 @@ function endOfValue(text: string, from: number): number {
 }
 
 function unescaped(name: string): string {
-  return name.includes('\\') ? String(JSON.parse(`"${name}"`)) : name;
+  return name.includes('\\') ? String(parseJson(`"${name}"`)) : name;
 }

@@ -1,5 +1,4 @@
-import { jsonOf } from '@shared/patterns/text';
-import { maySlowParser } from '@shared/values/slow-json';
+import { isJson } from '@shared/values/json';
 
 /** Formatted JSON, or where the syntax error is: `at` counts UTF-16 units from 0. */
 export type FormattedJson =
@@ -165,7 +164,7 @@ class Copy {
 
 /** Where the syntax error of a text is; null when it is JSON. Much faster than formatting it. */
 export function jsonMistake(text: string): number | null {
-  if (!maySlowParser(text) && jsonOf(text) !== undefined) return null;
+  if (isJson(text)) return null;
   const found = formatJson(text);
   return found.ok ? null : found.at;
 }

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { maySlowParser } from '../values/slow-json';
+import { isJson, jsonOf } from '../values/json';
 import { edit } from '../contract/patterns';
-import { jsonOf, plainOf } from './text';
+import { plainOf } from './text';
 
 /** The key below a configuration's prefix that holds its JSON Schema. Each other key is a property of it. */
 export const SCHEMA = '$schema';
@@ -25,15 +25,9 @@ const atMost = <T extends v.GenericSchema>(most: number, item: T) =>
 const canary = v.object({ apps: atMost(100, v.string()), edits: atMost(MOST_PROPERTIES, edit) });
 export type Canary = v.InferOutput<typeof canary>;
 
-/** undefined when an escaped value is not JSON, or could freeze the parser. */
-function jsonIn(escaped: string): unknown {
-  const plain = plainOf(escaped);
-  return plain === null || maySlowParser(plain) ? undefined : jsonOf(plain);
-}
-
 /** Reads the escaped value of `CANARY`; null when there is none, or it is something else. */
 export function canaryOf(value = ''): Canary | null {
-  return v.parse(v.fallback(v.nullable(canary), null), jsonIn(value));
+  return v.parse(v.fallback(v.nullable(canary), null), jsonOf(plainOf(value)));
 }
 
 export type SettingType = 'boolean' | 'integer' | 'number' | 'duration' | 'json' | 'string';
@@ -48,7 +42,10 @@ export type Property = v.InferOutput<typeof property>;
 
 /** What a form can use of the escaped value of `SCHEMA`, by the names of the settings. */
 export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefined> {
-  const read = v.safeParse(v.object({ properties: v.record(v.string(), v.unknown()) }), jsonIn(schema));
+  const read = v.safeParse(
+    v.object({ properties: v.record(v.string(), v.unknown()) }),
+    jsonOf(plainOf(schema)),
+  );
   const properties = read.success ? read.output.properties : {};
   const names = Object.keys(properties).slice(0, MOST_PROPERTIES);
   return new Map(
@@ -56,13 +53,13 @@ export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefi
   );
 }
 
-/** Whether a text is a value of that type. A duration is one as Go writes it. JSON that could freeze the parser is judged by its start. */
+/** Whether a text is a value of that type. A duration is one as Go writes it. */
 export const isOfType: Readonly<Record<SettingType, (text: string) => boolean>> = {
   boolean: (text) => text === 'true' || text === 'false',
   integer: (text) => /^-?(0|[1-9]\d*)$/.test(text),
   number: (text) => /^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i.test(text),
   duration: (text) => /^(\d+(\.\d+)?(ns|us|µs|ms|s|m|h)){1,7}$/.test(text),
-  json: (text) => /^\s*[[{]/.test(text) && (maySlowParser(text) || jsonOf(text) !== undefined),
+  json: (text) => /^\s*[[{]/.test(text) && isJson(text),
   string: () => true,
 };
 

@@ -28,12 +28,3 @@ export function plainOf(escaped: string): string | null {
 export function escapedOf(plain: string): string {
   return toText(bytesOf(plain.replace(/\p{Cs}/gu, '\ufffd').replaceAll('\\', '\\\\')));
 }
-
-/** undefined when the text is not JSON. */
-export function jsonOf(plain: string | null): unknown {
-  try {
-    return JSON.parse(plain ?? '');
-  } catch {
-    return undefined;
-  }
-}

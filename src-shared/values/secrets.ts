@@ -1,4 +1,4 @@
-import { maySlowParser } from './slow-json';
+import { parseJson } from './json';
 
 /** Stands for a secret of any length. */
 export const MASK = '••••••••';
@@ -86,7 +86,7 @@ function secretsInJson(
   text: string,
 ): { readonly whole?: unknown; readonly secrets: readonly Fields[] } | null {
   if (!/"kind"\s*:\s*"Secret(List)?"/.test(text)) return { secrets: [] };
-  if (text.length > LONGEST_PARSED || maySlowParser(text)) return null;
+  if (text.length > LONGEST_PARSED) return null;
   const found: unknown[] = [];
   function visit(part: unknown, depth: number): boolean {
     if (!hasFields(part)) return true;
@@ -96,7 +96,7 @@ function secretsInJson(
     return depth < DEEPEST && Object.values(part).every((each) => visit(each, depth + 1));
   }
   try {
-    const whole: unknown = JSON.parse(text);
+    const whole = parseJson(text);
     const secrets = visit(whole, 0) ? found.flat() : null;
     return secrets && secrets.length <= MOST_ENTRIES
       ? { whole, secrets: [...new Set(secrets)].map(fieldsOf) }

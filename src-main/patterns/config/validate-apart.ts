@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Edit, Problem } from '@shared/contract/patterns';
 import { SCHEMA } from '@shared/patterns/config';
-import { jsonOf } from '@shared/patterns/text';
+import { jsonOf } from '@shared/values/json';
 import { Failure } from '../../base/failure';
 import { RunError, runProgram } from '../../base/programs/run';
 

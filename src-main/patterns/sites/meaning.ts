@@ -1,7 +1,7 @@
 import { toText } from '@shared/bytes';
 import type { Meaning } from '@shared/contract/patterns';
 import type { Pattern } from '@shared/contract/playground';
-import { jsonOf } from '@shared/patterns/text';
+import { jsonOf } from '@shared/values/json';
 import { maskSecrets, maskStored } from '@shared/values/secrets';
 import * as v from 'valibot';
 import { kubernetesLease } from './kubernetes-lease';

@@ -6,6 +6,7 @@ import {
   type ValueFact,
 } from '@shared/contract/values';
 import { SHORTEST_ENCODED } from '@shared/values/plain';
+import { isJson } from '@shared/values/json';
 import * as v from 'valibot';
 import { checkSize, type Context, type Format, TooLarge } from '../format/format';
 import { objectInJson } from '../format/preview';
@@ -74,7 +75,7 @@ function sureStep(value: Buffer, context: Context): Step | Stop | null {
   return stop;
 }
 
-const jsonData = v.pipe(v.string(), v.regex(/^[[{]/), v.parseJson());
+const jsonData = v.pipe(v.string(), v.regex(/^[[{]/), v.check(isJson));
 
 /** Any long word is base64 of something: only what is inside can tell. */
 function hasFormat(content: Buffer, context: Context): boolean {

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import type { FormatName, ValueFact, ValuePreview } from '@shared/contract/values';
+import { jsonOf } from '@shared/values/json';
 import { CONTROLS } from '@shared/values/plain';
 import { MASK, maskSecrets } from '@shared/values/secrets';
 import * as v from 'valibot';
@@ -18,20 +19,16 @@ export function textOf(bytes: Buffer): string | null {
 }
 
 const name = v.pipe(v.string(), v.maxLength(LONGEST_NAME));
-const jsonObject = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({
-    apiVersion: name,
-    kind: name,
-    metadata: v.object({ name, namespace: v.optional(name, ''), uid: v.optional(name, '') }),
-  }),
-);
+const jsonObject = v.object({
+  apiVersion: name,
+  kind: name,
+  metadata: v.object({ name, namespace: v.optional(name, ''), uid: v.optional(name, '') }),
+});
 
 /** The Kubernetes object that some JSON is, as a custom resource is stored; null for anything else. */
 export function objectInJson(content: Buffer): ValueFact | null {
   if (!content.includes('"apiVersion"')) return null;
-  const { success, output } = v.safeParse(jsonObject, content.toString());
+  const { success, output } = v.safeParse(jsonObject, jsonOf(content.toString()));
   return success
     ? { is: 'object', apiVersion: output.apiVersion, kind: output.kind, ...output.metadata }
     : null;

@@ -1,3 +1,4 @@
+import { isJson } from '@shared/values/json';
 import { type Format, Misfit } from '../format/format';
 
 const withoutLineEnds = (value: Buffer) => value.toString('latin1').replace(/\r?\n/g, '');
@@ -43,6 +44,6 @@ export const jwt: Format = {
 /** The text itself, so that long numbers stay exact. */
 function jsonIn(part: string): string {
   const json = Buffer.from(part, 'base64url').toString();
-  JSON.parse(json);
+  if (!isJson(json)) throw new Misfit();
   return json;
 }

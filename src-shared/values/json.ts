@@ -1,0 +1,53 @@
+/** The opening quote of a value that is a short string of digits. V8 keeps such names as numbers, so they are harmless. */
+const DIGITS = /(?<!\\)"(?=(?:\d|\\u003\d){1,10}"(?!\s*:))/g;
+/** No text contains it, because it is random and never leaves this module. */
+const MARK = `mark${Math.random().toString(36)}`;
+
+const marked = (text: string) => text.replace(DIGITS, `"${MARK}`);
+
+/**
+ * `JSON.parse` for a text that somebody else wrote. V8's parser enters short strings into one table for the whole process, and hashes
+ * digits without a seed. So chosen ones collide, also across texts: ten values of 100 kB froze a window for 16 s. A mark keeps them out
+ * of that table. Throws a SyntaxError, which tells no position.
+ */
+export function parseJson(text: string): unknown {
+  const safe = marked(text);
+  try {
+    const whole: unknown = JSON.parse(safe);
+    return safe.length === text.length ? whole : unmarked(whole);
+  } catch {
+    throw new SyntaxError('JSON');
+  }
+}
+
+/** As `parseJson`, but returns undefined when the text is not JSON. */
+export function jsonOf(text: string | null): unknown {
+  try {
+    return parseJson(text ?? '');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether a text is JSON. Cheaper than `jsonOf`. */
+export function isJson(text: string): boolean {
+  try {
+    JSON.parse(marked(text));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Works in place. A reviver would overflow the stack on deep values. */
+function unmarked(whole: unknown): unknown {
+  const top = { whole };
+  const open: Record<string, unknown>[] = [top];
+  for (let holder = open.pop(); holder; holder = open.pop())
+    for (const name of Array.isArray(holder) ? holder.keys() : Object.keys(holder)) {
+      const part = holder[name];
+      if (typeof part === 'string' && part.startsWith(MARK)) holder[name] = part.slice(MARK.length);
+      else if (typeof part === 'object' && part !== null) open.push(part as Record<string, unknown>);
+    }
+  return top.whole;
+}
