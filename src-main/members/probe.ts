@@ -185,8 +185,7 @@ export class MemberProbe implements Disposable {
       return await this.#answerOf(channel);
     } catch (error) {
       const failure = failureOf(error);
-      if (failure.code === 'NO_LEADER')
-        return { kind: 'failed', failure, hidden: { alarm: null, hasLeader: false } };
+      if (failure.code === 'NO_LEADER') return { kind: 'failed', failure, hidden: { hasLeader: false } };
       return {
         kind: 'failed',
         failure,
