@@ -1,7 +1,6 @@
-import { isAccessDenied } from '@shared/contract/base/refusals';
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
-import { onConnectionSaved } from '../connection/saved';
-import { failureOf, isOtherCluster } from '../rpc/failure';
+import { clearAfterSignIn } from '../connection/saved';
+import { isOtherCluster } from '../rpc/failure';
 import { newSender, type Sender } from '../rpc/wire';
 import { announceConflict, announceFailedWrite, announceFailure, type Write } from '../words/announce';
 
@@ -39,14 +38,7 @@ export function useAttempt({ isOpen = () => true, write }: AttemptOptions = {}):
   let gone = false;
   onScopeDispose(() => (gone = true), true);
   const isClosed = () => gone || !isOpen();
-  // A refusal was about the former sign-in. It is cleared last, so that a refused read is repeated first.
-  onConnectionSaved(
-    () => {
-      const code = failureOf(error.value)?.code;
-      if (code && isAccessDenied(code)) error.value = null;
-    },
-    { flush: 'post' },
-  );
+  clearAfterSignIn(error);
 
   async function attempt(action: () => Promise<void>, onOtherCluster?: () => unknown): Promise<void> {
     if (busy.value) return;

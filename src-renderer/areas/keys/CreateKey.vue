@@ -5,6 +5,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
+import { clearAfterSignIn } from '../../connection/saved';
 import { failureSentence } from '../../i18n/failure-text';
 import KeyInput from '../../connection/KeyInput.vue';
 import { t } from '../../i18n/text';
@@ -90,6 +91,7 @@ watch([input, busy], ([now, isBusy], [before]) => {
   if (now === before && !isBusy && now.key === '') open.value = false;
 });
 const failed = shallowRef<{ readonly error: unknown; readonly sent: string } | null>(null);
+clearAfterSignIn(failed, ({ error }) => error);
 /** The key that already exists, and its mod revision. */
 const exists = shallowRef<{
   readonly key: Uint8Array;

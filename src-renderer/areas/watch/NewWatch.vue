@@ -2,6 +2,7 @@
 import { Eye } from '@lucide/vue';
 import { computed, ref, toRefs, useId, watch } from 'vue';
 import { defaultOptions, MAX_WATCHES, type WatchFrom, type WatchRange } from '@shared/contract/watch';
+import { clearAfterSignIn } from '../../connection/saved';
 import { failureSentence } from '../../i18n/failure-text';
 import { partsFor } from '../../i18n/range-text';
 import KeyInput from '../../connection/KeyInput.vue';
@@ -32,6 +33,7 @@ const input = useStartForms().of(JSON.stringify(watches.connection));
 const { kind, key, end, from, minutes, revision } = toRefs(input);
 const isRevision = computed(() => from.value === 'revision');
 const mistake = ref<Mistake | null>(null);
+clearAfterSignIn(mistake, (found) => (found.field === null ? found.error : found.failure));
 const busy = ref(false);
 watch(input, () => (mistake.value = null));
 

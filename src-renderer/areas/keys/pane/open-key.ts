@@ -21,6 +21,7 @@ import {
 } from '../state/drafts';
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
+import { clearAfterSignIn } from '../../../connection/saved';
 import { readAgainAfterOutage } from '../../../members/outage';
 import { useStoppedCluster } from '../../../members/stopped';
 import { newSender, type Sender } from '../../../rpc/wire';
@@ -254,6 +255,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   const { mode, chosenMode, shown } = view;
 
   const saveError = shallowRef<unknown>(null);
+  clearAfterSignIn(saveError);
   const misfit = ref<string | null>(null);
 
   function keep(next: Draft | null): void {
