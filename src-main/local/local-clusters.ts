@@ -27,7 +27,8 @@ import { RecordStore } from './record/record-store';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { Supervisor } from './cluster/supervisor';
 import { etcdUsers } from './cluster/own-etcd';
-import { ownProcesses, withRunning } from './cluster/own-processes';
+import { correctedRecord } from './cluster/outdated-record';
+import { ownProcesses } from './cluster/own-processes';
 import { UnreadableCluster } from './cluster/unreadable-cluster';
 
 export interface LocalClustersOptions {
@@ -336,8 +337,9 @@ export class LocalClusters implements Disposable {
     this.#unreadable = unreadable.map((each) => new UnreadableCluster(each, processes, around));
     this.#publish();
     for (const record of records) {
-      const running = ownProcesses(this.#store.folderOf(record.id), processes, this.#table);
-      this.#add(withRunning(record, running)).adopt(processes);
+      const folder = this.#store.folderOf(record.id);
+      const running = ownProcesses(folder, processes, this.#table);
+      this.#add(correctedRecord(record, folder, running)).adopt(processes);
     }
     const living = [...this.#clusters.values()].filter(({ nodes }) => nodes.some(({ lives }) => lives));
     const answers = Promise.all(living.map(({ watch }) => watch.observer.refresh()));

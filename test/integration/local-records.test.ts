@@ -56,7 +56,7 @@ describe('the record of a cluster', () => {
     expect(await readdir(fixture.folder)).toEqual(['e757cbb8']);
   });
 
-  it('from an older copy is corrected by the nodes that run, so none is left behind', async () => {
+  it('from an older copy is corrected by its nodes, running or not, so none is left behind', async () => {
     const first = await fixture.open();
     const id = await first.create(plan(1));
     await allNodes(first, id, 'up');
@@ -78,6 +78,20 @@ describe('the record of a cluster', () => {
     await allNodes(second, id, 'up');
     await fixture.close();
     for (const each of ports) expect(await portIsFree(each)).toBe(true);
+
+    await writeFile(file, older);
+    expect(nodeOf(await fixture.open(), id, 'n2').clientPort).toBe(ports[1]);
+  });
+
+  it('that lacks a member never gives its ports to a node', async () => {
+    const clusters = await fixture.open();
+    const id = await clusters.create(plan(1));
+    await allNodes(clusters, id, 'up');
+    const port = await findPorts(nodeOf(clusters, id, 'n1').peerPort + 1, { count: 2, reserved: new Map() });
+    const url = `--peer-urls=http://127.0.0.1:${port + 1}`;
+    await fixture.etcdctl(clusterOf(clusters, id), 'member', 'add', 'other', '--learner', url);
+    await expect(clusters.moveNode(id, 'n1', port)).rejects.toMatchObject({ code: 'PORT_TAKEN' });
+    await expect(clusters.addNode(id, false)).rejects.toMatchObject({ code: 'TOO_MANY_LEARNERS' });
   });
 
   it('that lacks a node never gives its data to a new one', async () => {

@@ -111,7 +111,12 @@ export class LocalCluster implements Disposable {
       etcdVersion: () => this.#record.etcd.version,
       mostLearners: () => mostLearners(this.#record.tuning),
       during: (name, action, work) => this.#busy.onNode(name, action, work),
-      reserved: () => new Map([...around.reserved(), ...portsOf(this.record)]),
+      reserved: (more) =>
+        new Map([
+          ...around.reserved(),
+          ...portsOf(this.record),
+          ...more.map((port) => [port, this.name] as const),
+        ]),
       did: around.did,
       log,
     });

@@ -4,6 +4,9 @@ import { status } from '../../etcd/calls/maintenance';
 import { hexId } from '../../etcd/ids';
 import { EtcdChannel } from '../../etcd/links/channel';
 import { showsLife } from '../../etcd/verdict';
+import { isElsewhere } from '../node/member-of';
+import type { LocalNode } from '../node/node';
+import { portIn } from '../process/plan';
 
 /* Members of a local cluster that were added by hand. Quorate does not run them, and asks them only before it changes the members. */
 
@@ -31,4 +34,12 @@ export async function healthOf({ name, clientUrls: [url] }: NamedMember): Promis
 /** The failure that names such a member as the one that is not connected. */
 export function awayElsewhere({ ID, peerUrls }: NamedMember, cause?: Failure): Failure {
   return new Failure('MEMBER_ELSEWHERE_AWAY', { member: hexId(ID), url: peerUrls[0] ?? '' }, { cause });
+}
+
+/** The ports of such members on this machine. They are free while a member is down, but a node that took them would pass for it. */
+export function portsElsewhere(members: readonly NamedMember[], nodes: readonly LocalNode[]): number[] {
+  return members
+    .filter((member) => isElsewhere(member, nodes))
+    .flatMap(({ clientUrls, peerUrls }) => [...clientUrls, ...peerUrls])
+    .flatMap((url) => portIn(url) ?? []);
 }

@@ -37,8 +37,8 @@ export interface MembersOf {
     action: 'joining' | 'leaving' | 'restarting',
     work: () => Promise<void>,
   ) => Promise<void>;
-  /** The ports that our clusters reserve, this one's included. */
-  readonly reserved: () => ReadonlyMap<number, string>;
+  /** The ports that our clusters reserve, this one's included. `more` count as this one's, too. */
+  readonly reserved: (more: readonly number[]) => ReadonlyMap<number, string>;
   /** Called with the equivalent etcdctl command. */
   readonly did: (command: EtcdctlCommand) => void;
   readonly log: Log;

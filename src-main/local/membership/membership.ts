@@ -17,7 +17,7 @@ import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import { findPortsNear } from '../process/ports';
 import { retireCopies } from './data-faults';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
-import { awayElsewhere, healthOf } from './elsewhere';
+import { awayElsewhere, healthOf, portsElsewhere } from './elsewhere';
 import { AGAIN_MS, MemberCalls } from './member-calls';
 import type { MembersOf } from './members-of';
 import { Moves } from './moves';
@@ -53,11 +53,14 @@ export class Membership {
         field: 'size',
         reason: { kind: 'other-type', expected: `<=${MOST_NODES}`, received: String(nodes.length + 1) },
       });
-    // The user may have chosen these ports to keep etcd's default port free.
-    const lowest = Math.min(...nodes.map(({ record }) => record.clientPort));
-    const port = await findPortsNear(lowest, { count: 2, reserved: reserved() });
     // When nobody lists the members, the join fails and says why.
     const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
+    // The user may have chosen these ports to keep etcd's default port free.
+    const lowest = Math.min(...nodes.map(({ record }) => record.clientPort));
+    const port = await findPortsNear(lowest, {
+      count: 2,
+      reserved: reserved(portsElsewhere(members, nodes)),
+    });
     const name = unusedName([...nodes, ...members], this.#cluster.folder);
     await this.#alone(name, 'joining', async () => {
       await refuseUnusableEtcd();

@@ -10,6 +10,7 @@ import type { NodeProcess } from '../process/node-process';
 import { clientUrl, peerUrl } from '../process/plan';
 import { checkPorts, consecutive } from '../process/ports';
 import { retireCopies } from './data-faults';
+import { portsElsewhere } from './elsewhere';
 import type { MemberCalls } from './member-calls';
 import type { MembersOf } from './members-of';
 import { saveCommit } from './save-index';
@@ -36,9 +37,11 @@ export class Moves {
     await during(node.name, 'restarting', async () => {
       const own = [node.record.clientPort, node.record.peerPort];
       const ports = consecutive(clientPort, 2);
+      const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
+      const taken = reserved(portsElsewhere(members, this.#cluster.nodes));
       await checkPorts(
         ports.filter((port) => !own.includes(port)),
-        { reserved: new Map([...reserved()].filter(([port]) => port !== node.record.movedFrom)) },
+        { reserved: new Map([...taken].filter(([port]) => port !== node.record.movedFrom)) },
       );
       // A node that is still to join has nothing to lose, and a taken port may be what keeps it from joining.
       if (node.lives || !node.record.joins) await refuseLastCopy(node);

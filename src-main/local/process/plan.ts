@@ -37,6 +37,12 @@ export function peerUrl(node: NodeRecord): string {
   return `http://127.0.0.1:${node.peerPort}`;
 }
 
+/** The port of such an address at the end of a text; null for any other address. */
+export function portIn(url: string): number | null {
+  const digits = /https?:\/\/127\.0\.0\.1:(\d+)$/.exec(url)?.[1];
+  return digits === undefined ? null : Number(digits);
+}
+
 function listenPeerUrl({ listensAt, hasPeerTls, peerPort }: NodeRecord): string {
   if (listensAt === 'socket') return PEER_SOCKET_URL;
   return `${hasPeerTls ? 'https' : 'http'}://127.0.0.1:${listensAt ?? peerPort}`;

@@ -1,3 +1,5 @@
+import { membersState } from '@shared/contract/members';
+import * as v from 'valibot';
 import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog as log } from '../../../src-main/base/log';
@@ -72,7 +74,7 @@ describe.each(etcdFolders())('a user who is not root, on etcd $version,', ({ fol
     await cluster.node('n2').kill();
     const state = connect(cluster.endpoints).observe();
     await until('n1 says so', () => state.value.rows[0]?.hidden?.hasLeader === false);
-    expect(state.value.rows[0]?.failure?.code).toBe('NO_LEADER');
+    expect(v.parse(membersState, state.value).rows[0]?.failure?.code).toBe('NO_LEADER');
     cluster.node('n2').start();
     await until('she is signed in', () => state.value.rows[0]?.failure?.code !== 'NO_LEADER');
   });
