@@ -18,6 +18,12 @@ it.each(['', '["a"12"]', '["1"', '{"1"}'])('%j is not JSON', (text) => {
   expect([jsonOf(text), isJson(text)]).toEqual([undefined, false]);
 });
 
+it('refuses a name that is hashed by its length, but no such value', () => {
+  const long = 'x'.repeat(16_384);
+  const objects = [{ '"': 1, [long]: 1 }, { [long.slice(1)]: 1 }, { '"': long }];
+  expect(objects.map((each) => isJson(JSON.stringify(each)))).toEqual([false, true, true]);
+});
+
 it('reads any depth', () => {
   let part = jsonOf(`${'['.repeat(50_000)}"1"${']'.repeat(50_000)}`);
   while (Array.isArray(part)) part = part[0];

@@ -3,16 +3,17 @@ const DIGITS = /(?<!\\)"(?=(?:\d|\\u003\d){1,10}"(?!\s*:))/g;
 /** No text contains it, because it is random and never leaves this module. */
 const MARK = `mark${Math.random().toString(36)}`;
 
-const marked = (text: string) => text.replace(DIGITS, `"${MARK}`);
+/** V8 hashes a longer string by its length alone, so all such names collide. Characters. */
+const LONGEST_NAME = 16_383;
 
 /**
  * `JSON.parse` for a text that somebody else wrote. V8's parser enters short strings into one table for the whole process, and hashes
  * digits without a seed. So chosen ones collide, also across texts: ten values of 100 kB froze a window for 16 s. A mark keeps them out
- * of that table. Throws a SyntaxError, which tells no position.
+ * of that table. Throws a SyntaxError, which tells no position; also for a name above 16,383 characters.
  */
 export function parseJson(text: string): unknown {
-  const safe = marked(text);
   try {
+    const safe = marked(text);
     const whole: unknown = JSON.parse(safe);
     return safe.length === text.length ? whole : unmarked(whole);
   } catch {
@@ -37,6 +38,21 @@ export function isJson(text: string): boolean {
   } catch {
     return false;
   }
+}
+
+function marked(text: string): string {
+  if (text.length > LONGEST_NAME && hasLongName(text)) throw new RangeError('name');
+  return text.replace(DIGITS, `"${MARK}`);
+}
+
+function hasLongName(text: string): boolean {
+  for (let start = text.indexOf('"'); start >= 0;) {
+    let end = start + 1;
+    while (end < text.length && text[end] !== '"') end += text[end] === '\\' ? 2 : 1;
+    if (end - start - 1 > LONGEST_NAME && /^"\s*:/.test(text.slice(end))) return true;
+    start = text.indexOf('"', end + 1);
+  }
+  return false;
 }
 
 /** Works in place. A reviver would overflow the stack on deep values. */
