@@ -28,7 +28,9 @@ const PATIENCE_MS = 2000;
  * second go on while none is answered, so that the first one after an election shows its end.
  */
 const MOST_IN_FLIGHT = 1500;
-/** How often it is looked what is due. Milliseconds. */
+/** An answer has one key, which another client may have given etcd's largest value. */
+const ANSWER_BYTES = 2 * 2 ** 20;
+/** How often the load checks what is due. Milliseconds. */
 const TICK_MS = 5;
 /** A client that goes as fast as it can rests for so long after a failure. Milliseconds. */
 const FAILED_REST_MS = 50;
@@ -331,7 +333,7 @@ class Load {
   async #ask(endpoint: string, { key: name, value }: Operation, expected: string | null): Promise<Answer> {
     const { plan, lease } = this.#order;
     const key = this.#key(name);
-    const options = { deadlineMs: this.#answerMs, needsLeader: true };
+    const options = { deadlineMs: this.#answerMs, needsLeader: true, mostBytes: ANSWER_BYTES };
     if (value === null) {
       const { header, kvs } = await this.#client.callAt(endpoint, kvCalls.range, { key }, options);
       return { operation: 'get', revision: header?.revision ?? 0n, value: nameIn(kvs[0]?.value) };
