@@ -75,7 +75,12 @@ function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
   try {
     runInNewContext('run()', { run }, { timeout: LIMIT_MS });
   } catch (error) {
-    throw new Failure('SCHEMA_UNUSABLE', { detail: errorText(error).slice(0, 300) });
+    // The library lists its known schemas on further lines.
+    throw new Failure('SCHEMA_UNUSABLE', {
+      detail: errorText(error)
+        .replace(/\nKnown schemas.*/s, '')
+        .slice(0, 300),
+    });
   }
   return problems;
 }
