@@ -15,6 +15,7 @@ import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Failure } from '../../src-main/base/failure';
 import { findPorts, portIsFree } from '../../src-main/local/process/ports';
+import type { ClusterRecord } from '../../src-main/local/record/record';
 import { RecordStore } from '../../src-main/local/record/record-store';
 import { etcdFolders } from '../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeOf, pidOf, plan } from '../support/local-clusters';
@@ -81,6 +82,34 @@ describe('the record of a cluster', () => {
 
     await writeFile(file, older);
     expect(nodeOf(await fixture.open(), id, 'n2').clientPort).toBe(ports[1]);
+  });
+
+  it('with other ports and another etcd than its nodes have still finds them', async () => {
+    const first = await fixture.open();
+    const id = await first.create(plan(2));
+    await allNodes(first, id, 'up');
+    const ports = clusterOf(first, id).nodes.map(({ peerPort }) => peerPort);
+    await fixture.close();
+    async function reopenWith(change: (record: ClusterRecord) => Partial<ClusterRecord>) {
+      const file = join(fixture.folder, id, 'cluster.json');
+      const record = JSON.parse(await readFile(file, 'utf8')) as ClusterRecord;
+      await writeFile(file, JSON.stringify({ ...record, ...change(record) }));
+      return fixture.open();
+    }
+
+    const second = await reopenWith(({ nodes }) => ({
+      keepRunning: true,
+      nodes: nodes.map((node, at) => ({ ...node, clientPort: 2 * at + 1, peerPort: 2 * at + 2 })),
+    }));
+    expect(clusterOf(second, id).nodes.map(({ peerPort }) => peerPort)).toEqual(ports);
+    await second.start(id);
+    await allNodes(second, id, 'up');
+    await fixture.close();
+
+    const third = await reopenWith(({ etcd }) => ({ etcd: { ...etcd, path: '/old', executable: '/old' } }));
+    await allNodes(third, id, 'up');
+    await third.stop(id);
+    for (const each of ports) expect(await portIsFree(each)).toBe(true);
   });
 
   it('that lacks a member never gives its ports to a node', async () => {

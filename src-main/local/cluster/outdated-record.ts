@@ -1,38 +1,55 @@
 import { join } from 'node:path';
 import { peerUrlsIn } from '../data/whose-data';
 import { portIn } from '../process/plan';
-import type { Command } from '../process/process-entry';
+import { type Command, otherProgram } from '../process/process-entry';
 import { areValidNodes, type ClusterRecord, type NodeRecord } from '../record/record';
 import { foldersIn, type OwnProcess } from './own-processes';
 
 /**
  * Corrects a record that is older than the cluster in `folder`, such as one from a backup. It gets the nodes that it lacks, and the
- * ports that running nodes use. A correction that would make it invalid is left out.
+ * ports and programs that its nodes use. A correction that would make it invalid is left out.
  */
 export function correctedRecord(
   record: ClusterRecord,
   folder: string,
   running: readonly OwnProcess[],
 ): ClusterRecord {
-  let nodes = withRunning(record.nodes, running);
-  if (!areValidNodes(nodes)) return record;
+  let { nodes } = record;
+  const correct = (changed: readonly NodeRecord[]) => {
+    const all = [...new Map([...nodes, ...changed].map((node) => [node.name, node])).values()];
+    if (areValidNodes(all)) nodes = all;
+  };
+  correct(running.flatMap((each) => runningNode(record, each) ?? []));
+  if (running.length === 0 && record.aside === undefined) correct(movedNodes(nodes, folder));
   for (const name of foldersIn(folder)) {
     const node = nodes.some((each) => each.name === name) ? null : stoppedNode(folder, name);
-    if (node && areValidNodes([...nodes, node])) nodes = [...nodes, node];
+    if (node) correct([node]);
   }
   return { ...record, nodes };
 }
 
-function withRunning(nodes: readonly NodeRecord[], running: readonly OwnProcess[]): NodeRecord[] {
-  const byName = new Map(nodes.map((node) => [node.name, node]));
-  for (const { entry, identity } of running) {
-    const { name, runs } = identity;
-    const [known, address] = [byName.get(name), addressOf(entry.command)];
-    if (!address || address.clientPort === known?.clientPort) continue;
-    const node = known ?? { name, fate: { kind: 'running' }, logOffset: 0, runs: runs ?? undefined };
-    byName.set(name, { ...node, ...address });
-  }
-  return [...byName.values()];
+/** The node as it runs; null when its program is neither the cluster's nor an etcd. */
+function runningNode({ nodes, etcd }: ClusterRecord, { entry, identity }: OwnProcess): NodeRecord | null {
+  const { name } = identity;
+  const runs = otherProgram(entry, { ...identity, ...etcd }) ?? undefined;
+  const isEtcd =
+    runs === undefined || /[\\/]etcd(\.exe)?$/.test(runs) || nodes.some((node) => node.runs === runs);
+  const [known, address] = [nodes.find((node) => node.name === name), addressOf(entry.command)];
+  if (!isEtcd || !address) return null;
+  return { name, fate: { kind: 'running' }, logOffset: 0, ...known, ...address, runs };
+}
+
+/**
+ * The nodes whose data names ports that the record lacks, with those ports. A single one keeps the record's ports, because the others
+ * learn them when it starts. Two would not reach each other.
+ */
+function movedNodes(nodes: readonly NodeRecord[], folder: string): readonly NodeRecord[] {
+  const known = nodes.flatMap(({ peerPort, movedFrom }) => [peerPort, movedFrom]);
+  const moved = nodes.flatMap((node) => {
+    const { clientPort, peerPort } = stoppedNode(folder, node.name) ?? node;
+    return known.includes(peerPort) ? [] : { ...node, clientPort, peerPort, movedFrom: undefined };
+  });
+  return moved.length > 1 ? moved : [];
 }
 
 /** The node whose data is in that folder; null for any other folder. Removing a node deletes its folder. */
