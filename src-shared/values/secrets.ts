@@ -10,6 +10,10 @@ const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----)[^]*?(?
  * search stays linear.
  */
 const URL_PASSWORD = /(:\\?\/\\?\/[^\s:/"]*:)(?:[^\s/"]+|(?!\d+\\?\/)[\w+=/\\.~!$%*-]+)@/g;
+/** As JDBC has it. Go's JSON escapes the ampersand. */
+const QUERY_PASSWORD = /((?:[?&;]|\\u0026)(?:ssl)?(?:password|pwd)=)[^\s&;"'<\\]+/gi;
+/** Redis takes a password without a user. */
+const REDIS_PASSWORD = /(\brediss?:\\?\/\\?\/)[^\s:/"]+@/g;
 /** The fields of a Kubernetes Secret that hold its data. kubectl keeps a copy of it in an annotation. */
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 /** With more entries or lines, a text is hidden whole: masking would take seconds, and make it several times as long. */
@@ -23,7 +27,11 @@ const YAML_SECRET = /^\uFEFF?kind: +["']?Secret(List)?\b/m;
  * in URLs. It is the same text when it has none of these. Other secrets are not recognised.
  */
 export function maskSecrets(text: string): string {
-  return maskSecretObject(text).replace(PRIVATE_KEY, `$1${MASK}`).replace(URL_PASSWORD, `$1${MASK}@`);
+  return maskSecretObject(text)
+    .replace(PRIVATE_KEY, `$1${MASK}`)
+    .replace(URL_PASSWORD, `$1${MASK}@`)
+    .replace(REDIS_PASSWORD, `$1${MASK}@`)
+    .replace(QUERY_PASSWORD, `$1${MASK}`);
 }
 
 /** A Kubernetes Secret as it is stored in protobuf or CBOR, where each name follows its length. */
@@ -61,7 +69,8 @@ function maskYaml(text: string): string {
     const depth = line.search(/\S/);
     const colon = line.search(/:(\s|$)/);
     const masked = `${line.slice(0, colon + 1)} ${MASK}`;
-    if (open && line[depth] === '#') continue;
+    // A comment, or a line of a Helm template, may have any indentation.
+    if (open && (line[depth] === '#' || (depth <= open.field && line.startsWith('{{', depth)))) continue;
     if (open && (depth < 0 || depth > open.field)) {
       if (depth >= 0 && depth === (open.entries ??= depth)) kept.push(masked);
       continue;
