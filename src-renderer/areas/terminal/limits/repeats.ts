@@ -13,6 +13,15 @@ export function refuseEndlessRepeats(terminal: Terminal): void {
       { final },
       ([count]) => typeof count === 'number' && count > terminal[most],
     );
+  // A screen full of accents is slow to draw, and curses repeats only plain characters.
+  terminal.parser.registerCsiHandler({ final: 'b' }, () => {
+    const { active } = terminal.buffer;
+    const line = active.getLine(active.baseY + active.cursorY);
+    // A wide character takes two cells.
+    return /\p{M}/u.test(
+      line?.translateToString(false, Math.max(0, active.cursorX - 2), active.cursorX) ?? '',
+    );
+  });
 }
 
 /** The sequences that set and restore colours (palette, text, background, cursor), and how many parameters a colour takes. */
