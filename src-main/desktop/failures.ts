@@ -3,7 +3,7 @@ import { errorText } from '../base/failure';
 import type { Log } from '../base/log';
 import { texts } from '../base/texts';
 import { answers } from './busy';
-import { FAILED_URL } from './page-protocol';
+import { FAILED_URL, PAGE_URL } from './page-protocol';
 
 /** Chromium's code for a load that was replaced by another: not a failure. */
 const ABORTED = -3;
@@ -61,6 +61,11 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
 
   webContents.on('did-fail-load', (_event, code, text, url, isMainFrame) => {
     if (!isMainFrame || code === ABORTED || url.startsWith(FAILED_URL)) return;
+    // Electron does not ask before it tries about:srcdoc; see `guards.ts`.
+    if (url.startsWith('about:')) {
+      void window.loadURL(PAGE_URL);
+      return;
+    }
     log.error('a window could not be loaded', { code, text, url });
     const reason = new URLSearchParams({ reason: `${text} (${code})` });
     window.loadURL(`${FAILED_URL}?${reason.toString()}`).catch((error: unknown) => {
