@@ -54,7 +54,7 @@ describe('a connection made in the window', () => {
 
     await connections.openNew();
     await connections.type({ Name: 'half alive', Endpoints: [dead, hung, alive].join('\n') });
-    await connections.test('1 of 3 endpoints answer');
+    await connections.test('1 of 3 endpoints work');
     expect(await connections.report(dead)).toMatch(/failed .* cannot be reached: connection refused\./);
     expect(await connections.report(hung)).toMatch(/failed .* no connection within \d+ ms\./);
     expect(await connections.report(alive)).toMatch(/answers member n3 .*etcd 3\./);
@@ -119,17 +119,17 @@ describe('a connection made in the window', () => {
     expect(await connections.typed()).toEqual({ ...right, 'CA certificate': notACa });
 
     await connections.type({ 'CA certificate': ca, 'Server name': 'other.example' });
-    await connections.test('0 of 1 endpoint answers');
+    await connections.test('0 of 1 endpoint works');
     await connections.saying('Server name', 'is not for “other.example”').waitFor();
     expect(await connections.report(endpoint)).toContain('it is for 127.0.0.1, etcd.example');
     expect(await connections.typed()).toEqual({ ...right, 'Server name': 'other.example' });
 
     await connections.type({ 'Server name': 'etcd.example', 'Client certificate': '', 'Client key': '' });
-    await connections.test('0 of 1 endpoint answers');
+    await connections.test('0 of 1 endpoint works');
     await connections.saying('Client certificate', 'requires a client certificate').waitFor();
 
     await connections.type(right);
-    await connections.test('1 of 1 endpoint answers');
+    await connections.test('1 of 1 endpoint works');
     await connections.saveAndConnect();
     await keys.open();
     await keys.expandAll();
@@ -152,7 +152,7 @@ describe('a connection made in the window', () => {
       'Client certificate': client.certificate,
       'Client key': client.key,
     });
-    await connections.test('of 1 endpoint answers');
+    await connections.test('of 1 endpoint works');
     expect(await connections.report(endpoint)).toContain('n1');
     await connections.dialog.getByRole('button', { name: 'Cancel' }).click();
     await connections.dialog.waitFor({ state: 'detached' });
@@ -237,7 +237,7 @@ describe('a connection made in the window', () => {
 
     await connections.openNew();
     await connections.type({ ...typed, Password: 'guessed' });
-    await connections.test('0 of 1 endpoint answers');
+    await connections.test('0 of 1 endpoint works');
     await connections.saying('Password', 'The name or the password of user “alice” is wrong').waitFor();
     expect(await connections.typed()).toEqual({ ...typed, Password: 'guessed' });
     // Whether the desktop host can store passwords safely depends on the system; the headless host never can.
@@ -245,7 +245,7 @@ describe('a connection made in the window', () => {
       await connections.saying('Password', 'kept only until Quorate closes').waitFor();
 
     await connections.type({ Password: 'wonder land' });
-    await connections.test('1 of 1 endpoint answers');
+    await connections.test('1 of 1 endpoint works');
     await connections.saveAndConnect();
     await keys.open();
     await keys.expandAll();

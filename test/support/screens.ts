@@ -346,7 +346,7 @@ export const screens: readonly Screen[] = [
         .getByRole('textbox', { name: 'Endpoints' })
         .fill('http://127.0.0.1:9\nhttp://127.0.0.1:10');
       await dialog.getByRole('button', { name: 'Test', exact: true }).click();
-      await seen(page, /of 2 endpoints? answer/);
+      await seen(page, /of 2 endpoints? work/);
     },
   },
   {

@@ -122,7 +122,7 @@ export default {
     cancel: 'Cancel test',
     running: 'Asking each endpoint…',
     cancelled: 'Cancelled before any endpoint answered.',
-    summary: '{ok} of {n} endpoint answers | {ok} of {n} endpoints answer',
+    summary: '{ok} of {n} endpoint works | {ok} of {n} endpoints work',
     asking: 'asking…',
     ok: 'answers',
     failed: 'failed',

@@ -16,7 +16,8 @@ export default {
     noSpace:
       'The database of {members} has reached its quota (alarm NOSPACE) | The databases of {members} have reached their quota (alarm NOSPACE)',
     former: 'former member {member}',
-    noSpaceText: 'The cluster refuses writes. Reads and deletions still work. Free space in this order:',
+    noSpaceText:
+      'The cluster refuses writes, but allows reads and deletions while it has a leader. Free space in this order:',
     compactStep: 'Discard the history of all keys. Their current values stay.',
     compact: 'Compact',
     inUse: '{inUse} in use.',

@@ -87,7 +87,7 @@ describe('by the keyboard alone', () => {
     await keyboard.fill(connections.field('Name'), 'the same, from outside');
     await keyboard.fill(connections.field('Endpoints'), endpoints.join(','));
     await keyboard.activate(connections.dialog.getByRole('button', { name: 'Test', exact: true }));
-    await connections.dialog.getByText('3 of 3 endpoints answer').waitFor();
+    await connections.dialog.getByText('3 of 3 endpoints work').waitFor();
     await keyboard.activate(connections.dialog.getByRole('button', { name: 'Save', exact: true }));
     await connections.dialog.waitFor({ state: 'detached' });
     await keyboard.command('Switch to the same, from outside');
