@@ -1,6 +1,6 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TestCa } from '../../test/support/etcd/certificates';
 import { partsOf, PemFiles } from './pem-files';
@@ -23,6 +23,16 @@ describe('PEM files that were handed in', () => {
     expect(partsOf('-----BEGIN RSA PRIVATE KEY-----\n')).toEqual(['key']);
     expect(partsOf('-----BEGIN CERTIFICATE-----\nxxx\n-----END CERTIFICATE-----')).toEqual([]);
     expect(partsOf('This is no certificate.')).toEqual([]);
+  });
+
+  it('stay when the data folder has another path, or connections were set aside, and so do other files', () => {
+    const files = new PemFiles(folder);
+    const name = basename(files.keep('key.pem', 'a secret'));
+    writeFileSync(join(folder, 'certificates', 'my.key'), '');
+    files.prune(new Set([join('/former/certificates', name)]));
+    writeFileSync(join(folder, 'connections.broken-2026.json'), '');
+    files.prune(new Set());
+    expect(readdirSync(join(folder, 'certificates')).sort()).toEqual([name, 'my.key']);
   });
 
   it('are kept for their user only, in one folder whatever their name, until no connection uses them', () => {

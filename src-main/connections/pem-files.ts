@@ -1,11 +1,13 @@
 import { createHash, X509Certificate } from 'node:crypto';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { PemPart } from '@shared/contract/connections';
 import { writeAtomically } from '../base/files/atomic-file';
 import { fileFailure } from '../base/files/file-failure';
 import { refuseForeign } from '../base/files/own-folder';
 import { hazardIn } from '../etcd/tls/curves';
+
+const OWN_NAME = /^[\da-f]{12}-/;
 
 /**
  * The PEM files that a window handed in. A page does not learn where a dropped file is, so a copy is kept, readable by
@@ -35,19 +37,24 @@ export class PemFiles {
     return path;
   }
 
-  /** Removes the copies that no connection uses. What cannot be removed stays. */
+  /** Removes the copies that no connection uses, and no other files. What cannot be removed stays. */
   prune(used: ReadonlySet<string>): void {
     refuseForeign(this.#folder);
-    for (const path of this.#all()) if (!used.has(path)) removeIfPossible(path);
+    // Connections that were set aside may be repaired.
+    if (namesIn(dirname(this.#folder)).some((name) => name.startsWith('connections.broken-'))) return;
+    // By name, because the data folder may have had another path.
+    const names = new Set([...used].map((path) => basename(path)));
+    for (const name of namesIn(this.#folder))
+      if (OWN_NAME.test(name) && !names.has(name)) removeIfPossible(join(this.#folder, name));
   }
+}
 
-  #all(): readonly string[] {
-    try {
-      return readdirSync(this.#folder).map((name) => join(this.#folder, name));
-    } catch {
-      // Nothing was kept yet.
-      return [];
-    }
+function namesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder);
+  } catch {
+    // Nothing was kept yet.
+    return [];
   }
 }
 

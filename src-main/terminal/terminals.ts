@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { accessSync, constants } from 'node:fs';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -67,7 +67,7 @@ export class Terminals implements Disposable {
 
   static async open(options: TerminalsOptions): Promise<Terminals> {
     // A crash may have left files.
-    await rm(options.folder, { recursive: true, force: true });
+    await removeStartFiles(options.folder);
     return new Terminals(options);
   }
 
@@ -135,7 +135,7 @@ export class Terminals implements Disposable {
   async dispose(): Promise<void> {
     this.#ended = true;
     await Promise.all([...this.#opened.values()].map((each) => this.#end(each, ENGINE_GRACE_MS)));
-    await rm(this.#options.folder, { recursive: true, force: true });
+    await removeStartFiles(this.#options.folder);
   }
 
   async #end({ info, terminal, parts }: Opened, graceMs: number): Promise<void> {
@@ -230,4 +230,10 @@ function withFirst(
   const name = Object.keys(env).find((each) => each.toUpperCase() === 'PATH') ?? 'PATH';
   const separator = platform === 'win32' ? ';' : ':';
   return { [name]: [bin, env[name]].filter(Boolean).join(separator) };
+}
+
+/** Removes the folder of each terminal, and nothing else: `folder` may have been there before, with the user's own files. */
+async function removeStartFiles(folder: string): Promise<void> {
+  for (const name of await readdir(folder).catch(() => []))
+    if (/^[\da-f-]{36}$/.test(name)) await rm(join(folder, name), { recursive: true, force: true });
 }

@@ -6,7 +6,7 @@ import { PRIVATE_FOLDER } from '../base/private';
 
 /** Histories that are kept, the new one included. */
 const KEPT = 5;
-const HISTORY = /^\d{4}-.*\.jsonl$/;
+const HISTORY = /^[\d-]{10}T[\d.-]{12}Z [\da-f]+\.jsonl$/;
 
 /**
  * The path for the history of a workload that starts now; deletes the oldest ones. Throws DATA_FOLDER_GONE, and as

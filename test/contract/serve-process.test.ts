@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { lstatSync } from 'node:fs';
-import { chmod, mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { existsSync, lstatSync } from 'node:fs';
+import { chmod, mkdir, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { delimiter, join, resolve } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';
@@ -247,3 +247,17 @@ it.each([
   },
   30_000,
 );
+
+it('the host deletes what a crash has left in its data folder, and none of the user’s files', async () => {
+  const own = ['certificates/my.key', 'terminal/src/main.c', 'lock/package.json', 'lock/notes.tmp'];
+  const all = [...own, 'terminal/0b8e7d0c-5d54-4c1b-9d0a-3f6c1e2a7b90/endpoints'];
+  for (const name of all) {
+    await mkdir(dirname(join(data, name)), { recursive: true });
+    await writeFile(join(data, name), '');
+  }
+  const running = host('--host', 'localhost');
+  await running.address();
+  running.child.kill('SIGTERM');
+  await running.ended;
+  expect(all.filter((name) => existsSync(join(data, name)))).toEqual(own);
+});

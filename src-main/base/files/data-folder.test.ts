@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { chmod, cp, mkdtemp, readdir, rename, rm, stat, writeFile, mkdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -11,6 +12,8 @@ import { openRegular } from './regular-file';
 import { Failure } from '../failure';
 import { lockFolder } from './folder-lock';
 import { processStart } from '../programs/process-start';
+
+const CLAIM = `0-${randomUUID()}.json`;
 
 let root = '';
 beforeEach(async () => {
@@ -29,7 +32,7 @@ async function failureOf(promise: Promise<unknown>): Promise<Failure['value']> {
 
 async function claim(start: string | null, pid = process.pid): Promise<void> {
   await mkdir(join(root, 'lock'), { recursive: true });
-  await writeFile(join(root, 'lock', '0.json'), JSON.stringify({ pid, start, host: 'serve' }));
+  await writeFile(join(root, 'lock', CLAIM), JSON.stringify({ pid, start, host: 'serve' }));
 }
 
 describe('the place of the data folder', () => {
@@ -120,7 +123,7 @@ describe('a data folder', () => {
 
   it('loses claims that were never finished, except for one that may be under way', async () => {
     await mkdir(join(root, 'lock'));
-    const [old, young] = [Date.now() - 3_600_000, Date.now()].map((at) => `${at}-x.json.tmp`);
+    const [old, young] = [Date.now() - 3_600_000, Date.now()].map((at) => `${at}-${randomUUID()}.json.tmp`);
     for (const name of [old, young]) await writeFile(join(root, 'lock', name ?? ''), '{');
     const folder = await openDataFolder(root, 'serve');
     expect((await readdir(join(root, 'lock'))).filter((name) => name.endsWith('.tmp'))).toEqual([young]);
@@ -190,9 +193,9 @@ describe('a data folder that loses its place', () => {
     // In one step, or this process may claim the folder again in between.
     rmSync(join(path, 'lock'), { recursive: true });
     mkdirSync(join(path, 'lock'));
-    writeFileSync(join(path, 'lock', '0.json'), JSON.stringify(other));
+    writeFileSync(join(path, 'lock', CLAIM), JSON.stringify(other));
     await vi.waitFor(() => expect(folderProblem(path)?.value).toEqual(gone), { timeout: 5000 });
     expect(write).toThrow(expect.objectContaining(gone));
-    expect(await readdir(join(path, 'lock'))).toEqual(['0.json']);
+    expect(await readdir(join(path, 'lock'))).toEqual([CLAIM]);
   });
 });

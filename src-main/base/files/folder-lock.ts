@@ -99,7 +99,7 @@ export async function lockFolder(folder: string, host: string): Promise<FolderLo
 async function livingRivals(folder: string, own: string): Promise<{ name: string; claim: Claim }[]> {
   const rivals: { name: string; claim: Claim }[] = [];
   const place = await placeOf(folder);
-  for (const name of (await readdir(folder)).sort()) {
+  for (const name of await claimsIn(folder)) {
     if (name === own || !name.endsWith('.json')) continue;
     const claim = await readClaim(join(folder, name));
     if (claim === 'gone') continue;
@@ -112,11 +112,16 @@ async function livingRivals(folder: string, own: string): Promise<{ name: string
 
 /** Removes claims that were never finished. A younger one may be that of a process that is starting now. */
 async function removeUnfinished(folder: string): Promise<void> {
-  for (const name of await readdir(folder)) {
+  for (const name of await claimsIn(folder)) {
     const age = Date.now() - Number.parseInt(name, 10);
     if (name.endsWith(UNFINISHED) && !(Math.abs(age) < UNFINISHED_MS))
       await rm(join(folder, name), { force: true });
   }
+}
+
+/** The names of all claims, oldest first. The folder may have been there before, with the user's own files. */
+async function claimsIn(folder: string): Promise<string[]> {
+  return (await readdir(folder)).filter((name) => /^\d+-[\da-f-]{36}\.json/.test(name)).sort();
 }
 
 async function readClaim(file: string): Promise<Claim | 'gone' | 'unreadable'> {
