@@ -90,6 +90,8 @@ describe('the etcdctl of a terminal', () => {
     [false, ['--endpoints=a:1', 'get'], { ETCDCTL_INSECURE_TRANSPORT: 'true' }],
     [true, ['--endpoints=a:1', '--insecure-transport=false', 'get'], {}],
     [false, ['get', '--endpoints', 'b:1'], {}],
+    [false, ['--endpoints=a:1', '--insecure-transport', '--key', '--insecure-transport=false'], {}],
+    [false, ['--discovery-srv-name', '--user', '--endpoints=b:1'], {}],
     [false, ['--endpoints=b:1', '--endpoints=a:1'], {}],
     [false, ['--endpoints=*'], {}],
     [false, ['-d', 'example.com'], {}],

@@ -8,6 +8,7 @@ type AskedFile = Pick<LiveEndpoints, 'file' | 'atStart'>;
  * The flags of etcdctl 3.4 to 3.7 that also have a variable (`etcdctl --help`, GLOBAL OPTIONS), and their short forms.
  */
 const flags: readonly (readonly [long: string, short?: string])[] = [
+  ['auth-jwt-token'],
   ['cacert'],
   ['cert'],
   ['command-timeout'],
@@ -29,6 +30,11 @@ const flags: readonly (readonly [long: string, short?: string])[] = [
   ['user'],
   ['write-out', 'w'],
 ];
+
+/** Those that take the next word as their value, even if it looks like a flag. */
+const withValue = flags
+  .filter(([long]) => !/^(debug|hex|insecure-.*)$/.test(long))
+  .flatMap(([long, short]) => (short ? [`--${long}`, `-${short}`] : `--${long}`));
 
 /**
  * A POSIX script that runs `etcdctl` with the arguments it gets. etcdctl refuses a flag while its variable is set, and
@@ -67,6 +73,7 @@ quorate_keeps_password() (
   asked= last= everywhere=\${ETCDCTL_CLUSTER-} elsewhere=\${ETCDCTL_DISCOVERY_SRV-} insecure=\${ETCDCTL_INSECURE_TRANSPORT-}
   for word do
     [ "$last" != --endpoints ] || asked=$asked\${asked:+,}$word
+    case $last in ${withValue.join(' | ')}) word= ;; esac
     case $word in
     --) break ;;
     ${patterns('user')} | ${patterns('password')}) exit 0 ;;
