@@ -70,6 +70,8 @@ it.each([
 
 it.each([
   ['items', `{"kind":"SecretList","items":[${'{},'.repeat(20_000)}{}]}`],
+  ['other parts', `{"kind":"Secret","data":{"a":"b"},"x":[${'[],'.repeat(30_000)}0]}`],
+  ['passwords', ';pwd=a'.repeat(20_000)],
   ['entries in JSON', `{"kind":"Secret","data":[${'0,'.repeat(20_000)}0]}`],
   ['entries in YAML', `kind: Secret\ndata:\n${' a: 1\n'.repeat(20_000)}`],
 ])('hides all of a Secret with too many %s', (_, text) => {

@@ -27,11 +27,12 @@ const YAML_SECRET = /^\uFEFF?kind: +["']?Secret(List)?\b/m;
  * in URLs. It is the same text when it has none of these. Other secrets are not recognised.
  */
 export function maskSecrets(text: string): string {
-  return maskSecretObject(text)
+  const masked = maskSecretObject(text)
     .replace(PRIVATE_KEY, `$1${MASK}`)
     .replace(URL_PASSWORD, `$1${MASK}@`)
     .replace(REDIS_PASSWORD, `$1${MASK}@`)
     .replace(QUERY_PASSWORD, `$1${MASK}`);
+  return masked.length - text.length > MOST_ENTRIES * MASK.length ? MASK : masked;
 }
 
 /** A Kubernetes Secret as it is stored in protobuf or CBOR, where each name follows its length. */
@@ -85,6 +86,8 @@ function maskYaml(text: string): string {
 /** More than etcd takes by default, so only a value that was inflated. Characters. */
 const LONGEST_PARSED = 2 * 2 ** 20;
 const DEEPEST = 600;
+/** Values, objects and lists. Masking 700,000 of them took 0.9 s. */
+const MOST_PARTS = 50_000;
 
 type Fields = Record<string, unknown>;
 const hasFields = (part: unknown): part is Fields => part instanceof Object;
@@ -95,7 +98,7 @@ function secretsInJson(
   text: string,
 ): { readonly whole?: unknown; readonly secrets: readonly Fields[] } | null {
   if (!/"kind"\s*:\s*"Secret(List)?"/.test(text)) return { secrets: [] };
-  if (text.length > LONGEST_PARSED) return null;
+  if (text.length > LONGEST_PARSED || text.split(/[[{,]/, MOST_PARTS).length === MOST_PARTS) return null;
   const found: unknown[] = [];
   function visit(part: unknown, depth: number): boolean {
     if (!hasFields(part)) return true;
