@@ -101,6 +101,7 @@ it('gives all output as text', async () => {
 it.each([
   ['a character again', 'a\r\nb\u001b[5000b', 'a\nb'],
   ['accents again', 'a\u0301\u001b[20b', 'a\u0301'],
+  ['joiners again', 'a\u200d\u001b[20b', 'a\u200d'],
   ['lines that come', 'a\r\nb\u001b[H\u001b[5000L', 'a\nb'],
   ['lines that go', 'a\r\nb\u001b[H\u001b[5000M', 'a\nb'],
   ['lines that scroll up', 'a\r\nb\u001b[5000S', 'a\nb'],

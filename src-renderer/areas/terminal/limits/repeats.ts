@@ -13,14 +13,12 @@ export function refuseEndlessRepeats(terminal: Terminal): void {
       { final },
       ([count]) => typeof count === 'number' && count > terminal[most],
     );
-  // A screen full of accents is slow to draw, and curses repeats only plain characters.
+  // A screen full of combined characters is slow to draw, and curses repeats only plain ones.
   terminal.parser.registerCsiHandler({ final: 'b' }, () => {
     const { active } = terminal.buffer;
     const line = active.getLine(active.baseY + active.cursorY);
     // A wide character takes two cells.
-    return /\p{M}/u.test(
-      line?.translateToString(false, Math.max(0, active.cursorX - 2), active.cursorX) ?? '',
-    );
+    return [1, 2].some((back) => /../su.test(line?.getCell(active.cursorX - back)?.getChars() ?? ''));
   });
 }
 
