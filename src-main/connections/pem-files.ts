@@ -5,9 +5,8 @@ import type { PemPart } from '@shared/contract/connections';
 import { writeAtomically } from '../base/files/atomic-file';
 import { fileFailure } from '../base/files/file-failure';
 import { refuseForeign } from '../base/files/own-folder';
+import { readRegularSync } from '../base/files/regular-file';
 import { hazardIn } from '../etcd/tls/curves';
-
-const OWN_NAME = /^[\da-f]{12}-/;
 
 /**
  * The PEM files that a window handed in. A page does not learn where a dropped file is, so a copy is kept, readable by
@@ -25,8 +24,7 @@ export class PemFiles {
    * as `fileFailure`.
    */
   keep(name: string, text: string): string {
-    const digest = createHash('sha256').update(text).digest('hex').slice(0, 12);
-    const path = join(this.#folder, `${digest}-${plainName(name)}`);
+    const path = join(this.#folder, `${digestOf(text)}-${plainName(name)}`);
     try {
       refuseForeign(path);
       mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
@@ -44,8 +42,7 @@ export class PemFiles {
     if (namesIn(dirname(this.#folder)).some((name) => name.startsWith('connections.broken-'))) return;
     // By name, because the data folder may have had another path.
     const names = new Set([...used].map((path) => basename(path)));
-    for (const name of namesIn(this.#folder))
-      if (OWN_NAME.test(name) && !names.has(name)) removeIfPossible(join(this.#folder, name));
+    for (const name of namesIn(this.#folder)) if (!names.has(name)) removeIfOwn(join(this.#folder, name));
   }
 }
 
@@ -58,9 +55,15 @@ function namesIn(folder: string): readonly string[] {
   }
 }
 
-function removeIfPossible(path: string): void {
+function digestOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 12);
+}
+
+/** The name of a copy begins with the digest of its content. */
+function removeIfOwn(path: string): void {
   try {
-    rmSync(path, { force: true });
+    const digest = /^([\da-f]{12})-/.exec(basename(path))?.[1];
+    if (digest && digest === digestOf(readRegularSync(path))) rmSync(path, { force: true });
   } catch {
     // The next start tries again.
   }

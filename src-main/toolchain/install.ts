@@ -74,7 +74,8 @@ export async function removeVersion(folder: string, home: string): Promise<void>
 /** Deletes leftovers of a crash. Must not run during an installation. Throws NOT_PERMITTED. */
 export async function clearStaging(folder: string): Promise<void> {
   const names = await readdir(folder).catch(() => []);
-  for (const name of names.filter((name) => name.startsWith(STAGING))) await discard(join(folder, name));
+  // `mkdtemp` appends six characters.
+  for (const name of names.filter((name) => name.slice(0, -6) === STAGING)) await discard(join(folder, name));
 }
 
 /** Runs `work` with a temporary folder on the file system of `folder`, and always deletes that folder. */

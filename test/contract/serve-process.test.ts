@@ -249,7 +249,14 @@ it.each([
 );
 
 it('the host deletes what a crash has left in its data folder, and none of the user’s files', async () => {
-  const own = ['certificates/my.key', 'terminal/src/main.c', 'lock/package.json', 'lock/notes.tmp'];
+  const own = [
+    'certificates/202612011200-ca.key',
+    'clusters/.deleted-mine/a',
+    'etcd/.staging-prod/a',
+    'terminal/src/main.c',
+    'lock/package.json',
+    'lock/notes.tmp',
+  ];
   const all = [...own, 'terminal/0b8e7d0c-5d54-4c1b-9d0a-3f6c1e2a7b90/endpoints'];
   for (const name of all) {
     await mkdir(dirname(join(data, name)), { recursive: true });

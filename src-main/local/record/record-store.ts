@@ -6,7 +6,7 @@ import { errorText, systemErrorCode } from '../../base/failure';
 import { refuseForeign } from '../../base/files/own-folder';
 import { openRegular, readRegular } from '../../base/files/regular-file';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/private';
-import { type ClusterRecord, recordFormat } from './record';
+import { CLUSTER_ID, type ClusterRecord, recordFormat } from './record';
 import { fileFailure, onDisk } from '../../base/files/file-failure';
 
 const FILE = 'cluster.json';
@@ -64,7 +64,8 @@ export class RecordStore {
     const entries = await onDisk(this.folder, 'read', () => readdir(this.folder, { withFileTypes: true }));
     for (const entry of entries) {
       const folder = join(this.folder, entry.name);
-      if (entry.name.startsWith(DELETED)) await erase(folder);
+      if (entry.name.startsWith(DELETED) && CLUSTER_ID.test(entry.name.slice(DELETED.length)))
+        await erase(folder);
       if (entry.name.startsWith('.')) continue;
       const read = entry.isSymbolicLink() ? await readLinked(folder) : await readOwn(entry, folder);
       if (read === null) continue;
@@ -137,12 +138,14 @@ async function readLinked(folder: string): Promise<ReadRecord | null> {
 
 /**
  * A creation that was interrupted before the record was in place leaves a folder that is empty or has only the
- * unfinished record. No process ran yet, so nothing is lost with it. Returns whether it was one.
+ * unfinished record. No process ran yet, so nothing is lost with it. Returns whether the folder looked like that; one
+ * with another name than an ID is the user's, and stays.
  */
 async function removeUnmade(folder: string): Promise<boolean> {
   try {
     const names = await readdir(folder);
     if (names.length > 1 || (names.length === 1 && names[0] !== UNFINISHED)) return false;
+    if (!CLUSTER_ID.test(basename(folder))) return true;
     await rm(join(folder, UNFINISHED), { force: true });
     await rmdir(folder);
     return true;

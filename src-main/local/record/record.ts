@@ -143,8 +143,11 @@ const tuning = v.pipe(
 /** `executable` is the file that `path` resolved to at the last start; the system shows a process under that name. */
 const selectedEtcd = v.object({ path: v.string(), version, executable: v.string() });
 
+/** Also the name of the cluster's folder. */
+export const CLUSTER_ID = /^[0-9a-f]+$/;
+
 const clusterRecord = v.object({
-  id: v.pipe(v.string(), v.regex(/^[0-9a-f]+$/)),
+  id: v.pipe(v.string(), v.regex(CLUSTER_ID)),
   name: v.pipe(v.string(), v.minLength(1), v.maxLength(MOST_NAME)),
   createdAt: at,
   etcd: selectedEtcd,
