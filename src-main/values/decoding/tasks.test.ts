@@ -116,6 +116,7 @@ describe('the rule for saving', () => {
   it.each([
     ['{"a": 18446744073709551616}', samples.msgpack, 'msgpack'],
     ['{"$bytes": "xy"}', samples.cbor, 'cbor'],
+    ['{"a": {"b": 1}, "\\u0061": 2}', samples.cbor, 'cbor'],
     ['[1e999]', samples.cbor, 'cbor'],
     ['{', samples.cbor, 'cbor'],
     ['18446744073709551616', samples.time, 'number'],

@@ -14,3 +14,19 @@ export function checkUniqueKeys(document: Document): void {
     },
   });
 }
+
+/** The same for valid JSON, whose parser would silently keep the last one. */
+export function checkUniqueNames(json: string): void {
+  const open: Set<string>[] = [];
+  for (const { 0: token, 1: quoted = '', 2: colon, index } of json.matchAll(
+    /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]/g,
+  )) {
+    if (token === '{') open.push(new Set());
+    else if (token === '}') open.pop();
+    else if (colon) {
+      const name = quoted.includes('\\') ? String(JSON.parse(quoted)) : quoted.slice(1, -1);
+      if (open.at(-1)?.has(name)) throw new RepeatedName(index, name);
+      open.at(-1)?.add(name);
+    }
+  }
+}

@@ -1,6 +1,7 @@
 import { asBuffer } from '../../base/memory/buffer';
 import { Misfit } from '../format/format';
 import { JsonBytes } from './json-bytes';
+import { checkUniqueNames } from '../format/unique-keys';
 
 /*
  * The data of MessagePack and CBOR as JSON. Integers keep all digits, 2.0 stays a float, and bytes are `{"$bytes": "<hex>"}`.
@@ -80,6 +81,7 @@ export function fromJson(content: Buffer, revive: (part: unknown) => unknown): u
   const text = content.toString();
   // Its error speaks of the text that the user sees.
   JSON.parse(text);
+  checkUniqueNames(text);
   const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token, at: number) => {
     if (/^-?\d+$/.test(token)) return token.length < 10 ? token : JSON.stringify({ [INTEGER]: token });
     // The libraries would write 1e999 as infinity, and 2.0 as an integer.
