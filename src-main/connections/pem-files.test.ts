@@ -35,6 +35,13 @@ describe('PEM files that were handed in', () => {
     expect(readdirSync(join(folder, 'certificates')).sort()).toEqual([name, 'my.key']);
   });
 
+  it('are found after the data folder has moved', () => {
+    const files = new PemFiles(folder);
+    const key = files.keep('key.pem', 'a secret');
+    const tls = { ca: '/certificates/ca.pem', certificate: null, key, serverName: null, skipVerify: false };
+    expect(files.located({ ...tls, key: join('/former/certificates', basename(key)) })).toEqual(tls);
+  });
+
   it('are kept for their user only, in one folder whatever their name, until no connection uses them', () => {
     const files = new PemFiles(folder);
     const one = files.keep('../../etc/my key.pem', 'a secret');

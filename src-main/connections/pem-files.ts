@@ -7,6 +7,7 @@ import { fileFailure } from '../base/files/file-failure';
 import { refuseForeign } from '../base/files/own-folder';
 import { readRegularSync } from '../base/files/regular-file';
 import { hazardIn } from '../etcd/tls/curves';
+import type { ConnectionRecord } from './records';
 
 /**
  * The PEM files that a window handed in. A page does not learn where a dropped file is, so a copy is kept, readable by
@@ -35,6 +36,16 @@ export class PemFiles {
     return path;
   }
 
+  /** The settings with the present paths of the copies, which change when the data folder moves. */
+  located(tls: ConnectionRecord['tls']): ConnectionRecord['tls'] {
+    const now = (path: string | null) => {
+      if (path === null || basename(dirname(path)) !== basename(this.#folder)) return path;
+      const here = join(this.#folder, basename(path));
+      return isCopy(here) ? here : path;
+    };
+    return { ...tls, ca: now(tls.ca), certificate: now(tls.certificate), key: now(tls.key) };
+  }
+
   /** Removes the copies that no connection uses, and no other files. What cannot be removed stays. */
   prune(used: ReadonlySet<string>): void {
     refuseForeign(this.#folder);
@@ -42,7 +53,7 @@ export class PemFiles {
     if (namesIn(dirname(this.#folder)).some((name) => name.startsWith('connections.broken-'))) return;
     // By name, because the data folder may have had another path.
     const names = new Set([...used].map((path) => basename(path)));
-    for (const name of namesIn(this.#folder)) if (!names.has(name)) removeIfOwn(join(this.#folder, name));
+    for (const name of namesIn(this.#folder)) if (!names.has(name)) removeIfCopy(join(this.#folder, name));
   }
 }
 
@@ -59,11 +70,19 @@ function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 12);
 }
 
-/** The name of a copy begins with the digest of its content. */
-function removeIfOwn(path: string): void {
+/** Whether a file is one of the copies, whose names begin with the digest of their content. */
+function isCopy(path: string): boolean {
+  const digest = /^([\da-f]{12})-/.exec(basename(path))?.[1];
   try {
-    const digest = /^([\da-f]{12})-/.exec(basename(path))?.[1];
-    if (digest && digest === digestOf(readRegularSync(path))) rmSync(path, { force: true });
+    return digest !== undefined && digest === digestOf(readRegularSync(path));
+  } catch {
+    return false;
+  }
+}
+
+function removeIfCopy(path: string): void {
+  try {
+    if (isCopy(path)) rmSync(path, { force: true });
   } catch {
     // The next start tries again.
   }

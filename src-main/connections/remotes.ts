@@ -53,7 +53,7 @@ export class RemoteConnections implements Disposable {
     for (const record of this.#file.content?.connections ?? []) {
       // A file that was edited by hand may have an ID twice: neither connection may be lost at the next save.
       const id = this.#remotes.has(record.id) ? randomUUID() : record.id;
-      this.#remotes.set(id, this.#remote({ ...record, id }));
+      this.#remotes.set(id, this.#remote({ ...record, id, tls: this.#pemFiles.located(record.tls) }));
     }
     // Connections that could not be read still use their files.
     if (!this.#file.problem) this.#pemFiles.prune(this.#usedFiles());

@@ -164,3 +164,11 @@ async function isExecutable(path: string): Promise<boolean> {
     () => false,
   );
 }
+
+/** A downloaded etcd moves with the data folder. Returns its path in `ownFolder` when it is there and no longer at `path`. */
+export async function afterMove(path: string, ownFolder: string): Promise<string> {
+  const home = dirname(path);
+  if (basename(dirname(home)) !== basename(ownFolder) || (await isFile(path))) return path;
+  const moved = join(ownFolder, basename(home), basename(path));
+  return (await isFile(moved)) ? moved : path;
+}

@@ -10,7 +10,7 @@ import type { Jobs } from '../jobs/jobs';
 import type { JobStart } from '../jobs/running-job';
 import { downloadReasonOf, STALL_MS } from './download';
 import type { FoundEtcd, Places } from './find';
-import { findEtcds, inspect, isFile } from './find';
+import { afterMove, findEtcds, inspect, isFile } from './find';
 import { clearStaging, installRelease, removeVersion } from './install';
 import { Prober } from './probe';
 import {
@@ -128,7 +128,7 @@ export class Toolchain implements Disposable {
    * its problem: ETCD_UNUSABLE, ETCD_TOO_OLD, WRONG_ARCHITECTURE, NOT_PERMITTED.
    */
   async resolve(path: string | null): Promise<ResolvedEtcd> {
-    const chosen = await this.#choose(path);
+    const chosen = await this.#choose(path && (await afterMove(path, this.#options.folder)));
     const found = await inspect(chosen, this.#places(), this.#prober);
     if (found.problem) throw new Failure(found.problem.code, found.problem.data);
     return { path: found.path, version: found.version ?? '', etcdctl: found.etcdctl };

@@ -252,6 +252,13 @@ describe('removing a version', () => {
   });
 });
 
+it('a downloaded etcd is found after the data folder has moved', async () => {
+  const path = await machine.fakeEtcd('etcd/3.5.2/etcd', '3.5.2');
+  const toolchain = await machine.open();
+  expect(await toolchain.resolve('/former/etcd/3.5.2/etcd')).toMatchObject({ path });
+  await expect(toolchain.resolve('/former/etcd/3.5.3/etcd')).rejects.toMatchObject({ code: 'ETCD_MISSING' });
+});
+
 function unusable(path: string, reason: BinaryReason): FailureValue {
   return { code: 'ETCD_UNUSABLE', data: { path, reason } };
 }
