@@ -11,7 +11,7 @@ import { ClusterWatch } from './cluster-watch';
 import { KeepRunning } from './keep-running';
 import { livingNodes } from './living-nodes';
 import { refuseFor } from './data-version';
-import { mustLive, refuseOnWindows } from './refusals';
+import { mustLive, refuseHeldData, refuseOnWindows } from './refusals';
 import { DataFaults } from '../membership/data-faults';
 import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
@@ -47,12 +47,15 @@ export class LocalCluster implements Disposable {
     stop: () => this.#runner.stop(),
     start: (node) => this.#runner.start([node]),
     startAlone: (node) => this.#runner.startAlone(node),
-    refuseWithoutEtcd: () => this.#etcd.find(),
+    refuseUnstartable: () => this.#etcd.find().then(() => refuseHeldData(this.nodes, this.#around.table)),
     refuseData: (minor) => refuseFor(minor, this.#record.etcd.version),
     writerOf: (file) => writerOf(file, this.#around.table),
   });
   readonly dataFaults = new DataFaults({
-    during: (name, work) => this.#busy.onNode(name, 'copying', work),
+    during: (name, work) =>
+      this.#busy.onNode(name, 'copying', () =>
+        refuseHeldData([this.node(name)], this.#around.table).then(work),
+      ),
     refuseCopy: (node, folder) => this.#etcd.refuseCopy(node.name, folder),
     kill: (node) => this.#runner.kill(node),
     forgetAnswers: (node) => this.watch.forgetAnswers([node]),
@@ -233,11 +236,12 @@ export class LocalCluster implements Disposable {
   }
 
   /**
-   * Stops the cluster, ends all watching, then calls `remove`, which deletes it. Throws NODE_NOT_ENDED before
+   * Stops the cluster, ends all watching, then calls `remove`, which deletes it. Throws NODE_DATA_IN_USE or NODE_NOT_ENDED before
    * anything is deleted.
    */
   async delete(remove: () => Promise<void>): Promise<void> {
     await this.#busy.onCluster('deleting', async () => {
+      await refuseHeldData(this.nodes, this.#around.table);
       await this.#runner.stop();
       await this.dispose();
       // A write that is still under way would bring the folder back.

@@ -2,6 +2,7 @@ import type { LocalNode } from '../node/node';
 import { isNodeProcess, type NodeIdentity, type ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord } from '../record/record';
+import { asStarted } from './own-processes';
 
 interface LivingNode {
   readonly node: LocalNode;
@@ -20,12 +21,18 @@ export function livingNodes(
 ): readonly LivingNode[] {
   const { path, executable } = etcd;
   return nodes.flatMap((node) => {
-    const { name, dataFolder } = node;
     const runs = node.record.runs ?? null;
-    const identity: NodeIdentity = { name, dataFolder, path, executable, runs };
-    const entry = processes.find(
-      (each) => isNodeProcess(each, identity) && !table.worksElsewhere?.(each.pid, node.folder),
-    );
-    return entry ? [{ node, entry, identity }] : [];
+    for (const entry of processes) {
+      const identity = {
+        name: node.name,
+        dataFolder: asStarted(entry, node.dataFolder),
+        path,
+        executable,
+        runs,
+      };
+      if (isNodeProcess(entry, identity) && !table.worksElsewhere?.(entry.pid, node.folder))
+        return { node, entry, identity };
+    }
+    return [];
   });
 }

@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { readdirSync, realpathSync } from 'node:fs';
+import { basename, isAbsolute, join } from 'node:path';
 import { clusterArgument } from '../process/plan';
 import { hasArgument, isNodeProcess, otherProgram } from '../process/process-entry';
 import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
@@ -22,8 +22,8 @@ export function ownProcesses(
   const own = processes.filter(({ command }) => hasArgument(command, clusterArgument(basename(folder))));
   if (own.length === 0) return [];
   return foldersIn(folder).flatMap((name) => {
-    const dataFolder = join(folder, name, 'data');
     for (const entry of own) {
+      const dataFolder = asStarted(entry, join(folder, name, 'data'));
       const unknown = { name, dataFolder, path: '', executable: '', runs: null };
       const identity = { ...unknown, runs: otherProgram(entry, unknown) };
       const isOurs = isNodeProcess(entry, identity) && !table.worksElsewhere?.(entry.pid, join(folder, name));
@@ -31,6 +31,19 @@ export function ownProcesses(
     }
     return [];
   });
+}
+
+/** A node's data folder as the process names it. That path differs when the cluster has moved since, and a link leads to it. */
+export function asStarted({ command }: ProcessEntry, dataFolder: string): string {
+  const words = command.kind === 'arguments' ? command.all : command.line.split(/ (?=--)/);
+  const named = words.find((word) => word.startsWith('--data-dir='))?.slice('--data-dir='.length) ?? '';
+  const real = (path: string) =>
+    join(realpathSync(join(path, '../..')), basename(join(path, '..')), basename(path));
+  try {
+    return isAbsolute(named) && real(named) === real(dataFolder) ? named : dataFolder;
+  } catch {
+    return dataFolder;
+  }
 }
 
 /** The names of the folders in a cluster's folder; empty when it cannot be read. */

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { needsSnapshot } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
-import { folderHolder } from '../process/folder-holder';
 import type { OpenLog } from '../node/log-file';
 import { closeLog } from '../node/log-file';
 import type { LocalNode } from '../node/node';
@@ -17,6 +16,7 @@ import { databaseOf, minorIn } from '../data/data-says';
 import { eraseBlankLog } from '../data/missing-data';
 import { clusterIdIn, peerUrlsIn } from '../data/whose-data';
 import { joinedCluster } from './lost-data';
+import { refuseHeldData } from './refusals';
 
 export interface StartOptions {
   /** All nodes of the cluster, also those that are not to be started. */
@@ -118,8 +118,7 @@ function orThrow(bugs: readonly unknown[], failures: Failure[]): Failure[] {
  * as `refuseDataOfOthers`.
  */
 async function checkNode(node: LocalNode, { all, reserved, table }: StartOptions): Promise<void> {
-  const pid = await folderHolder(node.dataFolder, table);
-  if (pid !== null) throw new Failure('NODE_DATA_IN_USE', { node: node.name, path: node.dataFolder, pid });
+  await refuseHeldData([node], table);
   refuseDataOfOthers(node, all);
   const { clientPort, peerPort } = node.record;
   const taken = reserved && (await takenPort([clientPort, peerPort], { reserved }));

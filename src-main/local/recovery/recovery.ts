@@ -38,8 +38,8 @@ export interface Recovered {
   readonly start: (node: LocalNode) => Promise<void>;
   /** Starts a node that forgets the other members. */
   readonly startAlone: (node: LocalNode) => Promise<void>;
-  /** Throws ETCD_GONE or ETCD_UNUSABLE when no node could start again. */
-  readonly refuseWithoutEtcd: () => Promise<unknown>;
+  /** Throws ETCD_GONE, ETCD_UNUSABLE or NODE_DATA_IN_USE when the nodes could not start again. */
+  readonly refuseUnstartable: () => Promise<unknown>;
   /** Throws ETCD_DOWNGRADE or ETCD_STEPWISE for data of that version that the cluster's etcd must not have. */
   readonly refuseData: (minor: string | null) => void;
   /** The process that has the database of a data folder open; null for none, and for other files. */
@@ -68,7 +68,7 @@ export class Recovery {
     const { during, nodes, record, refuseData, startAlone, stop } = this.#cluster;
     await during('starting', async () => {
       refuseWithoutData(node, nodes());
-      await this.#cluster.refuseWithoutEtcd();
+      await this.#cluster.refuseUnstartable();
       if (await hasQuorum(nodes())) throw new Failure('RECOVERY_NOT_NEEDED', {});
       const tool = new SnapshotTool(record().etcd);
       await this.#begin(node, async (aside) => {
@@ -122,7 +122,7 @@ export class Recovery {
       try {
         if (fingerprint !== undefined && fingerprint !== (await fingerprintOf(file)))
           throw new Failure('SNAPSHOT_CHANGED', { path: file });
-        await this.#cluster.refuseWithoutEtcd();
+        await this.#cluster.refuseUnstartable();
         await this.#begin(first, () => move(made, first.dataFolder));
       } finally {
         await erase(made);

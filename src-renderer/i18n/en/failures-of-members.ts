@@ -63,7 +63,7 @@ export default {
   },
   NODE_DATA_IN_USE: {
     what: 'The data of node {node} is in use by another program (process {pid}): {path}.',
-    next: 'End that process, then start the node again. Two etcd processes on one data folder would destroy it.',
+    next: 'End that process, then try again. Two etcd processes on one data folder would destroy it.',
   },
   NODE_DATA_OF_OTHER: {
     what: 'The data of node {node} is a copy of the data of {other}: {path}. Quorate does not start a node on it: two nodes that are the same member would damage the cluster.',

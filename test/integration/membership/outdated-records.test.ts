@@ -1,0 +1,116 @@
+import { mkdir, readFile, rename, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { findPorts, portIsFree } from '../../../src-main/local/process/ports';
+import type { ClusterRecord } from '../../../src-main/local/record/record';
+import { etcdFolders } from '../../support/etcd/etcd';
+import { allNodes, clusterOf, LocalFixture, nodeOf, pidOf, plan } from '../../support/local-clusters';
+
+describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
+  let fixture: LocalFixture;
+  beforeEach(async () => {
+    fixture = await LocalFixture.make(etcd);
+  });
+  afterEach(() => fixture.dispose());
+
+  it('from an older copy is corrected by its nodes, running or not, so none is left behind', async () => {
+    const first = await fixture.open();
+    const id = await first.create(plan(1));
+    await allNodes(first, id, 'up');
+    const file = join(fixture.folder, id, 'cluster.json');
+    const older = await readFile(file);
+    await first.setKeepRunning(id, true);
+    await allNodes(first, id, 'up');
+    const port = await findPorts(nodeOf(first, id, 'n1').peerPort + 1, { count: 2, reserved: new Map() });
+    await first.moveNode(id, 'n1', port);
+    await allNodes(first, id, 'up');
+    await first.addNode(id, false);
+    await allNodes(first, id, 'up');
+    const ports = clusterOf(first, id).nodes.map(({ clientPort }) => clientPort);
+    await fixture.close();
+    await writeFile(file, older);
+
+    const second = await fixture.open();
+    expect(clusterOf(second, id).nodes.map(({ clientPort }) => clientPort)).toEqual(ports);
+    await allNodes(second, id, 'up');
+    await fixture.close();
+    for (const each of ports) expect(await portIsFree(each)).toBe(true);
+
+    await writeFile(file, older);
+    expect(nodeOf(await fixture.open(), id, 'n2').clientPort).toBe(ports[1]);
+  });
+
+  it('with other ports and another etcd than its nodes have still finds them', async () => {
+    const first = await fixture.open();
+    const id = await first.create(plan(2));
+    await allNodes(first, id, 'up');
+    const ports = clusterOf(first, id).nodes.map(({ peerPort }) => peerPort);
+    await fixture.close();
+    async function reopenWith(change: (record: ClusterRecord) => Partial<ClusterRecord>) {
+      const file = join(fixture.folder, id, 'cluster.json');
+      const record = JSON.parse(await readFile(file, 'utf8')) as ClusterRecord;
+      await writeFile(file, JSON.stringify({ ...record, ...change(record) }));
+      return fixture.open();
+    }
+
+    const second = await reopenWith(({ nodes }) => ({
+      keepRunning: true,
+      nodes: nodes.map((node, at) => ({ ...node, clientPort: 2 * at + 1, peerPort: 2 * at + 2 })),
+    }));
+    expect(clusterOf(second, id).nodes.map(({ peerPort }) => peerPort)).toEqual(ports);
+    await second.start(id);
+    await allNodes(second, id, 'up');
+    await fixture.close();
+
+    const third = await reopenWith((old) => ({ etcd: { ...old.etcd, path: '/old', executable: '/old' } }));
+    await allNodes(third, id, 'up');
+    await third.stop(id);
+    for (const each of ports) expect(await portIsFree(each)).toBe(true);
+  });
+
+  it('that lacks a member never gives its ports to a node', async () => {
+    const clusters = await fixture.open();
+    const id = await clusters.create(plan(1));
+    await allNodes(clusters, id, 'up');
+    const port = await findPorts(nodeOf(clusters, id, 'n1').peerPort + 1, { count: 2, reserved: new Map() });
+    const url = `--peer-urls=http://127.0.0.1:${port + 1}`;
+    await fixture.etcdctl(clusterOf(clusters, id), 'member', 'add', 'other', '--learner', url);
+    await expect(clusters.moveNode(id, 'n1', port)).rejects.toMatchObject({ code: 'PORT_TAKEN' });
+    await expect(clusters.addNode(id, false)).rejects.toMatchObject({ code: 'TOO_MANY_LEARNERS' });
+  });
+
+  it('that lacks a node never gives its data to a new one', async () => {
+    const clusters = await fixture.open();
+    const id = await clusters.create(plan(1));
+    await allNodes(clusters, id, 'up');
+    await mkdir(join(fixture.folder, id, 'n2/data/member'), { recursive: true });
+    expect(await clusters.addNode(id, false)).toBe('n3');
+  });
+
+  it.runIf(process.platform === 'linux')(
+    'that moves while its node runs is not deleted, and finds the node through a link',
+    async ({ onTestFinished }) => {
+      const first = await fixture.open();
+      const id = await first.create(plan(1));
+      await allNodes(first, id, 'up');
+      await first.setKeepRunning(id, true);
+      await allNodes(first, id, 'up');
+      const pid = pidOf(nodeOf(first, id, 'n1'));
+      await fixture.close();
+      const moved = await LocalFixture.make(etcd);
+      onTestFinished(() => moved.dispose());
+      await rename(join(fixture.folder, id), join(moved.folder, id));
+      const second = await moved.open();
+      await expect(second.remove(id, 'local')).rejects.toMatchObject({
+        code: 'NODE_DATA_IN_USE',
+        data: { pid },
+      });
+      await moved.close();
+
+      await symlink(join(moved.folder, id), join(fixture.folder, id));
+      const third = await moved.open();
+      expect(pidOf(nodeOf(third, id, 'n1'))).toBe(pid);
+      await third.remove(id, 'local');
+    },
+  );
+});
