@@ -29,7 +29,10 @@ vi.mock('../../connection/current', () => ({ useConnection: () => shown }));
 vi.mock('../../connection/remotes', () => ({ useRemotes: () => ({}) }));
 vi.mock('../../members/members', () => ({ useMembers: () => members }));
 
-beforeEach(() => setActivePinia(createPinia()));
+beforeEach(() => {
+  setActivePinia(createPinia());
+  members.error = null;
+});
 
 /** The headline, and what the middle of the ring says about the leader. */
 function saidOf(state: MembersState): readonly [string | undefined, ClusterParts['vacancy'] | undefined] {
@@ -60,4 +63,9 @@ it('a learner alone does not make the leader a stranger: it cannot list the memb
   const [id] = memberIds;
   const state = { ...sampleMembers([learner]), leader: { memberId: id, name: id, term: '7' } };
   expect(saidOf(state)).toEqual([`${id} leads (term 7)`, null]);
+});
+
+it('a connection that cannot be opened is not "connecting"', () => {
+  members.error = new Error('no certificate');
+  expect(saidOf(sampleMembers([]))[0]).toBe('Not connected');
 });

@@ -1,4 +1,4 @@
-import { Lock, ShieldOff, UserRound } from '@lucide/vue';
+import { CircleAlert, Lock, ShieldOff, UserRound } from '@lucide/vue';
 import type { RemoteConnection } from '@shared/contract/connections';
 import { computed, ref, watch } from 'vue';
 import { useConnection } from '../../connection/current';
@@ -71,7 +71,9 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
       menuLabel: t('connections.remote.menu', { name }),
       menu: actions.menu(remote),
       badges: badgesOf(remote),
-      story: storyOf(members.state, leader.value),
+      story: members.error
+        ? [{ icon: CircleAlert, tone: 'text-danger', text: t('connections.remote.unconnected') }]
+        : storyOf(members.state, leader.value),
       ringLabel: t('connections.remote.ring', { name }),
       linkTrouble: () => null,
       vacancy: members.state && !members.state.leader ? vacancyOf(members.state.rows) : null,

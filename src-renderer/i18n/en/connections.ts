@@ -160,6 +160,7 @@ export default {
     insecureHint: 'Certificates are not verified: anyone in between can read and change everything.',
     refresh: 'Refresh now',
     connecting: 'Connecting to the endpoints…',
+    unconnected: 'Not connected',
     dead: 'Unreachable: no endpoint answers',
     signIn: 'Sign in…',
     signInTitle: 'You need to sign in',

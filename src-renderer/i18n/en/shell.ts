@@ -74,6 +74,8 @@ export default {
     asking: 'asking…',
     askingHint: 'No member has answered this window yet',
     signIn: 'sign-in needed',
+    unconnected: 'not connected',
+    unconnectedHint: 'This connection cannot be used. The reason is under Cluster.',
     unreachable: 'unreachable',
     unreachableHint: 'No endpoint of this connection answers. The reasons are under Cluster.',
     signInHint: 'Quorate needs a user and a password to show this cluster. Edit the connection to sign in.',

@@ -61,6 +61,7 @@ const isAsking = computed(() =>
 );
 /** Why nothing is known of what the members do: none was heard yet, they refuse the user, or none can be reached. */
 const silence = computed(() => {
+  if (connection.remote && members.failure) return 'unconnected';
   if (running.value && isAsking.value) return 'asking';
   const condition = connection.remote ? conditionOf(members.state) : null;
   if (condition?.kind !== 'dead') return null;
