@@ -282,7 +282,7 @@ export class LocalCluster implements Disposable {
     const tuning = { ...this.#record.tuning, extraFlags };
     checkTuning(tuning, this.nodes.length);
     await this.change({ tuning });
-    for (const node of this.nodes) node.noteNewFlags();
+    for (const node of this.nodes) node.forgetTrouble('flag-unknown');
   }
 
   /** Reads the version of the data again, unless a node runs. */

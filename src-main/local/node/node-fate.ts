@@ -32,11 +32,6 @@ export function lackedPort(ended: Ended): boolean {
   return ended.kind === 'exited' && ended.reason?.trouble === 'port-taken';
 }
 
-/** Whether the node is down because etcd refused one of its flags. */
-export function refusedFlag(ended: Ended): boolean {
-  return ended.kind === 'exited' && ended.reason?.trouble === 'flag-unknown';
-}
-
 /** How many log lines are shown with a failure. */
 const TAIL_LINES = 30;
 /** A disk with less free space counts as full: etcd cannot even log the problem on the same disk. Bytes. */

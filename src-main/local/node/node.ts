@@ -15,7 +15,7 @@ import { type Health, nextHealth } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
 import type { Ended, Intent } from './node-fate';
-import { endedAs, fateOf, lackedPort, refusedFlag, saysRemoved } from './node-fate';
+import { endedAs, fateOf, lackedPort, saysRemoved } from './node-fate';
 import { endProcess } from '../process/end-process';
 import type { ProcessEnd } from '../process/node-process';
 import { NodeProcess } from '../process/node-process';
@@ -247,9 +247,9 @@ export class LocalNode {
     this.#events.changed();
   }
 
-  /** A flag that etcd refused says nothing about the next start any more. */
-  noteNewFlags(): void {
-    if (this.lives || !refusedFlag(this.#ended)) return;
+  /** If it ended with this trouble, it counts as stopped, because the cause is gone. */
+  forgetTrouble(trouble: Reason['trouble']): void {
+    if (this.lives || this.#ended.kind !== 'exited' || this.#ended.reason?.trouble !== trouble) return;
     this.#keep({ kind: 'stopped' });
     this.#events.recordChanged();
     this.#events.changed();

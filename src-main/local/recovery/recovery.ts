@@ -18,8 +18,8 @@ import { SnapshotTool } from './snapshot-tool';
 /** The first node reads all of its database, and then waits for up to two election timeouts of 50 s at most. Milliseconds. */
 const SERVES_WITHIN_MS = 180_000;
 
-/** Only a crafted file has a higher revision. Later restores must not go above it, or their revisions would overflow. */
-const MOST_RAISED = 2n ** 62n;
+/** Only a crafted file has a higher revision. It leaves room for later restores, each of which raises the revisions. */
+const MOST_RAISED = 2n ** 61n;
 
 /** What it needs of its cluster. */
 export interface Recovered {
@@ -96,8 +96,7 @@ export class Recovery {
   /** What a snapshot file holds. Throws as `fromSnapshot`. */
   async look(file: string): Promise<SnapshotFile> {
     const fingerprint = await fingerprintOf(file);
-    await this.#refuse(file);
-    const { revision, keys, minor, hasAuth } = await contentsOf(file);
+    const { revision, keys, minor, hasAuth } = await this.#checked(file);
     const { etcd } = this.#cluster.record();
     const raises = await new SnapshotTool(etcd).raises();
     const isDowngrading = minor !== null && compareMinors(minor, etcd.version) < 0 && goesDownTo(minor, file);
@@ -116,14 +115,17 @@ export class Recovery {
     const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
     if (!first) return;
     await during('starting', async () => {
-      await this.#refuse(file);
-      const behind = this.#raisedTo && this.#raisedTo - (await contentsOf(file)).revision;
+      const behind = this.#raisedTo - (await this.#checked(file)).revision;
       const made = await this.#make(file, first, new SnapshotTool(record().etcd), behind > 0n ? behind : 0n);
       try {
         if (fingerprint !== undefined && fingerprint !== (await fingerprintOf(file)))
           throw new Failure('SNAPSHOT_CHANGED', { path: file });
         await this.#cluster.refuseUnstartable();
         await this.#begin(first, () => move(made, first.dataFolder));
+      } catch (error) {
+        // What etcd could not read was the snapshot, not the data that the node has back.
+        if (isFailure(error) && error.code === 'RECOVERY_UNDONE') first.forgetTrouble('data-corrupt');
+        throw error;
       } finally {
         await erase(made);
       }
@@ -154,7 +156,8 @@ export class Recovery {
     return BigInt(this.#cluster.record().raisedTo ?? 0);
   }
 
-  async #refuse(file: string): Promise<void> {
+  /** The contents of a file that this cluster can be restored from. */
+  async #checked(file: string): ReturnType<typeof contentsOf> {
     const isFolder = (await stat(file).catch(() => null))?.isDirectory() ?? false;
     if (isFolder) throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     const pid = await this.#cluster.writerOf(file);
@@ -164,6 +167,10 @@ export class Recovery {
     if (written !== null && (kind === 'older' || kind === 'stepwise'))
       throw new Failure('SNAPSHOT_OF_OTHER_VERSION', { path: file, written, version });
     await refuseDamaged(file);
+    const contents = await contentsOf(file);
+    if (contents.revision < 0n || contents.revision > MOST_RAISED)
+      throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
+    return contents;
   }
 
   /** Makes the data of a node that begins a new cluster; returns its folder, which lies beside that of the node. */

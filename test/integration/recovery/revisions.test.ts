@@ -44,16 +44,17 @@ it.each(etcdFolders())(
 );
 
 it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0))(
-  'a snapshot near the highest revision does not spoil later restores, with etcd $version',
+  'a snapshot near the highest revision is refused, and does not spoil later restores, with etcd $version',
   async (etcd) => {
     const { clusters, id, file, billions } = await withSnapshot(etcd);
     const flags = [
       `--data-dir=${file}.data`,
-      `--bump-revision=${2n ** 63n - 1_500_000_000n}`,
+      `--bump-revision=${2n ** 62n - 1_500_000_000n}`,
       '--mark-compacted',
     ];
     execFileSync(join(etcd.folder, 'etcdutl'), ['snapshot', 'restore', file, ...flags], { stdio: 'ignore' });
-    await clusters.restore(id, join(`${file}.data`, 'member', 'snap', 'db'));
+    const crafted = join(`${file}.data`, 'member', 'snap', 'db');
+    await expect(clusters.restore(id, crafted)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
     await clusters.restore(id, file);
     expect(await billions()).toBe(1);
   },
