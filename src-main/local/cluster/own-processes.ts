@@ -1,5 +1,5 @@
 import { readdirSync, realpathSync } from 'node:fs';
-import { basename, isAbsolute, join } from 'node:path';
+import { basename, isAbsolute, join, relative } from 'node:path';
 import { clusterArgument } from '../process/plan';
 import { hasArgument, isNodeProcess, otherProgram } from '../process/process-entry';
 import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
@@ -33,12 +33,17 @@ export function ownProcesses(
   });
 }
 
-/** A node's data folder as the process names it. That path differs when the cluster has moved since, and a link leads to it. */
+/**
+ * A node's data folder as the process names it. That path differs when all clusters have moved since, and a link leads to them.
+ * A link to a single cluster does not count, because the host of another data folder may be running it.
+ */
 export function asStarted({ command }: ProcessEntry, dataFolder: string): string {
   const words = command.kind === 'arguments' ? command.all : command.line.split(/ (?=--)/);
   const named = words.find((word) => word.startsWith('--data-dir='))?.slice('--data-dir='.length) ?? '';
-  const real = (path: string) =>
-    join(realpathSync(join(path, '../..')), basename(join(path, '..')), basename(path));
+  const real = (path: string) => {
+    const clusters = join(path, '../../..');
+    return join(realpathSync(clusters), relative(clusters, path));
+  };
   try {
     return isAbsolute(named) && real(named) === real(dataFolder) ? named : dataFolder;
   } catch {

@@ -1,4 +1,4 @@
-import { mkdir, readFile, rename, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { findPorts, portIsFree } from '../../../src-main/local/process/ports';
@@ -88,7 +88,7 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
   });
 
   it.runIf(process.platform === 'linux')(
-    'that moves while its node runs is not deleted, and finds the node through a link',
+    'that moves while its node runs is not deleted, and finds the node through a link to all clusters',
     async ({ onTestFinished }) => {
       const first = await fixture.open();
       const id = await first.create(plan(1));
@@ -108,6 +108,11 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
       await moved.close();
 
       await symlink(join(moved.folder, id), join(fixture.folder, id));
+      expect(nodeOf(await moved.open(), id, 'n1').state.kind).toBe('exited');
+      await moved.close();
+
+      await rm(fixture.folder, { recursive: true });
+      await symlink(moved.folder, fixture.folder);
       const third = await moved.open();
       expect(pidOf(nodeOf(third, id, 'n1'))).toBe(pid);
       await third.remove(id, 'local');
