@@ -117,6 +117,7 @@ describe('the rule for saving', () => {
     ['{"a": 18446744073709551616}', samples.msgpack, 'msgpack'],
     ['{"$bytes": "xy"}', samples.cbor, 'cbor'],
     ['{"a": {"b": 1}, "\\u0061": 2}', samples.cbor, 'cbor'],
+    ['["\\ud83d"]', samples.msgpack, 'msgpack'],
     ['[1e999]', samples.cbor, 'cbor'],
     ['{', samples.cbor, 'cbor'],
     ['18446744073709551616', samples.time, 'number'],

@@ -83,6 +83,8 @@ export function fromJson(content: Buffer, revive: (part: unknown) => unknown): u
   JSON.parse(text);
   checkUniqueNames(text);
   const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token, at: number) => {
+    // UTF-8 has no form for half a surrogate pair.
+    if (/\\ud/i.test(token) && /\p{Cs}/u.test(String(JSON.parse(token)))) throw new Misfit(at);
     if (/^-?\d+$/.test(token)) return token.length < 10 ? token : JSON.stringify({ [INTEGER]: token });
     // The libraries would write 1e999 as infinity, and 2.0 as an integer.
     if (Math.abs(Number(token)) === Infinity) throw new Misfit(at, token);

@@ -75,6 +75,7 @@ it('removing the member of a oneof does not bring back one that it overrode', ()
 });
 
 it('a long integer needs no quotes to stay exact', () => {
+  expect(data(saved('{"id": 9007199254740993.0}'))).toEqual({ id: '9007199254740993' });
   expect(data(saved('{"id": 9007199254740993, "my_name": "9007199254740993"}'))).toEqual({
     id: '9007199254740993',
     myName: '9007199254740993',

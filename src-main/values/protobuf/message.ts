@@ -51,9 +51,10 @@ function leastLength(json: JsonValue, depth: number): number {
 
 /** Quotes the integers that `JSON.parse` would round. Protobuf's JSON takes every number as a string, too. */
 function withExactIntegers(json: string): string {
-  return json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|[-+.\deE]+/g, (token) =>
-    /^-?\d{16,20}$/.test(token) && BigInt(token) !== BigInt(Number(token)) ? `"${token}"` : token,
-  );
+  return json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|[-+.\deE]+/g, (token) => {
+    const digits = /^(-?\d{16,20})(?:\.0+)?$/.exec(token)?.[1];
+    return digits && BigInt(digits) !== BigInt(Number(digits)) ? `"${digits}"` : token;
+  });
 }
 
 function bytesOf(json: string, { type, registry }: BoundType): Buffer {
