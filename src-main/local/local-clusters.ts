@@ -26,7 +26,7 @@ import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { Supervisor } from './cluster/supervisor';
-import { etcdUsers } from './cluster/own-etcd';
+import { etcdUsers, withLocatedEtcd } from './cluster/own-etcd';
 import { correctedRecord } from './cluster/outdated-record';
 import { ownProcesses } from './cluster/own-processes';
 import { UnreadableCluster } from './cluster/unreadable-cluster';
@@ -36,6 +36,7 @@ export interface LocalClustersOptions {
   readonly folder: string;
   readonly toolchain: {
     resolve(path: string | null): Promise<{ readonly path: string; readonly version: string }>;
+    locate?(path: string): Promise<string>;
   };
   /** Kept up to date: the names of the clusters that use an etcd, by its path. */
   readonly users: LiveValue<ReadonlyMap<string, readonly string[]>>;
@@ -332,11 +333,13 @@ export class LocalClusters implements Disposable {
   }
 
   async #adopt({ records, unreadable }: ReadRecords): Promise<void> {
+    const locate = async (path: string) => (await this.#options.toolchain.locate?.(path)) ?? path;
+    const located = await Promise.all(records.map((record) => withLocatedEtcd(record, locate)));
     const processes = await this.#processes();
     const around = { table: this.#table, changed: () => this.#publish() };
     this.#unreadable = unreadable.map((each) => new UnreadableCluster(each, processes, around));
     this.#publish();
-    for (const record of records) {
+    for (const record of located) {
       const folder = this.#store.folderOf(record.id);
       const running = ownProcesses(folder, processes, this.#table);
       this.#add(correctedRecord(record, folder, running)).adopt(processes);

@@ -165,10 +165,11 @@ async function isExecutable(path: string): Promise<boolean> {
   );
 }
 
-/** A downloaded etcd moves with the data folder. Returns its path in `ownFolder` when it is there and no longer at `path`. */
+/** A downloaded etcd moves with the data folder. Returns its path in `ownFolder` if it is there, and `path` is gone or in another data folder. */
 export async function afterMove(path: string, ownFolder: string): Promise<string> {
   const home = dirname(path);
-  if (basename(dirname(home)) !== basename(ownFolder) || (await isFile(path))) return path;
+  if (basename(dirname(home)) !== basename(ownFolder)) return path;
+  if ((await isFile(path)) && !(await isFile(join(home, '../../format')))) return path;
   const moved = join(ownFolder, basename(home), basename(path));
   return (await isFile(moved)) ? moved : path;
 }

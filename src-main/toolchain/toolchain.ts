@@ -128,10 +128,15 @@ export class Toolchain implements Disposable {
    * its problem: ETCD_UNUSABLE, ETCD_TOO_OLD, WRONG_ARCHITECTURE, NOT_PERMITTED.
    */
   async resolve(path: string | null): Promise<ResolvedEtcd> {
-    const chosen = await this.#choose(path && (await afterMove(path, this.#options.folder)));
+    const chosen = await this.#choose(path);
     const found = await inspect(chosen, this.#places(), this.#prober);
     if (found.problem) throw new Failure(found.problem.code, found.problem.data);
     return { path: found.path, version: found.version ?? '', etcdctl: found.etcdctl };
+  }
+
+  /** Where an etcd that was saved as `path` is now; see `afterMove`. */
+  locate(path: string): Promise<string> {
+    return afterMove(path, this.#options.folder);
   }
 
   /** Scans every place again. Never rejects. */

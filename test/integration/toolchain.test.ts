@@ -255,8 +255,9 @@ describe('removing a version', () => {
 it('a downloaded etcd is found after the data folder has moved', async () => {
   const path = await machine.fakeEtcd('etcd/3.5.2/etcd', '3.5.2');
   const toolchain = await machine.open();
-  expect(await toolchain.resolve('/former/etcd/3.5.2/etcd')).toMatchObject({ path });
-  await expect(toolchain.resolve('/former/etcd/3.5.3/etcd')).rejects.toMatchObject({ code: 'ETCD_MISSING' });
+  expect(await toolchain.locate('/former/etcd/3.5.2/etcd')).toBe(path);
+  for (const other of ['/former/etcd/3.5.3/etcd', await machine.fakeEtcd('opt/etcd/3.5.2/etcd', '3.5.2')])
+    expect(await toolchain.locate(other)).toBe(other);
 });
 
 function unusable(path: string, reason: BinaryReason): FailureValue {

@@ -24,3 +24,20 @@ export function etcdUsers(clusters: readonly Cluster[]): ReadonlyMap<string, rea
       users.set(path, [...(users.get(path) ?? []), name]);
   return users;
 }
+
+/** The record with the present paths of its etcds, which change when the data folder moves. */
+export async function withLocatedEtcd(
+  record: ClusterRecord,
+  locate: (path: string) => Promise<string>,
+): Promise<ClusterRecord> {
+  async function located(etcd: ClusterRecord['etcd']): Promise<ClusterRecord['etcd']> {
+    const path = await locate(etcd.path);
+    return path === etcd.path ? etcd : { ...etcd, path, executable: path };
+  }
+  const { etcd, before } = record;
+  return {
+    ...record,
+    etcd: await located(etcd),
+    before: before && { ...before, etcd: await located(before.etcd) },
+  };
+}
