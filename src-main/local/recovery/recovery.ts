@@ -18,8 +18,10 @@ import { SnapshotTool } from './snapshot-tool';
 /** The first node reads all of its database, and then waits for up to two election timeouts of 50 s at most. Milliseconds. */
 const SERVES_WITHIN_MS = 180_000;
 
-/** Only a crafted file has a higher revision. It leaves room for later restores, each of which raises the revisions. */
-const MOST_RAISED = 2n ** 61n;
+/** Only a crafted file has a higher revision. Later restores do not follow it, so an honest file brings the cluster back. */
+const MOST_RAISED = 2n ** 53n;
+/** A file with a higher revision is refused, because raising it could make it impossible. */
+const MOST_RESTORED = 2n ** 61n;
 
 /** What it needs of its cluster. */
 export interface Recovered {
@@ -168,7 +170,7 @@ export class Recovery {
       throw new Failure('SNAPSHOT_OF_OTHER_VERSION', { path: file, written, version });
     await refuseDamaged(file);
     const contents = await contentsOf(file);
-    if (contents.revision < 0n || contents.revision > MOST_RAISED)
+    if (contents.revision < 0n || contents.revision > MOST_RESTORED)
       throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     return contents;
   }

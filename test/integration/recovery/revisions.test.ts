@@ -44,17 +44,23 @@ it.each(etcdFolders())(
 );
 
 it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0))(
-  'a snapshot near the highest revision is refused, and does not spoil later restores, with etcd $version',
+  'a snapshot near the highest revision is refused, or does not spoil later restores, with etcd $version',
   async (etcd) => {
     const { clusters, id, file, billions } = await withSnapshot(etcd);
-    const flags = [
-      `--data-dir=${file}.data`,
-      `--bump-revision=${2n ** 62n - 1_500_000_000n}`,
-      '--mark-compacted',
-    ];
-    execFileSync(join(etcd.folder, 'etcdutl'), ['snapshot', 'restore', file, ...flags], { stdio: 'ignore' });
-    const crafted = join(`${file}.data`, 'member', 'snap', 'db');
-    await expect(clusters.restore(id, crafted)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
+    function below(power: bigint): string {
+      const folder = `${file}.${power}`;
+      const flags = [
+        `--data-dir=${folder}`,
+        `--bump-revision=${2n ** power - 1_500_000_000n}`,
+        '--mark-compacted',
+      ];
+      execFileSync(join(etcd.folder, 'etcdutl'), ['snapshot', 'restore', file, ...flags], {
+        stdio: 'ignore',
+      });
+      return join(folder, 'member', 'snap', 'db');
+    }
+    await expect(clusters.restore(id, below(62n))).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
+    await clusters.restore(id, below(61n));
     await clusters.restore(id, file);
     expect(await billions()).toBe(1);
   },
