@@ -36,6 +36,7 @@ export interface LocalClustersOptions {
   readonly folder: string;
   readonly toolchain: {
     resolve(path: string | null): Promise<{ readonly path: string; readonly version: string }>;
+    /** Where a saved etcd is now; at the same path by default. */
     locate?(path: string): Promise<string>;
   };
   /** Kept up to date: the names of the clusters that use an etcd, by its path. */

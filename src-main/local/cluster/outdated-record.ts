@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { peerUrlsIn } from '../data/whose-data';
 import { portIn } from '../process/plan';
-import { type Command, otherProgram } from '../process/process-entry';
+import { type Command, flagValue, otherProgram } from '../process/process-entry';
 import { areValidNodes, type ClusterRecord, type NodeRecord } from '../record/record';
 import { foldersIn, type OwnProcess } from './own-processes';
 
@@ -64,8 +64,7 @@ function stoppedNode(folder: string, name: string): NodeRecord | null {
 function addressOf(
   command: Command,
 ): Pick<NodeRecord, 'clientPort' | 'peerPort' | 'listensAt' | 'hasPeerTls'> | null {
-  const words = command.kind === 'arguments' ? command.all : command.line.split(' ');
-  const urlOf = (flag: string) => words.find((word) => word.startsWith(`--${flag}-urls=`)) ?? '';
+  const urlOf = (flag: string) => flagValue(command, `${flag}-urls`);
   const portOf = (flag: string) => portIn(urlOf(flag));
   const [clientPort, peerPort] = [portOf('listen-client'), portOf('initial-advertise-peer')];
   if (!clientPort || !peerPort) return null;
@@ -74,6 +73,6 @@ function addressOf(
     clientPort,
     peerPort,
     listensAt: listensAt === peerPort ? undefined : listensAt,
-    hasPeerTls: urlOf('listen-peer').includes('=https:') || undefined,
+    hasPeerTls: urlOf('listen-peer').startsWith('https:') || undefined,
   };
 }

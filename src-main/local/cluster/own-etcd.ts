@@ -1,3 +1,4 @@
+import { realpath } from 'node:fs/promises';
 import type { Cluster } from '@shared/contract/local';
 import { Failure, isFailure } from '../../base/failure';
 import type { ClusterRecord } from '../record/record';
@@ -32,7 +33,7 @@ export async function withLocatedEtcd(
 ): Promise<ClusterRecord> {
   async function located(etcd: ClusterRecord['etcd']): Promise<ClusterRecord['etcd']> {
     const path = await locate(etcd.path);
-    return path === etcd.path ? etcd : { ...etcd, path, executable: path };
+    return path === etcd.path ? etcd : { ...etcd, path, executable: await realpath(path).catch(() => path) };
   }
   const { etcd, before } = record;
   return {

@@ -1,7 +1,7 @@
 import { readdirSync, realpathSync } from 'node:fs';
 import { basename, isAbsolute, join, relative } from 'node:path';
 import { clusterArgument } from '../process/plan';
-import { hasArgument, isNodeProcess, otherProgram } from '../process/process-entry';
+import { flagValue, hasArgument, isNodeProcess, otherProgram } from '../process/process-entry';
 import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 
@@ -38,8 +38,7 @@ export function ownProcesses(
  * A link to a single cluster does not count, because the host of another data folder may be running it.
  */
 export function asStarted({ command }: ProcessEntry, dataFolder: string): string {
-  const words = command.kind === 'arguments' ? command.all : command.line.split(/ (?=--)/);
-  const named = words.find((word) => word.startsWith('--data-dir='))?.slice('--data-dir='.length) ?? '';
+  const named = flagValue(command, 'data-dir');
   const real = (path: string) => {
     const clusters = join(path, '../../..');
     return join(realpathSync(clusters), relative(clusters, path));

@@ -2,7 +2,12 @@ import type { HostAction } from '@shared/contract/base/reasons';
 import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 import { folderHolder } from '../process/folder-holder';
+import { clusterArgument, portIn } from '../process/plan';
+import { flagValue, hasArgument } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
+import { portsOf } from '../record/ports-of';
+import type { ClusterRecord } from '../record/record';
+import { asStarted } from './own-processes';
 
 /** The node, or NODE_NOT_RUNNING when it has no process. */
 export function mustLive(node: LocalNode): LocalNode {
@@ -16,10 +21,32 @@ export function refuseOnWindows(action: HostAction): void {
   if (platform === 'win32') throw new Failure('UNSUPPORTED_HERE', { action, platform });
 }
 
-/** Throws NODE_DATA_IN_USE when a process has the data of a node open that does not run. */
+/** Throws NODE_DATA_IN_USE when one of the nodes does not run, but some process has its data open. */
 export async function refuseHeldData(nodes: readonly LocalNode[], table: ProcessTable): Promise<void> {
   for (const { name, lives, dataFolder } of nodes) {
     const pid = lives ? null : await folderHolder(dataFolder, table);
     if (pid !== null) throw new Failure('NODE_DATA_IN_USE', { node: name, path: dataFolder, pid });
+  }
+}
+
+/**
+ * Throws CLUSTER_COPY_RUNS when a node of this cluster runs from another folder, and knows one of its ports. Copies have the same
+ * IDs, so their nodes would join each other.
+ */
+export async function refuseRunningCopy(
+  record: ClusterRecord,
+  nodes: readonly LocalNode[],
+  table: ProcessTable,
+): Promise<void> {
+  const ports = portsOf(record);
+  for (const entry of await table.list()) {
+    const { pid, state, command } = entry;
+    if (state === 'ended' || !hasArgument(command, clusterArgument(record.id))) continue;
+    if (nodes.some(({ dataFolder }) => hasArgument(command, `--data-dir=${asStarted(entry, dataFolder)}`)))
+      continue;
+    const peers = flagValue(command, 'initial-cluster').split(',');
+    const hasPeers = nodes.length > 1 || peers.length > 1;
+    if (hasPeers && peers.some((url) => ports.has(portIn(url) ?? 0)))
+      throw new Failure('CLUSTER_COPY_RUNS', { pid });
   }
 }

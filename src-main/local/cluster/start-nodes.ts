@@ -16,7 +16,7 @@ import { databaseOf, minorIn } from '../data/data-says';
 import { eraseBlankLog } from '../data/missing-data';
 import { clusterIdIn, peerUrlsIn } from '../data/whose-data';
 import { joinedCluster } from './lost-data';
-import { refuseHeldData } from './refusals';
+import { refuseHeldData, refuseRunningCopy } from './refusals';
 
 export interface StartOptions {
   /** All nodes of the cluster, also those that are not to be started. */
@@ -115,10 +115,11 @@ function orThrow(bugs: readonly unknown[], failures: Failure[]): Failure[] {
 
 /**
  * Throws NODE_PORT_TAKEN or NODE_DATA_IN_USE: etcd would report both, but later, and the second only after 10 s. Also throws
- * as `refuseDataOfOthers`.
+ * as `refuseRunningCopy` and `refuseDataOfOthers`.
  */
-async function checkNode(node: LocalNode, { all, reserved, table }: StartOptions): Promise<void> {
+async function checkNode(node: LocalNode, { all, record, reserved, table }: StartOptions): Promise<void> {
   await refuseHeldData([node], table);
+  if (all.some((each) => each.record.hasData)) await refuseRunningCopy(record(), all, table);
   refuseDataOfOthers(node, all);
   const { clientPort, peerPort } = node.record;
   const taken = reserved && (await takenPort([clientPort, peerPort], { reserved }));

@@ -7,8 +7,8 @@ import type { NodeRecord } from '../record/record';
 
 /** What a membership change needs from the cluster. */
 export interface MembersOf {
-  /** Changes with `insert` and `drop`. */
   readonly folder: string;
+  /** Changes with `insert` and `drop`. */
   readonly nodes: readonly LocalNode[];
   readonly observer: () => MemberObserver;
   readonly links: Pick<ClusterLinks, 'faults'>;

@@ -51,6 +51,12 @@ export function hasArgument(command: Command, argument: string): boolean {
     : ` ${command.line} `.includes(` ${argument} `);
 }
 
+/** The value of the first argument `--NAME=VALUE`; empty when there is none. */
+export function flagValue(command: Command, name: string): string {
+  const words = command.kind === 'arguments' ? command.all : command.line.split(/ (?=--)/);
+  return words.find((word) => word.startsWith(`--${name}=`))?.slice(`--${name}=`.length) ?? '';
+}
+
 /** Whether the process was started in a way that lets every web page in, and nobody asked for it. */
 export function letsPagesIn(command: Command): boolean {
   return command.kind === 'arguments'

@@ -37,6 +37,7 @@ const OF_SETUP: ReadonlySet<Trouble | FailureCode | undefined> = new Set<Trouble
   'binary-missing',
   'binary-too-old',
   'NODE_PORT_TAKEN',
+  'CLUSTER_COPY_RUNS',
   'ETCD_GONE',
   'ETCD_UNUSABLE',
 ]);

@@ -65,6 +65,10 @@ export default {
     what: 'The data of node {node} is in use by another program (process {pid}): {path}.',
     next: 'End that process, then try again. Two etcd processes on one data folder would destroy it.',
   },
+  CLUSTER_COPY_RUNS: {
+    what: 'A copy of this cluster is running from another folder (process {pid}).',
+    next: 'Stop that copy first. Both have the same IDs, so their nodes would join each other and damage the data.',
+  },
   NODE_DATA_OF_OTHER: {
     what: 'The data of node {node} is a copy of the data of {other}: {path}. Quorate does not start a node on it: two nodes that are the same member would damage the cluster.',
     next: 'Put the node’s own data back, then start it again. If you no longer have it, delete this folder and start the node: Quorate then says how to replace it.',

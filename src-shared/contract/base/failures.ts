@@ -65,6 +65,8 @@ const single = {
   NODE_NOT_ENDED: v.object({ node: v.string(), pid: v.number() }),
   /** Another process has the node's data folder open. */
   NODE_DATA_IN_USE: v.object({ node: v.string(), path: v.string(), pid: v.number() }),
+  /** A node of the same cluster runs from another folder. */
+  CLUSTER_COPY_RUNS: v.object({ pid: v.number() }),
   /** The node's data folder has the data of another node of its cluster, which was copied there. */
   NODE_DATA_OF_OTHER: v.object({ node: v.string(), other: v.string(), path: v.string() }),
   /** The node's data folder has the data of a member of another cluster. */

@@ -1,4 +1,5 @@
-import { mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { statSync } from 'node:fs';
+import { cp, mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { findPorts, portIsFree } from '../../../src-main/local/process/ports';
@@ -66,6 +67,23 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     await allNodes(third, id, 'up');
     await third.stop(id);
     for (const each of ports) expect(await portIsFree(each)).toBe(true);
+  });
+
+  it('that was copied starts no node while the original runs', async ({ onTestFinished }) => {
+    const first = await fixture.open();
+    const id = await first.create(plan(2));
+    await allNodes(first, id, 'up');
+    await fixture.close();
+    const other = await LocalFixture.make(etcd);
+    onTestFinished(() => other.dispose());
+    await cp(fixture.folder, other.folder, { recursive: true, filter: (path) => !statSync(path).isSocket() });
+    const original = await fixture.open();
+    await original.startNode(id, 'n1');
+    const copy = await other.open();
+    await expect(copy.startNode(id, 'n2')).rejects.toMatchObject({ code: 'CLUSTER_COPY_RUNS' });
+    await original.stop(id);
+    await copy.start(id);
+    await allNodes(copy, id, 'up');
   });
 
   it('that lacks a member never gives its ports to a node', async () => {
