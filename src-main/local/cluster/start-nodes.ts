@@ -13,7 +13,7 @@ import { takenPort } from '../process/ports';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord, ListensAt } from '../record/record';
 import { databaseOf, minorIn } from '../data/data-says';
-import { eraseBlankLog } from '../data/missing-data';
+import { eraseBlankLog, missingData } from '../data/missing-data';
 import { clusterIdIn, peerUrlsIn } from '../data/whose-data';
 import { joinedCluster } from './lost-data';
 import { refuseHeldData, refuseRunningCopy } from './refusals';
@@ -119,7 +119,8 @@ function orThrow(bugs: readonly unknown[], failures: Failure[]): Failure[] {
  */
 async function checkNode(node: LocalNode, { all, record, reserved, table }: StartOptions): Promise<void> {
   await refuseHeldData([node], table);
-  if (all.some((each) => each.record.hasData)) await refuseRunningCopy(record(), all, table);
+  // Only with its data can a node pass for a member of the copy.
+  if (missingData(node.dataFolder) === null) await refuseRunningCopy(record(), all, table);
   refuseDataOfOthers(node, all);
   const { clientPort, peerPort } = node.record;
   const taken = reserved && (await takenPort([clientPort, peerPort], { reserved }));
