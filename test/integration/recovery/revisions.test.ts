@@ -59,7 +59,8 @@ it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0)
       });
       return join(folder, 'member', 'snap', 'db');
     }
-    await expect(clusters.restore(id, below(62n))).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
+    for (const power of [63n, 62n])
+      await expect(clusters.restore(id, below(power))).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
     await clusters.restore(id, below(61n));
     await clusters.restore(id, file);
     expect(await billions()).toBe(1);
