@@ -76,7 +76,10 @@ describe.each(etcdFolders())('a user who is not root, on etcd $version,', ({ fol
     await until('n1 says so', () => state.value.rows[0]?.hidden?.hasLeader === false);
     expect(v.parse(membersState, state.value).rows[0]?.failure?.code).toBe('NO_LEADER');
     cluster.node('n2').start();
-    await until('she is signed in', () => state.value.rows[0]?.failure?.code !== 'NO_LEADER');
+    await until(
+      'she sees a leader',
+      () => state.value.leader !== null || state.value.rows[0]?.hidden?.hasLeader === true,
+    );
   });
 
   it('has a write held while the followers still name a dead leader', async () => {
