@@ -88,7 +88,7 @@ export class Runner {
     }
   }
 
-  /** Ends the nodes; the leader gets `handOverMs` more for that. Throws NODE_NOT_ENDED. */
+  /** Stops the nodes, and gives the leader `handOverMs` to hand over. Throws NODE_NOT_ENDED. */
   async stop(nodes = this.#cluster.nodes, handOverMs = 0): Promise<void> {
     const { saver, watch } = this.#cluster;
     for (const node of nodes) node.noteStopping(true);

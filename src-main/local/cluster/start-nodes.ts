@@ -119,7 +119,7 @@ function orThrow(bugs: readonly unknown[], failures: Failure[]): Failure[] {
  */
 async function checkNode(node: LocalNode, { all, record, reserved, table }: StartOptions): Promise<void> {
   await refuseHeldData([node], table);
-  // Only with its data can a node pass for a member of the copy.
+  // A node without data cannot pass for a member of the copy.
   if (missingData(node.dataFolder) === null) await refuseRunningCopy(record(), all, table);
   refuseDataOfOthers(node, all);
   const { clientPort, peerPort } = node.record;

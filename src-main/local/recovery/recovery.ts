@@ -20,7 +20,7 @@ const SERVES_WITHIN_MS = 180_000;
 
 /** Only a crafted file has a higher revision. Later restores do not follow it, so an honest file brings the cluster back. */
 const MOST_RAISED = 2n ** 53n;
-/** A file with a higher revision is refused, because raising it could make it impossible. */
+/** A file with a higher revision is refused, because a restore could raise it beyond what Quorate accepts. */
 const MOST_RESTORED = 2n ** 61n;
 
 /** What it needs of its cluster. */
@@ -125,7 +125,7 @@ export class Recovery {
         await this.#cluster.refuseUnstartable();
         await this.#begin(first, () => move(made, first.dataFolder));
       } catch (error) {
-        // What etcd could not read was the snapshot, not the data that the node has back.
+        // The snapshot was damaged, not the node's old data.
         if (isFailure(error) && error.code === 'RECOVERY_UNDONE') first.forgetTrouble('data-corrupt');
         throw error;
       } finally {

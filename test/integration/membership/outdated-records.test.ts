@@ -41,7 +41,7 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     expect(nodeOf(await fixture.open(), id, 'n2').clientPort).toBe(ports[1]);
   });
 
-  it('with other ports and another etcd than its nodes have still finds them', async () => {
+  it('with outdated ports or an outdated etcd still finds its nodes', async () => {
     const first = await fixture.open();
     const id = await first.create(plan(2));
     await allNodes(first, id, 'up');
