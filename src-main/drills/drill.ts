@@ -8,6 +8,7 @@ import {
   type ReportFormat,
   throwawayCluster,
 } from '@shared/contract/drills';
+import { withoutRemoved } from '@shared/contract/local';
 import { workloadLimits } from '@shared/contract/workload';
 import { errorText, Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
@@ -48,7 +49,7 @@ export class Drill implements Disposable {
   readonly #state: LiveValue<DrillRun>;
   readonly #abort = new AbortController();
   #goOn = (): void => undefined;
-  #seen: Seen = { picture: '', stories: [] };
+  #seen: Seen = { picture: '', stories: [], changedTo: null };
 
   constructor(order: DrillOrder, needs: DrillNeeds) {
     this.#order = order;
@@ -149,6 +150,7 @@ export class Drill implements Disposable {
     if (isWhole) await workload.stop();
     const { timeline } = subject;
     this.#seen = {
+      ...this.#seen,
       picture: timelineSvg(timeline),
       stories: timeline.stories.map((story) => timeline.withClients(story)),
     };
@@ -222,6 +224,7 @@ export class Drill implements Disposable {
   async #perform(actions: readonly DrillAction[], subject: Subject): Promise<boolean> {
     for (const action of actions) {
       subject.signal.throwIfAborted();
+      this.#noteChange(subject);
       this.#tell({ awaits: action.expect ?? null });
       for await (const note of perform(action, subject)) {
         this.#note(note);
@@ -229,6 +232,13 @@ export class Drill implements Disposable {
       }
     }
     return true;
+  }
+
+  /** The user can add or remove nodes between two steps, or change their etcd. */
+  #noteChange({ cluster }: Subject): void {
+    const now = { nodes: withoutRemoved(cluster.nodes).length, etcd: cluster.version };
+    if (now.nodes !== this.#order.nodes || now.etcd !== this.#state.value.cluster?.etcd)
+      this.#seen = { ...this.#seen, changedTo: now };
   }
 
   #note(note: DrillNote): void {

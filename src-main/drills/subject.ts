@@ -1,5 +1,5 @@
 import type { Expectation, Target } from '@shared/contract/drill-script';
-import type { Cluster, ClusterNode } from '@shared/contract/local';
+import { type Cluster, type ClusterNode, withoutRemoved } from '@shared/contract/local';
 import { type Alarm, raisedAlarms, type MembersState } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { Failure, isFailure } from '../base/failure';
@@ -57,6 +57,12 @@ export class Subject {
 
   get alarms(): readonly Alarm[] {
     return raisedAlarms(this.#members.rows.flatMap(({ status }) => status ?? []));
+  }
+
+  /** The user may have added a learner, or removed a member. */
+  get #voters(): readonly ClusterNode[] {
+    const learners = this.#members.rows.filter(({ status }) => status?.isLearner).map(({ name }) => name);
+    return withoutRemoved(this.cluster.nodes).filter(({ name }) => !learners.includes(name));
   }
 
   get #members(): MembersState {
@@ -118,15 +124,15 @@ export class Subject {
   }
 
   #meantBy(target: Target): readonly ClusterNode[] {
-    const { nodes } = this.cluster;
+    const [nodes, voters] = [withoutRemoved(this.cluster.nodes), this.#voters];
     const leader = nodes.filter(({ name }) => name === this.#members.leader?.name);
-    const followers = this.running.filter((node) => !leader.includes(node));
-    const quorum = quorumOf(nodes.length);
+    const followers = this.running.filter((node) => voters.includes(node) && !leader.includes(node));
+    const quorum = quorumOf(voters.length);
     const groups: Partial<Record<Target, readonly ClusterNode[]>> = {
       leader,
       follower: followers.slice(-1),
       survivor: this.running.slice(0, 1),
-      minority: [...leader, ...followers].slice(0, nodes.length - quorum),
+      minority: [...leader, ...followers].slice(0, voters.length - quorum),
       majority: [...leader, ...followers].slice(0, quorum),
       // The leader is last, so that a rolling restart needs one election.
       all: [...nodes.filter((node) => !leader.includes(node)), ...leader],
@@ -174,11 +180,11 @@ export class Subject {
     return fresh.length > 0;
   }
 
-  /** A linearizable read shows that a node has a leader and has caught up. */
+  /** A linearizable read shows that a node has a leader and has caught up. A learner serves none. */
   async #isHealthy(): Promise<boolean> {
-    const { nodes } = this.cluster;
+    const nodes = withoutRemoved(this.cluster.nodes);
     if (nodes.some(({ state, joins, busy }) => state.kind !== 'up' || joins !== null || busy)) return false;
-    return (await Promise.all(nodes.map((node) => this.#answers(node, false)))).every(Boolean);
+    return (await Promise.all(this.#voters.map((node) => this.#answers(node, false)))).every(Boolean);
   }
 
   async #anyWrites(nodes: readonly ClusterNode[]): Promise<boolean> {

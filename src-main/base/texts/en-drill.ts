@@ -61,6 +61,8 @@ Built in: ${ids.join(', ')}`,
     readonly etcd: string;
     readonly startedAt: string;
   }) => `${nodes} nodes of etcd ${etcd}, started ${startedAt.slice(0, 19).replace('T', ' at ')} UTC.`,
+  changedTo: (nodes: number, etcd: string) =>
+    `During the drill, the cluster was changed to ${nodes} ${nodes === 1 ? 'node' : 'nodes'} of etcd ${etcd}.`,
   revokedHint:
     'etcd does not report whether a lease expired or was revoked. If somebody revoked a lease during the drill, that is not etcd’s fault.',
   promiseTitles: ['Promise', 'Outcome', 'Checked', 'Wrong'],

@@ -20,6 +20,8 @@ export interface Seen {
   /** SVG. */
   readonly picture: string;
   readonly stories: readonly Story[];
+  /** The last size and version of the cluster that differed from those at the start. */
+  readonly changedTo: { readonly nodes: number; readonly etcd: string } | null;
 }
 
 const STYLE = [
@@ -33,13 +35,20 @@ export function reportText(
   format: ReportFormat,
   run: DrillRun,
   report: DrillReport,
-  { picture, stories }: Seen,
+  { picture, stories, changedTo }: Seen,
 ): string {
   const { title, nodes, startedAt, steps } = run;
   const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
-  if (format === 'json') return `${asciiJson({ ...about, ...report, steps })}\n`;
+  if (format === 'json')
+    return `${asciiJson({ ...about, ...(changedTo && { changedTo }), ...report, steps })}\n`;
   const hints = report.promises.lease.outcome === 'broken' ? [texts.drill.revokedHint] : [];
-  const summary = [texts.drill.summary[summaryOf(report)], ...hints, texts.drill.about(about)].join(' ');
+  const changes = changedTo ? [texts.drill.changedTo(changedTo.nodes, changedTo.etcd)] : [];
+  const summary = [
+    texts.drill.summary[summaryOf(report)],
+    ...hints,
+    texts.drill.about(about),
+    ...changes,
+  ].join(' ');
   const tables = tablesOf(run, report, stories).filter((table) => table.length > 1);
   if (format === 'md') return `${[`# ${plain(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
   const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;

@@ -194,6 +194,14 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }),
   );
 
+  it('a report says that the user changed the cluster during the drill', () =>
+    withGround(etcd, async (ground) => {
+      const { drill, finish } = await waitingDrill(ground, await doing({ heal: 'all' }));
+      await ground.clusters.addNode(drill.state.value.cluster?.id ?? '', false);
+      await finish();
+      expect(drill.report('md')).toContain(`was changed to 4 nodes of etcd ${etcd.version}`);
+    }));
+
   it('a drill offers no next step once its cluster is deleted', () =>
     withGround(etcd, async (ground) => {
       const { drill } = await waitingDrill(ground, await doing({ heal: 'all' }));

@@ -14,7 +14,7 @@ async function healthy() {
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 20_000));
   onTestFinished(() => clock.mockRestore());
   const nodes = ['n1', 'n2', 'n3'].map((name, pid) => ({ name, state: { kind: 'up', pid }, joins: null }));
-  const members = { leader: { name: 'n1', term: '2' } };
+  const members = { leader: { name: 'n1', term: '2' }, rows: [] };
   const clusters = {
     state: { value: { clusters: [{ id: 'c', nodes, faults: [] }] } },
     observer: () => ({ state: { value: members } }),
