@@ -13,6 +13,7 @@ import { verdictOf } from '../etcd/verdict';
 import { Auditors } from './auditors';
 import { contradictionsIn, lastWriteTo, missingKeys } from './check';
 import { History, type HistoryLine } from './history';
+import { bytesPerSecond, isTooNarrow } from './link-width';
 import { memberFor } from './member-choice';
 import { nameIn, type Operation, Operations, valueOf, type WriteShape } from './operations';
 import { isChangedByOther } from './other-clients';
@@ -138,12 +139,14 @@ class Load {
     this.#writesLeft = Math.floor(room / (plan.valueBytes + WRITE_BYTES));
     if (this.#writesLeft <= 0 && plan.readPercent < 100) this.end({ kind: 'size' });
     this.#answerMs = this.#client.limitMs(PATIENCE_MS);
+    const renewing = setInterval(() => void this.#renew(), RENEW_MS);
+    if (!isAudited && (await this.#wouldFlood(answering))) this.end({ kind: 'narrow-link' });
     this.#startedAt = performance.now();
     this.#trace = new Trace(Date.now());
     const timers = [
       setTimeout(() => this.end({ kind: 'time' }), minutes * 60_000),
       setInterval(() => this.#tell(), TELL_MS),
-      setInterval(() => void this.#renew(), RENEW_MS),
+      renewing,
       setInterval(() => void this.#client.check(), LOOK_MS),
     ];
     if (perSecond === null) await Promise.all(this.#clients.map((_, client) => this.#hurry(client)));
@@ -154,6 +157,20 @@ class Load {
     const check = await this.#check(auditors, BigInt(progress.figures.revision ?? 0));
     this.#client.dispose();
     this.#desk.postMessage({ kind: 'ended', why: this.#why, ...progress, check });
+  }
+
+  /** Whether the plan needs more than the link carries. That would look like an outage. Each member is asked to count one long key. */
+  #wouldFlood(endpoints: readonly string[]): Promise<boolean> {
+    const { signal } = this.#ending;
+    return isTooNarrow(bytesPerSecond(this.#order.plan, this.#answerMs), (bytes) =>
+      Promise.all(
+        endpoints.map((endpoint) => {
+          const key = this.#key('.'.repeat(bytes / endpoints.length));
+          const request = { key, countOnly: true, serializable: true };
+          return this.#client.callAt(endpoint, kvCalls.range, request, { signal, mostBytes: ANSWER_BYTES });
+        }),
+      ),
+    );
   }
 
   async #check(auditors: Auditors | null, revision: bigint): Promise<WorkloadCheck> {

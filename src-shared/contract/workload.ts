@@ -76,13 +76,23 @@ export type WorkloadFigures = v.InferOutput<typeof workloadFigures>;
 
 /**
  * Why a workload ended: it was told to, its time is over, it has written as much as it may, or going on makes no sense.
+ * `narrow-link`: it sent no operation, because the link cannot carry its plan.
  * `slept`: the computer slept, or the app was paused.
  * `other-history`: the cluster went back to an earlier state, or another cluster answers.
  * `redirected`: its connection has other credentials now, or lacks an endpoint that it used (a local cluster: all of them).
  */
 export const workloadEnd = v.variant('kind', [
   v.object({
-    kind: v.picklist(['stopped', 'time', 'size', 'crashed', 'other-history', 'redirected', 'slept']),
+    kind: v.picklist([
+      'stopped',
+      'time',
+      'size',
+      'crashed',
+      'other-history',
+      'redirected',
+      'slept',
+      'narrow-link',
+    ]),
   }),
   v.object({ kind: v.literal('failed'), failure: failureValue }),
 ]);

@@ -36,6 +36,8 @@ export default {
     'other-history':
       'It ended early: the cluster went back to an earlier state, or another cluster answers, as after a restore.',
     redirected: 'It ended early: the connection’s endpoints or credentials changed.',
+    'narrow-link':
+      'It did not run: the link to this cluster is too slow for it. Lower the rate or the value size.',
     slept: 'It ended early: the computer slept, or Quorate was paused.',
     notKnown: 'Acknowledged writes may be lost.',
     kept: 'No acknowledged write was lost.',

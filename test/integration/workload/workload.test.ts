@@ -320,7 +320,7 @@ it('a workload reports a write that was acknowledged and never made', async () =
   expect((await ended()).check).toEqual({ missing: 1, wrong: 0 });
 });
 
-it('a workload is acknowledged and checked over a link with a round trip of 2 s', async () => {
+it('over a link of 2 s and 10 kB/s, a small workload is checked, and a large one does not run', async () => {
   const cluster = store.add(await startCluster({ size: 1 }));
   const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
   proxy.slow({ delayMs: 1000, bytesPerSecond: 10_000 });
@@ -332,7 +332,12 @@ it('a workload is acknowledged and checked over a link with a round trip of 2 s'
   await workload.stop();
   expect(figures()).toMatchObject({ failed: 0 });
   expect(await ended()).toMatchObject({ check: { missing: 0, wrong: 0 } });
-});
+
+  await workload.start(plan);
+  await until('the link is measured', figures, { deadlineMs: 60_000 });
+  expect((await ended()).why).toEqual({ kind: 'narrow-link' });
+  expect(figures()).toMatchObject({ acknowledged: 0, failed: 0 });
+}, 120_000);
 
 it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0))(
   'a workload ends before it fills the quota that etcd $version tells',
