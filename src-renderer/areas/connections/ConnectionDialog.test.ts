@@ -287,3 +287,27 @@ it('asks before a reload only when something was typed', async () => {
   await wrapper.get('input').setValue('other');
   expect(asks()).toBe(true);
 });
+
+it.each(['http://other:2379', '1a, started, n1, http://x:2380, http://other:2379, false'])(
+  'the saved password does not go to a pasted %s',
+  async (text) => {
+    const { wrapper, field } = show({ ...staging, user: 'root', hasPassword: true });
+    await field('Endpoints').trigger('paste', { clipboardData: { getData: () => text } });
+    await field('Endpoints').setValue('http://other:2379');
+    await wrapper.get('form').trigger('submit');
+    expect(save).not.toHaveBeenCalled();
+    expect(wrapper.text()).toContain('the saved one is for other endpoints');
+  },
+);
+
+it.each([
+  ['names', `etcdctl --endpoints=${Array.from({ length: 2000 }, (_, at) => `$A${at}`).join()}`],
+  [
+    'a published host',
+    `docker run --name e -p [${'a'.repeat(9000)}]:1:1 etcd --advertise-client-urls=http://e:1`,
+  ],
+])('the notes on a paste stay short with %s of any length', async (_, text) => {
+  const { wrapper, field } = show(null);
+  await field('Endpoints').trigger('paste', { clipboardData: { getData: () => text } });
+  expect(wrapper.get('[role="status"]').text().length).toBeLessThan(1000);
+});

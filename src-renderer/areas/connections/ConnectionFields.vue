@@ -13,7 +13,7 @@ import UiDisclosure from '../../ui/UiDisclosure.vue';
 import { useFirstField } from '../../ui/form/first-field';
 import { colourOf } from '../../connection/colour';
 import { anyInTheOpen, splitEndpoints } from './endpoints';
-import { bareScheme, usesKept, usesTls, type ConnectionForm, type FormField } from './form';
+import { bareScheme, leadElsewhere, usesKept, usesTls, type ConnectionForm, type FormField } from './form';
 import { listedEndpoints } from './pasted/listed';
 import { type Pasted, readPasted } from './pasted/pasted';
 import type { TakenLine } from './pasted/taken';
@@ -61,6 +61,7 @@ function onPaste(event: ClipboardEvent): void {
 /** Puts the endpoints that the text lists where it would be pasted. Whether it lists any. */
 function pasteList(field: EventTarget | null, text: string): boolean {
   const listed = listedEndpoints(text);
+  if (leadElsewhere(form, listed ?? splitEndpoints(text))) emit('change', { isElsewhere: true });
   // The browser can undo what it pastes itself.
   const isPlain = listed?.join() === splitEndpoints(text).join();
   if (!listed || isPlain || !(field instanceof HTMLTextAreaElement)) return false;

@@ -90,16 +90,19 @@ export function formOf({
 export function withPasted(form: ConnectionForm, pasted: PastedConnection): ConnectionForm {
   const { endpoints, user, password, ...tls } = pasted;
   const { name, colour, keptFor } = form;
-  const known = splitEndpoints(form.endpoints);
-  const isElsewhere =
-    form.isElsewhere ?? (keptFor !== '' && endpoints?.some((each) => !known.includes(each)));
   return {
     ...(endpoints ? { ...emptyForm(colour), name, keptFor } : form),
-    ...(isElsewhere && { isElsewhere }),
+    ...((form.isElsewhere ?? leadElsewhere(form, endpoints ?? [])) && { isElsewhere: true }),
     ...tls,
     ...(endpoints && { endpoints: endpoints.join('\n') }),
     ...(user !== undefined && { user, password: password ?? '' }),
   };
+}
+
+/** Whether pasted endpoints would get a saved password that is meant for others. */
+export function leadElsewhere({ keptFor, endpoints }: ConnectionForm, pasted: readonly string[]): boolean {
+  const known = new Set(splitEndpoints(endpoints));
+  return keptFor !== '' && pasted.some((each) => !known.has(each));
 }
 
 /** What keeps the form from being submitted, by field. An empty name is none of it. A test ignores the name. */

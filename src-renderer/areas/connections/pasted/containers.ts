@@ -21,7 +21,7 @@ export class Container {
   /** Adds `[ip:]host:container[/protocol]`. A range has as many ports on both sides. */
   publish(text: string): void {
     const [, ip = '', from = '', to = from, inside = '', insideTo = inside] =
-      /^(?:(\[[^\]]*\]|[\d.]+):)?(\d+)(?:-(\d+))?:(\d+)(?:-(\d+))?(?:\/tcp)?$/.exec(text) ?? [];
+      /^(?:(\[[\w:.%]{2,64}\]|[\d.]{1,15}):)?(\d+)(?:-(\d+))?:(\d+)(?:-(\d+))?(?:\/tcp)?$/.exec(text) ?? [];
     const [first, last] = [Number(inside), Number(insideTo)];
     if (inside === '' || Number(to) - Number(from) !== last - first) return;
     this.#ranges.push({ first, last, host: ip === '' || isOwn(ip) ? '127.0.0.1' : ip, from: Number(from) });

@@ -4,6 +4,7 @@ import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { announceFailure } from '../../../words/announce';
+import { shortened } from '../../../words/format';
 import { type Pasted, type PastedConnection, type PastedNote, readPasted } from './pasted';
 
 /** What to tell about a paste or a drop. */
@@ -101,25 +102,27 @@ function linesOf({ connection, notes }: Pasted): readonly TakenLine[] {
   return [first, ...notes.map((note): TakenLine => ({ tone: 'warn', text: noteText(note) }))];
 }
 
+const listed = (names: readonly string[]) => shortened(formatList(names), 500);
+
 function noteText(note: PastedNote): string {
   switch (note.kind) {
     case 'missing': {
-      const names = formatList(note.names);
+      const names = listed(note.names);
       return t('connections.note.missing', { names }, note.names.length);
     }
     case 'unknown':
-      return t('connections.note.unknown', { names: formatList(note.names) }, note.names.length);
+      return t('connections.note.unknown', { names: listed(note.names) }, note.names.length);
     case 'serverPair':
       return t('connections.note.serverPair');
     case 'srv':
-      return t('connections.note.srv', { domain: note.domain });
+      return t('connections.note.srv', { domain: shortened(note.domain) });
     case 'published':
       return t('connections.note.published', {
-        endpoint: `${note.host}:${note.port}`,
+        endpoint: `${shortened(note.host)}:${note.port}`,
         port: String(note.port),
         published: note.published,
       });
     case 'inside':
-      return t('connections.note.inside', { names: formatList(note.hosts) }, note.hosts.length);
+      return t('connections.note.inside', { names: listed(note.hosts) }, note.hosts.length);
   }
 }

@@ -6,8 +6,9 @@ export interface AddressParts {
   readonly password?: string;
 }
 
-/** People rarely escape a slash in a password. Digits before one are a port. */
-const ADDRESS = /^([a-z0-9+]+):\/\/(?:([^/?#]*|[^/?#:[]*:(?!\d+[/?#,])[^@]*)@)?([^/?#@]+)/i;
+/** People rarely escape a slash in a password. Digits before one are a port, unless `@host:port` follows. */
+const ADDRESS =
+  /^([a-z0-9+]+):\/\/(?:(.*(?=@[^/?#@]+:\d)|[^/?#]*|[^/?#:[]*:(?!\d+[/?#,])[^@]*)@)?([^/?#@]+)/i;
 
 /**
  * The parts of `etcd://user:password@a:2379,b:2379/path?option`, as etcd's clients write it in other languages, and
