@@ -144,6 +144,7 @@ describe('the window', () => {
     await alert.getByText('The database of n1 has reached its quota').waitFor();
     await app.page.getByRole('contentinfo').getByText('alarm NOSPACE').waitFor();
     await alert.getByRole('button', { name: 'Compact' }).click();
+    await alert.page().getByRole('dialog').getByRole('button', { name: 'Compact' }).click();
     await alert.getByRole('listitem').filter({ hasText: 'Discard' }).getByText('Done').waitFor();
     await alert.getByRole('button', { name: 'Defragment' }).click();
     await alert.getByRole('listitem').filter({ hasText: 'n1' }).getByText('Done').waitFor();

@@ -20,6 +20,9 @@ export default {
       'The cluster refuses writes, but allows reads and deletions while it has a leader. Free space in this order:',
     compactStep: 'Discard the history of all keys. Their current values stay.',
     compact: 'Compact',
+    compactTitle: 'Compact “{name}”?',
+    compactText:
+      'This discards all earlier values of all keys, and cannot be undone. Clients whose watches are behind must read their keys again.',
     inUse: '{inUse} in use.',
     inUseOf: '{inUse} of {quota} in use.',
     defragmentStep: 'Release the free space of {member}. It does not answer meanwhile.',

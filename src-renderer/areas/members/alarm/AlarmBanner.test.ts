@@ -7,6 +7,7 @@ import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import { memberIds, sampleList, sampleMembers, sampleRow, sampleStatus } from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import AlarmBanner from './AlarmBanner.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
@@ -31,6 +32,16 @@ function show(...errors: string[]) {
   setActivePinia(createPinia());
   members.state = stateWith(...errors);
   return mount(AlarmBanner, { props: { state: members.state } });
+}
+
+async function compact(wrapper: ReturnType<typeof show>): Promise<void> {
+  fakeEngine.members.compact.mockClear();
+  await wrapper.get('button').trigger('click');
+  expect(fakeEngine.members.compact).not.toHaveBeenCalled();
+  const question = wrapper.getComponent(UiConfirm);
+  expect(question.props('open')).toBe(true);
+  question.vm.$emit('confirm');
+  await flushPromises();
 }
 
 test('without an alarm there is no banner', () => {
@@ -72,8 +83,7 @@ test('a full database names the member, and each step is one button that says wh
   fakeEngine.members.defragment.mockResolvedValue();
   fakeEngine.members.disarm.mockResolvedValue();
   fakeEngine.members.refresh.mockResolvedValue();
-  await buttons[0]?.trigger('click');
-  await flushPromises();
+  await compact(wrapper);
   expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId });
   expect(wrapper.findAll('li')[0]?.text()).toContain('Done');
   await buttons[2]?.trigger('click');
@@ -117,8 +127,7 @@ test('a step stays done while another area is shown or no member answers, and un
   const wrapper = show(raised('NOSPACE'));
   const state = stateWith(raised('NOSPACE'));
   fakeEngine.members.compact.mockResolvedValue({ revision: '9' });
-  await wrapper.get('button').trigger('click');
-  await flushPromises();
+  await compact(wrapper);
   const failure = { code: 'NO_LEADER', data: { endpoint: '' } } as const;
   wrapper.unmount();
   const textAfter = async (row: MemberRow) => {
@@ -213,8 +222,7 @@ test('a step that ends after the user has switched connections is not marked as 
     Object.assign(connection, { ref: { kind: 'local', cluster: 'c2' } });
     return Promise.resolve({ revision: '9' });
   });
-  await wrapper.get('button').trigger('click');
-  await flushPromises();
+  await compact(wrapper);
   expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId });
   expect(wrapper.text()).not.toContain('Done');
 });

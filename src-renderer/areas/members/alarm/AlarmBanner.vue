@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { type MembersState, NO_MEMBER } from '@shared/contract/members';
-import { computed } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { useConnection } from '../../../connection/current';
 import { formatList } from '../../../i18n/list';
@@ -10,6 +10,7 @@ import { bytesText } from '../../../members/figures';
 import { engine } from '../../../rpc/engine';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatBytes, formatQuota, shortened } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
@@ -79,6 +80,9 @@ function step(id: string, action: (to: Target) => Promise<unknown>): void {
       if (done && name === nameOf(id)) taken.add(id);
     });
 }
+const asksToCompact = ref(false);
+// The question is about the connection and the alarm that were shown.
+watch([() => connection.ref, () => noSpace.value.length > 0], () => (asksToCompact.value = false));
 const compact = () => step('compact', (to) => engine.members.compact(to));
 const defragment = (endpoint: string) =>
   step(`defragment ${endpoint}`, (to) => engine.members.defragment({ ...to, endpoint }));
@@ -115,7 +119,7 @@ function disarm(): void {
     >
       <ol class="mt-1.5 flex flex-col gap-1.5">
         <AlarmStep :text="t('members.alarm.compactStep')" :detail="space" :is-taken="taken.has('compact')">
-          <UiButton size="sm" :busy="busy('compact')" @click="compact">
+          <UiButton size="sm" :busy="busy('compact')" @click="asksToCompact = true">
             {{ t('members.alarm.compact') }}
           </UiButton>
         </AlarmStep>
@@ -147,5 +151,12 @@ function disarm(): void {
         </AlarmStep>
       </ol>
     </UiBanner>
+    <UiConfirm
+      v-model:open="asksToCompact"
+      :title="t('members.alarm.compactTitle', { name: connection.name })"
+      :text="t('members.alarm.compactText')"
+      :submit="t('members.alarm.compact')"
+      @confirm="compact"
+    />
   </div>
 </template>
