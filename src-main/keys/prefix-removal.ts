@@ -11,6 +11,7 @@ import { txnSince } from '../etcd/calls/txn-since';
 import { checkHistory } from '../etcd/watch/watch-start';
 import { checkCount, countPrefix, createdUpTo, deletedBy, PREFIX_DEADLINE_MS } from './edits';
 import { rangesOf } from './folder';
+import { namingKey } from './contents/too-large';
 
 /**
  * Keys deleted in one transaction. Each member applies one at a time, and everybody waits meanwhile: 300,000 keys at once
@@ -81,7 +82,14 @@ export async function removeInBatches(
     if (gone) compare.push(unchangedSince(gone, 0n));
     const since = { key: span.key, revision: reached };
     const asked = client.lineage.ask();
-    const answer = await txnSince(client, since, { compare, success: [deleteOperation(span)] }, options);
+    const answer = await txnSince(
+      client,
+      since,
+      { compare, success: [deleteOperation(span)] },
+      options,
+    ).catch((error: unknown) => {
+      throw namingKey(error, span.rangeEnd.length > span.key.length ? span.rangeEnd : span.key);
+    });
     if (!answer.succeeded && gone) {
       await checkReturned(gone);
       gone = null;

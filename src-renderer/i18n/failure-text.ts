@@ -76,6 +76,7 @@ function whatKey(failure: FailureValue): TextKey {
   if (failure.code === 'BAD_INPUT' && failure.data.field === '') return 'failures.BAD_INPUT.whole';
   if (failure.code === 'FLAG_REFUSED' && failure.data.reason !== 'set-by-app')
     return `failures.FLAG_REFUSED.${failure.data.reason}`;
+  if (failure.code === 'REQUEST_TOO_LARGE' && failure.data.key) return 'failures.REQUEST_TOO_LARGE.ofKey';
   if (failure.code === 'PORT_TAKEN' && failure.data.by !== null) return 'failures.PORT_TAKEN.byCluster';
   if (failure.code === 'NODE_PORT_TAKEN') {
     if (failure.data.by !== null) return 'failures.NODE_PORT_TAKEN.byCluster';
@@ -121,6 +122,7 @@ function nextKey(failure: FailureValue): TextKey {
   if (failure.code === 'UNSUPPORTED_HERE') return instead[failure.data.action];
   if (failure.code === 'NODE_PORT_TAKEN' && failure.data.by !== null)
     return 'failures.NODE_PORT_TAKEN.nextCluster';
+  if (failure.code === 'REQUEST_TOO_LARGE' && failure.data.key) return 'failures.REQUEST_TOO_LARGE.nextOfKey';
   if (failure.code === 'NODE_DATA_GONE') return ofLost[failure.data.others];
   if (failure.code === 'TLS_MISMATCH' && failure.data.speaks === 'tls')
     return 'failures.TLS_MISMATCH.nextTls';

@@ -5,6 +5,7 @@ import type { CallOptions } from '../../etcd/links/channel';
 import type { EtcdClient } from '../../etcd/links/client';
 import type { Meant } from '../../etcd/meant';
 import type { ScanPage } from '../source/scan';
+import { namingKey } from './too-large';
 
 /** By default etcd takes 128 operations and 1.5 MiB in one transaction. A larger value travels alone. */
 const BATCH_KEYS = 100;
@@ -62,7 +63,9 @@ export async function duplicate(
         created = await create(target, batch, { unsent: signal, mostBytes: ANSWER_BYTES, ...meant });
         meant ??= target.lineage.present;
       } catch (error) {
-        if (batch.length === 1 || !isTooMuch(error)) throw error;
+        const original = originals.at(-copies.length);
+        if (original && batch.length === 1) throw namingKey(error, original.key);
+        if (!isTooMuch(error)) throw error;
         most = batch.length >> 1;
         continue;
       }

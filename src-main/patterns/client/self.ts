@@ -80,7 +80,7 @@ export class Self {
   }
 
   #note(tried: object, failure: FailureValue | null): void {
-    if (failure && (isAccessDenied(failure.code) || failure.code === 'NO_SPACE'))
+    if (failure && (isAccessDenied(failure.code) || ['NO_SPACE', 'TOKEN_REFUSED'].includes(failure.code)))
       this.#refusals.set(tried, failure);
     else if (!this.#refusals.delete(tried)) return;
     const [refusal = null] = this.#refusals.values();

@@ -154,6 +154,6 @@ function adviceFor(quorum: Extract<Quorum, { kind: 'lost' }>, isApart: boolean, 
   if (quorum.voters - quorum.untold < quorum.needed) return t('local.quorum.tooFew', named);
   if (obstacle?.kind === 'data') return t('local.quorum.data', named);
   if (obstacle) return t('local.quorum.links', named, obstacle.missing);
-  if (isApart) return t('local.apart.lost', named);
+  if (isApart) return t('local.apart.lost', named, quorum.up);
   return t(quorum.untold > 0 ? 'local.quorum.mayLack' : 'local.quorum.lost', named, quorum.missing);
 }

@@ -129,7 +129,7 @@ export default {
     what: 'Port {port} of node {node} is in use by another program.',
     byProcess: 'Port {port} of node {node} is in use by another program (process {pid}).',
     byCluster: 'Port {port} of node {node} also belongs to the cluster “{by}”.',
-    next: 'End that program, then start the node again.',
+    next: 'End that program, or use “Change ports…” on the node. Then start it again.',
     nextCluster:
       'Stop that cluster, then start the node again. To run both at once, use “Change ports…” on each node.',
   },

@@ -84,7 +84,7 @@ export default {
   },
   ETCD_STEPWISE: {
     what: 'The data of this cluster was written by etcd {written}; etcd {version} cannot take it over in one step.',
-    next: 'etcd updates one minor version at a time. First run the cluster with {first} (or a later patch), each time until all nodes are up. Then change to {version}.',
+    next: 'etcd updates one minor version at a time. First run the cluster with {first} (or a later patch), each time until all nodes are up. If you enabled a downgrade, run “etcdctl downgrade cancel” in its terminal. Then change to {version}.',
   },
   CLUSTER_RUNNING: {
     what: 'The cluster “{name}” is running.',
@@ -225,6 +225,9 @@ export default {
   REQUEST_TOO_LARGE: {
     what: 'The request of {bytes} bytes is larger than the server accepts.',
     next: 'etcd’s limit is 1.5 MiB unless it was started with --max-request-bytes. Write less at once.',
+    ofKey: 'The request for the key “{key}” has {bytes} bytes, more than the server accepts.',
+    nextOfKey:
+      'Move or delete this key with etcdctl, or raise the server’s --max-request-bytes. Then try again.',
   },
   TOO_MANY_OPERATIONS: {
     what: 'A transaction of {count} operations is larger than the server accepts.',

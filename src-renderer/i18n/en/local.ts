@@ -146,7 +146,7 @@ export default {
   apart: {
     held: '{up} of {voters} reach each other; survives {spare} more failure | {up} of {voters} reach each other; survives {spare} more failures',
     edge: '{up} of {voters} reach each other; one more failure loses quorum',
-    lost: 'Only {up} of {voters} reach each other, and a quorum takes {needed}: heal the links',
+    lost: 'No two voters reach each other, and a quorum takes {needed}: heal the links | Only {up} of {voters} reach each other, and a quorum takes {needed}: heal the links',
   },
 
   action: {

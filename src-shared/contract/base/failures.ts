@@ -352,7 +352,7 @@ const single = {
   /** An edit cannot be encoded without changing more than was edited. Nothing was written. */
   VALUE_READ_ONLY: v.object({}),
   /** The request is larger than the server accepts. Bytes. */
-  REQUEST_TOO_LARGE: v.object({ bytes: v.number() }),
+  REQUEST_TOO_LARGE: v.object({ bytes: v.number(), key: v.optional(v.string()) }),
   /** A transaction has more operations than the server accepts. */
   TOO_MANY_OPERATIONS: v.object({ count: v.number() }),
   /** The lease does not exist: it expired, was revoked, or never existed. Hex. */

@@ -3,7 +3,9 @@ import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { duplicate } from '../../../src-main/keys/contents/duplicate';
+import { countPrefix } from '../../../src-main/keys/edits';
 import { rangesOf } from '../../../src-main/keys/folder';
+import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { scan } from '../../../src-main/keys/source/scan';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putAll } from '../../support/etcd/put-all';
@@ -86,4 +88,19 @@ it('a read that a compaction overtakes does not ask the user for another revisio
   const { header } = await put(served.client, { key: Buffer.from('later') });
   await cluster.etcdctl(['compact', String(header?.revision)]);
   await expect(pages.next()).rejects.toMatchObject({ code: 'SCAN_COMPACTED' });
+});
+
+it('a copy and a removal name the key that is too long for their requests', async () => {
+  const long = `/long/b${'x'.repeat(5000)}`;
+  for (const key of ['/long/a', long]) await cluster.etcdctl(['put', key, 'x']);
+  const key = `${long.slice(0, 100)}…`;
+  expect(JSON.stringify(await copy('/long/', '/other/'))).toContain(key);
+
+  const client = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
+  onTestFinished(() => client.dispose());
+  const report = { signal: new AbortController().signal, deleted: () => undefined };
+  const prefix = Buffer.from('/long/');
+  const confirmed = await countPrefix(client, { prefix }, report);
+  const removal = removeInBatches(client, { prefix, confirmed, scope: 'existing' }, report);
+  await expect(removal).rejects.toMatchObject({ code: 'REQUEST_TOO_LARGE', data: { key } });
 });
