@@ -18,7 +18,7 @@ import { memberFor } from './member-choice';
 import { nameIn, type Operation, Operations, valueOf, type WriteShape } from './operations';
 import { isChangedByOther } from './other-clients';
 import type { Desk, Order, Progress } from './protocol';
-import { MOST_WRITTEN, roomAt } from './room';
+import { MOST_WRITTEN, roomAt, UNTOLD_ROOM } from './room';
 import { Tally } from './tally';
 import { Trace } from './trace';
 
@@ -98,6 +98,7 @@ class Load {
   #trace = new Trace(Date.now());
   #why: WorkloadEnd = { kind: 'time' };
   #writesLeft = 0;
+  #whenFull: WorkloadEnd = { kind: 'size' };
   #isLeaseOver = false;
   /** Follows the round trip at the start, so a cluster that slows down under the load gets no more time. */
   #answerMs = PATIENCE_MS;
@@ -124,23 +125,13 @@ class Load {
   }
 
   async run(): Promise<void> {
-    const { id, plan, access, quota, isAudited } = this.#order;
+    const { id, plan, access, isAudited } = this.#order;
     const { minutes, perSecond } = plan;
     const auditors = isAudited
       ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`, this.#writeShape)
       : null;
-    const answering = (await this.#client.check()).flatMap((each) =>
-      each.state === 'fails' ? [] : each.endpoint,
-    );
-    // A drill may fill its own cluster, but all its nodes write to one disk.
-    const room = isAudited
-      ? MOST_WRITTEN / access.endpoints.length
-      : await roomAt(this.#client, answering, quota);
-    this.#writesLeft = Math.floor(room / (plan.valueBytes + WRITE_BYTES));
-    if (this.#writesLeft <= 0 && plan.readPercent < 100) this.end({ kind: 'size' });
-    this.#answerMs = this.#client.limitMs(PATIENCE_MS);
     const renewing = setInterval(() => void this.#renew(), RENEW_MS);
-    if (!isAudited && (await this.#wouldFlood(answering))) this.end({ kind: 'narrow-link' });
+    await this.#prepare();
     this.#startedAt = performance.now();
     this.#trace = new Trace(Date.now());
     const timers = [
@@ -159,13 +150,31 @@ class Load {
     this.#desk.postMessage({ kind: 'ended', why: this.#why, ...progress, check });
   }
 
+  /** Finds out how much it may write, and how slow the link is. A member that hangs does not hold it up. */
+  async #prepare(): Promise<void> {
+    const { plan, access, quota, isAudited } = this.#order;
+    const followLink = () => (this.#answerMs = this.#client.limitMs(PATIENCE_MS));
+    // A distant member may answer only after the start.
+    const probed = this.#client.check().then(followLink);
+    // A drill may fill its own cluster, but all its nodes write to one disk.
+    const room = isAudited
+      ? await probed.then(() => MOST_WRITTEN / access.endpoints.length)
+      : await roomAt(this.#client, access.endpoints, quota, this.#ending.signal);
+    followLink();
+    if (room === null) this.#whenFull = { kind: 'untold-size' };
+    this.#writesLeft = Math.floor((room ?? UNTOLD_ROOM) / (plan.valueBytes + WRITE_BYTES));
+    if (this.#writesLeft <= 0 && plan.readPercent < 100) this.end(this.#whenFull);
+    if (!isAudited && (await this.#wouldFlood())) this.end({ kind: 'narrow-link' });
+  }
+
   /** Whether the plan needs more than the link carries. That would look like an outage. Each member is asked to count one long key. */
-  #wouldFlood(endpoints: readonly string[]): Promise<boolean> {
+  #wouldFlood(): Promise<boolean> {
+    const answering = this.#client.health.value.filter(({ state }) => state === 'answers');
     const { signal } = this.#ending;
     return isTooNarrow(bytesPerSecond(this.#order.plan, this.#answerMs), (bytes) =>
       Promise.all(
-        endpoints.map((endpoint) => {
-          const key = this.#key('.'.repeat(bytes / endpoints.length));
+        answering.map(({ endpoint }) => {
+          const key = this.#key('.'.repeat(bytes / answering.length));
           const request = { key, countOnly: true, serializable: true };
           return this.#client.callAt(endpoint, kvCalls.range, request, { signal, mostBytes: ANSWER_BYTES });
         }),
@@ -232,6 +241,7 @@ class Load {
    * with it. Also null when none lacks its write in another history: the first writes there may have replaced lost ones.
    */
   async #missing(): Promise<readonly string[] | null> {
+    if (this.#seen.size === 0) return [];
     const prefix = this.#key('');
     try {
       const all = { key: prefix, rangeEnd: prefixEnd(prefix), keysOnly: true };
@@ -355,7 +365,7 @@ class Load {
       const { header, kvs } = await this.#client.callAt(endpoint, kvCalls.range, { key }, options);
       return { operation: 'get', revision: header?.revision ?? 0n, value: nameIn(kvs[0]?.value) };
     }
-    if (--this.#writesLeft <= 0) this.end({ kind: 'size' });
+    if (--this.#writesLeft <= 0) this.end(this.#whenFull);
     const put = { key, value: valueOf(value, plan.valueBytes), lease };
     if (expected === null) {
       const { header } = await this.#client.callAt(endpoint, kvCalls.put, put, options);

@@ -13,6 +13,6 @@ export function memberFor(client: number, health: readonly EndpointHealth[]): st
 }
 
 function troubleOf({ state, failure }: EndpointHealth): number {
-  if (state !== 'fails') return 0;
-  return failure?.code === 'DEADLINE_EXCEEDED' ? 1 : 2;
+  if (state !== 'fails') return state === 'answers' ? 0 : 1;
+  return failure?.code === 'DEADLINE_EXCEEDED' ? 2 : 3;
 }

@@ -77,6 +77,7 @@ export type WorkloadFigures = v.InferOutput<typeof workloadFigures>;
 /**
  * Why a workload ended: it was told to, its time is over, it has written as much as it may, or going on makes no sense.
  * `narrow-link`: it sent no operation, because the link cannot carry its plan.
+ * `untold-size`: as `size`, with the lower limit for a database of unknown size.
  * `slept`: the computer slept, or the app was paused.
  * `other-history`: the cluster went back to an earlier state, or another cluster answers.
  * `redirected`: its connection has other credentials now, or lacks an endpoint that it used (a local cluster: all of them).
@@ -87,6 +88,7 @@ export const workloadEnd = v.variant('kind', [
       'stopped',
       'time',
       'size',
+      'untold-size',
       'crashed',
       'other-history',
       'redirected',

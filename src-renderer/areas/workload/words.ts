@@ -76,7 +76,9 @@ function checkSentences({ missing, wrong, undecided }: WorkloadCheck, why: Workl
 function whySentences(why: WorkloadEnd): readonly string[] {
   if (why.kind === 'failed')
     return [
-      why.failure.code === 'LEASE_NOT_FOUND' ? t('workload.ended.leaseOver') : failureSentence(why.failure),
+      why.failure.code === 'LEASE_NOT_FOUND'
+        ? t('workload.ended.leaseOver')
+        : t('workload.ended.failed', { error: failureSentence(why.failure) }),
     ];
   return why.kind === 'stopped' || why.kind === 'time' ? [] : [t(`workload.ended.${why.kind}`)];
 }

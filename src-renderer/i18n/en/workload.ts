@@ -31,6 +31,9 @@ export default {
   ended: {
     title: '1 operation acknowledged in {time} | {n} operations acknowledged in {time}',
     size: 'It ended early: a workload may use only a quarter of the database’s free space, and 512 MiB at most.',
+    'untold-size':
+      'It ended early: etcd did not report its free space, so the workload could write only 4 MiB.',
+    failed: 'It ended early with this error: “{error}”',
     leaseOver: 'It ended early: its lease was revoked or ran out, and etcd deleted its keys.',
     crashed: 'It ended early because of an error in Quorate.',
     'other-history':

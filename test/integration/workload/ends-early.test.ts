@@ -1,7 +1,13 @@
 import { expect, it, vi } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { findPorts } from '../../../src-main/local/process/ports';
+import { roomAt } from '../../../src-main/workload/room';
+import { DEFAULT_QUOTA } from '../../../src-shared/contract/members';
 import { withGround } from '../../support/drills';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { allNodes, nodeOf, plan as clusterPlan } from '../../support/local-clusters';
 import { until } from '../../support/until';
 
@@ -122,4 +128,28 @@ it.for(newest)('a workload ends when most nodes of a local cluster have moved', 
     await until('it has ended', () => phase()?.kind === 'ended');
     expect(phase()).toMatchObject({ why: { kind: 'redirected' } });
   });
+});
+
+it('the room is asked for again, is not held up by a hung member, and is unknown when nobody tells', async ({
+  onTestFinished,
+}) => {
+  const { status } = Maintenance.method;
+  let asked = 0;
+  const second: Lie = (reply) => {
+    if (++asked === 2) reply.send(encoded(status.output, { dbSize: 1000n, dbSizeQuota: 5000n }));
+    reply.end();
+  };
+  const servers = await Promise.all(
+    [second, () => undefined].map((lie) => LyingServer.start([[status, lie]])),
+  );
+  for (const server of servers) onTestFinished(() => server.stop());
+  const endpoints = servers.map(({ endpoint }) => endpoint);
+  const client = new EtcdClient({ endpoints, log: silentLog });
+  onTestFinished(() => client.dispose());
+  const calls = vi.spyOn(client, 'callAt');
+  const { signal } = new AbortController();
+
+  expect(await roomAt(client, endpoints, DEFAULT_QUOTA, signal)).toBe(1000);
+  await expect(calls.mock.results[1]?.value).rejects.toMatchObject({ code: 'CANCELLED' });
+  expect(await roomAt(client, endpoints.slice(0, 1), DEFAULT_QUOTA, signal)).toBeNull();
 });
