@@ -23,7 +23,9 @@ export function hiddenAlarmsOf(state: MembersState | null): readonly Alarm['kind
 }
 
 /** An alarm outlives its member: it stays after a removal, and comes back with a snapshot. */
-function nameOf({ memberId, kind }: Alarm, { rows, list }: MembersState): string {
+function nameOf({ memberId, kind }: Alarm, { rows, list, isProxied }: MembersState): string {
+  // Its row has the proxy's name, and the ID of whichever member answered last.
+  if (isProxied) return memberId;
   const own =
     rows.find(({ status, isUnlisted }) => status?.memberId === memberId && !isUnlisted) ??
     list?.find((member) => member.memberId === memberId);

@@ -11,6 +11,7 @@ import { engine, engineInfo, link } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiBadge from '../../ui/UiBadge.vue';
 import { announceFailure, copyAnnounced } from '../../words/announce';
+import StageAlarms from './alarm/StageAlarms.vue';
 import ClusterHeader from './ClusterHeader.vue';
 import MemberRing from './MemberRing.vue';
 import { RING_MOST } from './ring';
@@ -65,6 +66,7 @@ async function copyLink(): Promise<void> {
     <component :is="kind.faults" v-if="kind.faults && !isAudience && !isScripted" />
     <div class="flex min-h-0 flex-1 flex-col text-[clamp(16px,1.5cqw,34px)] leading-snug">
       <StoryLines class="shrink-0 px-[1em] py-[0.3em]" :lines="parts.story" large />
+      <StageAlarms />
       <div
         class="flex min-h-0 flex-1 flex-col gap-[1em] overflow-y-auto px-[1em] pb-[0.5em] @min-[800px]:flex-row"
       >

@@ -9,6 +9,7 @@ import { memberIds, sampleList, sampleMembers, sampleRow, sampleStatus } from '.
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import AlarmBanner from './AlarmBanner.vue';
+import StageAlarms from './StageAlarms.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 const { clusterId } = sampleStatus(0);
@@ -225,4 +226,21 @@ test('a step that ends after the user has switched connections is not marked as 
   await compact(wrapper);
   expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId });
   expect(wrapper.text()).not.toContain('Done');
+});
+
+test('behind a proxy an alarm names the ID of its member', async () => {
+  const wrapper = show();
+  await wrapper.setProps({ state: { ...stateWith(raised('NOSPACE')), isProxied: true } });
+  expect(wrapper.text()).toContain(`The database of ${memberIds[1]} has`);
+});
+
+test('an audience sees an alarm once, and only while it is raised', async () => {
+  members.state = stateWith(raised('NOSPACE'));
+  const stage = mount(StageAlarms);
+  expect(stage.text()).toBe(
+    'The database has reached its quota (alarm NOSPACE): the cluster refuses writes.',
+  );
+  members.state = stateWith();
+  await flushPromises();
+  expect(stage.text()).toBe('');
 });
