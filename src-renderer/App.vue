@@ -79,12 +79,15 @@ followAddress();
           id="main"
           ref="main"
           tabindex="-1"
-          class="min-h-0 flex-1 overflow-hidden outline-none"
+          class="min-h-0 flex-1 overflow-x-hidden overflow-y-auto outline-none"
           :aria-label="area && t(area.title)"
         >
-          <ErrorBoundary :key="shownArea">
-            <component :is="area.component" v-if="area" />
-          </ErrorBoundary>
+          <!-- In a low window, the dock would leave an area no room for its rows. -->
+          <div class="h-full min-h-64 overflow-hidden">
+            <ErrorBoundary :key="shownArea">
+              <component :is="area.component" v-if="area" />
+            </ErrorBoundary>
+          </div>
         </main>
         <div v-show="!isPresenting" class="contents"><TourTip /></div>
         <BottomDock v-if="!isPresenting" />

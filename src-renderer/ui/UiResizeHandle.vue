@@ -9,7 +9,7 @@ import { scale } from './scale';
  * emits `reset`. Px.
  *
  * The edge is 6 px thin, so that it covers no scroll bar. Its grip is large enough for every hand, and stands where nothing else
- * can be pressed: in the middle of the bar below the edge, or in the last corner of the part at its left.
+ * can be pressed: in the middle of the bar below the edge but after its tabs, or in the last corner of the part at its left.
  */
 const {
   label,
@@ -86,7 +86,7 @@ function onKeydown(event: KeyboardEvent): void {
       :aria-valuemax="max"
       :aria-controls="controls"
       class="group absolute grid size-6 place-content-center rounded-md"
-      :class="of === 'height' ? 'top-1 left-[calc(50%-12px)]' : 'right-[3px] bottom-0.5'"
+      :class="of === 'height' ? 'top-1 left-[min(max(50%-12px,24rem),100%-4rem)]' : 'right-[3px] bottom-0.5'"
       @keydown="onKeydown"
     >
       <span v-if="of === 'height'" class="h-[3px] w-5 rounded-full bg-stroke group-hover:bg-accent"></span>

@@ -65,4 +65,17 @@ describe('in a small window', () => {
       }
     },
   );
+
+  it('the rows of a watch can be scrolled into sight while the dock is open', async () => {
+    const { page } = app;
+    await page.setViewportSize(sizes[0]);
+    await openArea(page, 'Watch');
+    await page.getByRole('button', { name: 'Watch everything' }).click();
+    await page.getByRole('button', { name: 'Timeline', exact: true }).click();
+    const log = page.getByRole('main').getByRole('tabpanel');
+    expect((await log.boundingBox())?.height).toBeGreaterThan(200);
+    await page.getByRole('main').getByRole('tab').hover();
+    await page.mouse.wheel(0, 500);
+    await expect.poll(() => page.getByRole('main').evaluate((main) => main.scrollTop)).toBeGreaterThan(50);
+  });
 });
