@@ -58,15 +58,16 @@ export function shown(value: unknown, inLines = false): unknown {
  * than a second for 20,000 changes of direction.
  */
 const MOST_SLOW = 3000;
-/** After one such letter, each number is a change of direction, so it counts too. */
-const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+/** After one such character, each number is a change of direction, so it counts too. */
+const RIGHT_TO_LEFT =
+  /[\u0590-\u08ff\p{Bidi_Control}\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** The text, or its beginning and an ellipsis when all of it would be slow to draw. */
-export function quickToDraw(text: string, mostSlow = MOST_SLOW): string {
-  if (text.length <= mostSlow) return text;
+export function quickToDraw(text: string): string {
+  if (text.length <= MOST_SLOW) return text;
   let count = 0;
   const slow = RIGHT_TO_LEFT.test(text) ? /\P{ASCII}|\d+/gu : /\P{ASCII}/gu;
-  for (const { index } of text.matchAll(slow)) if (++count > mostSlow) return `${text.slice(0, index)}…`;
+  for (const { index } of text.matchAll(slow)) if (++count > MOST_SLOW) return `${text.slice(0, index)}…`;
   return text;
 }
 

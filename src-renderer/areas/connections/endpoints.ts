@@ -49,7 +49,7 @@ export function readEndpoints(
 }
 
 /** An endpoint in the engine's form, if it is valid: a host and a port alone get the scheme. */
-function urlOf(typed: string, scheme: string): string {
+export function urlOf(typed: string, scheme: string): string {
   const url = typed.replace(/\/$/, '').replace(/^https?:/i, (own) => own.toLowerCase());
   return bareIpv4(isHostAndPort(url) ? `${scheme}://${url}` : url);
 }

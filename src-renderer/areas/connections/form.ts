@@ -11,7 +11,7 @@ import * as v from 'valibot';
 import type { Words } from '../../i18n/text';
 import { formatNumber } from '../../words/format';
 import { defineKeptForm } from '../../ui/form/kept-form';
-import { anyBare, anySecure, readEndpoints, splitEndpoints } from './endpoints';
+import { anyBare, anySecure, readEndpoints, splitEndpoints, urlOf } from './endpoints';
 import type { PastedConnection } from './pasted/pasted';
 
 /** The dialog's input, as typed. */
@@ -102,7 +102,8 @@ export function withPasted(form: ConnectionForm, pasted: PastedConnection): Conn
 /** Whether pasted endpoints would get a saved password that is meant for others. */
 export function leadElsewhere({ keptFor, endpoints }: ConnectionForm, pasted: readonly string[]): boolean {
   const known = new Set(splitEndpoints(endpoints));
-  return keptFor !== '' && pasted.some((each) => !known.has(each));
+  // Without a scheme it may lose its TLS, so it only matches a plain endpoint.
+  return keptFor !== '' && pasted.some((each) => !known.has(urlOf(each, 'http')));
 }
 
 /** What keeps the form from being submitted, by field. An empty name is none of it. A test ignores the name. */

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
-import { shortened } from '../../words/format';
+import { formatNumber, shortened } from '../../words/format';
 import { useTerminals } from './open-terminals';
 
 /** Asks before a text is pasted that may run at once or be cut, and shows its start. */
@@ -17,7 +17,11 @@ const open = computed({
   },
 });
 const risk = computed(() => wishes.paste?.risk ?? 'lines');
-const start = computed(() => shortened(wishes.paste?.text ?? '', SHOWN).replaceAll(/\r\n?/g, '\n'));
+/** Without empty lines and long gaps, which could push a command out of sight. */
+const lines = computed(() =>
+  (wishes.paste?.text ?? '').split(/[\r\n]+/).filter((line) => line.trim() !== ''),
+);
+const start = computed(() => shortened(lines.value.join('\n').replaceAll(/[^\S\n]{16,}/g, ' … '), SHOWN));
 
 function paste(): void {
   wishes.paste?.send();
@@ -30,6 +34,11 @@ function paste(): void {
     <p>{{ t(`terminal.paste.${risk}.text`) }}</p>
     <p class="mt-2 max-h-32 overflow-y-auto font-mono text-xs break-all whitespace-pre-wrap select-text">
       {{ start }}
+    </p>
+    <p class="mt-2 text-sm text-ink-muted">
+      {{
+        t('terminal.paste.size', { characters: formatNumber(wishes.paste?.text.length ?? 0) }, lines.length)
+      }}
     </p>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>

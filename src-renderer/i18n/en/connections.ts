@@ -87,6 +87,8 @@ export default {
       'Quorate does not know the setting {names}, and left it out. | Quorate does not know the settings {names}, and left them out.',
     serverPair:
       'Certificate and key are the server’s own. Most servers, such as those of kubeadm, accept them from a client, too.',
+    ambiguous:
+      'It is not clear where the password in this address ends. Type the endpoints and the password.',
     srv: 'Quorate does not look up endpoints in DNS ({domain}). Type the endpoints.',
     published: 'Port {port} of the container is published as {published} here, which replaces {endpoint}.',
     inside:

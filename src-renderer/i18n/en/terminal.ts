@@ -59,6 +59,7 @@ export default {
       title: 'Paste this long line?',
       text: 'It may be cut, unless bash or zsh waits at its prompt. Quoted text may then run as a command:',
     },
+    size: '1 line of text, {characters} characters in all | {n} lines of text, {characters} characters in all',
     submit: 'Paste',
   },
   copyAll: 'Copy all output',

@@ -1,9 +1,11 @@
-import { quickToDraw } from '@shared/visible-text';
 import { t } from '../../i18n/text';
 import { showToast } from './toast';
 
-/** What a browser's field takes in one paste. It needs 10 s for 300,000 lines. `slow`: see `quickToDraw`. */
-const MOST = { characters: 200_000, lines: 10_000, slow: 10_000 };
+/**
+ * What a browser's field takes in one paste. It needs 10 s for 300,000 lines. Anything but plain ASCII can be much slower:
+ * 190,000 characters took 42 s after one right-to-left mark.
+ */
+const MOST = { ascii: 200_000, other: 10_000, lines: 10_000 };
 
 /** Listens to `beforeinput`: refuses a paste or drop that would freeze the window, and says so. Editors take any size. */
 export function refuseHugePaste(event: InputEvent): void {
@@ -14,9 +16,6 @@ export function refuseHugePaste(event: InputEvent): void {
 }
 
 function isHuge(text: string): boolean {
-  return (
-    text.length > MOST.characters ||
-    text.split(/\r\n?|\n/).length > MOST.lines ||
-    quickToDraw(text, MOST.slow) !== text
-  );
+  const longest = /[^ -~\r\n]/.test(text) ? MOST.other : MOST.ascii;
+  return text.length > longest || text.split(/\r\n?|\n/).length > MOST.lines;
 }

@@ -383,9 +383,14 @@ it.each([
 it.each([
   ['etcd://root:a/b#c@a:2379/path', { user: 'root', password: 'a/b#c' }],
   ['http://root:a/b@a:2379', { user: 'root', password: 'a/b' }],
-  ['etcd://root:p@ss/x@a:2379', { user: 'root', password: 'p@ss/x' }],
-  ['etcd://root:12/x@a:2379', { user: 'root', password: '12/x' }],
   ['etcd://a:2379/mail@b', {}],
 ])('%s keeps its host', (text, login) => {
   expect(said(text)).toEqual({ endpoints: ['http://a:2379'], ...login });
 });
+
+it.each(['etcd://root:p@ss/x@a', 'http://root:12/x@a:2379', 'etcd://root:pw@a:2379/?x=@b:2379'])(
+  '%s has two possible hosts, so neither is taken',
+  (text) => {
+    expect(readPasted(text)).toEqual({ connection: {}, notes: [{ kind: 'ambiguous' }] });
+  },
+);

@@ -24,6 +24,8 @@ export type PastedNote =
   | { readonly kind: 'unknown'; readonly names: readonly string[] }
   /** The certificate is that of an etcd server, which accepts it from a client if it allows for that use. */
   | { readonly kind: 'serverPair' }
+  /** See `AddressParts`. */
+  | { readonly kind: 'ambiguous' }
   /** The endpoints are looked up in DNS, which is not supported. */
   | { readonly kind: 'srv'; readonly domain: string }
   /** The endpoint exists only in the containers' network; where it is published is used instead. */
@@ -158,6 +160,7 @@ function pastedOf(settings: Settings): Pasted | null {
         ? [{ kind: 'unknown' as const, names: [...settings.unknown] }]
         : []),
       ...(isServer && certificate ? [{ kind: 'serverPair' as const }] : []),
+      ...(ofUrl?.isAmbiguous ? [{ kind: 'ambiguous' as const }] : []),
       ...(srv !== undefined ? [{ kind: 'srv' as const, domain: srv }] : []),
       ...containerNotes(inside.filter((each) => each !== null)),
     ],

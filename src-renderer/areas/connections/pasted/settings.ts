@@ -266,8 +266,9 @@ class ShellReader {
 
   #assignment({ text, missing }: Word): null {
     const [, name, value = ''] = /^(?:\$env:|Environment=|--env=|-e)?([A-Za-z_]\w*)=([^]*)$/.exec(text) ?? [];
+    const url = userOfUrl(text);
     if (name !== undefined) this.assign(name, { text: value, missing });
-    else if (userOfUrl(text)?.user !== undefined || /^etcd[3s]?(\+\w+)?:\/\//i.test(text))
+    else if (url?.user !== undefined || url?.isAmbiguous || /^etcd[3s]?(\+\w+)?:\/\//i.test(text))
       this.#settings.urls.push({ text, missing });
     return null;
   }

@@ -113,7 +113,8 @@ function noteText(note: PastedNote): string {
     case 'unknown':
       return t('connections.note.unknown', { names: listed(note.names) }, note.names.length);
     case 'serverPair':
-      return t('connections.note.serverPair');
+    case 'ambiguous':
+      return t(`connections.note.${note.kind}`);
     case 'srv':
       return t('connections.note.srv', { domain: shortened(note.domain) });
     case 'published':

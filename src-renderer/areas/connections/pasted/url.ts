@@ -4,19 +4,22 @@ export interface AddressParts {
   readonly endpoints: string;
   readonly user?: string;
   readonly password?: string;
+  /** A later `@` may end the password or belong to the path, so nothing is taken. */
+  readonly isAmbiguous?: true;
 }
 
-/** People rarely escape a slash in a password. Digits before one are a port, unless `@host:port` follows. */
-const ADDRESS =
-  /^([a-z0-9+]+):\/\/(?:(.*(?=@[^/?#@]+:\d)|[^/?#]*|[^/?#:[]*:(?!\d+[/?#,])[^@]*)@)?([^/?#@]+)/i;
+/** People rarely escape a slash in a password. Digits before one are a port. */
+const ADDRESS = /^([a-z0-9+]+):\/\/(?:([^/?#]*|[^/?#:[]*:(?!\d+[/?#,])[^@]*)@)?([^/?#@]+)/i;
 
 /**
  * The parts of `etcd://user:password@a:2379,b:2379/path?option`, as etcd's clients write it in other languages, and
  * of `http://user:password@a:2379`. `etcds:`, `etcd+ssl:` and `etcd3+https:` speak TLS. null for another text.
  */
 export function userOfUrl(url: string): AddressParts | null {
-  const [, scheme = '', login, hosts] = ADDRESS.exec(url) ?? [];
+  const [read = '', scheme = '', login, hosts] = ADDRESS.exec(url) ?? [];
   if (hosts === undefined) return null;
+  if ((login ? /@/ : /@[^/?#@]+:\d/).test(url.slice(read.length)))
+    return { endpoints: '', isAmbiguous: true };
   const endpoints = hosts
     .split(',')
     .map((host) => `${/s(sl)?$/i.test(scheme) ? 'https' : 'http'}://${host}`)
