@@ -47,6 +47,8 @@ export class Narrator {
   #vacancy: Account | null = null;
   /** The node whose requests for votes are being logged. */
   #asking: Evidence | null = null;
+  /** The latest node that has accepted a leader during the vacancy, unless somebody stood since. */
+  #accepted: Evidence | null = null;
   #heard = 0;
 
   hear(told: Moment): void {
@@ -149,12 +151,16 @@ export class Narrator {
     if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });
     if (what.kind === 'hands-over') account.tell(moment, { kind: what.kind, peer: what.peer });
     tellRefusal(account, moment);
+    // A follower can hear a resumed leader before the app sees that it runs again.
+    if (what.kind === 'follows') this.#accepted = moment;
+    else if (stands || leaves) this.#accepted = null;
     const leader = this.#reign && this.#roster.of(this.#reign.node);
     if (!leader || leader.absence || leader.standing.role !== 'leader') return;
     // It is back before anybody took its place.
-    if (what.kind === 'follows') {
-      account.tell(moment, what);
-      account.end(moment.at, what.peer);
+    const accepted = this.#accepted;
+    if (accepted?.what.kind === 'follows') {
+      account.tell({ ...accepted, at: moment.at }, accepted.what);
+      account.end(moment.at, accepted.what.peer);
       this.#vacancy = null;
     } else if (returns && !account.has('notices')) this.#forgetVacancy(account);
   }
@@ -262,6 +268,7 @@ export class Narrator {
   }
 
   #vacate(from: number): Account {
+    this.#accepted = null;
     this.#vacancy = this.#begin('election', this.#reign?.node ?? null, from);
     // Who was cut off together with the leader is part of its story.
     for (const [node, { story }] of this.#cutOff) {

@@ -67,3 +67,13 @@ it('a paused node is resumed before it stands, also when the app sees that later
   const told = toldOf([...paused, ...stands(5000, 'b', 3), [5003, 'b', { kind: 'resumes' }]]);
   expect(told).toEqual(['election', 'leaves', 'leaves', 'returns', 'notices']);
 });
+
+it('a story ends when a follower hears its resumed leader before the app sees that', () => {
+  const told = toldOf([
+    [10, 'a', { kind: 'pauses' }],
+    ...stands(2000, 'b', 3),
+    [3000, 'b', { kind: 'follows', peer: 'a', term: '2' }],
+    [3013, 'a', { kind: 'resumes' }],
+  ]);
+  expect(told.slice(-2)).toEqual(['returns', 'follows']);
+});

@@ -40,7 +40,7 @@ const fontSize = computed(() => {
 
 <template>
   <section class="flex min-h-0 flex-1 flex-col gap-[0.4em]" :aria-label="t('story.label')">
-    <h3 v-if="told" class="font-semibold">{{ titleOf(told.story) }}</h3>
+    <h3 v-if="told" class="font-semibold wrap-anywhere">{{ titleOf(told.story) }}</h3>
     <!-- The latest sentences stay in sight. -->
     <div class="mb-auto flex min-h-0 flex-col-reverse overflow-y-auto leading-snug" :style="{ fontSize }">
       <StoryText v-if="told" :story="told.story" />
