@@ -10,6 +10,8 @@ import { useTerminals } from './open-terminals';
 const { wishes } = useTerminals();
 /** Characters. */
 const SHOWN = 2000;
+/** It looks like a space, and is none. */
+const BRAILLE_BLANK = '\u2800';
 const open = computed({
   get: () => wishes.paste !== null,
   set: (on) => {
@@ -19,9 +21,12 @@ const open = computed({
 const risk = computed(() => wishes.paste?.risk ?? 'lines');
 /** Without empty lines and long gaps, which could push a command out of sight. */
 const lines = computed(() =>
-  (wishes.paste?.text ?? '').split(/[\r\n]+/).filter((line) => line.trim() !== ''),
+  (wishes.paste?.text ?? '')
+    .replaceAll(BRAILLE_BLANK, '\\u2800')
+    .split(/[\r\n]+/)
+    .filter((line) => line.trim() !== ''),
 );
-const start = computed(() => shortened(lines.value.join('\n').replaceAll(/[^\S\n]{16,}/g, ' … '), SHOWN));
+const preview = computed(() => lines.value.join('\n').replaceAll(/[^\S\n]{16,}/g, ' … '));
 
 function paste(): void {
   wishes.paste?.send();
@@ -32,14 +37,15 @@ function paste(): void {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="t(`terminal.paste.${risk}.title`)">
     <p>{{ t(`terminal.paste.${risk}.text`) }}</p>
-    <p class="mt-2 max-h-32 overflow-y-auto font-mono text-xs break-all whitespace-pre-wrap select-text">
-      {{ start }}
+    <p class="mt-2 max-h-32 overflow-y-auto font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text">
+      {{ shortened(preview, SHOWN) }}
     </p>
     <p class="mt-2 text-sm text-ink-muted">
       {{
         t('terminal.paste.size', { characters: formatNumber(wishes.paste?.text.length ?? 0) }, lines.length)
       }}
     </p>
+    <p v-if="preview.length > SHOWN" class="text-sm text-warn">{{ t('terminal.paste.cut') }}</p>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
       <UiButton variant="primary" @click="paste">{{ t('terminal.paste.submit') }}</UiButton>

@@ -60,6 +60,7 @@ export default {
       text: 'It may be cut, unless bash or zsh waits at its prompt. Quoted text may then run as a command:',
     },
     size: '1 line of text, {characters} characters in all | {n} lines of text, {characters} characters in all',
+    cut: 'Only the beginning is shown here.',
     submit: 'Paste',
   },
   copyAll: 'Copy all output',

@@ -3,10 +3,10 @@ import { computed, type Ref, shallowRef, type WritableComputedRef } from 'vue';
 import { t } from '../../i18n/text';
 
 /**
- * Characters that a field takes from the app; the longest key has fewer, even when each byte is escaped. A browser lays out all
- * text of a field, and needs more than 30 s for 200,000 characters of mixed directions.
+ * Characters that a browser's field may hold; the longest key has fewer, even when each byte is escaped. A browser lays out all
+ * text of a field, and one right-to-left letter makes 200,000 characters take more than 30 s.
  */
-const LONGEST = 20_000;
+export const LONGEST_IN_FIELD = 20_000;
 
 interface FieldText {
   readonly text: WritableComputedRef<string>;
@@ -31,5 +31,5 @@ export function useFieldText(model: Ref<string>): FieldText {
 }
 
 function isTooLong(text: string): boolean {
-  return text.length > LONGEST || quickToDraw(text) !== text;
+  return text.length > LONGEST_IN_FIELD || quickToDraw(text) !== text;
 }

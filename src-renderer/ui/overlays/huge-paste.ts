@@ -1,21 +1,13 @@
 import { t } from '../../i18n/text';
+import { LONGEST_IN_FIELD } from '../form/field-text';
 import { showToast } from './toast';
 
-/**
- * What a browser's field takes in one paste. It needs 10 s for 300,000 lines. Anything but plain ASCII can be much slower:
- * 190,000 characters took 42 s after one right-to-left mark.
- */
-const MOST = { ascii: 200_000, other: 10_000, lines: 10_000 };
-
-/** Listens to `beforeinput`: refuses a paste or drop that would freeze the window, and says so. Editors take any size. */
+/** Listens to `beforeinput`: refuses a paste or drop that could freeze the window, and says so. Editors take any size. */
 export function refuseHugePaste(event: InputEvent): void {
-  if (!(event.target instanceof Element) || !event.target.matches('input, textarea')) return;
-  if (!isHuge(event.data ?? '')) return;
+  const { target: field, data } = event;
+  if (!data || !(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return;
+  const replaced = (field.selectionEnd ?? 0) - (field.selectionStart ?? 0);
+  if (field.value.length - replaced + data.length <= LONGEST_IN_FIELD) return;
   event.preventDefault();
   showToast({ tone: 'warn', title: t('ui.tooLongToPaste') });
-}
-
-function isHuge(text: string): boolean {
-  const longest = /[^ -~\r\n]/.test(text) ? MOST.other : MOST.ascii;
-  return text.length > longest || text.split(/\r\n?|\n/).length > MOST.lines;
 }
