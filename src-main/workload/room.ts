@@ -17,11 +17,13 @@ export const UNTOLD_ROOM = 4 * 2 ** 20;
 
 /** Once one member has answered, the others get this long. Milliseconds. */
 const LATE_MS = 1000;
+/** Enough to connect and sign in over a slow link. Milliseconds. */
+const LIMIT_MS = 20_000;
 /** A proxy passes each try to another member. */
 const TRIES = 3;
 
 /**
- * How many bytes a workload may write: a quarter of what the fullest of these members has left; null when none tells. Each write stays
+ * How many bytes a workload may write: a quarter of what the fullest answering member has left; null when none tells. Each write stays
  * in etcd's history, and a full database refuses the writes of all clients. Before etcd 3.6 a member does not tell its quota, so `quota` counts.
  */
 export async function roomAt(
@@ -30,7 +32,7 @@ export async function roomAt(
   quota: number,
   cancelled: AbortSignal,
 ): Promise<number | null> {
-  const asking = linkedAbort(cancelled);
+  const asking = linkedAbort(cancelled, AbortSignal.timeout(LIMIT_MS));
   const { signal } = asking;
   const rooms: number[] = [];
   async function ask(endpoint: string, tries: number): Promise<void> {

@@ -139,3 +139,7 @@ describe('the answer to a transaction', () => {
     expect(() => transacted({ succeeded: false, responses })).toThrow(damage(kind));
   });
 });
+
+it('an answer for one key is refused before its many keys are decoded', () => {
+  expect(() => ranged({ header, kvs: Array.from({ length: 1000 }, () => ({})) })).toThrow('too-many-fields');
+});

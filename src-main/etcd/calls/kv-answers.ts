@@ -9,7 +9,7 @@ import type {
   TxnResponse,
 } from '../gen/kv_pb';
 import { KV, RangeRequest_SortOrder } from '../gen/kv_pb';
-import { COUNT_LIMIT } from '../limits';
+import { COUNT_LIMIT, MOST_FIELDS, MOST_OTHER_FIELDS } from '../limits';
 import { checkedOutput } from '../links/answer';
 
 /**
@@ -19,12 +19,17 @@ import { checkedOutput } from '../links/answer';
 export const kvCalls: Pick<typeof KV.method, 'range' | 'put' | 'deleteRange' | 'txn'> = {
   range: {
     ...KV.method.range,
-    output: checkedOutput(KV.method.range, (answer, request) => {
-      const revision = checkHeader(answer.header);
-      checkRange(answer, request);
-      if (request.revision === 0n && answer.kvs.some((kv) => kv.modRevision > revision))
-        throw new Damaged('revision');
-    }),
+    output: checkedOutput(
+      KV.method.range,
+      (answer, request) => {
+        const revision = checkHeader(answer.header);
+        checkRange(answer, request);
+        if (request.revision === 0n && answer.kvs.some((kv) => kv.modRevision > revision))
+          throw new Damaged('revision');
+      },
+      // A workload reads single keys thousands of times a second.
+      ({ rangeEnd }) => (rangeEnd.length === 0 ? MOST_OTHER_FIELDS : MOST_FIELDS),
+    ),
   },
   put: { ...KV.method.put, output: checkedOutput(KV.method.put, ({ header }) => void checkHeader(header)) },
   deleteRange: {

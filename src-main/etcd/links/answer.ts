@@ -64,11 +64,13 @@ export function checkOf(
 export function checkedOutput<I extends DescMessage, O extends DescMessage>(
   { input, output }: { readonly input: I; readonly output: O },
   check: (answer: MessageShape<O>, request: MessageShape<I>) => void,
+  mostFields?: (request: MessageShape<I>) => number,
 ): O {
   const own = { ...output };
   decoders.set(own, (bytes, request) => {
-    const answer = decoded(output, bytes);
-    if (isMessage(request, input)) check(answer, request);
+    if (!isMessage(request, input)) return decoded(output, bytes);
+    const answer = decoded(output, bytes, mostFields?.(request));
+    check(answer, request);
     return answer;
   });
   return own;
@@ -88,8 +90,11 @@ export function answerOf<O extends DescMessage>(
  * Decodes a message. Throws when it is damaged, or Damaged when it has so many fields, or so much text, that the decoder
  * would block the event loop and fill the memory: a kilobyte that is compressed well can hold a million of them.
  */
-export function decoded<O extends DescMessage>(schema: O, bytes: Uint8Array): MessageShape<O> {
-  const fields = schema.typeName === StatusResponseSchema.typeName ? MOST_STATUS_FIELDS : MOST_FIELDS;
+export function decoded<O extends DescMessage>(
+  schema: O,
+  bytes: Uint8Array,
+  fields = schema.typeName === StatusResponseSchema.typeName ? MOST_STATUS_FIELDS : MOST_FIELDS,
+): MessageShape<O> {
   count(schema, new Fields(bytes, 0, bytes.length), { fields, text: MOST_TEXT_MIB * 2 ** 20 });
   return fromBinary(schema, bytes, { readUnknownFields: false });
 }
