@@ -66,6 +66,7 @@ const sentences: readonly Sentence[] = [
     /^can only promote a learner member which is in sync with leader$/,
     ({ endpoint }, cause) => new Failure('LEARNER_BEHIND', { endpoint }, cause),
   ],
+  [/^corrupt cluster$/, (_, cause) => new Failure('CORRUPT', {}, cause)],
   [/^mvcc: database space exceeded$/, ({ endpoint }, cause) => new Failure('NO_SPACE', { endpoint }, cause)],
   [
     /^mvcc: required revision has been compacted$/,

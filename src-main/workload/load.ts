@@ -50,6 +50,7 @@ const MOST_LOOKED_UP = 5;
 const lasting: ReadonlySet<string> = new Set([
   'LEASE_NOT_FOUND',
   'NO_SPACE',
+  'CORRUPT',
   'REQUEST_TOO_LARGE',
   'OTHER_CLUSTER',
 ]);

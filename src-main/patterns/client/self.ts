@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { prefixEnd } from '@shared/bytes';
-import type { FailureValue } from '@shared/contract/base/failures';
+import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { Belief, ClientEvent } from '@shared/contract/playground';
 import { isFailure } from '../../base/failure';
@@ -11,6 +11,9 @@ import { EtcdClient } from '../../etcd/links/client';
 import { openCredentials } from '../../etcd/links/credentials';
 import { Mirror } from '../../etcd/watch/mirror';
 import type { ClientOrder, FromClient, ResourceCall, Told } from './protocol';
+
+/** Besides denied access, these last until a person acts. */
+const REFUSALS: ReadonlySet<FailureCode> = new Set(['NO_SPACE', 'CORRUPT', 'TOKEN_REFUSED']);
 
 /** What every client has, whatever its role: a connection of its own, a watch on the playground's keys, and a line to the engine. */
 export class Self {
@@ -80,7 +83,7 @@ export class Self {
   }
 
   #note(tried: object, failure: FailureValue | null): void {
-    if (failure && (isAccessDenied(failure.code) || ['NO_SPACE', 'TOKEN_REFUSED'].includes(failure.code)))
+    if (failure && (isAccessDenied(failure.code) || REFUSALS.has(failure.code)))
       this.#refusals.set(tried, failure);
     else if (!this.#refusals.delete(tried)) return;
     const [refusal = null] = this.#refusals.values();

@@ -261,6 +261,10 @@ export default {
     what: 'A lease cannot live for {seconds} seconds.',
     next: 'etcd’s limit is 9,000,000,000 seconds.',
   },
+  CORRUPT: {
+    what: 'The members disagree about the data (alarm CORRUPT), so etcd refuses this request.',
+    next: 'Open Cluster, and follow the steps in the alarm’s banner.',
+  },
   NO_SPACE: {
     what: 'The database has reached its quota (NOSPACE), so etcd refuses writes.',
     next: 'Compact old revisions, defragment each member, then disarm the alarm.',

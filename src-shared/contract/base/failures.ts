@@ -371,6 +371,8 @@ const single = {
   LEASE_SEARCH_TOO_WIDE: v.object({ count: v.number(), limit: v.number() }),
   /** The database has reached its quota: writes are refused until space is freed and the alarm disarmed. */
   NO_SPACE: v.object({ endpoint: v.string() }),
+  /** The alarm CORRUPT is raised, by any member. */
+  CORRUPT: v.object({}),
   /** The requested revision is gone for good; `compacted` is the oldest one left, null when not known. Decimal. */
   REVISION_COMPACTED: v.object({ revision: v.string(), compacted: v.nullable(v.string()) }),
   /** The requested revision has not been reached yet. Decimal. */
