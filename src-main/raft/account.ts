@@ -9,10 +9,20 @@ const MOST_ALIKE: Readonly<Partial<Record<Fact['kind'], number>>> = {
   'no-quorum': 1,
 };
 
-/** How often a story says that one node left or returned, at most. It keeps the first time and the latest ones. */
+/** How often a story says that one node left or returned on one track, at most. It keeps the first time and the latest ones. */
 const MOST_MOVES = 4;
 
-const isMove = ({ kind }: Fact) => kind === 'leaves' || kind === 'returns';
+/** A node's process and its links come and go independently. */
+const TRACKS = ['process', 'links'] as const;
+type Track = (typeof TRACKS)[number];
+
+/** null for a fact that is neither a leaving nor a return. */
+function trackOf(fact: Fact): Track | null {
+  if (fact.kind !== 'leaves' && fact.kind !== 'returns') return null;
+  return fact.how === 'cut-off' || fact.how === 'healed' ? 'links' : 'process';
+}
+
+const isPause = (fact?: Fact) => fact?.kind === 'leaves' && fact.how === 'paused';
 
 /** One story while it is being written. */
 export class Account {
@@ -29,6 +39,11 @@ export class Account {
 
   has(kind: Fact['kind']): boolean {
     return this.story.parts.some(({ fact }) => fact.kind === kind);
+  }
+
+  /** Whether the story has told that a node left, and not yet that it is back. */
+  misses(node: string): boolean {
+    return TRACKS.some((track) => this.#movesOf(node, track).at(-1)?.fact.kind === 'leaves');
   }
 
   /** The time from the cause to a moment. */
@@ -48,8 +63,11 @@ export class Account {
     const { parts } = this.story;
     const part: StoryPart = { at, node, evidence: index, fact };
     parts.splice(parts.findLastIndex((each) => each.at <= at) + 1, 0, part);
-    const moves = this.#movesOf(node);
-    if (moves.length > MOST_MOVES) this.retract((each) => each === moves[1] || each === moves[2]);
+    const track = trackOf(fact);
+    const moves = track ? this.#movesOf(node, track) : [];
+    if (moves.length <= MOST_MOVES) return;
+    const back = moves.findIndex((each) => each.fact.kind === 'returns');
+    this.retract((each) => each === moves[back] || each === moves[back + 1]);
   }
 
   /** Takes back sentences that have turned out to be untrue. */
@@ -96,12 +114,17 @@ export class Account {
 
   /** A node can leave and return more than once. All else is told once of each node. */
   #isNews(node: string, fact: Fact): boolean {
-    if (isMove(fact)) return this.#movesOf(node).at(-1)?.fact.kind !== fact.kind;
+    const track = trackOf(fact);
+    if (track) {
+      const last = this.#movesOf(node, track).at(-1)?.fact;
+      // A paused node can still be killed.
+      return last?.kind !== fact.kind || (isPause(last) && !isPause(fact));
+    }
     const alike = this.story.parts.filter((part) => part.fact.kind === fact.kind);
     return alike.length !== MOST_ALIKE[fact.kind] && alike.every((part) => part.node !== node);
   }
 
-  #movesOf(node: string): readonly StoryPart[] {
-    return this.story.parts.filter((part) => part.node === node && isMove(part.fact));
+  #movesOf(node: string, track: Track): readonly StoryPart[] {
+    return this.story.parts.filter((part) => part.node === node && trackOf(part.fact) === track);
   }
 }

@@ -24,10 +24,10 @@ interface Reign {
 /** A moment, and what it changed for its node. */
 interface News {
   readonly moment: Evidence;
-  /** What kept the node away before this moment; null when nothing did. */
-  readonly absence: Evidence | null;
+  /** Whether it halts the node, or cuts it off. The node may already be away for another reason. */
   readonly leaves: boolean;
-  readonly returns: boolean;
+  /** The halt or the cut that it ends; null for none. */
+  readonly ends: Evidence | null;
   /** Whether it begins a round. A candidacy after a pre-vote continues one. */
   readonly stands: boolean;
 }
@@ -70,15 +70,15 @@ export class Narrator {
     if (what.kind === 'fault') this.#roster.takeFault(what.fault, what.isOver);
     if (node === CLUSTER) return;
     const seat = this.#roster.of(node);
-    const [absence, wasAsking] = [seat.absence, seat.standing.role === 'pre-candidate'];
+    const { halt, cut, standing } = seat;
+    const wasAsking = standing.role === 'pre-candidate';
     this.#countVoters(moment);
     this.#findUnlogged(moment);
     this.#roster.take(moment);
     const news = {
       moment,
-      absence,
-      leaves: absence === null && seat.absence !== null,
-      returns: absence !== null && seat.absence === null,
+      leaves: seat.halt === moment || seat.cut === moment,
+      ends: (seat.halt ? null : halt) ?? (seat.cut ? null : cut),
       stands: isCandidacy(moment) && !(wasAsking && seat.standing.role === 'candidate'),
     };
     if (what.kind === 'became' && what.role === 'leader') this.#elect(moment, what.term);
@@ -106,7 +106,8 @@ export class Narrator {
     return !this.#reign || BigInt(term) > BigInt(this.#reign.term);
   }
 
-  #withLeader({ moment, leaves, returns }: News): void {
+  #withLeader(news: News): void {
+    const { moment, leaves } = news;
     const { node, what, at } = moment;
     if (what.kind === 'votes' && what.refusal)
       this.#refusals = [...this.#refusals, moment].slice(-MOST_REFUSALS);
@@ -118,7 +119,7 @@ export class Narrator {
     if (node !== reign.node) {
       // What becomes of the leader before belongs to the story of its fall.
       if (node !== account.story.about) return;
-      if (returns) account.returns(moment);
+      if (account.misses(node)) tellMoves(account, news);
       if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });
       if (what.kind === 'follows') account.tell(moment, what);
     } else if (leaves) this.#vacate(at).cause(moment, { kind: 'leaves', how: absenceOf(moment), led: term });
@@ -141,12 +142,10 @@ export class Narrator {
     account.tell(moment, { kind: 'steps-down', after: account.after(moment) });
   }
 
-  #withoutLeader(account: Account, { moment, absence, leaves, returns, stands }: News): void {
+  #withoutLeader(account: Account, news: News): void {
+    const { moment, leaves, ends, stands } = news;
     const { node, what } = moment;
-    if (leaves) account.leaves(moment);
-    // It may have left before the story began.
-    if (returns && absence) account.leaves(absence);
-    if (returns) account.returns(moment);
+    tellMoves(account, news);
     if (stands && !this.#cutOff.has(node)) account.stands(moment);
     if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });
     if (what.kind === 'hands-over') account.tell(moment, { kind: what.kind, peer: what.peer });
@@ -162,7 +161,14 @@ export class Narrator {
       account.tell({ ...accepted, at: moment.at }, accepted.what);
       account.end(moment.at, accepted.what.peer);
       this.#vacancy = null;
-    } else if (returns && !account.has('notices')) this.#forgetVacancy(account);
+    } else if (ends && !account.has('notices') && !this.#roster.isHalfPaused) {
+      const { about, parts } = account.story;
+      // Nodes that were away themselves could not notice, however long it took.
+      if (parts.some((part) => part.node !== about && part.fact.kind === 'returns'))
+        account.end(moment.at, about);
+      else this.#forget(account.story);
+      this.#vacancy = null;
+    }
   }
 
   /** Once a candidate has asked everybody, the voters are known, and so is whether enough of them are there. */
@@ -202,7 +208,8 @@ export class Narrator {
     const { node, at } = moment;
     if (this.#reign?.node === node && this.#reign.term === term && moment.line === null) {
       // A remote leader answers again.
-      if (this.#vacancy) this.#forgetVacancy(this.#vacancy);
+      if (this.#vacancy) this.#forget(this.#vacancy.story);
+      this.#vacancy = null;
       return;
     }
     // Logs with only milliseconds may have a follower's line before the leader's own.
@@ -249,17 +256,21 @@ export class Narrator {
   }
 
   /** The story of a follower that is cut off while the others go on. */
-  #apart({ moment, leaves, returns, stands }: News): void {
+  #apart(news: News): void {
+    const { moment, leaves, ends, stands } = news;
     const { node, what, at } = moment;
-    if (leaves && what.kind === 'reaches' && !this.#vacancy && !this.#cutOff.has(node)) {
+    const { halt, cut } = this.#roster.of(node);
+    if (cut && !halt && (leaves || ends) && !this.#vacancy && !this.#cutOff.has(node)) {
       const begun = this.#begin('cut-off', node, at);
-      begun.cause(moment, { kind: 'leaves', how: 'cut-off', led: null });
+      // A node that starts or resumes was cut off before its story begins.
+      if (ends) begun.leaves(cut);
+      else begun.cause(cut, { kind: 'leaves', how: 'cut-off', led: null });
       this.#cutOff.set(node, begun);
     }
     const account = this.#cutOff.get(node);
     if (!account) return;
     if (stands) account.stands(moment);
-    if (returns) account.returns(moment);
+    tellMoves(account, news);
     if (what.kind === 'follows') account.tell(moment, what);
     const { absence, restless, standing } = this.#roster.of(node);
     if (standing.role !== 'down' && (absence || restless)) return;
@@ -287,15 +298,17 @@ export class Narrator {
     return account;
   }
 
-  /** The leader was away too briefly for anybody to notice, so far. */
-  #forgetVacancy({ story }: Account): void {
-    this.#forget(story);
-    this.#vacancy = null;
-  }
-
   #forget(story: Story): void {
     this.stories.splice(this.stories.lastIndexOf(story), 1);
   }
+}
+
+function tellMoves(account: Account, { moment, leaves, ends }: News): void {
+  if (leaves) account.leaves(moment);
+  if (!ends) return;
+  // It may have left before the story began.
+  account.leaves(ends);
+  account.returns(moment);
 }
 
 function tellRefusal(account: Account, moment: Evidence): void {

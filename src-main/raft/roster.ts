@@ -24,7 +24,10 @@ interface Round {
 
 interface Seat {
   standing: Standing;
-  /** What keeps it from taking part; null when nothing does. */
+  /** What keeps its process from running, and what cut it off. The two begin and end independently. */
+  halt: Evidence | null;
+  cut: Evidence | null;
+  /** The first of these two that holds; null while it takes part. */
   absence: Evidence | null;
   /** When it first stood for election, since it last knew a leader. */
   restless: Evidence | null;
@@ -48,6 +51,11 @@ export class Roster {
       .sort((one, other) => one.index - other.index);
   }
 
+  /** Whether so many voters are paused that the rest cannot be a quorum. */
+  get isHalfPaused(): boolean {
+    return 2 * this.absences.filter(({ what }) => what.kind === 'pauses').length >= this.#seats.size;
+  }
+
   /** The learners that run. */
   get learners(): readonly string[] {
     return [...this.#seats].flatMap(([node, { standing, absence }]) =>
@@ -58,9 +66,12 @@ export class Roster {
   take(moment: Evidence): void {
     const { node, what } = moment;
     const seat = this.#seatOf(node);
+    const wasPaused = seat.standing.isPaused;
     seat.standing = standingAfter(seat.standing, what);
-    if (runs(seat) && !seat.standing.isCutOff) seat.absence = null;
-    else seat.absence ??= moment;
+    if (runs(seat)) seat.halt = null;
+    else if (!seat.halt || wasPaused !== seat.standing.isPaused) seat.halt = moment;
+    seat.cut = seat.standing.isCutOff ? (seat.cut ?? moment) : null;
+    seat.absence = seat.halt ?? seat.cut;
     if (what.kind === 'asks') seat.round?.voters.add(what.peer);
     if (what.kind === 'hears' && what.granted) seat.round?.granted.add(what.peer);
     if (!isCandidacy(moment)) return;
@@ -132,6 +143,8 @@ export function absenceOf({ what }: Moment): Absence {
 function newSeat(): Seat {
   return {
     standing: UNKNOWN,
+    halt: null,
+    cut: null,
     absence: null,
     restless: null,
     round: null,
