@@ -19,5 +19,5 @@ export function watchCommand(
   if (from !== null) flags.push(`--rev=${from}`);
   const args = range.kind === 'range' ? [key, range.rangeEnd] : [key];
   const command = { words: ['watch'], flags, args };
-  return key[0] === DASH ? { ...command, hindrance: 'leadingDash' } : command;
+  return args.some(([first]) => first === DASH) ? { ...command, hindrance: 'leadingDash' } : command;
 }

@@ -150,5 +150,7 @@ describe('the watches of the engine', () => {
     const { watches, noted } = testWatches();
     await watches.start(one, { kind: 'key', key: bytes('-k') }, null);
     expect(noted[0]?.[0].command).toMatchObject({ args: [bytes('-k')], hindrance: 'leadingDash' });
+    await watches.start(one, { kind: 'range', key: bytes('+a'), rangeEnd: bytes('-z') }, null);
+    expect(noted[1]?.[0].command).toMatchObject({ hindrance: 'leadingDash' });
   });
 });
