@@ -43,7 +43,7 @@ export default {
     corrupt:
       'The data of {members} differs from that of other members (alarm CORRUPT) | The data of {members} differs (alarm CORRUPT)',
     corruptText:
-      'The cluster refuses requests. Replace that member: remove it, delete its data folder, and add it again, so that it gets its data from a healthy one. Disarm the alarm only after that.',
+      'The cluster refuses requests, and no lease can end. Replace that member: remove it, delete its data folder, and add it again, so that it gets its data from a healthy one. Disarm the alarm only after that.',
     corruptUnnamed: 'The members disagree about the data (alarm CORRUPT)',
     corruptUnnamedText:
       'The cluster refuses requests, and etcd does not say whose data is wrong. Compare the members with etcdctl endpoint hashkv --cluster, then replace those that you do not trust, or restore a snapshot. Disarm the alarm only after that.',

@@ -55,7 +55,7 @@ export default {
     wrong:
       '1 acknowledged operation contradicts others, such as a read of an older value. | {n} acknowledged operations contradict others, such as reads of older values.',
     keysLeft:
-      'Quorate could not remove its keys. etcd removes any that are left within a minute, as long as it has a leader.',
+      'Quorate could not remove its keys. etcd removes any that are left within a minute, as long as it has a leader and no CORRUPT alarm.',
   },
   action: {
     open: 'Start workload…',

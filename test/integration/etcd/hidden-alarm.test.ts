@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
+import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { hiddenAlarmAt } from '../../../src-main/members/hidden-alarm';
@@ -41,6 +42,8 @@ describe.each(etcdFolders())('etcd $version', ({ folder, version }) => {
 
   it('tells of CORRUPT each time, also beside NOSPACE, and that stays while it does not answer', async () => {
     const { cluster, url } = await withAlarms(AlarmType.NOSPACE, AlarmType.CORRUPT);
+    const put = store.add(new EtcdChannel(url)).unary(kvCalls.put, { key: Buffer.from('k') });
+    await expect(put).rejects.toMatchObject({ code: 'CORRUPT' });
     let now = 0;
     const read = hiddenAlarmAt(url, () => now);
     for (; now < 200_000; now += 10_000) expect(await read()).toBe(isOld ? undefined : 'corrupt');
