@@ -57,7 +57,7 @@ describe('text that is shown', () => {
   });
 
   it('is looked through character by character, however quickly', () => {
-    const hidden = /[\p{Cc}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]/u;
+    const hidden = /[\p{Cc}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800\ufff9-\ufffc]/u;
     for (let at = 0; at <= 0x10ffff; at++) {
       if (at >= 0xd800 && at < 0xe000) continue;
       const isChanged = visibleLine(`a${point(at)}`) !== `a${point(at)}`;

@@ -4,7 +4,7 @@
  */
 
 /** What of it can be seen: all other characters are left as they are. Without surrogates, to be quick to look for. */
-const SEEN = String.raw` -~\u00a0-\u00ac\u00ae-\u034e\u0350-\u061b\u061d-\u115e\u1161-\u17b3\u17b6-\u180a\u1810-\u200a\u2010-\u2027\u202f-\u205f\u2070-\u3163\u3165-\ud7ff`;
+const SEEN = String.raw` -~\u00a0-\u00ac\u00ae-\u034e\u0350-\u061b\u061d-\u115e\u1161-\u17b3\u17b6-\u180a\u1810-\u200a\u2010-\u2027\u202f-\u205f\u2070-\u27ff\u2801-\u3163\u3165-\ud7ff`;
 const seenLine = new RegExp(`^[${SEEN}]*$`);
 const seenLines = new RegExp(`^[\t\n${SEEN}]*$`);
 
@@ -24,8 +24,8 @@ const JOINED = [
 ]
   .reverse()
   .join('|');
-/** What is not seen: controls, separators of lines, all that Unicode says to draw as nothing, and notes between lines. */
-const HIDDEN = String.raw`[\p{Cc}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]`;
+/** What is not seen: controls, separators of lines, all that Unicode says to draw as nothing, the Braille blank, notes between lines, and the object sign. */
+const HIDDEN = String.raw`[\p{Cc}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800\ufff9-\ufffc]`;
 const inLine = new RegExp(`(${JOINED})|${HIDDEN}`, 'gu');
 /** A tab and both ends of a line are kept. */
 const inLines = new RegExp(`(${JOINED}|\t|\r?\n)|${HIDDEN}`, 'gu');

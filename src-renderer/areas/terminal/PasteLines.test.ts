@@ -10,15 +10,17 @@ function questionFor(text: string): string {
   return mount(PasteLines, { global: { stubs: { UiDialog: { template: '<div><slot /></div>' } } } }).text();
 }
 
-it('empty lines and blanks cannot hide a command', () => {
-  const question = questionFor(`echo hi${'\n'.repeat(3000)}${' '.repeat(3000)}touch x\n`);
-  expect(question).toContain('echo hi\n … touch x');
-  expect(question).toContain('2 lines of text, 6,015 characters in all');
-  expect(question).not.toContain('Only the beginning');
+it.each([
+  ['\n', 30],
+  ['\r', 30],
+  [' ', 3000],
+  ['\ufffc', 600],
+])('a command behind %j, %i times, is not left out without a warning', (blank, times) => {
+  expect(questionFor(`echo hi${blank.repeat(times)};touch x\n`)).toContain('only the beginning');
 });
 
-it('a Braille blank is written out, and a cut preview says so', () => {
-  const question = questionFor(`echo hi ${'\u2800'.repeat(2100)};touch x\n`);
-  expect(question).toContain('echo hi \\u2800');
-  expect(question).toContain('Only the beginning');
+it('a short text is shown whole, with what looks blank written out', () => {
+  const question = questionFor('echo \u2800\r\ntouch x\n');
+  expect(question).toContain('echo \\u2800\ntouch x');
+  expect(question).not.toContain('only the beginning');
 });

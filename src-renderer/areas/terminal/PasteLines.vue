@@ -3,15 +3,12 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
-import { formatNumber, shortened } from '../../words/format';
+import { shortened } from '../../words/format';
 import { useTerminals } from './open-terminals';
 
 /** Asks before a text is pasted that may run at once or be cut, and shows its start. */
 const { wishes } = useTerminals();
-/** Characters. */
-const SHOWN = 2000;
-/** It looks like a space, and is none. */
-const BRAILLE_BLANK = '\u2800';
+const SHOWN = { characters: 600, lines: 10 };
 const open = computed({
   get: () => wishes.paste !== null,
   set: (on) => {
@@ -19,14 +16,15 @@ const open = computed({
   },
 });
 const risk = computed(() => wishes.paste?.risk ?? 'lines');
-/** Without empty lines and long gaps, which could push a command out of sight. */
-const lines = computed(() =>
-  (wishes.paste?.text ?? '')
-    .replaceAll(BRAILLE_BLANK, '\\u2800')
-    .split(/[\r\n]+/)
-    .filter((line) => line.trim() !== ''),
-);
-const preview = computed(() => lines.value.join('\n').replaceAll(/[^\S\n]{16,}/g, ' … '));
+const text = computed(() => wishes.paste?.text ?? '');
+/** It has no scroll bar of its own, so blanks cannot push a command out of sight without the warning. */
+const preview = computed(() => {
+  const lines = shortened(text.value, SHOWN.characters)
+    .trimEnd()
+    .split(/\r\n?|\n/);
+  const isCut = text.value.length > SHOWN.characters || lines.length > SHOWN.lines;
+  return { start: lines.slice(0, SHOWN.lines).join('\n'), isCut };
+});
 
 function paste(): void {
   wishes.paste?.send();
@@ -37,15 +35,10 @@ function paste(): void {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="t(`terminal.paste.${risk}.title`)">
     <p>{{ t(`terminal.paste.${risk}.text`) }}</p>
-    <p class="mt-2 max-h-32 overflow-y-auto font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text">
-      {{ shortened(preview, SHOWN) }}
+    <p v-if="preview.isCut" class="mt-2 font-medium text-warn">
+      {{ t('terminal.paste.cut', {}, text.length) }}
     </p>
-    <p class="mt-2 text-sm text-ink-muted">
-      {{
-        t('terminal.paste.size', { characters: formatNumber(wishes.paste?.text.length ?? 0) }, lines.length)
-      }}
-    </p>
-    <p v-if="preview.length > SHOWN" class="text-sm text-warn">{{ t('terminal.paste.cut') }}</p>
+    <p class="mt-2 font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text">{{ preview.start }}</p>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
       <UiButton variant="primary" @click="paste">{{ t('terminal.paste.submit') }}</UiButton>

@@ -5,7 +5,7 @@ it.each([
   ['textarea', 5000, 'a\n', true],
   ['textarea', 50_000, 'a\n', false],
   ['textarea', 50_000, '\r', false],
-  ['input', 45_000, '\u0301', false],
+  ['input', 5000, '\u0301', false],
   ['input', 1e6, 'a', false],
   ['div', 1e6, 'a', true],
 ])('whether a %s takes %i times %j: %s', (tag, times, part, isTaken) => {
