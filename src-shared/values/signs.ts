@@ -1,6 +1,6 @@
 import { FLAG_NAME } from '../visible-text';
 
-const CONTROL = String.raw`[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ufff9-\ufffc]|\r(?!\n)`;
+const CONTROL = String.raw`[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\u2800\ufff9-\ufffc]|\r(?!\n)`;
 /** Where an invisible character shapes the one before it. */
 const SHAPING = [
   // The scripts from Arabic to Mongolian.

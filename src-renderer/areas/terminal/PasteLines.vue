@@ -1,14 +1,16 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, useTemplateRef } from 'vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
+import { useElementSize } from '../../ui/element-size';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { shortened } from '../../words/format';
 import { useTerminals } from './open-terminals';
 
 /** Asks before a text is pasted that may run at once or be cut, and shows its start. */
 const { wishes } = useTerminals();
-const SHOWN = { characters: 600, lines: 10 };
+/** Characters. */
+const SHOWN = 2000;
 const open = computed({
   get: () => wishes.paste !== null,
   set: (on) => {
@@ -17,14 +19,11 @@ const open = computed({
 });
 const risk = computed(() => wishes.paste?.risk ?? 'lines');
 const text = computed(() => wishes.paste?.text ?? '');
-/** It has no scroll bar of its own, so blanks cannot push a command out of sight without the warning. */
-const preview = computed(() => {
-  const lines = shortened(text.value, SHOWN.characters)
-    .trimEnd()
-    .split(/\r\n?|\n/);
-  const isCut = text.value.length > SHOWN.characters || lines.length > SHOWN.lines;
-  return { start: lines.slice(0, SHOWN.lines).join('\n'), isCut };
-});
+const start = computed(() => shortened(text.value, SHOWN).replaceAll(/\r\n?/g, '\n'));
+const box = useElementSize(useTemplateRef<HTMLElement>('preview'));
+const drawn = useElementSize(useTemplateRef<HTMLElement>('lines'));
+/** Measured, because any kind of blank can push a command out of sight. */
+const isCut = computed(() => text.value.length > SHOWN || drawn.value.height > box.value.height);
 
 function paste(): void {
   wishes.paste?.send();
@@ -35,10 +34,10 @@ function paste(): void {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="t(`terminal.paste.${risk}.title`)">
     <p>{{ t(`terminal.paste.${risk}.text`) }}</p>
-    <p v-if="preview.isCut" class="mt-2 font-medium text-warn">
-      {{ t('terminal.paste.cut', {}, text.length) }}
-    </p>
-    <p class="mt-2 font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text">{{ preview.start }}</p>
+    <p v-if="isCut" class="mt-2 font-medium text-warn">{{ t('terminal.paste.cut', {}, text.length) }}</p>
+    <div ref="preview" class="mt-2 max-h-32 overflow-y-auto">
+      <p ref="lines" class="font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text">{{ start }}</p>
+    </div>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
       <UiButton variant="primary" @click="paste">{{ t('terminal.paste.submit') }}</UiButton>

@@ -48,6 +48,24 @@ describe('the terminal in the dock', () => {
     expect(await app.page.getByRole('listitem').filter({ hasText: 'It ran.' }).count()).toBe(0);
   });
 
+  it.each([
+    ['\n', 1, 0],
+    ['\n', 30, 1],
+    ['\t\u00a0', 200, 1],
+    [' ', 3000, 1],
+  ])(
+    'a command behind %j, %i times, gets %i warnings that it is out of sight',
+    async (blank, times, warnings) => {
+      await terminal.pasteText(`echo hi${blank.repeat(times)};echo hidden\n`);
+      const dialog = app.page.getByRole('dialog', { name: 'Paste these lines?' });
+      const cancel = dialog.getByRole('button', { name: 'Cancel' });
+      await cancel.hover();
+      await expect.poll(() => dialog.getByText('only the beginning').count()).toBe(warnings);
+      await cancel.click();
+      await dialog.waitFor({ state: 'detached' });
+    },
+  );
+
   it('keeps its shell and what it wrote when the window is loaded again', async () => {
     await terminal.type('NOTE="still the same shell"; echo no""ted');
     await terminal.shows('noted');
