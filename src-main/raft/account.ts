@@ -93,8 +93,8 @@ export class Account {
     if (what.kind !== 'became' || this.has('hands-over')) return;
     const ballot = what.role === 'candidate' ? 'vote' : 'pre-vote';
     this.tell(moment, { kind: 'notices', ballot, after: this.after(moment) });
-    // Rivals in one term are one election.
-    if (ballot === 'vote' && what.term === this.#raisedTo) return;
+    // Rivals in one term are one election, and a node that lags repeats terms that have failed.
+    if (ballot === 'vote' && BigInt(what.term) <= BigInt(this.#raisedTo ?? -1)) return;
     // One round that fails shows in the refusals.
     if (this.#rounds > 1) {
       const fact = { kind: 'in-vain', rounds: this.#rounds, raisedTo: this.#raisedTo } as const;

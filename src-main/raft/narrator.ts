@@ -136,7 +136,7 @@ export class Narrator {
   /** The leader has stepped down by itself. */
   #loseQuorum(moment: Evidence): void {
     const account = this.#vacate(moment.at);
-    const last = this.#roster.absences.at(-1);
+    const last = this.#roster.brokeQuorumOf(moment.node);
     if (last && moment.at - last.at < RECENT)
       account.cause(last, { kind: 'leaves', how: absenceOf(last), led: null });
     account.tell(moment, { kind: 'steps-down', after: account.after(moment) });
@@ -179,7 +179,10 @@ export class Narrator {
     if (what.kind === 'asks' && !this.#roster.of(node).round?.voters.has(what.peer)) this.#asking = moment;
     if (what.kind === 'asks' || asking?.node !== node) return;
     this.#asking = null;
-    const voters = this.#roster.of(asking.node).round?.voters;
+    const { round, restless } = this.#roster.of(asking.node);
+    // A leader that stops still votes in the first round of its heir.
+    if (this.#vacancy?.has('hands-over') && round?.began === restless) return;
+    const voters = round?.voters;
     if (!this.#vacancy || !voters || voters.size > MOST_LANES) return;
     const together = this.#roster.shortOfQuorum(voters);
     if (together === null) return;

@@ -77,3 +77,22 @@ it('a story ends when a follower hears its resumed leader before the app sees th
   ]);
   expect(told.slice(-2)).toEqual(['returns', 'follows']);
 });
+
+it('no quorum is lost while a stopping leader votes for its heir, only in a later round', () => {
+  const short: Scene = [[5, 'c', killed], ...handsOver];
+  expect(toldOf([...short, ...wins(12, 'b', 'a', 3)])).not.toContain('no-quorum');
+  expect(toldOf([...short, ...stands(12, 'b', 3), ...stands(2000, 'b', 4)])).toContain('no-quorum');
+});
+
+it('a node that lags adds no failed elections', () => {
+  const rounds = [...stands(1000, 'b', 5), ...stands(2000, 'c', 3), ...stands(3000, 'c', 4)];
+  expect(toldOf([[10, 'a', killed], ...rounds])).not.toContain('in-vain');
+});
+
+it('a leader does not step down because of an absence that left it a quorum', () => {
+  const told = toldOf([
+    [10, 'b', killed],
+    [2000, 'a stepped down to follower since quorum is not active'],
+  ]);
+  expect(told).toEqual(['election', 'steps-down']);
+});

@@ -189,7 +189,7 @@ export const leaderChange = v.object({
       at,
     }),
   ),
-  /** The node that came back with a higher term, which made the leader step down; null when none did. */
+  /** The node that had a higher term, which made the leader step down; null when none did. */
   forcedBy: v.nullable(v.string()),
   /** From the loss to the election, whatever happened to the system's clock; null when that is not known. */
   afterMs: v.nullable(v.number()),

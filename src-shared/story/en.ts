@@ -34,8 +34,8 @@ export default {
     'no-answer': '{node} (leader, term {term}) did not answer Quorate at {at}.',
     'hands-over': '{node} handed the leadership over to {peer}.',
     'steps-down': '{node} stepped down by itself{after}, because it no longer heard from a quorum.',
-    toppled: '{peer} came back with a higher term, which forced {node} (leader, term {term}) to step down.',
-    withPreVote: 'With pre-votes, {peer} would not have raised its term while it was away.',
+    toppled: '{peer} had a higher term, which forced {node} (leader, term {term}) to step down.',
+    withPreVote: 'With pre-votes, a node that cannot win an election does not raise its term.',
     notices: {
       'pre-vote': '{node} heard no heartbeat and asked for pre-votes{after}.',
       vote: '{node} heard no heartbeat and called an election{after}.',

@@ -98,7 +98,7 @@ describe('the story of a cluster', () => {
     const lost = { node: 'n1', how: 'unknown', at: change.electedAt } as const;
     const forced = { kind: 'elected', change: { ...change, lost, forcedBy: 'n3' }, afterMs: null } as const;
     const [line] = useStoryLines()(forced, quorumOfNodes([], null));
-    const said = 'n3 came back with a higher term, which forced an election; n1 leads now (term 7)';
+    const said = 'n3 had a higher term, which forced an election; n1 leads now (term 7)';
     expect(line?.text).toBe(said);
   });
 

@@ -28,7 +28,7 @@ it.each<[text: string, fact: Fact]>([
   ],
   ['n1 heard no heartbeat and asked for pre-votes.', { kind: 'notices', ballot: 'pre-vote', after: null }],
   [
-    'With pre-votes, n2 would not have raised its term',
+    'With pre-votes, a node that cannot win an election does not raise its term',
     { kind: 'toppled', peer: 'n2', term: '2', hasPreVote: false },
   ],
   [

@@ -99,7 +99,7 @@ export default {
     electedAgain: '{leader} has led again since {at} (term {term})',
     electedAfter: '{leader} took over {duration} later (term {term})',
     electedAgainAfter: '{leader} took over again {duration} later (term {term})',
-    forced: '{node} came back with a higher term, which forced an election; {leader} leads now (term {term})',
+    forced: '{node} had a higher term, which forced an election; {leader} leads now (term {term})',
     noQuorum: 'no quorum, writes are refused',
     /** Two clauses, one of `lost` and one of those above. */
     both: '{lost}; {then}',
