@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { computed, useTemplateRef } from 'vue';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
-import { useElementSize } from '../../ui/element-size';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { shortened } from '../../words/format';
 import { useTerminals } from './open-terminals';
@@ -20,10 +19,23 @@ const open = computed({
 const risk = computed(() => wishes.paste?.risk ?? 'lines');
 const text = computed(() => wishes.paste?.text ?? '');
 const start = computed(() => shortened(text.value, SHOWN).replaceAll(/\r\n?/g, '\n'));
-const box = useElementSize(useTemplateRef<HTMLElement>('preview'));
-const drawn = useElementSize(useTemplateRef<HTMLElement>('lines'));
+
 /** Measured, because any kind of blank can push a command out of sight. */
-const isCut = computed(() => text.value.length > SHOWN || drawn.value.height > box.value.height);
+const isClipped = ref(false);
+watch(useTemplateRef<HTMLElement>('lines'), (lines, _, onCleanup) => {
+  isClipped.value = false;
+  if (!lines) return;
+  // Rounding can clip a fraction of a pixel.
+  const threshold = 0.99;
+  const observer = new IntersectionObserver(
+    (entries) => {
+      isClipped.value ||= entries.some(({ intersectionRatio }) => intersectionRatio < threshold);
+    },
+    { threshold },
+  );
+  observer.observe(lines);
+  onCleanup(() => observer.disconnect());
+});
 
 function paste(): void {
   wishes.paste?.send();
@@ -34,9 +46,13 @@ function paste(): void {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="t(`terminal.paste.${risk}.title`)">
     <p>{{ t(`terminal.paste.${risk}.text`) }}</p>
-    <p v-if="isCut" class="mt-2 font-medium text-warn">{{ t('terminal.paste.cut', {}, text.length) }}</p>
-    <div ref="preview" class="mt-2 max-h-32 overflow-y-auto">
-      <p ref="lines" class="font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text">{{ start }}</p>
+    <p v-if="isClipped || text.length > SHOWN" class="mt-2 font-medium text-warn">
+      {{ t('terminal.paste.cut', {}, text.length) }}
+    </p>
+    <div class="mt-2 max-h-32 overflow-y-auto">
+      <p ref="lines" class="min-w-min font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text">
+        {{ start }}
+      </p>
     </div>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>

@@ -59,7 +59,7 @@ export default {
       title: 'Paste this long line?',
       text: 'It may be cut, unless bash or zsh waits at its prompt. Quoted text may then run as a command:',
     },
-    cut: 'This is only the beginning of {n} characters.',
+    cut: 'The text has {n} characters, and only the beginning is in view.',
     submit: 'Paste',
   },
   copyAll: 'Copy all output',

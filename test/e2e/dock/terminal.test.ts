@@ -53,6 +53,7 @@ describe('the terminal in the dock', () => {
     ['\n', 30, 1],
     ['\t\u00a0', 200, 1],
     [' ', 3000, 1],
+    ['\u0d4e', 100, 1],
   ])(
     'a command behind %j, %i times, gets %i warnings that it is out of sight',
     async (blank, times, warnings) => {
