@@ -9,9 +9,9 @@ import { fewerThan, isTooLarge, LEAST_PAGE, nextLimit, unreadable } from '../etc
 import { type Compare, deleteOperation, range, unchangedSince } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
 import { checkHistory } from '../etcd/watch/watch-start';
+import { namingKey } from './contents/too-large';
 import { checkCount, countPrefix, createdUpTo, deletedBy, PREFIX_DEADLINE_MS } from './edits';
 import { rangesOf } from './folder';
-import { namingKey } from './contents/too-large';
 
 /**
  * Keys deleted in one transaction. Each member applies one at a time, and everybody waits meanwhile: 300,000 keys at once

@@ -16,7 +16,7 @@ const MOST_MOVES = 4;
 const TRACKS = ['process', 'links'] as const;
 type Track = (typeof TRACKS)[number];
 
-/** null for a fact that is neither a leaving nor a return. */
+/** null for a fact that is not about leaving or returning. */
 function trackOf(fact: Fact): Track | null {
   if (fact.kind !== 'leaves' && fact.kind !== 'returns') return null;
   return fact.how === 'cut-off' || fact.how === 'healed' ? 'links' : 'process';

@@ -12,7 +12,7 @@ const SHARE = 1 / 4;
 /** What a workload may write to an empty database. Bytes. */
 export const MOST_WRITTEN = DEFAULT_QUOTA * SHARE;
 
-/** What it may write when no member tells its size. Bytes. */
+/** What it may write when no member reports its size. Bytes. */
 export const UNTOLD_ROOM = 4 * 2 ** 20;
 
 /** Once one member has answered, the others get this long. Milliseconds. */
@@ -23,7 +23,7 @@ const LIMIT_MS = 20_000;
 const TRIES = 3;
 
 /**
- * How many bytes a workload may write: a quarter of what the fullest answering member has left; null when none tells. Each write stays
+ * How many bytes a workload may write: a quarter of what the fullest answering member has left; null when none reports it. Each write stays
  * in etcd's history, and a full database refuses the writes of all clients. Before etcd 3.6 a member does not tell its quota, so `quota` counts.
  */
 export async function roomAt(

@@ -59,7 +59,7 @@ export function checkOf(
 
 /**
  * The output of a call whose decoded answer must fit its request: `check` throws Damaged when it does not, and the call
- * then fails as it does for an answer that cannot be decoded.
+ * then fails as it does for an answer that cannot be decoded. `mostFields` limits the answer before it is decoded.
  */
 export function checkedOutput<I extends DescMessage, O extends DescMessage>(
   { input, output }: { readonly input: I; readonly output: O },
