@@ -136,7 +136,8 @@ export class Narrator {
   /** The leader has stepped down by itself. */
   #loseQuorum(moment: Evidence): void {
     const account = this.#vacate(moment.at);
-    const last = this.#roster.brokeQuorumOf(moment.node);
+    // An earlier absence may have cost the quorum, but the voters are not known until somebody stands.
+    const last = this.#roster.absences.at(-1);
     if (last && moment.at - last.at < RECENT)
       account.cause(last, { kind: 'leaves', how: absenceOf(last), led: null });
     account.tell(moment, { kind: 'steps-down', after: account.after(moment) });

@@ -100,13 +100,6 @@ export class Roster {
       .sort((one, other) => one.index - other.index)[0];
   }
 
-  /** The absence that left a leader without a quorum of the voters that it asked. The latest one if it asked nobody. */
-  brokeQuorumOf(leader: string): Evidence | undefined {
-    const voters = this.#seats.get(leader)?.round?.voters;
-    if (!voters || voters.size === 1) return this.absences.at(-1);
-    return this.absences.filter(({ node }) => voters.has(node))[voters.size - quorumOf(voters.size)];
-  }
-
   /** How many of these voters can work together at most, if that is known to be no majority. */
   shortOfQuorum(voters: ReadonlySet<string>): number | null {
     const running = [...voters].filter((node) => runs(this.#seats.get(node) ?? newSeat()));

@@ -89,10 +89,10 @@ it('a node that lags adds no failed elections', () => {
   expect(toldOf([[10, 'a', killed], ...rounds])).not.toContain('in-vain');
 });
 
-it('a leader does not step down because of an absence that left it a quorum', () => {
+it('a step-down can be caused by a node that joined after the election', () => {
   const told = toldOf([
-    [10, 'b', killed],
+    [10, 'd', killed],
     [2000, 'a stepped down to follower since quorum is not active'],
   ]);
-  expect(told).toEqual(['election', 'steps-down']);
+  expect(told).toEqual(['election', 'leaves', 'steps-down']);
 });
