@@ -7,7 +7,7 @@ import { computed } from 'vue';
  */
 const { text } = defineProps<{ text: string }>();
 
-/** The port, the four characters before it and what follows are always shown. The head keeps room for its ellipsis. */
+/** The port, the four characters before it and what follows are always shown. */
 const parts = computed(() => {
   const [tail] = /.{0,4}:\d{1,5}(?=$|[\s,)]).*$/.exec(text) ?? [];
   return tail === undefined || tail.length === text.length
@@ -19,7 +19,7 @@ const parts = computed(() => {
 <template>
   <span v-if="parts.tail === ''" class="truncate">{{ text }}</span>
   <span v-else class="inline-flex max-w-full min-w-0" :title="text"
-    ><span class="truncate" :class="{ 'min-w-[1.7em]': parts.head.length > 3 }">{{ parts.head }}</span
+    ><span class="truncate">{{ parts.head }}</span
     ><span class="shrink-0">{{ parts.tail }}</span></span
   >
 </template>
