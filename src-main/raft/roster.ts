@@ -27,7 +27,7 @@ interface Seat {
   /** What keeps its process from running, and what cut it off. The two begin and end independently. */
   halt: Evidence | null;
   cut: Evidence | null;
-  /** The first of these two that holds; null while it takes part. */
+  /** `halt`, or else `cut`; null while it takes part. */
   absence: Evidence | null;
   /** When it first stood for election, since it last knew a leader. */
   restless: Evidence | null;

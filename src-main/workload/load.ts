@@ -242,6 +242,7 @@ class Load {
    * with it. Also null when none lacks its write in another history: the first writes there may have replaced lost ones.
    */
   async #missing(): Promise<readonly string[] | null> {
+    // Nothing was acknowledged, so Stop need not wait for a read.
     if (this.#seen.size === 0) return [];
     const prefix = this.#key('');
     try {

@@ -55,7 +55,7 @@ describe('the terminal in the dock', () => {
     [' ', 3000, 1],
     ['\u0d4e', 100, 1],
   ])(
-    'a command behind %j, %i times, gets %i warnings that it is out of sight',
+    'a command behind %j, %i times, gets %i warnings in the paste preview',
     async (blank, times, warnings) => {
       await terminal.pasteText(`echo hi${blank.repeat(times)};echo hidden\n`);
       const dialog = app.page.getByRole('dialog', { name: 'Paste these lines?' });

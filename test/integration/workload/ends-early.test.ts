@@ -130,7 +130,7 @@ it.for(newest)('a workload ends when most nodes of a local cluster have moved', 
   });
 });
 
-it('the room is asked for again, is not held up by a hung member, and is unknown when nobody tells', async ({
+it('the check for free space retries, skips a hung member, and gives null when no member reports', async ({
   onTestFinished,
 }) => {
   const { status } = Maintenance.method;
