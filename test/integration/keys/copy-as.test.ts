@@ -39,7 +39,7 @@ describe.each(etcdFolders())('a copied key, run against etcd $version,', ({ fold
   let client: EtcdClient;
   const plain = () => ({ endpoints: cluster.endpoints, tls: null, user: null });
   beforeAll(async () => {
-    cluster = await startCluster({ folder, size: 1, flags: ['--bcrypt-cost=4'] });
+    cluster = await startCluster({ folder, size: 1 });
     client = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
     await grantLease(client, { id: -5n, ttl: 600 });
   });

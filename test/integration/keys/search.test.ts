@@ -86,7 +86,7 @@ describe.each(etcdFolders())('a search in etcd $version', ({ folder }) => {
   let engine: ReturnType<typeof openSearches>;
 
   beforeAll(async () => {
-    cluster = parts.add(await startCluster({ folder, size: 1, flags: ['--bcrypt-cost=4'] }));
+    cluster = parts.add(await startCluster({ folder, size: 1 }));
     client = parts.add(new EtcdClient({ endpoints: cluster.endpoints, log }));
     for (const id of [0xan, 0xbn]) await grantLease(client, { id, ttl: 3600 });
     for (let at = 0; at < stored.length / BATCH; at++) {

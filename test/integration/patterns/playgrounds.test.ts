@@ -215,7 +215,7 @@ describe.each(etcdFolders().filter(isLast))('the clients of a playground on etcd
     ));
 
   it('sign in as the connection does now', async () => {
-    const cluster = await startCluster({ folder: etcd.folder, size: 1, flags: ['--bcrypt-cost=4'] });
+    const cluster = await startCluster({ folder: etcd.folder, size: 1 });
     onTestFinished(() => cluster.dispose());
     const draft = {
       name: 'a',

@@ -12,7 +12,7 @@ import { enableAuth } from '../../support/etcd/secured';
 import { until } from '../../support/until';
 
 it('a client says that it is refused for as long as its role is revoked', async () => {
-  const cluster = await startCluster({ size: 1, flags: ['--bcrypt-cost=4'] });
+  const cluster = await startCluster({ size: 1 });
   onTestFinished(() => cluster.dispose());
   await enableAuth(cluster);
   const role = (verb: string) => cluster.etcdctl(['--user=root:secret', 'user', verb, 'alice', 'alices']);
@@ -46,7 +46,7 @@ it('a client says that it is refused for as long as its role is revoked', async 
 });
 
 it('a playground that is refused leaves no lease behind', async () => {
-  const cluster = await startCluster({ size: 1, flags: ['--bcrypt-cost=4'] });
+  const cluster = await startCluster({ size: 1 });
   onTestFinished(() => cluster.dispose());
   await enableAuth(cluster);
   const credentials = openCredentials({ user: { name: 'alice', password: 'wonder land' }, tls: null });

@@ -40,7 +40,7 @@ describe.each(etcdFolders())('with etcd $version', ({ folder }) => {
   it.each(['off', 'on'])(
     'a member that was forced into a new cluster counts as a different cluster; authentication %s',
     async (auth) => {
-      const old = await startCluster({ folder, size: 3, flags: ['--bcrypt-cost=4'] });
+      const old = await startCluster({ folder, size: 3 });
       onTestFinished(() => old.dispose());
       if (auth === 'on')
         await enableAuth({ etcdctl: (args) => old.etcdctl(args, old.endpoints.slice(0, 1)) });
@@ -62,7 +62,7 @@ describe.each(etcdFolders())('with etcd $version', ({ folder }) => {
   );
 
   it('a user reads again after the cluster went back to before their sign-in', async () => {
-    const cluster = await startCluster({ folder, size: 1, flags: ['--bcrypt-cost=4'] });
+    const cluster = await startCluster({ folder, size: 1 });
     onTestFinished(() => cluster.dispose());
     await enableAuth(cluster);
     const node = cluster.node('n1');
@@ -81,7 +81,7 @@ describe.each(etcdFolders())('with etcd $version', ({ folder }) => {
   });
 
   it('a denied read proves a quorum', async () => {
-    const cluster = await startCluster({ folder, size: 2, flags: ['--bcrypt-cost=4'] });
+    const cluster = await startCluster({ folder, size: 2 });
     onTestFinished(() => cluster.dispose());
     await enableAuth(cluster);
     const alice = openCredentials({ user: { name: 'alice', password: 'wonder land' }, tls: null });

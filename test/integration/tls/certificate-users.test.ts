@@ -47,7 +47,6 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
         `--listen-client-urls=http://127.0.0.1:${clientPort},${secure}`,
         `--cert-file=${server.certificate}`,
         `--key-file=${server.key}`,
-        '--bcrypt-cost=4',
         ...flags,
       ],
     });

@@ -135,6 +135,8 @@ export class TestNode {
       '--pre-vote=true',
       // No test cuts the machine's power, so no node has to wait for the disk, which others may keep busy.
       '--unsafe-no-fsync=true',
+      // The default makes each sign-in 64 times as costly.
+      '--bcrypt-cost=4',
       ...this.#plan.flags,
     ];
   }

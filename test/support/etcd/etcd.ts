@@ -131,10 +131,16 @@ function hasEtcd(folder: string): boolean {
   return existsSync(join(folder, 'etcd'));
 }
 
+/** Asking a binary takes a process, and most tests ask. */
+const versions = new Map<string, string>();
+
 function versionOf(binary: string): string {
+  const known = versions.get(binary);
+  if (known !== undefined) return known;
   const output = execFileSync(binary, ['--version'], { env: cleanEnv(), encoding: 'utf8' });
   const version = /etcd Version: (\S+)/.exec(output)?.[1];
   if (version === undefined) throw new Error(`${binary} prints no version`);
+  versions.set(binary, version);
   return version;
 }
 
