@@ -10,11 +10,12 @@ import { vitest } from './vitest.mjs';
 
 /**
  * A step of `npm test`. `run` returns the counts of its tests, or a sentence when it was left out; it throws, or
- * returns failures, when it failed. A step with `tests` is watched for what it leaves behind.
+ * returns failures, when it failed. A step with `tests` is watched for what it leaves behind. Tests wait for the steps that they need (`needed`).
  * @typedef {{
  *   name: string,
  *   tests: boolean,
- *   run: (root: string, env: NodeJS.ProcessEnv) => Promise<import('./vitest.mjs').Counts | string>,
+ *   needed?: boolean,
+ *   run: (root: string, env: NodeJS.ProcessEnv, background?: boolean) => Promise<import('./vitest.mjs').Counts | string>,
  * }} Step
  */
 
@@ -28,8 +29,7 @@ export class CheckFailed extends Error {}
 const WAITING = Math.min(8, 2 * availableParallelism());
 
 /**
- * All of CI's checks, of those without tests the longest first: two run at a time. What tests may need what those
- * without made (the window is of a build).
+ * All of CI's checks. Those without tests run two at a time, so the longest of them come first.
  * @type {readonly Step[]}
  */
 export const steps = [
@@ -63,6 +63,7 @@ export const steps = [
   {
     name: 'build',
     tests: false,
+    needed: true,
     run: async (root) => {
       await alone(root, () => build(root));
       return { passed: 0, failures: [] };
@@ -101,10 +102,10 @@ function check(name, ...commands) {
   return {
     name,
     tests: false,
-    run: async (root, env) => {
+    run: async (root, env, background) => {
       for (const [script = '', ...args] of commands) {
         const file = join(root, 'node_modules', ...script.split('/'));
-        const { code, output } = await run(process.execPath, [file, ...args], { cwd: root, env });
+        const { code, output } = await run(process.execPath, [file, ...args], { cwd: root, env, background });
         if (code !== 0) throw new CheckFailed(output.trim());
       }
       return { passed: 0, failures: [] };

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fingerprint } from '../steps/build.mjs';
 import { alone } from '../steps/lock.mjs';
+import { run as runCommand } from '../steps/process.mjs';
 import { Leftovers } from './leftovers.mjs';
 import { countsOf } from './reporter.mjs';
 import { chosen, outcomesOf, summary, type Outcome } from './run.mjs';
@@ -27,42 +28,47 @@ describe('the steps of npm test', () => {
 });
 
 describe('a run of steps', () => {
-  const step = (name: string, tests: boolean) => ({ name, tests, run: () => Promise.resolve('') });
-  const steps = [step('lint', false), step('types', false), step('format', false), step('unit', true)];
-
-  /** Starts steps that the test ends by hand; `under` are the running ones, in the order they started. */
-  function begin(told = () => false) {
+  /** Starts steps that the test ends by hand; `under` are the running ones, in the order they started. Parentheses mean the background. */
+  function begin(names: string[], told = () => false) {
     const under = new Map<string, () => void>();
-    const run = ({ name }: { name: string }) =>
-      new Promise<Outcome>((end) =>
-        under.set(name, () => {
-          under.delete(name);
+    const run = ({ name }: { name: string }, background: boolean) =>
+      new Promise<Outcome>((end) => {
+        const shown = background ? `(${name})` : name;
+        under.set(shown, () => {
+          under.delete(shown);
           end({ name, result: 'ok', passed: 0, failures: [], ms: 0 });
-        }),
-      );
-    return { under, done: outcomesOf(steps, run, told) };
+        });
+      });
+    return { under, done: outcomesOf(chosen(names), run, told) };
   }
   const turn = () => new Promise((resolve) => setImmediate(resolve));
 
-  it('has two without tests under way at a time, then those with tests', async () => {
-    const { under, done } = begin();
-    expect([...under.keys()]).toEqual(['lint', 'types']);
-    under.get('types')?.();
-    await turn();
-    expect([...under.keys()]).toEqual(['lint', 'format']);
-    under.get('format')?.();
-    await turn();
-    expect([...under.keys()]).toEqual(['lint']);
-    under.get('lint')?.();
-    await turn();
-    expect([...under.keys()]).toEqual(['unit']);
-    under.get('unit')?.();
-    expect((await done).map(({ name }) => name)).toEqual(['lint', 'types', 'format', 'unit']);
+  it('builds first, then runs one step of tests with two checkers in the background', async () => {
+    const names = ['lint', 'types', 'format', 'build', 'unit', 'contract'];
+    const { under, done } = begin(names);
+    const after = async (name: string) => {
+      under.get(name)?.();
+      await turn();
+      return [...under.keys()];
+    };
+    expect([...under.keys()]).toEqual(['build']);
+    expect(await after('build')).toEqual(['(lint)', '(types)', 'unit']);
+    expect(await after('(types)')).toEqual(['(lint)', 'unit', '(format)']);
+    expect(await after('unit')).toEqual(['(lint)', '(format)', 'contract']);
+    for (const name of ['contract', '(format)', '(lint)']) await after(name);
+    expect((await done).map(({ name }) => name)).toEqual(names);
+  });
+
+  it('gives a command in the background the lowest priority', async () => {
+    const script = 'setTimeout(() => console.log(os.getPriority()), 1000)';
+    expect((await runCommand(process.execPath, ['-e', script], { background: true })).output).toBe('19');
   });
 
   it('begins nothing more once it is told to end', async () => {
     let told = false;
-    const { under, done } = begin(() => told);
+    const { under, done } = begin(['lint', 'types', 'format'], () => told);
+    await turn();
+    expect([...under.keys()]).toEqual(['lint', 'types']);
     told = true;
     for (const end of [...under.values()]) end();
     expect((await done).map(({ name }) => name)).toEqual(['lint', 'types']);

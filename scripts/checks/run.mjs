@@ -25,13 +25,13 @@ export function chosen(names) {
 
 /**
  * Runs a step to its end, whatever happens, and returns its outcome.
- * @param {import('./catalogue.mjs').Step} step @param {string} root
+ * @param {import('./catalogue.mjs').Step} step @param {string} root @param {boolean} background
  * @returns {Promise<Outcome>}
  */
-export async function outcomeOf(step, root) {
+export async function outcomeOf(step, root, background) {
   const start = performance.now();
   const leftovers = step.tests ? new Leftovers() : null;
-  const outcome = await attempt(step, root, { ...process.env, ...leftovers?.env });
+  const outcome = await attempt(() => step.run(root, { ...process.env, ...leftovers?.env }, background));
   const left = (await leftovers?.find()) ?? [];
   for (const line of left) say(step.name, `left behind: ${line}`);
   const failures = [...outcome.failures, ...left.map((line) => `left behind: ${line}`)];
@@ -42,28 +42,31 @@ export async function outcomeOf(step, root) {
 }
 
 /**
- * Runs steps; the outcomes are in the given order. Steps without tests come first, two at a time: each uses one
- * core and prints nothing while it runs. Steps with tests run one after the other. Calls `told` before each step;
+ * Runs steps; the outcomes are in the given order. Steps with tests run one after the other. They often wait for etcd,
+ * so the checkers run beside them in the background, two at a time. Calls `told` before each step;
  * once it returns true, no further step starts.
  * @param {readonly import('./catalogue.mjs').Step[]} steps
- * @param {(step: import('./catalogue.mjs').Step) => Promise<Outcome>} run @param {() => boolean} told
+ * @param {(step: import('./catalogue.mjs').Step, background: boolean) => Promise<Outcome>} run @param {() => boolean} told
  */
 export async function outcomesOf(steps, run, told) {
   /** @type {Map<import('./catalogue.mjs').Step, Outcome>} */
   const outcomes = new Map();
-  const work = async (/** @type {import('./catalogue.mjs').Step[]} */ queue) => {
-    for (let step = queue.shift(); step && !told(); step = queue.shift()) outcomes.set(step, await run(step));
+  const work = async (/** @type {import('./catalogue.mjs').Step[]} */ queue, background = false) => {
+    for (let step = queue.shift(); step && !told(); step = queue.shift())
+      outcomes.set(step, await run(step, background));
   };
-  const checkers = steps.filter(({ tests }) => !tests);
-  await Promise.all([work(checkers), work(checkers)]);
-  await work(steps.filter(({ tests }) => tests));
+  const suites = steps.filter(({ tests }) => tests);
+  const checkers = steps.filter(({ tests, needed }) => !tests && !needed);
+  const background = suites.length > 0;
+  await work(steps.filter(({ needed }) => needed));
+  await Promise.all([work(checkers, background), work(checkers, background), work(suites)]);
   return steps.flatMap((step) => outcomes.get(step) ?? []);
 }
 
-/** @param {import('./catalogue.mjs').Step} step @param {string} root @param {NodeJS.ProcessEnv} env */
-async function attempt(step, root, env) {
+/** @param {() => ReturnType<import('./catalogue.mjs').Step['run']>} run */
+async function attempt(run) {
   try {
-    const counts = await step.run(root, env);
+    const counts = await run();
     return typeof counts === 'string'
       ? { passed: 0, failures: [], result: counts }
       : { ...counts, result: '' };

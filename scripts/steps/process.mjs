@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
-import { constants } from 'node:os';
+import { writeFileSync } from 'node:fs';
+import { constants, setPriority } from 'node:os';
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
 
@@ -8,12 +9,13 @@ const TAIL_LINES = 20;
 
 /**
  * Runs a command to its end without showing its output. `signal` ends it at once, with all that it runs.
+ * With `background`, it runs at the lowest priority.
  * @param {string} command @param {string[]} args
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, shell?: boolean, signal?: AbortSignal }} [options]
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, shell?: boolean, signal?: AbortSignal, background?: boolean }} [options]
  * @returns {Promise<{ code: number, tail: string, output: string }>} its code (127 when it could not be started)
  * and the end of what it wrote
  */
-export function run(command, args, { signal, ...options } = {}) {
+export function run(command, args, { signal, background = false, ...options } = {}) {
   return new Promise((resolve) => {
     let output = '';
     const take = (/** @type {Buffer} */ chunk) => {
@@ -26,6 +28,7 @@ export function run(command, args, { signal, ...options } = {}) {
       resolve({ code, output: text, tail: text.split('\n').slice(-TAIL_LINES).join('\n') });
     };
     const child = spawn(command, args, { ...options, detached: ownGroup, stdio: ['ignore', 'pipe', 'pipe'] });
+    if (background && child.pid !== undefined) lowerPriority(child.pid);
     const { release } = forwardSignals(child);
     const abort = () => {
       if (child.pid !== undefined) kill(ownGroup ? -child.pid : child.pid, 'SIGKILL');
@@ -67,6 +70,17 @@ export function show(command, args, { onOutput, onError, hidden, group = false, 
     });
     child.once('close', (code, signal) => end(exitCode(code, signal)));
   });
+}
+
+function lowerPriority(/** @type {number} */ pid) {
+  const lowest = constants.priority.PRIORITY_LOW;
+  try {
+    setPriority(pid, lowest);
+    // Linux first shares the processor among detached groups, and each has its own priority: see "autogroup" in sched(7).
+    if (process.platform === 'linux') writeFileSync(`/proc/${pid}/autogroup`, String(lowest));
+  } catch {
+    // The process has ended, or this kernel has no such groups.
+  }
 }
 
 /** The exit code that a shell would report: 128 plus the number of a signal. */
