@@ -51,10 +51,14 @@ export class Account {
     return this.#causeAt === null || at < this.#causeAt ? null : at - this.#causeAt;
   }
 
-  /** Tells a fact from which times count, and with which the story begins. */
+  /** Tells a fact from which times count, and with which the story begins. It may replace a later cause. */
   cause(moment: Evidence, fact: Fact): void {
+    const earlier = (this.#causeAt ?? moment.at) - moment.at;
+    for (const part of this.story.parts)
+      if ('after' in part.fact && part.fact.after !== null)
+        part.fact = { ...part.fact, after: part.fact.after + earlier };
     this.story.from = this.#causeAt = moment.at;
-    this.tell(moment, fact);
+    if (!this.story.parts.some(({ evidence }) => evidence === moment.index)) this.tell(moment, fact);
   }
 
   /** Adds a sentence in its place in time, unless the story has one like it. */

@@ -1,6 +1,7 @@
 import { CLUSTER, type Moment } from '@shared/contract/moments';
 import type { Fact, Story } from '@shared/contract/stories';
 import { MOST_LANES } from '@shared/contract/timeline';
+import { quorumOf } from '@shared/etcd/quorum';
 import { Account } from './account';
 import { absenceOf, type Evidence, isCandidacy, Roster } from './roster';
 
@@ -49,12 +50,27 @@ export class Narrator {
   #asking: Evidence | null = null;
   /** The latest node that has accepted a leader during the vacancy, unless somebody stood since. */
   #accepted: Evidence | null = null;
+  /** When the leader stepped down by itself, and who was absent then; null if the vacancy began otherwise. */
+  #stepDown: { readonly at: number; readonly absences: readonly Evidence[] } | null = null;
   #heard = 0;
 
   hear(told: Moment): void {
     const moment = { ...told, index: this.#heard++ };
     if (this.#provesResumed(moment)) this.#take({ ...moment, what: { kind: 'resumes' } });
-    this.#take(moment);
+    const { node, what } = moment;
+    if (what.kind === 'removed') this.#roster.forget(node);
+    // The leader logs the same handover, but its log is deleted when it is removed.
+    else if (what.kind === 'takes-over') this.#tellHandover(moment, what);
+    else this.#take(moment);
+  }
+
+  #tellHandover(moment: Evidence, { peer, term }: Extract<Moment['what'], { kind: 'takes-over' }>): void {
+    const omen = this.#reign?.omen;
+    const isTold =
+      omen?.fact.kind === 'hands-over' &&
+      omen.fact.peer === moment.node &&
+      moment.at - omen.moment.at < RECENT;
+    if (!isTold) this.#take({ ...moment, node: peer, what: { kind: 'hands-over', peer: moment.node, term } });
   }
 
   /** A paused node can log its next line before the app sees that it runs again. */
@@ -136,8 +152,9 @@ export class Narrator {
   /** The leader has stepped down by itself. */
   #loseQuorum(moment: Evidence): void {
     const account = this.#vacate(moment.at);
-    // An earlier absence may have cost the quorum, but the voters are not known until somebody stands.
-    const last = this.#roster.absences.at(-1);
+    // An earlier absence may have cost the quorum. That shows once somebody stands, and the voters are known.
+    this.#stepDown = { at: moment.at, absences: this.#roster.absences };
+    const last = this.#stepDown.absences.at(-1);
     if (last && moment.at - last.at < RECENT)
       account.cause(last, { kind: 'leaves', how: absenceOf(last), led: null });
     account.tell(moment, { kind: 'steps-down', after: account.after(moment) });
@@ -185,11 +202,22 @@ export class Narrator {
     if (this.#vacancy?.has('hands-over') && round?.began === restless) return;
     const voters = round?.voters;
     if (!this.#vacancy || !voters || voters.size > MOST_LANES) return;
+    this.#explainStepDown(this.#vacancy, voters);
     const together = this.#roster.shortOfQuorum(voters);
     if (together === null) return;
     this.#vacancy.story.kind = 'no-quorum';
     for (const absence of this.#roster.absences) if (voters.has(absence.node)) this.#vacancy.leaves(absence);
     this.#vacancy.tell(asking, { kind: 'no-quorum', together, voters: voters.size });
+  }
+
+  /** The cause of a step-down is the absence that was one too many. */
+  #explainStepDown(account: Account, voters: ReadonlySet<string>): void {
+    if (!this.#stepDown) return;
+    const { at, absences } = this.#stepDown;
+    this.#stepDown = null;
+    const cause = absences.filter(({ node }) => voters.has(node))[voters.size - quorumOf(voters.size)];
+    if (cause && at - cause.at < RECENT)
+      account.cause(cause, { kind: 'leaves', how: absenceOf(cause), led: null });
   }
 
   /** A node that answers long after its stop has started again, in a log that is missing. */
@@ -284,6 +312,7 @@ export class Narrator {
 
   #vacate(from: number): Account {
     this.#accepted = null;
+    this.#stepDown = null;
     this.#vacancy = this.#begin('election', this.#reign?.node ?? null, from);
     // Who was cut off together with the leader is part of its story.
     for (const [node, { story }] of this.#cutOff) {

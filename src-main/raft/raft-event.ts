@@ -53,6 +53,10 @@ const PATTERNS: readonly (readonly [RegExp, (groups: Groups, own: string) => Raf
     wording(/^\[term #\] starts to transfer leadership to ID$/),
     ([term = '', peer = '']) => ({ kind: 'hands-over', peer, term }),
   ],
+  [
+    wording(/^\[term #\] received MsgTimeoutNow from ID and starts /),
+    ([term = '', peer = '']) => ({ kind: 'takes-over', peer, term }),
+  ],
   [/^switched to configuration voters=\(([\w ]*)\)(?: learners=\(([\w ]*)\))?/, membershipOf],
   [/^\[commit: \d+\] restored snapshot /, () => ({ kind: 'restores-snapshot' })],
 ];

@@ -21,6 +21,7 @@ export const UNKNOWN: Standing = {
 /** What a node is after something happened to it; the same object when that changes nothing. */
 export function standingAfter(before: Standing, what: Happening): Standing {
   const without = (role: Standing['role']) => ({ ...before, role, term: null, isPaused: false });
+  if (what.kind === 'removed') return UNKNOWN;
   if (what.kind === 'starts') return without('starting');
   if (what.kind === 'ends' || what.kind === 'stops') return without('down');
   if (what.kind === 'reaches') return { ...before, isCutOff: what.isCutOff };

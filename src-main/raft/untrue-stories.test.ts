@@ -96,3 +96,42 @@ it('a step-down can be caused by a node that joined after the election', () => {
   ]);
   expect(told).toEqual(['election', 'leaves', 'steps-down']);
 });
+
+it('a step-down counts from the absence that cost the quorum', () => {
+  const narrator = new Narrator();
+  const asks = ['b', 'c', 'd', 'e'].map(
+    (peer) => [4000, `a [logterm: 1, index: 3] sent MsgPreVote request to ${peer} at term 2`] as const,
+  );
+  for (const moment of momentsOf([
+    ...wins(0, 'a', 'b', 2),
+    [100, 'b', killed],
+    [200, 'c', killed],
+    [1000, 'd', killed],
+    [2400, 'e', killed],
+    [2500, 'a stepped down to follower since quorum is not active'],
+    [4000, 'a became pre-candidate at term 2'],
+    ...asks,
+    [4000, 'a received MsgPreVoteResp from a at term 2'],
+  ]))
+    narrator.hear(moment);
+  const story = narrator.stories.at(-1);
+  expect(story?.from).toBe(1_000_000);
+  expect(story?.parts.map(({ fact }) => fact)).toContainEqual({ kind: 'steps-down', after: 1_500_000 });
+});
+
+it('a handover is no timeout when only the log of the new leader is left', () => {
+  const told = toldOf([
+    [1000, 'b [term 2] received MsgTimeoutNow from a and starts an election to get leadership.'],
+    ...wins(1000, 'b', 'c', 3),
+  ]);
+  expect(told).toEqual(['election', 'hands-over', 'wins']);
+});
+
+it('a node that was removed causes no step-down', () => {
+  const told = toldOf([
+    [10, 'd', { kind: 'ends', how: 'stopped' }],
+    [20, 'd', { kind: 'removed' }],
+    [2000, 'a stepped down to follower since quorum is not active'],
+  ]);
+  expect(told).toEqual(['election', 'steps-down']);
+});

@@ -56,6 +56,8 @@ const raftHappening = v.variant('kind', [
   v.object({ kind: v.literal('votes'), ballot, peer: node, term, refusal: v.nullable(refusal) }),
   v.object({ kind: v.literal('hears'), ballot, peer: node, term, granted: v.boolean() }),
   v.object({ kind: v.literal('hands-over'), peer: node, term }),
+  /** The peer leads, and tells it to stand for election at once. */
+  v.object({ kind: v.literal('takes-over'), peer: node, term }),
   v.object({ kind: v.literal('joins'), as: v.picklist(['learner', 'voter']) }),
   v.object({ kind: v.literal('restores-snapshot') }),
 ]);
@@ -72,6 +74,8 @@ const happening = v.variant('kind', [
   /** Its process was told to stop, and does. */
   v.object({ kind: v.literal('stops') }),
   v.object({ kind: v.literal('ends'), how: ending }),
+  /** It is no longer a node of the cluster. A new node may get its name. */
+  v.object({ kind: v.literal('removed') }),
   /** From here on nobody knows what it is. */
   v.object({
     kind: v.literal('unseen'),

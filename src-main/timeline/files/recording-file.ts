@@ -23,8 +23,10 @@ export interface Content extends ClientNews {
   readonly lines: readonly LogLine[];
 }
 
-/** Format 2 adds the moments of playgrounds. */
-const format = FileFormat.first(recordingHead).next(recordingHead, (head) => head);
+/** Format 2 adds the moments of playgrounds, and format 3 `takes-over` and `removed`. */
+const format = FileFormat.first(recordingHead)
+  .next(recordingHead, (head) => head)
+  .next(recordingHead, (head) => head);
 const schemas = { moments: moment, samples: clientSample, outages: period, lines: logLine };
 type Kind = keyof typeof schemas;
 const KINDS = ['moments', 'samples', 'outages', 'lines'] as const satisfies readonly Kind[];

@@ -19,7 +19,7 @@ export class LocalFeed implements Disposable {
   readonly #store = new DisposableStore();
   readonly #logs = new Map<string, NodeLog>();
   readonly #roles = new Map<string, Became>();
-  /** The nodes that each node was last told not to reach. A name stays when its node is removed: a new node may get it. */
+  /** The nodes that each node was last told not to reach. */
   readonly #unreached = new Map<string, string>();
   #cluster: Cluster | null = null;
 
@@ -58,7 +58,13 @@ export class LocalFeed implements Disposable {
       if (change)
         this.#tell(name, change.what, change.at === undefined ? undefined : Date.parse(change.at) * 1000);
     }
-    if (before) this.#takeFaults(before, cluster);
+    if (!before) return;
+    for (const { name } of before.nodes) {
+      if (cluster.nodes.some((node) => node.name === name)) continue;
+      this.#unreached.delete(name);
+      this.#tell(name, { kind: 'removed' });
+    }
+    this.#takeFaults(before, cluster);
   }
 
   dispose(): Promise<void> {

@@ -47,6 +47,8 @@ export function wordsOf({ node, what }: Pick<Moment, 'node' | 'what'>): string {
     case 'forced':
     case 'steps-down':
     case 'hands-over':
+    case 'takes-over':
+    case 'removed':
     case 'sends-snapshot':
     case 'restores-snapshot':
     case 'disconnects':

@@ -86,6 +86,8 @@ export default {
     own: { 'pre-vote': 'would vote for itself', vote: 'votes for itself' },
     refused: { 'pre-vote': 'could not count on {peer}', vote: 'does not get the vote of {peer}' },
     'hands-over': 'hands its leadership over to {peer}',
+    'takes-over': 'is asked by {peer} to take over',
+    removed: 'is removed from the cluster',
     joins: { learner: 'is a learner', voter: 'is promoted to a voter' },
     'sends-snapshot': 'sends a snapshot to {peer}',
     'restores-snapshot': 'catches up from a snapshot',
