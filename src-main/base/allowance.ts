@@ -15,10 +15,10 @@ export class Allowance {
     this.#at = clock();
   }
 
-  /** Spends one action. Returns the milliseconds until the next is allowed, 0 when one is still left. */
-  spend(): number {
+  /** Spends `count` actions. Returns the milliseconds until the next is allowed, 0 when one is still left. */
+  spend(count = 1): number {
     const now = this.clock();
-    this.#saved = Math.min(this.burst, this.#saved + (now - this.#at) / this.intervalMs) - 1;
+    this.#saved = Math.min(this.burst, this.#saved + (now - this.#at) / this.intervalMs) - count;
     this.#at = now;
     return Math.max(0, (1 - this.#saved) * this.intervalMs);
   }

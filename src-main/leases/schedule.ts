@@ -65,6 +65,9 @@ export function countWait(keys: readonly Uint8Array[] | UncountedKeys, tookMs: n
   return Math.max(KEYS_MS, keys.length * KEYS_MS_EACH, bytes / KEY_BYTES_EACH_MS, restAfter(costMs));
 }
 
+/** All leases together have so many keys counted at full speed, and then so many a second. An answer that is too large counts as `tooLarge`. */
+export const COUNTED_KEYS = { burst: 500_000, rate: 20_000, tooLarge: 50_000 } as const;
+
 /** How often leases are listed; more often while one is overdue. Milliseconds. */
 const LIST_MS = 1000;
 const LIST_OVERDUE_MS = 250;
