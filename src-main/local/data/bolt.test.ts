@@ -172,3 +172,18 @@ it('a database whose first meta page is torn is read by its second one', () => {
   writeFileSync(file, database().fill(0, 40, 80));
   expect(readBolt(file, 'cluster', 'clusterVersion')?.toString()).toBe('3.6.0');
 });
+
+it('a value that is too large to parse counts as damage', () => {
+  const write = (bytes: number) => {
+    const page = leaf('downgrade', Buffer.alloc(bytes, '['));
+    page.writeUInt32LE(Math.ceil(bytes / PAGE), 12);
+    writeFileSync(
+      file,
+      withLarge(() => page),
+    );
+  };
+  write(60_000);
+  expect(readBolt(file, 'key', 'downgrade')).toHaveLength(60_000);
+  write(1e6);
+  expect(() => readBolt(file, 'key', 'downgrade')).toThrow();
+});

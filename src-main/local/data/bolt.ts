@@ -17,6 +17,8 @@ const BRANCH = 0x01;
 const LEAF = 0x02;
 /** A page with all that belongs to it is at most this large here: what is looked for is small. Bytes. */
 const MOST_BYTES = 16 * 1024 * 1024;
+/** A value that is read by its key is at most this large, since callers parse it. Versions and members take a few hundred bytes. */
+const MOST_VALUE_BYTES = 64 * 1024;
 /** A bucket's value begins with the ID of its root page and a sequence number. */
 const BUCKET_HEADER = 16;
 /** The flag of an entry whose value is a bucket. */
@@ -43,7 +45,9 @@ export function readBolt(path: string, bucket: string, key: string): Buffer | nu
   try {
     const pageAt = pagesOf(descriptor);
     const page = bucketPage(pageAt, bucket);
-    return page && search(pageAt, page, Buffer.from(key));
+    const value = page && search(pageAt, page, Buffer.from(key));
+    if (value && value.length > MOST_VALUE_BYTES) throw new BoltDamaged();
+    return value;
   } finally {
     closeSync(descriptor);
   }
