@@ -107,6 +107,10 @@ describe('the rule for saving', () => {
       'msgpack',
       hex('92 ceffffffff cfffffffffffffffff'),
     ],
+    ['???a', 'Pz8_', 'base64', Buffer.from('Pz8_YQ')],
+    ['???a', 'YWJjZA', 'base64', Buffer.from('Pz8_YQ')],
+    ['???b', 'Pz8_YQ==', 'base64', Buffer.from('Pz8_Yg==')],
+    ['???b', 'Pz8/YQ', 'base64', Buffer.from('Pz8/Yg')],
     ['hello!!', 'YWJj\r\nZA==\r\n', 'base64', Buffer.from('aGVs\r\nbG8h\r\nIQ==\r\n')],
     ['2023-11-14T22:13:20.12345679Z', samples.time, 'time', hex('17979cfe3d85cd16')],
   ] as const)('writes %s as the value was written', (text, before, format, value) => {

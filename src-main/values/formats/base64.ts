@@ -24,9 +24,13 @@ export const base64: Format = {
   },
 };
 
+/** Where `model` shows only its alphabet or only its padding, the usual pairs decide: base64 is padded, and base64url is not. */
 function writtenLike(model: string, content: Buffer): string {
-  const digits = content.toString(/[_-]/.test(model) ? 'base64url' : 'base64').replaceAll('=', '');
-  return model.length % 4 === 0 ? digits.padEnd(Math.ceil(digits.length / 4) * 4, '=') : digits;
+  const lacksPadding = model.length % 4 !== 0;
+  const isUrl = /[_-]/.test(model) || (lacksPadding && !/[+/]/.test(model));
+  const isPadded = !lacksPadding && (!isUrl || model.endsWith('='));
+  const digits = content.toString(isUrl ? 'base64url' : 'base64').replaceAll('=', '');
+  return isPadded ? digits.padEnd(Math.ceil(digits.length / 4) * 4, '=') : digits;
 }
 
 /** RFC 7519. It is only read, because an edit would break its signature, which is not checked. */

@@ -7,7 +7,8 @@ it.each([
     'a:   010 # why\r\nb:\r\n     - "no"\r\n     - 1.0\r\nc:\r\n',
     'a: 010 # why\r\nb:\r\n  - "no"\r\n  - 1.0\r\nc:\r\n',
   ],
-  ['yaml', 'a:  9007199254740993\n---\nb: !!int 2', 'a: 9007199254740993\n---\nb: !!int 2\n'],
+  ['yaml', 'a:  9007199254740993\n---\nb: !!int 2', 'a: 9007199254740993\n---\nb: !!int 2'],
+  ['yaml', 'a:   1\ntoken: |\n  secret', 'a: 1\ntoken: |\n  secret'],
   ['yaml', 'a:   {{ .Values.x }}', null],
   ['yaml', '# only this', null],
   [

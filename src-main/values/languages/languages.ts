@@ -38,7 +38,9 @@ function formatYaml(text: string): string {
   if (error) throw new Misfit(error.pos[0], error.message);
   documents.forEach(checkUniqueKeys);
   const options = { lineWidth: 0, flowCollectionPadding: false, doubleQuotedAsJSON: true };
-  const formatted = documents.map((document) => document.toString(options)).join('');
+  const written = documents.map((document) => document.toString(options)).join('');
+  // For other parsers, a new line end after a block scalar becomes part of it.
+  const formatted = text.slice(text.trimEnd().length).includes('\n') ? written : written.replace(/\n$/, '');
   // The library rewrites some things, such as a template's braces, and loses blanks in odd strings.
   if (formatted === text || formatted.replace(/\s/g, '') !== text.replace(/\s/g, '')) return text;
   return isDeepStrictEqual(yamlIn(formatted).map(scalarsOf), documents.map(scalarsOf)) ? formatted : text;

@@ -1,6 +1,6 @@
 import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { insertCrlf } from './line-ends';
+import { insertCrlf, withLineEndsOf } from './line-ends';
 
 /** Presses Enter at the bar; null when the command leaves it to the next one. */
 function enterIn(marked: string): string | null {
@@ -31,4 +31,14 @@ test.each([
 test('Enter in a text with LF alone is left to the next command', () => {
   expect(enterIn('a|b\nc')).toBeNull();
   expect(enterIn('|')).toBeNull();
+});
+
+test.each([
+  ['a\r\n', 3, 'c\r\nd\r\n'],
+  ['a\r\n', 0, 'c\nd\r\n'],
+  ['ab\n', 3, 'c\nd\r\n'],
+])('a paste into %j, from %i to its end, is %j', (doc, anchor, pasted) => {
+  const extensions = EditorState.lineSeparator.of('\n');
+  const state = EditorState.create({ doc, selection: { anchor, head: doc.length }, extensions });
+  expect(withLineEndsOf('c\nd\r\n', state)).toBe(pasted);
 });

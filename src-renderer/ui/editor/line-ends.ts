@@ -1,13 +1,11 @@
-import { EditorSelection, type StateCommand } from '@codemirror/state';
+import { EditorSelection, type EditorState, type StateCommand } from '@codemirror/state';
 
 /**
  * Begins a new line as the text does: with "\r\n" where the line, or the one before it, ends with it. Leaves any other text to
  * the next command. A "\r" is an ordinary character here (see `basics`), so the cursor may stand on either side of it.
  */
 export const insertCrlf: StateCommand = ({ state, dispatch }) => {
-  const line = state.doc.lineAt(state.selection.main.head);
-  const before = line.number > 1 ? state.doc.line(line.number - 1) : line;
-  if (state.readOnly || ![line, before].some(({ text }) => text.endsWith('\r'))) return false;
+  if (state.readOnly || !isAtCrlf(state)) return false;
   const change = state.changeByRange(({ from, to }) => {
     const isAfterCr =
       from === to && state.sliceDoc(from - 1, from) === '\r' && state.sliceDoc(from, from + 1) !== '';
@@ -21,3 +19,15 @@ export const insertCrlf: StateCommand = ({ state, dispatch }) => {
   dispatch(state.update(change, { scrollIntoView: true, userEvent: 'input' }));
   return true;
 };
+
+/** Gives a pasted text the CRLF of the lines around it. A text that replaces the whole value keeps its own line ends. */
+export function withLineEndsOf(text: string, state: EditorState): string {
+  const { from, to } = state.selection.main;
+  return to - from < state.doc.length && isAtCrlf(state) ? text.replaceAll(/\r?\n/g, '\r\n') : text;
+}
+
+function isAtCrlf({ doc, selection }: EditorState): boolean {
+  const line = doc.lineAt(selection.main.head);
+  const before = line.number > 1 ? doc.line(line.number - 1) : line;
+  return [line, before].some(({ text }) => text.endsWith('\r'));
+}

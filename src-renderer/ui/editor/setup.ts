@@ -11,7 +11,7 @@ import { forAnyDepth } from './any-depth';
 import { find } from './find/find';
 import { hexFrame } from './hex';
 import { limitedKeymap } from './keymap';
-import { insertCrlf } from './line-ends';
+import { insertCrlf, withLineEndsOf } from './line-ends';
 import { lineModes } from './line-modes';
 import { signs } from './signs';
 import { editorTheme } from './theme';
@@ -40,6 +40,7 @@ export function basics(phrases: Readonly<Record<string, string>>): Extension {
 /** Tab is left to the page, so it leaves the editor like any field. */
 export const editing: Extension = [
   history(),
+  EditorView.clipboardInputFilter.of(withLineEndsOf),
   highlightActiveLineGutter(),
   keymap.of([
     { key: 'Enter', run: insertCrlf, shift: insertCrlf },
