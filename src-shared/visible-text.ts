@@ -43,6 +43,11 @@ export function visibleLine(text: string): string {
   return seenLine.test(text) ? text : text.replace(inLine, writtenOut);
 }
 
+/** The text with each character beyond ASCII written out. For showing it. */
+export function inAscii(text: string): string {
+  return text.replaceAll(/\P{ASCII}/gu, (found) => writtenOut(found));
+}
+
 /**
  * What a template or a sentence says: text made visible, in one line or in several, and any other value as it is. A text that
  * would be slow to draw ends early, with an ellipsis.

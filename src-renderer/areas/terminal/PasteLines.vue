@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { inAscii } from '@shared/visible-text';
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -18,7 +19,8 @@ const open = computed({
 });
 const risk = computed(() => wishes.paste?.risk ?? 'lines');
 const text = computed(() => wishes.paste?.text ?? '');
-const start = computed(() => shortened(text.value, SHOWN).replaceAll(/\r\n?/g, '\n'));
+/** Written in ASCII: other characters can look like a blank or a quote, or reorder a line, so that a command reads as a comment. */
+const start = computed(() => inAscii(shortened(text.value, SHOWN).replaceAll(/\r\n?/g, '\n')));
 
 /** Measured, because any kind of blank can push a command out of sight. */
 const isClipped = ref(false);

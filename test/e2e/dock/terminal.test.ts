@@ -77,6 +77,14 @@ describe('the terminal in the dock', () => {
     await terminal.shows('It is still the same shell.');
   });
 
+  it('writes out what could make a pasted command look like a comment', async () => {
+    await terminal.pasteText('echo hi\u00a0# \u05d0; echo run\n');
+    const dialog = app.page.getByRole('dialog', { name: 'Paste these lines?' });
+    expect(await dialog.innerText()).toContain(String.raw`echo hi\u00a0# \u05d0; echo run`);
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await dialog.waitFor({ state: 'detached' });
+  });
+
   it('asks before it pastes lines while a command runs', async () => {
     const dialog = app.page.getByRole('dialog', { name: 'Paste these lines?' });
     await terminal.type('echo "It r""eads."; read -r word; echo "It read $word."');
