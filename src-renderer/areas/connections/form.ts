@@ -9,6 +9,7 @@ import {
 import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
 import * as v from 'valibot';
 import type { Words } from '../../i18n/text';
+import { isWhole, numberIn, type TypedNumber } from '../../ui/form/typed-number';
 import { formatNumber } from '../../words/format';
 import { defineKeptForm } from '../../ui/form/kept-form';
 import { anyBare, anySecure, readEndpoints, splitEndpoints, urlOf } from './endpoints';
@@ -33,7 +34,7 @@ export interface ConnectionForm {
   readonly serverName: string;
   readonly skipVerify: boolean;
   /** null while the field is empty. */
-  readonly roundTripMs: number | null;
+  readonly roundTripMs: TypedNumber;
 }
 export type FormField = Exclude<keyof ConnectionForm, 'keptFor' | 'isElsewhere'>;
 
@@ -124,15 +125,11 @@ export function problemsOf(form: ConnectionForm): FormProblems {
   if (certificate !== null && key === null) problems.key = { key: 'connections.form.keyMissing', named: {} };
   if (key !== null && certificate === null)
     problems.certificate = { key: 'connections.form.certificateMissing', named: {} };
-  if (!isRoundTrip(form.roundTripMs)) {
+  if (!isWhole(form.roundTripMs, ROUND_TRIP_MS.least, ROUND_TRIP_MS.most)) {
     const named = { min: formatNumber(ROUND_TRIP_MS.least), max: formatNumber(ROUND_TRIP_MS.most) };
     problems.roundTripMs = { key: 'connections.form.roundTripInvalid', named };
   }
   return problems;
-}
-
-function isRoundTrip(ms: number | null): ms is number {
-  return ms !== null && Number.isInteger(ms) && ms >= ROUND_TRIP_MS.least && ms <= ROUND_TRIP_MS.most;
 }
 
 /** The scheme of endpoints that were typed without one: that of the others, and TLS if its files are given. */
@@ -195,7 +192,7 @@ export function draftOf(form: ConnectionForm, nameless = ''): ConnectionDraft | 
     user,
     password: user === null || form.password === '' ? null : form.password,
     tls: tlsOf(form),
-    roundTripMs: form.roundTripMs ?? ROUND_TRIP_MS.usual,
+    roundTripMs: numberIn(form.roundTripMs) ?? ROUND_TRIP_MS.usual,
   };
 }
 

@@ -115,3 +115,13 @@ it('says that another cluster answers, and keeps that cluster’s value at the n
   await submit('');
   expect(put.mock.lastCall?.[0]).toMatchObject({ value: restored.value, guard: { clusterId: 'b2' } });
 });
+
+it.each(['1h', '3600 sec'])('writes nothing with a TTL of %j', async (ttl) => {
+  const { wrapper } = show();
+  await wrapper.get('[role=spinbutton]').setValue(ttl);
+  await wrapper.get('form').trigger('submit');
+  await flushPromises();
+  expect(wrapper.get('[role=alert]').text()).toContain('seconds');
+  expect(put).not.toHaveBeenCalled();
+  expect(fakeEngine.leases.grant).not.toHaveBeenCalled();
+});

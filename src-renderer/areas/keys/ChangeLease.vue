@@ -13,6 +13,7 @@ import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import { failureOf } from '../../rpc/failure';
 import UiButton from '../../ui/buttons/UiButton.vue';
+import { isWhole, type TypedNumber } from '../../ui/form/typed-number';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
@@ -48,15 +49,15 @@ const newLease = computed(() => {
 });
 const text = ref(of.lease === null ? '' : leaseText(of.lease));
 /** Seconds. It wins over the ID, until the user changes that. */
-const ttl = ref<number | null>(null);
+const ttl = ref<TypedNumber>(null);
 watch(text, () => {
   error.value = null;
   ttl.value = null;
 });
 const ttlError = computed(() => {
   if (ttl.value === null) return null;
-  if (ttl.value > MAX_TTL) return t('leases.grant.wrong.too-large', { max: formatNumber(MAX_TTL) });
-  return Number.isInteger(ttl.value) && ttl.value > 0 ? null : t('leases.grant.wrong.whole');
+  if (!isWhole(ttl.value, 1)) return t('leases.grant.wrong.whole');
+  return ttl.value > MAX_TTL ? t('leases.grant.wrong.too-large', { max: formatNumber(MAX_TTL) }) : null;
 });
 const lease = computed(() => readLease(text.value));
 const isFieldWrong = computed(() => fieldOfFailure(error.value) === 'lease');
@@ -68,7 +69,7 @@ const fieldError = computed(() => {
 async function submit(): Promise<void> {
   if (ttlError.value !== null) return;
   await attempt(async () => {
-    if (ttl.value !== null) await attachToNew(ttl.value);
+    if (typeof ttl.value === 'number') await attachToNew(ttl.value);
     else if (lease.value.ok) await attach(lease.value.lease);
   }, reread);
 }

@@ -75,8 +75,8 @@ const idHint = computed(() => {
   return t('leases.grant.idBoth', { hex: leaseText(read.id), decimal: decimalText(read.id) });
 });
 const ttlHint = computed(() =>
-  ttl.value !== null && checked.value.ok && ttl.value >= 120
-    ? t('leases.grant.ttlLong', { time: formatSeconds(ttl.value) })
+  checked.value.ok && checked.value.ttl >= 120
+    ? t('leases.grant.ttlLong', { time: formatSeconds(checked.value.ttl) })
     : t('leases.grant.ttlHint'),
 );
 

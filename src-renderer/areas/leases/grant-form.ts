@@ -1,11 +1,12 @@
 import { MAX_TTL } from '@shared/contract/leases';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { defineKeptForm } from '../../ui/form/kept-form';
+import { isWhole, type TypedNumber } from '../../ui/form/typed-number';
 import { type IdForm, type ReadId, readId } from './lease-id';
 
 /** The input of the form for a new lease. */
 export interface GrantInput {
-  readonly ttl: number | null;
+  readonly ttl: TypedNumber;
   readonly id: string;
   readonly form: IdForm;
 }
@@ -30,10 +31,10 @@ type Checked =
 export function checkGrant({ ttl, id, form }: GrantInput): Checked {
   const read = readId(id, form);
   const mistakes: Mistake[] = [];
-  if (ttl === null || !Number.isInteger(ttl) || ttl < 1) mistakes.push({ field: 'ttl', reason: 'whole' });
+  if (!isWhole(ttl, 1)) mistakes.push({ field: 'ttl', reason: 'whole' });
   else if (ttl > MAX_TTL) mistakes.push({ field: 'ttl', reason: 'too-large' });
   if (read.kind === 'wrong') mistakes.push({ field: 'id', reason: read.reason });
-  if (mistakes.length > 0 || ttl === null) return { ok: false, mistakes };
+  if (mistakes.length > 0 || typeof ttl !== 'number') return { ok: false, mistakes };
   return { ok: true, ttl, id: read.kind === 'id' ? read.id : null };
 }
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import { t } from '../../i18n/text';
+import type { TypedNumber } from '../../ui/form/typed-number';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import { formatNumber } from '../../words/format';
@@ -8,7 +9,7 @@ import { isRefresh, MAX_REFRESH_MS, MIN_REFRESH_MS } from './refresh';
 import { useSettings } from '../../settings/settings';
 import SettingsSection from './SettingsSection.vue';
 const settings = useSettings();
-const typed = ref<number | null>(null);
+const typed = ref<TypedNumber>(null);
 watch(
   () => settings.state?.refreshMs,
   (ms) => (typed.value = ms ?? null),

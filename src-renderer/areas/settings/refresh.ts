@@ -1,7 +1,9 @@
+import { isWhole, type TypedNumber } from '../../ui/form/typed-number';
+
 /** Limits of the refresh interval, from the contract. Milliseconds. */
 export const MIN_REFRESH_MS = 250;
 export const MAX_REFRESH_MS = 60_000;
 
-export function isRefresh(ms: number | null): ms is number {
-  return ms !== null && Number.isInteger(ms) && ms >= MIN_REFRESH_MS && ms <= MAX_REFRESH_MS;
+export function isRefresh(ms: TypedNumber): ms is number {
+  return isWhole(ms, MIN_REFRESH_MS, MAX_REFRESH_MS);
 }

@@ -4,6 +4,7 @@ import { MAX_INT64 } from '@shared/contract/base/numbers';
 import { defaultOptions, type WatchFrom, type WatchOptions, type WatchRange } from '@shared/contract/watch';
 import type { TextKey } from '../../i18n/text';
 import { defineKeptForm } from '../../ui/form/kept-form';
+import type { TypedNumber } from '../../ui/form/typed-number';
 
 /** The input of the form for a new watch. */
 export interface StartInput {
@@ -12,7 +13,7 @@ export interface StartInput {
   /** The first key after a range; empty for a range without an end. */
   readonly end: string;
   readonly from: 'now' | 'minutes' | 'revision';
-  readonly minutes: number | null;
+  readonly minutes: TypedNumber;
   readonly revision: string;
 }
 
@@ -42,7 +43,7 @@ export function checkStart({ from, minutes, revision, ...keys }: StartInput): Ch
   if ('field' in range) return { ok: false, mistake: range };
   if (from === 'now') return { ok: true, range, from: null };
   if (from === 'minutes')
-    return minutes !== null && minutes > 0
+    return typeof minutes === 'number' && minutes > 0
       ? { ok: true, range, from: { minutes } }
       : { ok: false, mistake: { field: 'minutes', failure: 'watch.start.noMinutes' } };
   const digits = revision.replace(/[\s,]/g, '');

@@ -56,7 +56,7 @@ async function show(connection: ConnectionRef, dialog: object = { UiDialog: plai
 it('a workload on a local cluster starts at once, with the plan of the form', async () => {
   const connection: ConnectionRef = { kind: 'local', cluster: 'c1' };
   const { wrapper } = await show(connection);
-  await wrapper.get('input[type=number]').setValue('250');
+  await wrapper.get('[role=spinbutton]').setValue('250');
   await wrapper.get('form').trigger('submit');
   await flushPromises();
   expect(calls.start).toHaveBeenCalledOnce();
@@ -89,7 +89,7 @@ it('the question is withdrawn when another window changes the endpoints', async 
 
 it('a wrong number is told beside its field, and nothing starts', async () => {
   const { wrapper } = await show({ kind: 'local', cluster: 'c1' });
-  await wrapper.get('input[type=number]').setValue('100000');
+  await wrapper.get('[role=spinbutton]').setValue('100000');
   await wrapper.get('form').trigger('submit');
   expect(wrapper.text()).toContain('Type a whole number from 1 to 2,000.');
   expect(calls.start).not.toHaveBeenCalled();
@@ -98,8 +98,7 @@ it('a wrong number is told beside its field, and nothing starts', async () => {
 it('the form cannot be edited while its plan is being sent', async () => {
   calls.start.mockReturnValue(new Promise(() => undefined));
   const { wrapper } = await show({ kind: 'local', cluster: 'c1' }, dialogInPlace);
-  const editable = () =>
-    wrapper.findAll('input[type=number], [role=radio]').filter((each) => !isLocked(each));
+  const editable = () => wrapper.findAll('[role=spinbutton], [role=radio]').filter((each) => !isLocked(each));
   expect(editable()).not.toHaveLength(0);
   await wrapper.get('form').trigger('submit');
   expect(editable()).toHaveLength(0);

@@ -1,10 +1,11 @@
 import { workloadLimits, type WorkloadPlan } from '@shared/contract/workload';
 import { defineKeptForm } from '../../ui/form/kept-form';
+import { isWhole, numberIn, type TypedNumber } from '../../ui/form/typed-number';
 
 export type NumberField = keyof typeof workloadLimits;
 
 /** The input of the dialog, kept for each connection. */
-export interface WorkloadForm extends Record<NumberField, number | null> {
+export interface WorkloadForm extends Record<NumberField, TypedNumber> {
   pace: 'rate' | 'full';
   /** The endpoints that clients do not talk to. */
   without: readonly string[];
@@ -22,9 +23,9 @@ export const useWorkloadForms = defineKeptForm('workload', (): WorkloadForm => (
   without: [],
 }));
 
-export function isRight(field: NumberField, value: number | null): value is number {
+export function isRight(field: NumberField, value: TypedNumber): value is number {
   const { least, most } = workloadLimits[field];
-  return value !== null && Number.isInteger(value) && value >= least && value <= most;
+  return isWhole(value, least, most);
 }
 
 /** The plan that the form describes, for these endpoints, as far as they are known; null while a field is wrong. */
@@ -43,7 +44,7 @@ export function planOf(form: WorkloadForm, endpoints: readonly string[]): Worklo
   )
     return null;
   return {
-    perSecond: pace === 'full' ? null : perSecond,
+    perSecond: pace === 'full' ? null : numberIn(perSecond),
     readPercent,
     keys,
     valueBytes,

@@ -1,7 +1,11 @@
 <script setup lang="ts">
+import { ref, watch } from 'vue';
+import { numberIn, readNumber, type TypedNumber } from './typed-number';
+
 /**
- * A number field; null when empty. It does not enforce bounds while the user types (the form reports errors):
- * they limit stepping by arrow keys, and assistive technology announces them.
+ * A number field. It does not enforce bounds while the user types (the form reports errors):
+ * they limit stepping by arrow keys, and assistive technology announces them. The browser's own number field
+ * drops letters, so `1h` would become 1.
  */
 const {
   id,
@@ -28,12 +32,25 @@ const {
   /** Accessible name, when no visible label refers to it. */
   label?: string | undefined;
 }>();
-const model = defineModel<number | null>({ required: true });
+/** `change`: the user has finished typing, or has stepped. */
+const emit = defineEmits<{ change: [] }>();
+const model = defineModel<TypedNumber>({ required: true });
 
-function onInput(event: Event): void {
-  if (!(event.target instanceof HTMLInputElement)) return;
-  const { value, valueAsNumber } = event.target;
-  model.value = value === '' || Number.isNaN(valueAsNumber) ? null : valueAsNumber;
+const text = ref('');
+watch(
+  model,
+  (value) => {
+    if (value !== readNumber(text.value)) text.value = String(value ?? '');
+  },
+  { immediate: true },
+);
+
+function stepBy(amount: number): void {
+  if (typeof model.value === 'string') return;
+  // Binary fractions do not add up exactly.
+  const next = Number(((model.value ?? 0) + amount).toFixed(6));
+  model.value = Math.min(Math.max(next, min ?? -Infinity), max ?? Infinity);
+  emit('change');
 }
 </script>
 
@@ -45,18 +62,25 @@ function onInput(event: Event): void {
   >
     <input
       :id="id"
-      type="number"
-      class="min-w-0 flex-1 [appearance:textfield] bg-transparent outline-none [&::-webkit-inner-spin-button]:hidden"
-      :value="model ?? ''"
-      :min="min"
-      :max="max"
-      :step="step"
+      v-model="text"
+      type="text"
+      role="spinbutton"
+      inputmode="decimal"
+      autocomplete="off"
+      spellcheck="false"
+      class="min-w-0 flex-1 bg-transparent outline-none"
+      :aria-valuenow="numberIn(model) ?? undefined"
+      :aria-valuemin="min"
+      :aria-valuemax="max"
       :placeholder="placeholder"
       :disabled="disabled"
       :aria-label="label"
       :aria-invalid="invalid || undefined"
       :aria-describedby="describedBy"
-      @input="onInput"
+      @input="model = readNumber(text)"
+      @change="emit('change')"
+      @keydown.up.exact.prevent="stepBy(step)"
+      @keydown.down.exact.prevent="stepBy(-step)"
     />
     <span v-if="suffix" class="shrink-0 text-sm text-ink-faint">{{ suffix }}</span>
   </div>

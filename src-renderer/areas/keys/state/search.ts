@@ -12,12 +12,15 @@ import { reactive, ref, shallowReactive } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
+import { isWhole, numberIn, type TypedNumber } from '../../../ui/form/typed-number';
 import { formatNumber } from '../../../words/format';
 
 export const leaseChoices = [...leaseFilters, 'one'] as const;
 
+type Bound = (typeof searchBounds)[number];
+
 /** A query as it is typed. */
-export interface SearchForm extends Omit<SearchQuery, 'lease'> {
+export interface SearchForm extends Omit<SearchQuery, 'lease' | Bound>, Record<Bound, TypedNumber> {
   lease: (typeof leaseChoices)[number];
   leaseId: string;
 }
@@ -36,12 +39,10 @@ export function mistakesOf(form: SearchForm): ReadonlyMap<keyof SearchForm, stri
   if (form.lease === 'one' && readLeaseId(form.leaseId) === null)
     mistakes.set('leaseId', t('search.badLease'));
   for (const of of ['Size', 'Revision'] as const)
-    if ((form[`max${of}`] ?? Infinity) < (form[`min${of}`] ?? 0))
+    if ((numberIn(form[`max${of}`]) ?? Infinity) < (numberIn(form[`min${of}`]) ?? 0))
       mistakes.set(`max${of}`, t('search.badRange'));
-  for (const name of searchBounds) {
-    const bound = form[name] ?? 0;
-    if (!Number.isSafeInteger(bound) || bound < 0) mistakes.set(name, t('search.badBound'));
-  }
+  for (const name of searchBounds)
+    if (!isWhole(form[name] ?? 0, 0, Number.MAX_SAFE_INTEGER)) mistakes.set(name, t('search.badBound'));
   return mistakes;
 }
 
@@ -49,7 +50,9 @@ export function mistakesOf(form: SearchForm): ReadonlyMap<keyof SearchForm, stri
 export function queryOf(form: SearchForm): SearchQuery | null {
   const { leaseId, ...query } = form;
   const lease = form.lease === 'one' ? readLeaseId(leaseId) : form.lease;
-  return lease === null || mistakesOf(form).size > 0 ? null : { ...query, lease };
+  if (lease === null || mistakesOf(form).size > 0) return null;
+  // Without mistakes, no bound is a text.
+  return { ...query, lease } as SearchQuery;
 }
 
 interface Shown {

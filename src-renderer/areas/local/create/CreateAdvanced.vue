@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
+import { numberIn } from '../../../ui/form/typed-number';
 import UiField from '../../../ui/form/UiField.vue';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
@@ -25,7 +26,7 @@ const units = [
 ];
 const ms = 'ms';
 const electionHint = computed(() => {
-  if (errors.electionMs !== undefined || draft.heartbeatMs === null) return undefined;
+  if (errors.electionMs !== undefined || typeof draft.heartbeatMs !== 'number') return undefined;
   return t('local.create.electionHint', { min: minimumElectionMs(draft.heartbeatMs) });
 });
 
@@ -146,7 +147,7 @@ function chooseMode(mode: string): void {
     <UiField
       v-slot="field"
       :label="t('local.create.firstPort')"
-      :hint="t('local.create.firstPortHint', { n: 2 * (draft.size ?? 3) })"
+      :hint="t('local.create.firstPortHint', { n: 2 * (numberIn(draft.size) ?? 3) })"
       :error="errors.firstPort"
     >
       <UiNumberInput

@@ -6,6 +6,7 @@ import { openArea } from '../../../navigation/shown-area';
 import { engine } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
+import { numberIn } from '../../../ui/form/typed-number';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiDisclosure from '../../../ui/UiDisclosure.vue';
@@ -59,7 +60,7 @@ async function suggest(): Promise<void> {
   named.value = false;
   draft.value = { ...draft.value, name: '' };
   const suggestion = await clusters.act('suggest', () =>
-    engine.local.suggest({ size: draft.value.size ?? 3 }),
+    engine.local.suggest({ size: numberIn(draft.value.size) ?? 3 }),
   );
   if (suggestion.ok && !isNamed()) draft.value = { ...draft.value, name: suggestion.value.name };
 }

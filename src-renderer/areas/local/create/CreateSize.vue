@@ -2,13 +2,14 @@
 import { MOST_NODES } from '@shared/contract/local';
 import { computed, ref, useId } from 'vue';
 import { t } from '../../../i18n/text';
+import { isWhole, type TypedNumber } from '../../../ui/form/typed-number';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import { quorumWords } from '../membership/quorum-words';
 
 /** How many nodes, and what each number offers. */
-const { size, error } = defineProps<{ size: number | null; error: string | undefined }>();
-const emit = defineEmits<{ change: [size: number | null] }>();
+const { size, error } = defineProps<{ size: TypedNumber; error: string | undefined }>();
+const emit = defineEmits<{ change: [size: TypedNumber] }>();
 const errorId = useId();
 
 const USUAL = ['1', '3', '5'];
@@ -24,10 +25,7 @@ function choose(value: string): void {
   if (value !== '') emit('change', Number(value));
 }
 
-const good = computed(() => {
-  if (size === null || !Number.isInteger(size) || size < 1 || size > MOST_NODES) return null;
-  return quorumWords(size);
-});
+const good = computed(() => (isWhole(size, 1, MOST_NODES) ? quorumWords(size) : null));
 </script>
 
 <template>

@@ -3,24 +3,25 @@ import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
 import * as v from 'valibot';
 import type { Words } from '../../../i18n/text';
 import { defineKeptForm } from '../../../ui/form/kept-form';
+import { isWhole, numberIn, type TypedNumber } from '../../../ui/form/typed-number';
 
 /** The input of the form for a new cluster; numbers may be missing while the user types. */
 export interface Draft {
   readonly name: string;
-  readonly size: number | null;
+  readonly size: TypedNumber;
   /** Path of an installed etcd; '' means the preferred one. */
   readonly etcdPath: string;
-  readonly heartbeatMs: number | null;
-  readonly electionMs: number | null;
+  readonly heartbeatMs: TypedNumber;
+  readonly electionMs: TypedNumber;
   /** In `quotaUnit`; null means etcd's default. */
-  readonly quota: number | null;
+  readonly quota: TypedNumber;
   readonly quotaUnit: 'MiB' | 'GiB';
-  readonly snapshotCount: number | null;
+  readonly snapshotCount: TypedNumber;
   readonly compaction: 'off' | 'periodic' | 'revision';
   readonly retention: string;
   /** One flag per line. */
   readonly extraFlags: string;
-  readonly firstPort: number | null;
+  readonly firstPort: TypedNumber;
 }
 
 export type DraftField = Exclude<keyof Draft, 'quotaUnit' | 'compaction'>;
@@ -58,11 +59,11 @@ export function problemsOf(draft: Draft): Readonly<Partial<Record<DraftField, Wo
     };
   }
   const range = (field: 'size' | 'heartbeatMs' | 'electionMs', min: number, max: number) => {
-    if (!isWithin(draft[field], min, max))
+    if (!isWhole(draft[field], min, max))
       problems[field] = { key: 'local.create.range', named: { min, max } };
   };
   const optional = (field: 'quota' | 'snapshotCount' | 'firstPort', min: number, max: number) => {
-    if (draft[field] !== null && !isWithin(draft[field], min, max)) {
+    if (draft[field] !== null && !isWhole(draft[field], min, max)) {
       problems[field] = { key: 'local.create.range', named: { min, max } };
     }
   };
@@ -71,9 +72,9 @@ export function problemsOf(draft: Draft): Readonly<Partial<Record<DraftField, Wo
   range('electionMs', 5, 50_000);
   optional('quota', 1, 1_000_000);
   optional('snapshotCount', 1, 1_000_000_000);
-  optional('firstPort', 1024, 65_535 - 2 * (draft.size ?? 1));
+  optional('firstPort', 1024, 65_535 - 2 * (numberIn(draft.size) ?? 1));
   const { heartbeatMs, electionMs, compaction, retention } = draft;
-  if (!problems.electionMs && heartbeatMs !== null && electionMs !== null) {
+  if (!problems.electionMs && typeof heartbeatMs === 'number' && typeof electionMs === 'number') {
     const min = minimumElectionMs(heartbeatMs);
     if (electionMs < min) problems.electionMs = { key: 'local.create.electionShort', named: { min } };
   }
@@ -86,20 +87,17 @@ export function problemsOf(draft: Draft): Readonly<Partial<Record<DraftField, Wo
   return problems;
 }
 
-function isWithin(value: number | null, min: number, max: number): boolean {
-  return value !== null && Number.isInteger(value) && value >= min && value <= max;
-}
-
 /** The draft in the engine's format; null while it has problems. */
 export function inputOf(draft: Draft): CreateCluster | null {
   if (Object.keys(problemsOf(draft)).length > 0) return null;
   const { size, heartbeatMs, electionMs } = draft;
-  if (size === null || heartbeatMs === null || electionMs === null) return null;
+  if (typeof size !== 'number' || typeof heartbeatMs !== 'number' || typeof electionMs !== 'number')
+    return null;
   const tuning: ClusterTuning = {
     heartbeatMs,
     electionMs,
-    quotaBytes: (draft.quota ?? 0) * UNIT[draft.quotaUnit],
-    snapshotCount: draft.snapshotCount,
+    quotaBytes: (numberIn(draft.quota) ?? 0) * UNIT[draft.quotaUnit],
+    snapshotCount: numberIn(draft.snapshotCount),
     autoCompaction:
       draft.compaction === 'off' ? null : { mode: draft.compaction, retention: draft.retention },
     extraFlags: flagsIn(draft.extraFlags),
@@ -109,7 +107,7 @@ export function inputOf(draft: Draft): CreateCluster | null {
     size,
     etcdPath: draft.etcdPath === '' ? null : draft.etcdPath,
     tuning,
-    firstPort: draft.firstPort,
+    firstPort: numberIn(draft.firstPort),
   };
 }
 

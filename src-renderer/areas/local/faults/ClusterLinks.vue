@@ -4,6 +4,7 @@ import type { Cluster } from '@shared/contract/local';
 import { troubleOf, worstTrouble } from '@shared/contract/links';
 import { computed, ref, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
+import { isBetween, isWhole, numberIn, type TypedNumber } from '../../../ui/form/typed-number';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
@@ -25,21 +26,21 @@ const clusters = useClusters();
 const isWide = computed(() => cluster.nodes.length > 5);
 const how = ref('cut');
 const bothWays = ref(true);
-const delayMs = ref<number | null>(200);
-const jitterMs = ref<number | null>(0);
-const kilobytes = ref<number | null>(null);
-const upMs = ref<number | null>(FLAP.upMs);
-const downMs = ref<number | null>(FLAP.downMs);
+const delayMs = ref<TypedNumber>(200);
+const jitterMs = ref<TypedNumber>(0);
+const kilobytes = ref<TypedNumber>(null);
+const upMs = ref<TypedNumber>(FLAP.upMs);
+const downMs = ref<TypedNumber>(FLAP.downMs);
 const failed = shallowRef<unknown>(null);
 
 const MOST_MS = 60_000;
 const LEAST_PHASE_MS = 100;
-const isMs = (ms: number | null) => ms === null || (Number.isInteger(ms) && ms >= 0 && ms <= MOST_MS);
-const isPhase = (ms: number | null) => isMs(ms) && (ms ?? 0) >= LEAST_PHASE_MS;
-const isRate = (rate: number | null) => rate === null || (rate >= 0.1 && rate <= 1e6);
-const msError = (ms: number | null) =>
+const isMs = (ms: TypedNumber) => ms === null || isWhole(ms, 0, MOST_MS);
+const isPhase = (ms: TypedNumber): ms is number => isWhole(ms, LEAST_PHASE_MS, MOST_MS);
+const isRate = (rate: TypedNumber) => rate === null || isBetween(rate, 0.1, 1e6);
+const msError = (ms: TypedNumber) =>
   isMs(ms) ? null : t('local.faults.msInvalid', { max: formatNumber(MOST_MS) });
-const phaseError = (ms: number | null) =>
+const phaseError = (ms: TypedNumber) =>
   isPhase(ms)
     ? null
     : t('local.faults.phaseInvalid', { min: formatNumber(LEAST_PHASE_MS), max: formatNumber(MOST_MS) });
@@ -55,14 +56,14 @@ const trouble = computed((): LinkTrouble | null => {
   if (how.value === 'cut') return { kind: 'cut' };
   if (how.value === 'flap')
     return isPhase(upMs.value) && isPhase(downMs.value)
-      ? { kind: 'flap', upMs: upMs.value ?? 0, downMs: downMs.value ?? 0 }
+      ? { kind: 'flap', upMs: upMs.value, downMs: downMs.value }
       : null;
   if (Object.values(errors.value).some((error) => error !== null)) return null;
   return {
     kind: 'slow',
-    delayMs: delayMs.value ?? 0,
-    jitterMs: jitterMs.value ?? 0,
-    bytesPerSecond: kilobytes.value === null ? null : Math.round(kilobytes.value * 1000),
+    delayMs: numberIn(delayMs.value) ?? 0,
+    jitterMs: numberIn(jitterMs.value) ?? 0,
+    bytesPerSecond: typeof kilobytes.value === 'number' ? Math.round(kilobytes.value * 1000) : null,
   };
 });
 

@@ -5,6 +5,7 @@ import { isAlive } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
+import { isWhole, type TypedNumber } from '../../../ui/form/typed-number';
 import UiField from '../../../ui/form/UiField.vue';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -20,7 +21,7 @@ const clusters = useClusters();
 const LOWEST = 1024;
 const HIGHEST = 65_534;
 
-const port = shallowRef<number | null>(node.clientPort);
+const port = shallowRef<TypedNumber>(node.clientPort);
 const failed = shallowRef<unknown>(null);
 watch(open, () => {
   port.value = node.clientPort;
@@ -28,15 +29,13 @@ watch(open, () => {
 });
 watch(port, () => (failed.value = null));
 const isTaken = computed(() => failureOf(failed.value)?.code === 'PORT_TAKEN');
-const isGood = computed(
-  () => Number.isInteger(port.value) && (port.value ?? 0) >= LOWEST && (port.value ?? 0) <= HIGHEST,
-);
+const goodPort = computed(() => (isWhole(port.value, LOWEST, HIGHEST) ? port.value : null));
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function move(): Promise<void> {
-  if (port.value === null || !isGood.value) return;
+  if (goodPort.value === null) return;
   failed.value = null;
-  const outcome = await clusters.moveNode(cluster.id, node.name, port.value);
+  const outcome = await clusters.moveNode(cluster.id, node.name, goodPort.value);
   if (outcome.ok) open.value = false;
   else failed.value = outcome.error;
 }
@@ -53,8 +52,8 @@ async function move(): Promise<void> {
       <UiField
         v-slot="field"
         :label="t('local.members.move.port')"
-        :hint="isGood && port !== null ? t('local.members.move.next', { port: port + 1 }) : undefined"
-        :error="isGood ? null : t('local.members.move.invalid', { min: LOWEST, max: HIGHEST })"
+        :hint="goodPort ? t('local.members.move.next', { port: goodPort + 1 }) : undefined"
+        :error="goodPort ? null : t('local.members.move.invalid', { min: LOWEST, max: HIGHEST })"
       >
         <UiNumberInput
           v-bind="field"
@@ -72,7 +71,7 @@ async function move(): Promise<void> {
         variant="primary"
         type="submit"
         form="move-node"
-        :disabled="!isGood || port === node.clientPort"
+        :disabled="!goodPort || port === node.clientPort"
         :busy="isBusy"
       >
         {{ t('local.members.move.submit') }}

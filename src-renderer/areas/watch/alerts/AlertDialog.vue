@@ -14,6 +14,7 @@ import { useAttempt } from '../../../actions/attempt';
 import { engine, engineInfo } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { choice } from '../../../ui/form/choice';
+import { isBetween } from '../../../ui/form/typed-number';
 import UiField from '../../../ui/form/UiField.vue';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
@@ -55,8 +56,7 @@ const changes = computed(() =>
   choice(form, 'changes', changeChoiceNames, (each) => t(`watch.changeKinds.${each}`)),
 );
 const mistakes = computed(() => {
-  const isInRange =
-    form.quietSeconds !== null && form.quietSeconds >= 1 && form.quietSeconds <= MAX_QUIET_SECONDS;
+  const isInRange = isBetween(form.quietSeconds, 1, MAX_QUIET_SECONDS);
   const condition = conditionOf(form.condition) ?? noCondition;
   const spot = blindSpot({ changes: [...changeChoices[form.changes]], condition }, options);
   return {
@@ -81,7 +81,11 @@ async function askToNotify(): Promise<void> {
 
 async function save(): Promise<void> {
   const condition = conditionOf(form.condition);
-  if (!condition || form.quietSeconds === null || Object.values(mistakes.value).some((each) => each !== null))
+  if (
+    !condition ||
+    typeof form.quietSeconds !== 'number' ||
+    Object.values(mistakes.value).some((each) => each !== null)
+  )
     return;
   if (form.notifies) void askToNotify();
   const typed = {

@@ -1,13 +1,14 @@
 import type { AlertRule } from '@shared/contract/watch-rules';
 import { reactive } from 'vue';
 import { defineKeptForm } from '../../../ui/form/kept-form';
+import type { TypedNumber } from '../../../ui/form/typed-number';
 import { type ConditionForm, formOf } from '../filter/condition-form';
 import { changeChoiceOf } from '../filter/filter';
 
 interface AlertForm extends Omit<AlertRule, 'changes' | 'condition' | 'quietSeconds'> {
   changes: ReturnType<typeof changeChoiceOf>;
   condition: ConditionForm;
-  quietSeconds: number | null;
+  quietSeconds: TypedNumber;
 }
 
 /** The form that edits a rule. */
