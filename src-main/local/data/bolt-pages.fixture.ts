@@ -5,13 +5,30 @@ export const PAGE = 4096;
 
 /** A leaf page with one element. */
 export function leaf(key: string, value: Buffer): Buffer {
-  const page = Buffer.alloc(32);
-  page.writeUInt16LE(0x02, 8);
-  page.writeUInt16LE(1, 10);
-  page.writeUInt32LE(16, 20);
-  page.writeUInt32LE(key.length, 24);
-  page.writeUInt32LE(value.length, 28);
-  return Buffer.concat([page, Buffer.from(key), value]);
+  return leafOfAll([[key, value]]);
+}
+
+type Entries = readonly (readonly [key: string, value: Buffer])[];
+
+function leafOfAll(entries: Entries): Buffer {
+  const head = Buffer.alloc(16 + 16 * entries.length);
+  head.writeUInt16LE(0x02, 8);
+  head.writeUInt16LE(entries.length, 10);
+  let end = head.length;
+  for (const [index, [key, value]] of entries.entries()) {
+    const at = 16 + 16 * index;
+    head.writeUInt32LE(end - at, at + 4);
+    head.writeUInt32LE(key.length, at + 8);
+    head.writeUInt32LE(value.length, at + 12);
+    end += key.length + value.length;
+  }
+  return Buffer.concat([head, ...entries.flatMap(([key, value]) => [Buffer.from(key), value])]);
+}
+
+/** A file with one small bucket, whose entries are in the given order. */
+export function withBucket(name: string, entries: Entries): Buffer {
+  const bucket = Buffer.concat([Buffer.alloc(16), leafOfAll(entries)]);
+  return Buffer.concat([meta(7n, 2n), meta(8n, 2n), leaf(name, bucket)], 3 * PAGE);
 }
 
 /** A branch page whose one element leads to the page `own`, and to which `more` pages belong. */

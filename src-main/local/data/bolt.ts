@@ -65,14 +65,14 @@ export function* boltEntries(path: string, bucket: string): Generator<Entry> {
   }
 }
 
-/** The entries of all top-level buckets, which are all that etcd has. Throws as `readBolt`, also for a nested bucket. */
+/** The entries of all top-level buckets, which are all that etcd has. Throws as `readBolt`, also for a nested bucket or keys out of order. */
 export function* allBoltEntries(path: string): Generator<Entry> {
   const descriptor = openRegularSync(path, 'read');
   try {
     const pageAt = pagesOf(descriptor);
-    for (const entry of entriesUnder(pageAt, pageAt())) {
+    for (const entry of ascending(entriesUnder(pageAt, pageAt()))) {
       yield entry;
-      for (const inner of entriesUnder(pageAt, firstPage(pageAt, entry[1]))) {
+      for (const inner of ascending(entriesUnder(pageAt, firstPage(pageAt, entry[1])))) {
         const [, , isBucket] = inner;
         if (isBucket) throw new BoltDamaged();
         yield inner;
@@ -80,6 +80,28 @@ export function* allBoltEntries(path: string): Generator<Entry> {
     }
   } finally {
     closeSync(descriptor);
+  }
+}
+
+/** Whether such a bucket has more than `most` entries. Throws as `readBolt`. */
+export function hasMoreEntries(path: string, bucket: string, most: number): boolean {
+  const entries = boltEntries(path, bucket);
+  try {
+    for (let count = 0; count <= most; count++) if (entries.next().done) return false;
+    return true;
+  } finally {
+    entries.return(undefined);
+  }
+}
+
+/** bbolt lists a key that is out of order, but cannot find it to delete it. */
+function* ascending(entries: Iterable<Entry>): Generator<Entry> {
+  let last: Buffer | null = null;
+  for (const entry of entries) {
+    const [key] = entry;
+    if (last && last.compare(key) >= 0) throw new BoltDamaged();
+    last = key;
+    yield entry;
   }
 }
 

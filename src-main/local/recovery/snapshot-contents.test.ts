@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { collect } from '../../../test/support/garbage';
 import { longestTurn } from '../../../test/support/blocks';
-import { leaf as leafOf, PAGE, withLarge } from '../data/bolt-pages.fixture';
-import { contentsOf } from './snapshot-contents';
+import { leaf as leafOf, PAGE, withBucket, withLarge } from '../data/bolt-pages.fixture';
+import { contentsOf, refuseDamaged } from './snapshot-contents';
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'quorate-test-snapshot-'))));
@@ -73,4 +73,35 @@ it('long keys are counted, but not kept', async () => {
   const { keys } = await contentsOf(file).finally(() => clearInterval(looking));
   expect(keys).toBe(249);
   expect(Math.max(...used) - Math.min(...used)).toBeLessThan(10 * 2 ** 20);
+});
+
+const numbers = (length: number) => Array.from({ length }, (_, at) => String(100 + at));
+
+it.each([
+  ['members that are out of order', 'members', ['11', 'aa'], ['aa', '11']],
+  ['one member twice', 'members', ['aa'], ['aa', 'aa']],
+  ['very many alarms', 'alarm', numbers(50), numbers(51)],
+])('a snapshot with %s is refused', async (_, bucket, good, bad) => {
+  const file = join(folder, 'snapshot.db');
+  const check = (keys: readonly string[]) => {
+    writeFileSync(
+      file,
+      withBucket(
+        bucket,
+        keys.map((key) => [key, Buffer.alloc(0)]),
+      ),
+    );
+    return refuseDamaged(file);
+  };
+  await expect(check(good)).resolves.toBeUndefined();
+  await expect(check(bad)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
+});
+
+it('an entry with two keys counts as the last one, as in etcd', async () => {
+  const file = join(folder, 'snapshot.db');
+  const entries = ['b', 'c'].map(
+    (key) => [key.padStart(17, '\0'), Buffer.from(`\n\x01a\n\x01${key}`)] as const,
+  );
+  writeFileSync(file, withBucket('key', entries));
+  expect(await contentsOf(file)).toMatchObject({ keys: 2 });
 });

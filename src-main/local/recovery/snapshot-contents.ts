@@ -5,8 +5,9 @@ import { buffer } from 'node:stream/consumers';
 import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { Breather } from '../../base/pace/slices';
-import { Fields } from '../../etcd/fields';
-import { allBoltEntries, boltEntries, readBolt } from '../data/bolt';
+import { Damaged, Fields } from '../../etcd/fields';
+import { MOST_OTHER_FIELDS } from '../../etcd/limits';
+import { allBoltEntries, boltEntries, hasMoreEntries, readBolt } from '../data/bolt';
 import { minorIn } from '../data/data-says';
 
 export interface SnapshotContents {
@@ -26,6 +27,9 @@ const REVISION_BYTES = 17;
 const KEPT_WHOLE = 128;
 /** A database has whole pages; `snapshot save` appends its SHA-256 to them. Bytes. */
 const [SECTOR, CHECKSUM] = [512, 32];
+
+/** A node lists all alarms in its status, and a status with very many is refused. A member raises two at most. */
+const MOST_ALARMS = 50;
 
 /** Whether a file of so many bytes ends with a checksum. A copy of a member's database does not. */
 export function hasChecksum(size: number): boolean {
@@ -61,6 +65,7 @@ async function matchesChecksum(file: string): Promise<boolean> {
 
 async function walk(file: string): Promise<void> {
   const breather = new Breather();
+  if (hasMoreEntries(file, 'alarm', MOST_ALARMS)) throw new RangeError('too many alarms');
   const entries = allBoltEntries(file);
   while (!entries.next().done) if (breather.isDue) await breather.breathe();
 }
@@ -84,15 +89,26 @@ async function read(file: string): Promise<SnapshotContents> {
     if (breather.isDue) await breather.breathe();
     const own = at.readBigUInt64BE(0);
     if (own > revision) revision = own;
-    const fields = new Fields(entry, 0, entry.length);
+    const key = keyIn(entry);
     // A restore that raised the revision left an entry without a key there.
-    if (!fields.next()) continue;
-    const key = nameOf(entry.subarray(fields.start, fields.end));
+    if (key === null) continue;
     if (at.length > REVISION_BYTES) keys.delete(key);
     else keys.add(key);
   }
   const hasAuth = readBolt(file, 'auth', 'authEnabled')?.[0] === 1;
   return { revision, keys: keys.size, minor: minorIn(file), hasAuth };
+}
+
+/** Of a field that is repeated, etcd takes the last. */
+function keyIn(entry: Buffer): string | null {
+  const fields = new Fields(entry, 0, entry.length);
+  let key: Buffer | null = null;
+  for (let count = 0; fields.next(); count++) {
+    if (count === MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+    // Go cuts a field's number to 32 bits.
+    if (fields.no % 2 ** 32 === 1) key = entry.subarray(fields.start, fields.end);
+  }
+  return key && nameOf(key);
 }
 
 function nameOf(key: Buffer): string {

@@ -1,23 +1,39 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { withBucket } from '../data/bolt-pages.fixture';
+import { databaseOf } from '../data/data-says';
 import type { NodeRecord } from '../record/record';
 import { SnapshotTool } from './snapshot-tool';
+
+/** Restores with a tool that runs `script`, into a database with these members. */
+async function restore(script: string, members: readonly string[] = []): Promise<bigint> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-test-tool-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const path = join(folder, 'etcdutl');
+  await writeFile(path, `#!/bin/sh\n[ "$3" = --help ] && exit\n${script}\n`, { mode: 0o700 });
+  await mkdir(dirname(databaseOf(folder)), { recursive: true });
+  await writeFile(
+    databaseOf(folder),
+    withBucket(
+      'members',
+      members.map((id) => [id, Buffer.from('{}')]),
+    ),
+  );
+  const tool = new SnapshotTool({ path, executable: path, version: '3.6.14' });
+  const node = { name: 'n1', peerPort: 2380 } as NodeRecord;
+  return tool.restore(path, { node, token: 't', dataFolder: folder, behind: 0n });
+}
 
 it.each([
   ['no space left on device', 'DISK_FULL'],
   ['snapshot missing hash', 'SNAPSHOT_UNUSABLE'],
 ])('a restore that ends with “%s” fails with %s', async (said, code) => {
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-test-tool-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const path = join(folder, 'etcdutl');
-  await writeFile(path, `#!/bin/sh\n[ "$3" = --help ] && exit\necho 'Error: ${said}' >&2\nexit 1\n`, {
-    mode: 0o700,
-  });
-  const tool = new SnapshotTool({ path, executable: path, version: '3.6.14' });
-  const node = { name: 'n1', peerPort: 2380 } as NodeRecord;
-  await expect(
-    tool.restore(path, { node, token: 't', dataFolder: folder, behind: 0n }),
-  ).rejects.toMatchObject({ code });
+  await expect(restore(`echo 'Error: ${said}' >&2; exit 1`)).rejects.toMatchObject({ code });
+});
+
+it('a restore fails when a member of the file is left', async () => {
+  await expect(restore('true', ['11'])).resolves.toBe(0n);
+  await expect(restore('true', ['11', 'aa'])).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
 });

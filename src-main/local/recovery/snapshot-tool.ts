@@ -5,7 +5,7 @@ import { compareMinors } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
 import { RunError, runProgram } from '../../base/programs/run';
-import { readBolt } from '../data/bolt';
+import { hasMoreEntries, readBolt } from '../data/bolt';
 import { databaseOf } from '../data/data-says';
 import { SAYS_DISK_FULL } from '../node/trouble';
 import { nodeEnvironment, peerUrl } from '../process/plan';
@@ -68,7 +68,11 @@ export class SnapshotTool {
       const isFull = isFailure(cause) && SAYS_DISK_FULL.test(JSON.stringify(cause.data));
       throw isFull ? new Failure('DISK_FULL', { path: dataFolder }, { cause }) : cause;
     });
-    return readBolt(databaseOf(dataFolder), 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 0n;
+    const database = databaseOf(dataFolder);
+    // A node would dial a member that a crafted file kept, and take its writes. 3.4 neither reads nor clears this list.
+    if (compareMinors(this.#version, '3.5') >= 0 && hasMoreEntries(database, 'members', 1))
+      throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
+    return readBolt(database, 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 0n;
   }
 
   /** Whether it can raise the revisions: since 3.6, and in the later patches of 3.4 and 3.5. */
