@@ -57,17 +57,23 @@ it('lease calls slow down when a server reports a new leader in every listing', 
   expect(source.asked.length - before).toBeLessThanOrEqual(2010);
 });
 
-it('all leases share one allowance for counting keys, and their times do not wait for it', async () => {
-  const keys = Array<Uint8Array>(50_000).fill(Uint8Array.of(1));
-  for (let id = 1n; id <= 30n; id++) source.leases.set(id, { grantedTtl: 600, end: clock() + 600_000, keys });
-  open().look({}, [...source.leases.keys()]);
-  const counts = () => source.asked.filter((each) => each.keys).length;
-  await pass(5000);
-  expect(counts()).toBeLessThan(20);
-  expect(ids().map(left)).not.toContain(null);
-  await pass(90_000);
-  expect(counts()).toBe(30);
-});
+it.each([
+  [50_000, 1],
+  [1, 1e7],
+])(
+  'leases with %i keys of %i bytes share one allowance, and their times do not wait for it',
+  async (count, bytes) => {
+    const keys = Array<Uint8Array>(count).fill(new Uint8Array(bytes));
+    for (let id = 1n; id <= 30n; id++)
+      source.leases.set(id, { grantedTtl: 600, end: clock() + 600_000, keys });
+    open().look({}, [...source.leases.keys()]);
+    await pass(5000);
+    expect(source.asked.filter((each) => each.keys).length).toBeLessThan(20);
+    expect(ids().map(left)).not.toContain(null);
+    await pass(90_000);
+    expect(ids().map((id) => book.leases.get(id)?.keys)).toEqual(Array(30).fill(count));
+  },
+);
 
 it('what is in sight is asked for every second, and before everything else', async () => {
   for (let id = 1n; id <= 2000n; id++) source.add(id, 600);

@@ -12,7 +12,7 @@ import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
 import { Allowance } from '../base/allowance';
 import { failureOf } from '../base/failure';
-import { listWait, COUNTED_KEYS, nextAsk, nextAskAmong } from './schedule';
+import { listWait, AGAIN_MS, COUNTED_KEYS, nextAsk, nextAskAmong, weightOf } from './schedule';
 import { AskQueue } from './ask-queue';
 import type { LeaseListing } from './listing';
 import type { LeaseSource } from './source';
@@ -283,7 +283,8 @@ export class LeaseBook implements Disposable {
   async #ask(lease: TrackedLease): Promise<void> {
     const before = lease.askedAt;
     const askedAt = this.#clock();
-    lease.countAt = Math.max(lease.countAt, this.#countsFrom);
+    // Leases that were never counted go first.
+    lease.countAt = Math.max(lease.countAt, this.#countsFrom + (lease.keys === null ? 0 : AGAIN_MS));
     const keys = this.#inSight.has(lease.id) && askedAt >= lease.countAt;
     lease.askedAt = askedAt;
     try {
@@ -292,7 +293,7 @@ export class LeaseBook implements Disposable {
         signal: this.#end.signal,
         ...(keys && { mostBytes: COUNTED_BYTES }),
       });
-      this.#spend(life.keys.length);
+      this.#spend(weightOf(life.keys));
       if (this.#leases.get(lease.id) !== lease) return;
       this.#untold = null;
       const asked = { askedAt, answeredAt: this.#clock() };
@@ -300,7 +301,8 @@ export class LeaseBook implements Disposable {
       this.hear(lease.id, asked, heardExpiry(life.ttl, asked), life.grantedTtl);
     } catch (error) {
       const uncounted = keys && whyUncounted(error);
-      if (uncounted === 'too-large') this.#spend(COUNTED_KEYS.tooLarge);
+      if (uncounted === 'too-large' || (keys && failureOf(error).code === 'ANSWER_UNREADABLE'))
+        this.#spend(COUNTED_KEYS.unusable);
       if (this.#leases.get(lease.id) !== lease || this.#end.signal.aborted) return;
       if (failureOf(error).code === 'LEASE_NOT_FOUND') {
         this.hearEnd(lease.id);

@@ -47,16 +47,22 @@ export async function revokeLease(client: EtcdClient, id: bigint, options?: Call
 /** Far longer than etcd grants. Seconds. */
 const UNCOUNTED_TTL = 9_200_000_000;
 
-/** LeaseTimeToLive, for which an impossible granted TTL is a damaged answer. */
-const checkedTimeToLive = {
-  ...Lease.method.leaseTimeToLive,
-  output: checkedOutput(Lease.method.leaseTimeToLive, ({ grantedTTL }) => {
-    if (grantedTTL < 0n || grantedTTL > UNCOUNTED_TTL) throw new Damaged('ttl');
-  }),
-};
-
 /** The size limit for an answer without keys, which holds only a few numbers. Many such calls run at once. */
 const TIME_BYTES = 4096;
+
+/** The tag and the length before a key, at most. Bytes. */
+const KEY_FRAMING = 6;
+
+/** LeaseTimeToLive. Callers pace themselves by the keys that they get, so an answer that is large for another reason is damaged. */
+const checkedTimeToLive = {
+  ...Lease.method.leaseTimeToLive,
+  output: checkedOutput(Lease.method.leaseTimeToLive, ({ grantedTTL, keys }, _, bytes) => {
+    if (grantedTTL < 0n || grantedTTL > UNCOUNTED_TTL) throw new Damaged('ttl');
+    if (grantedTTL === 0n && keys.length > 0) throw new Damaged('ttl');
+    if (bytes > keys.reduce((sum, { length }) => sum + length + KEY_FRAMING, TIME_BYTES))
+      throw new Damaged('too-many-fields');
+  }),
+};
 
 /**
  * The remaining time of a lease, and its keys if asked for. Any member forwards the question to the leader, which

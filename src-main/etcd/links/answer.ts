@@ -63,14 +63,14 @@ export function checkOf(
  */
 export function checkedOutput<I extends DescMessage, O extends DescMessage>(
   { input, output }: { readonly input: I; readonly output: O },
-  check: (answer: MessageShape<O>, request: MessageShape<I>) => void,
+  check: (answer: MessageShape<O>, request: MessageShape<I>, bytes: number) => void,
   mostFields?: (request: MessageShape<I>) => number,
 ): O {
   const own = { ...output };
   decoders.set(own, (bytes, request) => {
     if (!isMessage(request, input)) return decoded(output, bytes);
     const answer = decoded(output, bytes, mostFields?.(request));
-    check(answer, request);
+    check(answer, request, bytes.length);
     return answer;
   });
   return own;
