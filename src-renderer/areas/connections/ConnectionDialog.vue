@@ -150,14 +150,13 @@ const first = computed(() => {
 const problems = computed(() => problemsOf(form.value));
 const errors = computed<Readonly<Partial<Record<FormField, string>>>>(() => {
   const texts: Partial<Record<FormField, string>> = {};
-  for (const field of fields) {
+  for (const field of Object.keys(problems.value) as FormField[]) {
     const problem = problems.value[field];
     if (problem && (tried.value || left.value.has(field))) texts[field] = t(problem.key, problem.named);
   }
   for (const { field, text } of refusals.value) texts[field] ??= text;
   return texts;
 });
-const fields: readonly FormField[] = ['name', 'endpoints', 'user', 'password', 'ca', 'certificate', 'key'];
 
 /** What the engine or an endpoint refused, for fields that have not changed since. */
 const refusals = computed(() => {

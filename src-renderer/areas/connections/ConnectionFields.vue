@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { connectionColours, ROUND_TRIP_MS } from '@shared/contract/connections';
-import { computed, ref } from 'vue';
+import { computed, ref, watchEffect } from 'vue';
 import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiColourPicker from '../../ui/form/UiColourPicker.vue';
@@ -71,11 +71,12 @@ function pasteList(field: EventTarget | null, text: string): boolean {
 }
 
 const unfolded = ref(false);
-/** Open as long as there is something in it that matters. */
+/** Open as long as there is something in it that matters. It never folds by itself, since the user may be typing in it. */
 const isAdvanced = computed({
   get: () => unfolded.value || usesTls(form) || form.roundTripMs !== ROUND_TRIP_MS.usual,
   set: (open) => (unfolded.value = open),
 });
+watchEffect(() => (unfolded.value ||= isAdvanced.value));
 
 /** Enough rows to show most connections in full. */
 const rows = computed(() => Math.min(8, Math.max(3, form.endpoints.split('\n').length)));

@@ -215,7 +215,7 @@ export default {
       restarts: '{node} restarts, and the other nodes learn its new address.',
       port: 'Client port',
       next: 'The peer port is {port}.',
-      invalid: 'From {min} to {max}',
+      invalid: 'Type a whole number from {min} to {max}.',
       submit: 'Change ports',
     },
     add: {
