@@ -57,7 +57,7 @@ export class ClusterWatch implements Disposable {
   readonly #options: ClusterWatchOptions;
   readonly #store = new DisposableStore();
   readonly #story = new LeaderStory();
-  readonly #logs = new Map<LocalNode, NodeLog>();
+  readonly #logs = new Map<string, NodeLog>();
   readonly #paused = new Set<LocalNode>();
   #endpoints: readonly ObservedEndpoint[] = [];
   #afterElection: ReturnType<typeof setTimeout> | undefined;
@@ -86,14 +86,18 @@ export class ClusterWatch implements Disposable {
     return this.#story.change();
   }
 
-  /** The log of a node. Reading starts when the node first runs or the log is first asked for. */
-  log(node: LocalNode): NodeLog {
-    const known = this.#logs.get(node);
+  /**
+   * The log of a node. Reading starts when the node first runs or the log is first asked for. A node with the name of a removed one has the same
+   * file, and continues its log.
+   */
+  log({ name, logFile }: LocalNode): NodeLog {
+    const known = this.#logs.get(name);
     if (known) return known;
-    const log = this.#store.add(new NodeLog({ file: node.logFile, node: node.name }));
-    this.#logs.set(node, log);
-    this.#store.add(log.onRecord((line) => this.#logged(node, line)));
-    this.#store.add(log.onChange(() => node.lives && cutLargeLog(node.logFile)));
+    const log = this.#store.add(new NodeLog({ file: logFile, node: name }));
+    this.#logs.set(name, log);
+    const writer = () => this.#nodes.find((node) => node.name === name);
+    this.#store.add(log.onRecord((line) => this.#logged(writer(), line)));
+    this.#store.add(log.onChange(() => writer()?.lives && cutLargeLog(logFile)));
     return log;
   }
 
@@ -194,7 +198,7 @@ export class ClusterWatch implements Disposable {
   }
 
   /** Handles a line of a node's log. Lines of earlier runs arrive, too, and say nothing about this run. */
-  #logged(node: LocalNode, line: LogRow): void {
+  #logged(node: LocalNode | undefined, line: LogRow): void {
     const before = this.#story.leader();
     if (this.#story.take(line)) {
       const now = this.#story.leader();
@@ -205,6 +209,7 @@ export class ClusterWatch implements Disposable {
         void this.observer.refresh();
       }, ELECTION_MS);
     }
+    if (!node) return;
     const started = node.process?.startedAt;
     // Both times have the same format down to milliseconds.
     if (started === undefined || line.at === null || line.at.slice(0, 23) < started.slice(0, 23)) return;

@@ -84,6 +84,25 @@ describe.each(etcdFolders())('on etcd $version', { timeout: 180_000 }, (etcd) =>
 });
 
 describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 }, (etcd) => {
+  it('a removal is told, and a new node with the same name is told once', () =>
+    withGround(etcd, async ({ clusters, timelines }) => {
+      const cluster = await clusters.create(plan(3));
+      await allNodes(clusters, cluster, 'up');
+      const removed = clusters.log(cluster, 'n3');
+      await clusters.removeNode(cluster, 'n3');
+      await clusters.addNode(cluster, false);
+      await allNodes(clusters, cluster, 'up');
+      await Promise.all([removed.flush(), clusters.log(cluster, 'n3').flush()]);
+      const kinds = timelines
+        .of({ kind: 'local', cluster })
+        .moments.flatMap(({ node, what }) => (node === 'n3' ? what.kind : []));
+      expect(kinds.filter((kind) => kind === 'starts' || kind === 'removed')).toEqual([
+        'starts',
+        'removed',
+        'starts',
+      ]);
+    }));
+
   it('a new node is not cut off because a removed node of its name was', () =>
     withGround(etcd, async ({ clusters, timelines }) => {
       const id = await clusters.create(plan(3));
