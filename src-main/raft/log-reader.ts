@@ -17,6 +17,8 @@ export class LogReader {
   readonly #node: string;
   readonly #disconnected = new Map<string, number>();
   #joinedAs = 'voter';
+  /** The member that was seen to vote. It never becomes a learner, but replays at each start that it was one. */
+  #voter: string | null = null;
   #lastAt: number | null = null;
   /** The last line before the latest pause in the log. */
   #quietSince: number | null = null;
@@ -41,6 +43,8 @@ export class LogReader {
     // A leader says twice that it leads.
     if (what.kind === 'follows' && what.peer === own) return null;
     if (what.kind !== 'joins') return what;
+    if (own === this.#voter) return null;
+    if (what.as === 'voter') this.#voter = own;
     if (what.as === this.#joinedAs) return null;
     this.#joinedAs = what.as;
     return what;

@@ -141,8 +141,8 @@ export class Narrator {
     } else if (leaves) this.#vacate(at).cause(moment, { kind: 'leaves', how: absenceOf(moment), led: term });
     else if (what.kind === 'hands-over') reign.omen = { moment, fact: { kind: what.kind, peer: what.peer } };
     else if (what.kind === 'steps-down') this.#loseQuorum(moment);
-    else if (what.kind === 'unseen' && what.why === 'no-answer')
-      this.#vacate(at).cause(moment, { kind: 'no-answer', term });
+    else if (what.kind === 'unseen' && (what.why === 'no-answer' || what.why === 'no-leader'))
+      this.#vacate(at).cause(moment, { kind: what.why, term });
     else if (what.kind === 'forced') {
       const { hasPreVote } = this.#roster.of(node);
       this.#vacate(at).cause(moment, { kind: 'toppled', peer: what.peer, term, hasPreVote });
@@ -269,6 +269,8 @@ export class Narrator {
 
   /** Within one cluster, each election raises the term. A node that has started again and wins a term that was used has other data. */
   #beginsAnew({ node, what }: Evidence, term: string): boolean {
+    // Nobody sees a remote node start, but its own term never falls.
+    if (what.kind === 'became' && this.#roster.of(node).lostTerms && !this.#isUntold(term)) return true;
     const hasStarted = this.#vacancy?.story.parts.some(
       (part) => part.node === node && part.fact.kind === 'returns' && part.fact.how === 'starts',
     );

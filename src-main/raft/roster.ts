@@ -33,6 +33,9 @@ interface Seat {
   restless: Evidence | null;
   round: Round | null;
   hasPreVote: boolean;
+  /** The term that its status showed last, and whether that was lower than the one before. */
+  shownTerm: bigint;
+  lostTerms: boolean;
 }
 
 /** What is known of each node, up to the latest moment. */
@@ -72,6 +75,10 @@ export class Roster {
     else if (!seat.halt || wasPaused !== seat.standing.isPaused) seat.halt = moment;
     seat.cut = seat.standing.isCutOff ? (seat.cut ?? moment) : null;
     seat.absence = seat.halt ?? seat.cut;
+    if (what.kind === 'became' && moment.line === null) {
+      seat.lostTerms = BigInt(what.term) < seat.shownTerm;
+      seat.shownTerm = BigInt(what.term);
+    }
     if (what.kind === 'asks') seat.round?.voters.add(what.peer);
     if (what.kind === 'hears' && what.granted) seat.round?.granted.add(what.peer);
     if (!isCandidacy(moment)) return;
@@ -149,6 +156,8 @@ function newSeat(): Seat {
     restless: null,
     round: null,
     hasPreVote: false,
+    shownTerm: 0n,
+    lostTerms: false,
   };
 }
 

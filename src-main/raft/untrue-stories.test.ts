@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { LogReader } from './log-reader';
 import { killed, momentsOf, type Scene, stands, wins } from './moments.fixture';
 import { Narrator } from './narrator';
 import { Roster } from './roster';
@@ -134,4 +135,30 @@ it('a node that was removed causes no step-down', () => {
     [2000, 'a stepped down to follower since quorum is not active'],
   ]);
   expect(told).toEqual(['election', 'steps-down']);
+});
+
+const leads = (term: string) => ({ kind: 'became', role: 'leader', term }) as const;
+
+it('a story begins when a remote leader knows no leader', () => {
+  expect(toldOf([[10, 'a', { kind: 'unseen', why: 'no-leader' }]])).toEqual(['election', 'no-leader']);
+});
+
+it('a remote leader whose term has fallen has other data', () => {
+  const told = toldOf([
+    [10, 'b', leads('4')],
+    [20, 'b', { kind: 'unseen', why: 'no-answer' }],
+    [30, 'b', leads('2')],
+  ]);
+  expect(told).toEqual(['election', 'no-answer', 'reused-term', 'leads']);
+});
+
+it('a promotion is told once for each member, although each start replays it', () => {
+  const reader = new LogReader('n1');
+  const told = ['a', 'a', 'b'].map((id) =>
+    [`voters=(1) learners=(${id})`, `voters=(1 ${id})`].flatMap((members) => {
+      const message = `${id} switched to configuration ${members}`;
+      return reader.read({ at: null, level: 'info', message, fields: [], caller: null }, 0) ?? [];
+    }),
+  );
+  expect(told.map(({ length }) => length)).toEqual([2, 0, 2]);
 });

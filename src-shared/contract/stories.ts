@@ -15,6 +15,8 @@ const fact = v.variant('kind', [
   v.object({ kind: v.literal('leaves'), how: absence, led: v.nullable(term) }),
   v.object({ kind: v.literal('disconnects'), peer: node, term }),
   v.object({ kind: v.literal('no-answer'), term }),
+  /** A remote leader answers that nobody leads. */
+  v.object({ kind: v.literal('no-leader'), term }),
   v.object({ kind: v.literal('hands-over'), peer: node }),
   v.object({ kind: v.literal('steps-down'), after }),
   v.object({ kind: v.literal('toppled'), peer: node, term, hasPreVote: v.boolean() }),

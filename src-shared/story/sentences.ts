@@ -21,7 +21,9 @@ export function titleIn({ t }: Wording, { kind, about, leader, to, parts }: Stor
   if (parts.some(({ fact }) => fact.kind === 'reused-term')) return t('story.title.anew', { leader });
   if (kind === 'cut-off') return t('story.title.cutOff', { about });
   if (kind === 'no-quorum') return t(to === null ? 'story.title.noQuorum' : 'story.title.quorumBack');
-  if (leader === null) return t('story.title.vacant');
+  // A leader that does not answer may still lead.
+  const isSilence = parts[0]?.fact.kind === 'no-answer';
+  if (leader === null) return t(isSilence ? 'story.title.silent' : 'story.title.vacant', { about });
   if (about === null) return t('story.title.first', { leader });
   return t(about === leader ? 'story.title.again' : 'story.title.change', { about, leader });
 }
@@ -61,6 +63,7 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
       return testimonyIn(wording, fact.testimony);
     case 'disconnects':
     case 'no-answer':
+    case 'no-leader':
     case 'hands-over':
     case 'steps-down':
     case 'learner':
