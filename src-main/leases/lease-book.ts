@@ -10,9 +10,8 @@ import { isOverLimit } from '../etcd/calls/value-pages';
 import { hexId } from '../etcd/ids';
 import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
-import { Allowance } from '../base/allowance';
 import { failureOf } from '../base/failure';
-import { listWait, AGAIN_MS, COUNTED_KEYS, nextAsk, nextAskAmong, weightOf } from './schedule';
+import { listWait, nextAsk, nextAskAmong } from './schedule';
 import { AskQueue } from './ask-queue';
 import type { LeaseListing } from './listing';
 import type { LeaseSource } from './source';
@@ -52,9 +51,6 @@ export class LeaseBook implements Disposable {
   readonly #ended = new IdMap<number>();
   readonly #asks: AskQueue<TrackedLease>;
   readonly #backoff: Backoff;
-  readonly #countedKeys: Allowance;
-  /** No keys are counted before this time. */
-  #countsFrom = -Infinity;
   readonly #sights = new Map<object, readonly bigint[]>();
   #inSight: ReadonlySet<bigint> = new Set();
   readonly #listeners = new Listeners();
@@ -77,7 +73,6 @@ export class LeaseBook implements Disposable {
   constructor({ source, clock }: LeaseBookOptions) {
     this.#source = source;
     this.#clock = clock;
-    this.#countedKeys = new Allowance(COUNTED_KEYS.burst, 1000 / COUNTED_KEYS.rate, clock);
     this.#asks = new AskQueue({ clock, ask: (lease) => this.#ask(lease) });
     this.#backoff = new Backoff(clock);
     // Each call under way listens to it.
@@ -283,8 +278,6 @@ export class LeaseBook implements Disposable {
   async #ask(lease: TrackedLease): Promise<void> {
     const before = lease.askedAt;
     const askedAt = this.#clock();
-    // Leases that were never counted go first.
-    lease.countAt = Math.max(lease.countAt, this.#countsFrom + (lease.keys === null ? 0 : AGAIN_MS));
     const keys = this.#inSight.has(lease.id) && askedAt >= lease.countAt;
     lease.askedAt = askedAt;
     try {
@@ -293,21 +286,18 @@ export class LeaseBook implements Disposable {
         signal: this.#end.signal,
         ...(keys && { mostBytes: COUNTED_BYTES }),
       });
-      this.#spend(weightOf(life.keys));
       if (this.#leases.get(lease.id) !== lease) return;
       this.#untold = null;
       const asked = { askedAt, answeredAt: this.#clock() };
       if (keys && lease.hearKeys(life.keys, asked)) this.#changed();
       this.hear(lease.id, asked, heardExpiry(life.ttl, asked), life.grantedTtl);
     } catch (error) {
-      const uncounted = keys && whyUncounted(error);
-      if (uncounted === 'too-large' || (keys && failureOf(error).code === 'ANSWER_UNREADABLE'))
-        this.#spend(COUNTED_KEYS.unusable);
       if (this.#leases.get(lease.id) !== lease || this.#end.signal.aborted) return;
       if (failureOf(error).code === 'LEASE_NOT_FOUND') {
         this.hearEnd(lease.id);
         return;
       }
+      const uncounted = keys && whyUncounted(error);
       if (uncounted) {
         if (lease.hearKeys(uncounted, { askedAt, answeredAt: this.#clock() })) this.#changed();
         lease.askedAt = before;
@@ -319,11 +309,6 @@ export class LeaseBook implements Disposable {
       }
       this.#schedule(lease);
     }
-  }
-
-  #spend(keys: number): void {
-    const waitMs = this.#countedKeys.spend(keys);
-    if (waitMs > 0) this.#countsFrom = this.#clock() + waitMs;
   }
 
   /** Another user may read other keys. */

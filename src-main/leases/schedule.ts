@@ -65,16 +65,6 @@ export function countWait(keys: readonly Uint8Array[] | UncountedKeys, tookMs: n
   return Math.max(KEYS_MS, keys.length * KEYS_MS_EACH, bytes / KEY_BYTES_EACH_MS, restAfter(costMs));
 }
 
-/** All leases together have so many keys counted at full speed, and then so many a second. An unusable answer counts as `unusable`. */
-export const COUNTED_KEYS = { burst: 500_000, rate: 20_000, unusable: 50_000 } as const;
-/** A key counts once more for each so many bytes. */
-const BYTES_AS_KEY = 200;
-
-/** How much of `COUNTED_KEYS` an answer takes. */
-export function weightOf(keys: readonly Uint8Array[]): number {
-  return keys.reduce((sum, { length }) => sum + 1 + length / BYTES_AS_KEY, 0);
-}
-
 /** How often leases are listed; more often while one is overdue. Milliseconds. */
 const LIST_MS = 1000;
 const LIST_OVERDUE_MS = 250;

@@ -28,7 +28,14 @@ function leafOfAll(entries: Entries): Buffer {
 /** A file with one small bucket, whose entries are in the given order. */
 export function withBucket(name: string, entries: Entries): Buffer {
   const bucket = Buffer.concat([Buffer.alloc(16), leafOfAll(entries)]);
-  return Buffer.concat([meta(7n, 2n), meta(8n, 2n), leaf(name, bucket)], 3 * PAGE);
+  return fileOf([meta(7n, 2n), meta(8n, 2n), leaf(name, bucket)]);
+}
+
+/** These pages, each with its ID. */
+export function fileOf(pages: readonly Buffer[]): Buffer {
+  const all = Buffer.concat(pages.map((page) => Buffer.concat([page], PAGE)));
+  for (const id of pages.keys()) all.writeUInt32LE(id, id * PAGE);
+  return all;
 }
 
 /** A branch page whose one element leads to the page `own`, and to which `more` pages belong. */
@@ -50,6 +57,7 @@ export function meta(transaction: bigint, root: bigint, format = 2): Buffer {
   page.writeBigUInt64LE(root, 32);
   // No freelist.
   page.fill(0xff, 48, 56);
+  page.writeBigUInt64LE(6n, 56);
   page.writeBigUInt64LE(transaction, 64);
   page.writeBigUInt64LE(checksumOf(page), 72);
   return page;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { allBoltEntries, boltEntries, checksumOf, readBolt } from './bolt';
-import { circle, leaf, meta, PAGE, withLarge } from './bolt-pages.fixture';
+import { circle, fileOf, leaf, meta, PAGE, withLarge } from './bolt-pages.fixture';
 import { dataSays, databaseOf } from './data-says';
 
 vi.mock('node:fs', { spy: true });
@@ -21,7 +21,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 function database(key = 'clusterVersion', value = '3.6.0'): Buffer {
   const bucket = Buffer.concat([Buffer.alloc(16), leaf(key, Buffer.from(value))]);
   const pages = [meta(7n, 3n), meta(8n, 2n), leaf('cluster', bucket), leaf('none', Buffer.alloc(16))];
-  return Buffer.concat(pages.map((page) => Buffer.concat([page, Buffer.alloc(PAGE)]).subarray(0, PAGE)));
+  return fileOf(pages);
 }
 
 it('a value is read as the latest transaction left it', () => {
@@ -150,6 +150,9 @@ it.each<[string, (whole: Buffer) => unknown]>([
       whole.writeBigUInt64LE(5n, PAGE + 48);
     },
   ],
+  ['a transaction that would wrap around', (whole) => whole.fill(0xff, PAGE + 64, PAGE + 72)],
+  ['a page with the ID of another', (whole) => whole.writeBigUInt64LE(3n, 2 * PAGE)],
+  ['a page beyond the last one in use', (whole) => whole.writeBigUInt64LE(2n, PAGE + 56)],
   ['more pages than its file', (whole) => whole.writeBigUInt64LE(2n ** 33n, PAGE + 56)],
   [
     'two page sizes',
@@ -163,6 +166,7 @@ it.each<[string, (whole: Buffer) => unknown]>([
   writeFileSync(file, whole);
   expect([...allBoltEntries(file)]).toHaveLength(2);
   damage(whole);
+  whole.writeBigUInt64LE(5n, 5 * PAGE);
   whole.writeBigUInt64LE(checksumOf(whole.subarray(PAGE)), PAGE + 72);
   writeFileSync(file, whole);
   expect(() => [...allBoltEntries(file)]).toThrow();
@@ -186,4 +190,22 @@ it('a value that is too large to parse counts as damage', () => {
   expect(readBolt(file, 'key', 'downgrade')).toHaveLength(60_000);
   write(1e6);
   expect(() => readBolt(file, 'key', 'downgrade')).toThrow();
+});
+
+it('a branch must not mislead, and a page in use must not be free', () => {
+  const read = (separator: string, free: bigint) => {
+    const branch = Buffer.concat([circle(2n), Buffer.from(separator)]);
+    branch.writeUInt32LE(separator.length, 20);
+    const freelist = Buffer.alloc(24);
+    freelist.writeUInt16LE(1, 10);
+    freelist.writeBigUInt64LE(free, 16);
+    const newest = meta(8n, 3n);
+    newest.writeBigUInt64LE(4n, 48);
+    newest.writeBigUInt64LE(checksumOf(newest), 72);
+    writeFileSync(file, fileOf([newest, newest, database().subarray(2 * PAGE), branch, freelist]));
+    return [...allBoltEntries(file)];
+  };
+  expect(read('cluster', 5n)).toHaveLength(2);
+  expect(() => read('zzz', 5n)).toThrow();
+  expect(() => read('cluster', 2n)).toThrow();
 });

@@ -18,7 +18,7 @@ const LEAF = 0x02;
 /** A page with all that belongs to it is at most this large here: what is looked for is small. Bytes. */
 const MOST_BYTES = 16 * 1024 * 1024;
 /** A value that is read by its key is at most this large, since callers parse it. Versions and members take a few hundred bytes. */
-const MOST_VALUE_BYTES = 64 * 1024;
+export const MOST_VALUE_BYTES = 64 * 1024;
 /** A bucket's value begins with the ID of its root page and a sequence number. */
 const BUCKET_HEADER = 16;
 /** The flag of an entry whose value is a bucket. */
@@ -26,6 +26,10 @@ const BUCKET = 0x01;
 /** A file begins with its meta pages, which belong to no tree. */
 const META_PAGES = 2n;
 const NO_FREELIST = 2n ** 64n - 1n;
+/** No real file gets this far. Near 2^64, the next commit would wrap around, and the other meta page would count. */
+const LAST_TRANSACTION = 2n ** 53n;
+/** With this count, a freelist has its real length in its first element. */
+const LONG_FREELIST = 0xffff;
 /** Levels of a tree, at most. One with ten million keys has five. */
 const DEEPEST = 32;
 
@@ -65,14 +69,17 @@ export function* boltEntries(path: string, bucket: string): Generator<Entry> {
   }
 }
 
-/** The entries of all top-level buckets, which are all that etcd has. Throws as `readBolt`, also for a nested bucket or keys out of order. */
+/**
+ * The entries of all top-level buckets, which are all that etcd has. Throws as `readBolt`, and wherever bbolt could come to read
+ * something else: for a nested bucket, keys out of order, and a page that is used twice or counts as free.
+ */
 export function* allBoltEntries(path: string): Generator<Entry> {
   const descriptor = openRegularSync(path, 'read');
   try {
-    const pageAt = pagesOf(descriptor);
-    for (const entry of ascending(entriesUnder(pageAt, pageAt()))) {
+    const pageAt = checkedPagesOf(descriptor);
+    for (const entry of entriesUnder(pageAt, pageAt(), orderCheck())) {
       yield entry;
-      for (const inner of ascending(entriesUnder(pageAt, firstPage(pageAt, entry[1])))) {
+      for (const inner of entriesUnder(pageAt, firstPage(pageAt, entry[1]), orderCheck())) {
         const [, , isBucket] = inner;
         if (isBucket) throw new BoltDamaged();
         yield inner;
@@ -94,15 +101,42 @@ export function hasMoreEntries(path: string, bucket: string, most: number): bool
   }
 }
 
-/** bbolt lists a key that is out of order, but cannot find it to delete it. */
-function* ascending(entries: Iterable<Entry>): Generator<Entry> {
+type OrderCheck = (key: Buffer, of: typeof LEAF | typeof BRANCH) => void;
+
+/** Takes the keys of one tree in turn. bbolt lists a key that is out of order, but cannot find it to delete it. */
+function orderCheck(): OrderCheck {
   let last: Buffer | null = null;
-  for (const entry of entries) {
-    const [key] = entry;
-    if (last && last.compare(key) >= 0) throw new BoltDamaged();
+  let mayRepeat = false;
+  return (key, of) => {
+    if (last && key.compare(last) < (mayRepeat ? 0 : 1)) throw new BoltDamaged();
     last = key;
-    yield entry;
-  }
+    // A branch repeats the first key of its child.
+    mayRepeat = of === BRANCH;
+  };
+}
+
+/** As `pagesOf`, but each page can be read once, and none that bbolt may overwrite. Takes a byte of memory for each page. */
+function checkedPagesOf(descriptor: number): PageAt {
+  const pageAt = pagesOf(descriptor);
+  const { pages, root, freelist } = newestMeta(descriptor, fstatSync(descriptor).size);
+  const taken = new Uint8Array(pages).fill(1, 0, Number(META_PAGES));
+  const take = (id: number) => {
+    if (taken[id] !== 0) throw new BoltDamaged();
+    taken[id] = 1;
+  };
+  const checked: PageAt = (id = root) => {
+    const page = pageAt(id);
+    if (page.readBigUInt64LE(0) !== id) throw new BoltDamaged();
+    for (let more = page.readUInt32LE(12); more >= 0; more--) take(Number(id) + more);
+    return page;
+  };
+  if (freelist === NO_FREELIST) return checked;
+  const list = checked(freelist);
+  const at = (index: number) => Number(list.readBigUInt64LE(HEADER + 8 * index));
+  const count = list.readUInt16LE(10);
+  const [from, to] = count === LONG_FREELIST ? [1, 1 + at(0)] : [0, count];
+  for (let index = from; index < to; index++) take(at(index));
+  return checked;
 }
 
 function pagesOf(descriptor: number): PageAt {
@@ -154,7 +188,9 @@ function newestMeta(descriptor: number, size: number): Meta {
   if (!first || !isPageSize(first.pageSize)) throw new BoltDamaged();
   const second = metaAt(descriptor, first.pageSize) ?? first;
   if (second.pageSize !== first.pageSize) throw new BoltDamaged();
-  return second.transaction > first.transaction ? second : first;
+  const newest = second.transaction > first.transaction ? second : first;
+  if (newest.transaction > LAST_TRANSACTION) throw new BoltDamaged();
+  return newest;
 }
 
 /** Looks for the second meta page at every page size, as bbolt does. null unless there is exactly one. */
@@ -262,7 +298,7 @@ function childAt(branch: Buffer, index: number): readonly [firstKey: Buffer, id:
 }
 
 /** Whoever takes the entries can rest between them: only a leaf that is a whole tree may be empty. */
-function* entriesUnder(pageAt: PageAt, page: Buffer, level = 0): Generator<Entry> {
+function* entriesUnder(pageAt: PageAt, page: Buffer, check?: OrderCheck, level = 0): Generator<Entry> {
   const flags = page.readUInt16LE(8);
   const count = page.readUInt16LE(10);
   if ((flags !== LEAF && flags !== BRANCH) || level === DEEPEST) throw new BoltDamaged();
@@ -274,12 +310,14 @@ function* entriesUnder(pageAt: PageAt, page: Buffer, level = 0): Generator<Entry
       const entry = entryAt(page, index);
       left -= entry[0].length + entry[1].length;
       if (left < 0) throw new BoltDamaged();
+      check?.(entry[0], LEAF);
       yield entry;
     } else {
       const [first, next] = childAt(page, index);
       left -= first.length;
       if (left < 0) throw new BoltDamaged();
-      yield* entriesUnder(pageAt, pageAt(next), level + 1);
+      check?.(first, BRANCH);
+      yield* entriesUnder(pageAt, pageAt(next), check, level + 1);
     }
   }
 }

@@ -53,7 +53,7 @@ function longKeys(): Buffer {
   for (let at = 0; at <= count; at++) {
     all.writeBigUInt64LE(BigInt(4 + at * pages), 24 + at * 16);
     const entry = Buffer.from(`\n\x80\x80\x07${String(at % count).padStart(112 * 1024)}`, 'latin1');
-    const page = leafOf('\0'.repeat(at < count ? 17 : 18), entry);
+    const page = leafOf('\0'.repeat(17) + (at < count ? '' : 't'), entry);
     page.writeUInt32LE(pages - 1, 12);
     page.copy(all, (1 + at * pages) * PAGE);
   }
@@ -80,6 +80,7 @@ const numbers = (length: number) => Array.from({ length }, (_, at) => String(100
 it.each([
   ['members that are out of order', 'members', ['11', 'aa'], ['aa', '11']],
   ['one member twice', 'members', ['aa'], ['aa', 'aa']],
+  ['a member under another ID', 'members', ['aa'], ['00aa']],
   ['very many alarms', 'alarm', numbers(50), numbers(51)],
 ])('a snapshot with %s is refused', async (_, bucket, good, bad) => {
   const file = join(folder, 'snapshot.db');
@@ -88,7 +89,7 @@ it.each([
       file,
       withBucket(
         bucket,
-        keys.map((key) => [key, Buffer.alloc(0)]),
+        keys.map((key) => [key, Buffer.from(`{"id":${parseInt(key, 16)},"name":"n"}`)]),
       ),
     );
     return refuseDamaged(file);
@@ -104,4 +105,13 @@ it('an entry with two keys counts as the last one, as in etcd', async () => {
   );
   writeFileSync(file, withBucket('key', entries));
   expect(await contentsOf(file)).toMatchObject({ keys: 2 });
+});
+
+it.each([
+  ['a member with two IDs', refuseDamaged, 'members', '1', '{"id":1,"ID":2}'],
+  ['a false deletion', contentsOf, 'key', 'x'.padStart(18, '\0'), '\n\x01a'],
+])('%s is damage', async (_, read, bucket, key, value) => {
+  const file = join(folder, 'snapshot.db');
+  writeFileSync(file, withBucket(bucket, [[key, Buffer.from(value)]]));
+  await expect(read(file)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
 });

@@ -2,12 +2,13 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
+import { parseJson } from '@shared/values/json';
 import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { Breather } from '../../base/pace/slices';
 import { Damaged, Fields } from '../../etcd/fields';
 import { MOST_OTHER_FIELDS } from '../../etcd/limits';
-import { allBoltEntries, boltEntries, hasMoreEntries, readBolt } from '../data/bolt';
+import { allBoltEntries, boltEntries, hasMoreEntries, MOST_VALUE_BYTES, readBolt } from '../data/bolt';
 import { minorIn } from '../data/data-says';
 
 export interface SnapshotContents {
@@ -21,7 +22,7 @@ export interface SnapshotContents {
   readonly hasAuth: boolean;
 }
 
-/** The key of an entry is its revision, in so many bytes; that of a deletion has a mark behind it. */
+/** The key of an entry is its revision, in so many bytes; that of a deletion has a `t` behind it. */
 const REVISION_BYTES = 17;
 /** A longer key is remembered by its hash. Bytes. */
 const KEPT_WHOLE = 128;
@@ -68,6 +69,20 @@ async function walk(file: string): Promise<void> {
   if (hasMoreEntries(file, 'alarm', MOST_ALARMS)) throw new RangeError('too many alarms');
   const entries = allBoltEntries(file);
   while (!entries.next().done) if (breather.isDue) await breather.breathe();
+  for (const [key, member] of boltEntries(file, 'members')) {
+    if (breather.isDue) await breather.breathe();
+    if (idOf(member) !== key.toString('latin1')) throw new RangeError('a member under another ID');
+  }
+}
+
+/** The ID of a member in hex; null unless it has exactly one. etcd cannot delete a member whose key differs, and would dial it. */
+function idOf(member: Buffer): string | null {
+  const [, id, rest] =
+    /^\{"id":(\d{1,20}),(.*)$/s.exec(member.length > MOST_VALUE_BYTES ? '' : member.toString()) ?? [];
+  if (id === undefined) return null;
+  // Go ignores the case of a name, and takes the last one.
+  const names = Object.keys(parseJson(`{${rest ?? ''}`) as object);
+  return names.some(({ length }) => length === 'id'.length) ? null : BigInt(id).toString(16);
 }
 
 async function orUnusable<T>(file: string, reading: Promise<T>): Promise<T> {
@@ -92,8 +107,9 @@ async function read(file: string): Promise<SnapshotContents> {
     const key = keyIn(entry);
     // A restore that raised the revision left an entry without a key there.
     if (key === null) continue;
-    if (at.length > REVISION_BYTES) keys.delete(key);
-    else keys.add(key);
+    if (at.length === REVISION_BYTES) keys.add(key);
+    else if (at.toString('latin1', REVISION_BYTES) === 't') keys.delete(key);
+    else throw new RangeError('not a revision');
   }
   const hasAuth = readBolt(file, 'auth', 'authEnabled')?.[0] === 1;
   return { revision, keys: keys.size, minor: minorIn(file), hasAuth };
