@@ -10,6 +10,7 @@ import { isOverLimit } from '../etcd/calls/value-pages';
 import { hexId } from '../etcd/ids';
 import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
+import { KeyCounter } from './key-counter';
 import { failureOf } from '../base/failure';
 import { listWait, nextAsk, nextAskAmong } from './schedule';
 import { AskQueue } from './ask-queue';
@@ -26,8 +27,6 @@ const KEPT_RAN_OUT = 3;
 const WITNESSED_MS = 5000;
 /** When every call for a lease's time has failed for this long, the window says why. An election is shorter. Milliseconds. */
 const UNTOLD_MS = 3000;
-/** etcd counts the keys of a lease only by sending them all. A row gives up beyond this size. */
-const COUNTED_BYTES = 8 * 2 ** 20;
 
 export interface LeaseBookOptions {
   readonly source: LeaseSource;
@@ -51,6 +50,7 @@ export class LeaseBook implements Disposable {
   readonly #ended = new IdMap<number>();
   readonly #asks: AskQueue<TrackedLease>;
   readonly #backoff: Backoff;
+  readonly #counter: KeyCounter;
   readonly #sights = new Map<object, readonly bigint[]>();
   #inSight: ReadonlySet<bigint> = new Set();
   readonly #listeners = new Listeners();
@@ -73,6 +73,7 @@ export class LeaseBook implements Disposable {
   constructor({ source, clock }: LeaseBookOptions) {
     this.#source = source;
     this.#clock = clock;
+    this.#counter = new KeyCounter(source, clock);
     this.#asks = new AskQueue({ clock, ask: (lease) => this.#ask(lease) });
     this.#backoff = new Backoff(clock);
     // Each call under way listens to it.
@@ -180,6 +181,8 @@ export class LeaseBook implements Disposable {
         this.#listed();
       } catch (error) {
         if (isAborted(signal)) return;
+        // An answer that is of no use costs as much as a good one.
+        if (failureOf(error).code === 'ANSWER_UNREADABLE') took = this.#clock() - askedAt;
         this.#untold = null;
         this.#failed(error);
       }
@@ -278,14 +281,14 @@ export class LeaseBook implements Disposable {
   async #ask(lease: TrackedLease): Promise<void> {
     const before = lease.askedAt;
     const askedAt = this.#clock();
+    lease.countAt = this.#counter.dueAt(lease);
     const keys = this.#inSight.has(lease.id) && askedAt >= lease.countAt;
     lease.askedAt = askedAt;
     try {
-      const life = await this.#source.timeToLive(lease.id, {
-        keys,
-        signal: this.#end.signal,
-        ...(keys && { mostBytes: COUNTED_BYTES }),
-      });
+      const { signal } = this.#end;
+      const life = await (keys
+        ? this.#counter.count(lease, signal)
+        : this.#source.timeToLive(lease.id, { keys, signal }));
       if (this.#leases.get(lease.id) !== lease) return;
       this.#untold = null;
       const asked = { askedAt, answeredAt: this.#clock() };

@@ -58,7 +58,6 @@ const checkedTimeToLive = {
   ...Lease.method.leaseTimeToLive,
   output: checkedOutput(Lease.method.leaseTimeToLive, ({ grantedTTL, keys }, _, bytes) => {
     if (grantedTTL < 0n || grantedTTL > UNCOUNTED_TTL) throw new Damaged('ttl');
-    if (grantedTTL === 0n && keys.length > 0) throw new Damaged('ttl');
     if (bytes > keys.reduce((sum, { length }) => sum + length + KEY_FRAMING, TIME_BYTES))
       throw new Damaged('too-many-fields');
   }),

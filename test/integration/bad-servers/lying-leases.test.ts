@@ -3,34 +3,50 @@ import { silentLog } from '../../../src-main/base/log';
 import { leaseTimeToLive } from '../../../src-main/etcd/calls/lease';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
+import { KeyCounter } from '../../../src-main/leases/key-counter';
+import { leaseSource } from '../../../src-main/leases/source';
+import { TrackedLease } from '../../../src-main/leases/tracked-lease';
+import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 
-it('a megabyte for the time of a lease is refused before it is sent', async () => {
-  const server = await LyingServer.start([
-    [Lease.method.leaseTimeToLive, (reply) => reply.announce(2 ** 20)],
-  ]);
+const { output } = Lease.method.leaseTimeToLive;
+
+async function clientOf(lie: Lie): Promise<EtcdClient> {
+  const server = await LyingServer.start([[Lease.method.leaseTimeToLive, lie]]);
   onTestFinished(() => server.stop());
   const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
   onTestFinished(() => client.dispose());
+  return client;
+}
+
+it('a megabyte for the time of a lease is refused before it is sent', async () => {
+  const client = await clientOf((reply) => reply.announce(2 ** 20));
   await expect(leaseTimeToLive(client, 1n)).rejects.toMatchObject({
     data: { reason: { kind: 'too-large' } },
   });
 });
 
-const { output } = Lease.method.leaseTimeToLive;
-it.each([
-  ['keys', encoded(output, { TTL: -1n, keys: [new Uint8Array(1e6)] })],
+it('an answer that is much larger than its keys is refused', async () => {
   // Field 15, with 16,384 bytes.
-  [
-    'padding',
-    Buffer.concat([encoded(output, { TTL: -1n }), Buffer.from('7a808001', 'hex'), Buffer.alloc(2 ** 14)]),
-  ],
-])('an answer that a lease is gone is unusable when it has %s', async (_, answer) => {
-  const server = await LyingServer.start([[Lease.method.leaseTimeToLive, answering(answer)]]);
-  onTestFinished(() => server.stop());
-  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
-  onTestFinished(() => client.dispose());
+  const padding = [Buffer.from('7a808001', 'hex'), Buffer.alloc(2 ** 14)];
+  const client = await clientOf(answering(Buffer.concat([encoded(output, { TTL: 5n }), ...padding])));
   await expect(leaseTimeToLive(client, 1n, { keys: true })).rejects.toMatchObject({
     code: 'ANSWER_UNREADABLE',
   });
+});
+
+it.each([
+  [1, false],
+  [1e5, true],
+])('after failed counts of %i bytes, the next one waits: %s', async (bytes, waits) => {
+  const client = await clientOf(answering(encoded(output, { TTL: -1n, keys: [new Uint8Array(bytes)] })));
+  const counter = new KeyCounter(
+    leaseSource(() => client),
+    () => 0,
+  );
+  const { signal } = new AbortController();
+  for (let id = 1n; id <= 10n; id++)
+    await expect(counter.count(new TrackedLease(id, 0), signal)).rejects.toMatchObject({
+      code: 'LEASE_NOT_FOUND',
+    });
+  expect(counter.dueAt(new TrackedLease(11n, 0)) > 0).toBe(waits);
 });
