@@ -84,6 +84,7 @@ export class Narrator {
     const { node, what } = moment;
     if (what.kind === 'testimony') this.#testify(moment, what);
     if (what.kind === 'fault') this.#roster.takeFault(what.fault, what.isOver);
+    if (what.kind === 'other-cluster') this.#changeCluster(moment);
     if (node === CLUSTER) return;
     const seat = this.#roster.of(node);
     const { halt, cut, standing } = seat;
@@ -98,12 +99,18 @@ export class Narrator {
       stands: isCandidacy(moment) && !(wasAsking && seat.standing.role === 'candidate'),
     };
     if (what.kind === 'became' && what.role === 'leader') this.#elect(moment, what.term);
-    else if (what.kind === 'follows' && this.#isUntold(what.term))
+    else if (what.kind === 'follows' && (this.#isUntold(what.term) || seat.lostTerms))
       this.#elect({ ...moment, node: what.peer }, what.term);
     else if (this.#vacancy) this.#withoutLeader(this.#vacancy, news);
     else this.#withLeader(news);
     this.#roster.settle(moment);
     this.#apart(news);
+  }
+
+  #changeCluster(moment: Evidence): void {
+    this.#vacancy?.end(moment.at, null);
+    this.#reign = null;
+    this.#vacate(moment.at).tell(moment, { kind: 'other-cluster' });
   }
 
   /** A playground tells what it saw a few seconds after the election, when that story has ended. Each pattern tells once. */
@@ -248,6 +255,7 @@ export class Narrator {
     const isKnown = this.#reign?.node === node && this.#reign.term === term;
     const account = this.#vacancy ?? (isKnown ? this.#reign?.account : null) ?? this.#inHindsight(moment);
     account.retract(({ fact }) => fact.kind === 'leads');
+    if (this.#missesTerms(moment, term)) account.story.about = null;
     if (this.#beginsAnew(moment, term)) account.tell(moment, { kind: 'reused-term' });
     const round = moment.what.kind === 'became' ? this.#roster.of(node).round : null;
     if (
@@ -267,10 +275,16 @@ export class Narrator {
     this.#refusals = [];
   }
 
+  /** Whether somebody else may have led meanwhile, unseen. Right after a leader's loss, a term that is missing had no winner. */
+  #missesTerms({ at, line }: Evidence, term: string): boolean {
+    if (line !== null || !this.#reign || BigInt(term) <= BigInt(this.#reign.term) + 1n) return false;
+    return !this.#vacancy?.story.parts.some((part) => at - part.at < RECENT);
+  }
+
   /** Within one cluster, each election raises the term. A node that has started again and wins a term that was used has other data. */
   #beginsAnew({ node, what }: Evidence, term: string): boolean {
-    // Nobody sees a remote node start, but its own term never falls.
-    if (what.kind === 'became' && this.#roster.of(node).lostTerms && !this.#isUntold(term)) return true;
+    // Nobody sees a remote node start, but its own term never falls. A follower names an old term only after such a fall.
+    if ((what.kind === 'follows' || this.#roster.of(node).lostTerms) && !this.#isUntold(term)) return true;
     const hasStarted = this.#vacancy?.story.parts.some(
       (part) => part.node === node && part.fact.kind === 'returns' && part.fact.how === 'starts',
     );

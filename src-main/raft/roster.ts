@@ -33,8 +33,8 @@ interface Seat {
   restless: Evidence | null;
   round: Round | null;
   hasPreVote: boolean;
-  /** The term that its status showed last, and whether that was lower than the one before. */
-  shownTerm: bigint;
+  /** Its latest term, and whether its status showed that after a higher one. */
+  lastTerm: bigint;
   lostTerms: boolean;
 }
 
@@ -75,9 +75,9 @@ export class Roster {
     else if (!seat.halt || wasPaused !== seat.standing.isPaused) seat.halt = moment;
     seat.cut = seat.standing.isCutOff ? (seat.cut ?? moment) : null;
     seat.absence = seat.halt ?? seat.cut;
-    if (what.kind === 'became' && moment.line === null) {
-      seat.lostTerms = BigInt(what.term) < seat.shownTerm;
-      seat.shownTerm = BigInt(what.term);
+    if (what.kind === 'became') {
+      seat.lostTerms = moment.line === null && BigInt(what.term) < seat.lastTerm;
+      seat.lastTerm = BigInt(what.term);
     }
     if (what.kind === 'asks') seat.round?.voters.add(what.peer);
     if (what.kind === 'hears' && what.granted) seat.round?.granted.add(what.peer);
@@ -156,7 +156,7 @@ function newSeat(): Seat {
     restless: null,
     round: null,
     hasPreVote: false,
-    shownTerm: 0n,
+    lastTerm: 0n,
     lostTerms: false,
   };
 }

@@ -32,10 +32,11 @@ export class Timelines implements Disposable {
     const make = (connection: ConnectionRef): Kept => {
       const timeline = new Timeline();
       const { state } = connections.members(connection);
+      const seen = {};
       const feed =
         connection.kind === 'local'
           ? new LocalFeed(timeline, state, (node) => clusters.log(connection.cluster, node))
-          : new Shared(() => followStatus(state, timeline), LINGER_MS);
+          : new Shared(() => followStatus(state, timeline, seen), LINGER_MS);
       return { timeline, feed, dispose: () => feed.dispose() };
     };
     this.#kept = this.#store.add(new PerConnection(make, Infinity));

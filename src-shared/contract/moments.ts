@@ -76,6 +76,8 @@ const happening = v.variant('kind', [
   v.object({ kind: v.literal('ends'), how: ending }),
   /** It is no longer a node of the cluster. A new node may get its name. */
   v.object({ kind: v.literal('removed') }),
+  /** A remote connection leads to a cluster with another ID. */
+  v.object({ kind: v.literal('other-cluster') }),
   /** From here on nobody knows what it is. */
   v.object({
     kind: v.literal('unseen'),

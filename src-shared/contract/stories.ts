@@ -28,6 +28,7 @@ const fact = v.variant('kind', [
   v.object({ kind: v.literal('in-vain'), rounds: count, raisedTo: v.nullable(term) }),
   v.object({ kind: v.literal('returns'), how: v.picklist(['starts', 'resumes', 'healed']), after }),
   v.object({ kind: v.literal('learner') }),
+  v.object({ kind: v.literal('other-cluster') }),
   /** It wins a term that the cluster had already reached, so it runs on other data. */
   v.object({ kind: v.literal('reused-term') }),
   /** `after` is when it stood, `took` how long it waited for its votes. */
@@ -59,7 +60,7 @@ export const story = v.object({
   from: micros,
   /** null while it goes on. */
   to: v.nullable(micros),
-  /** The node that led before, or the one that was cut off; null for the first election. */
+  /** The node that led before, or the one that was cut off; null for the first election, or when that is not known. */
   about: v.nullable(node),
   /** Who leads at its end. */
   leader: v.nullable(node),

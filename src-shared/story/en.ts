@@ -16,6 +16,7 @@ export default {
     anew: '{leader} leads with different data',
     vacant: 'The leader is gone',
     silent: '{about} stopped answering Quorate',
+    otherCluster: 'This is another cluster',
     noQuorum: 'The cluster has no quorum',
     quorumBack: 'The cluster lost its quorum and got it back',
     cutOff: '{about} was cut off',
@@ -34,6 +35,8 @@ export default {
     disconnects: '{node} lost its connection to {peer} (leader, term {term}) at {at}.',
     'no-answer': '{node} (leader, term {term}) did not answer Quorate at {at}.',
     'no-leader': '{node} (leader, term {term}) reported at {at} that it no longer leads and knows no leader.',
+    'other-cluster':
+      'A cluster with another ID answered at {at}. Earlier stories are about the one before it.',
     'hands-over': '{node} handed the leadership over to {peer}.',
     'steps-down': '{node} stepped down by itself{after}, because it no longer heard from a quorum.',
     toppled: '{peer} had a higher term, which forced {node} (leader, term {term}) to step down.',

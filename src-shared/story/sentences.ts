@@ -19,6 +19,7 @@ export interface Wording {
 /** What a story is about, in a few words. */
 export function titleIn({ t }: Wording, { kind, about, leader, to, parts }: Story): string {
   if (parts.some(({ fact }) => fact.kind === 'reused-term')) return t('story.title.anew', { leader });
+  if (parts[0]?.fact.kind === 'other-cluster') return t('story.title.otherCluster');
   if (kind === 'cut-off') return t('story.title.cutOff', { about });
   if (kind === 'no-quorum') return t(to === null ? 'story.title.noQuorum' : 'story.title.quorumBack');
   // A leader that does not answer may still lead.
@@ -67,6 +68,7 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
     case 'hands-over':
     case 'steps-down':
     case 'learner':
+    case 'other-cluster':
     case 'reused-term':
     case 'leads':
     case 'follows':

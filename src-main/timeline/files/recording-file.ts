@@ -23,7 +23,7 @@ export interface Content extends ClientNews {
   readonly lines: readonly LogLine[];
 }
 
-/** Format 2 adds the moments of playgrounds, and format 3 `takes-over` and `removed`. */
+/** Format 2 adds the moments of playgrounds, and format 3 `takes-over`, `removed` and `other-cluster`. */
 const format = FileFormat.first(recordingHead)
   .next(recordingHead, (head) => head)
   .next(recordingHead, (head) => head);

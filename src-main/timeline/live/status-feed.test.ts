@@ -2,7 +2,8 @@ import type { MembersState } from '@shared/contract/members';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { LiveValue } from '../../base/live';
 import { answeredRow } from '../../members/rows.fixture';
-import { type Became, followLags, followUnlogged } from './status-feed';
+import { Timeline } from '../timeline';
+import { type Became, followLags, followStatus, followUnlogged } from './status-feed';
 
 it('a follower lags only by what the leader had committed before the follower answered', () => {
   vi.useFakeTimers();
@@ -53,4 +54,28 @@ it('a role that is missing from the log is taken from the status, once, at the t
     vi.advanceTimersByTime(1000);
   }
   expect(tell.mock.calls).toEqual([['node a', { kind: 'became', role: 'leader', term: '8' }, 1_000_000]]);
+});
+
+it.each([
+  ['a leader that is no endpoint', { leader: 'b', raftTerm: '5' }, 'node a', ['leads']],
+  ['terms that nobody saw', { leader: 'b', raftTerm: '7' }, null, ['leads']],
+  ['a term that fell', { leader: 'b', raftTerm: '2' }, 'node a', ['reused-term', 'leads']],
+  ['another cluster', { leader: 'b', raftTerm: '2', clusterId: 'ff' }, null, ['other-cluster', 'leads']],
+])('a remote story knows of %s', (_, next, about, facts) => {
+  const stateOf = (status: typeof next): MembersState => ({
+    rows: [answeredRow({ memberId: 'a', ...status })],
+    leader: { memberId: status.leader, name: `node ${status.leader}`, term: status.raftTerm },
+    clusters: null,
+    list: [],
+    isProxied: false,
+  });
+  const members = new LiveValue(stateOf({ leader: 'a', raftTerm: '4' }));
+  const timeline = new Timeline();
+  followStatus(members, timeline);
+  members.value = stateOf(next);
+  expect(timeline.stories.at(-1)).toMatchObject({
+    about,
+    leader: 'node b',
+    parts: facts.map((kind) => ({ fact: { kind } })),
+  });
 });

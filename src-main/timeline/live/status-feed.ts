@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MemberRow, MembersState } from '@shared/contract/members';
-import { type Happening, LONGEST_NAME, type Moment } from '@shared/contract/moments';
+import { CLUSTER, type Happening, LONGEST_NAME, type Moment } from '@shared/contract/moments';
 import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
 
@@ -78,12 +78,19 @@ function isNewer(shown: Became, last: Became): boolean {
   return shown.term === last.term ? last.role === 'candidate' : BigInt(shown.term) > BigInt(last.term);
 }
 
-/** Feeds the timeline of a remote cluster with what its members' status shows: who leads and in which term, but no votes. */
-export function followStatus(members: Live<MembersState>, timeline: Told): Disposable {
+/**
+ * Feeds the timeline of a remote cluster with what its members' status shows: who leads and in which term, but no votes.
+ * `seen` keeps the cluster's ID from one feed of a timeline to the next.
+ */
+export function followStatus(
+  members: Live<MembersState>,
+  timeline: Told,
+  seen: { clusterId?: string } = {},
+): Disposable {
   const tell = teller(timeline);
   const told = new Map<string, readonly Happening[]>();
   const take = () => {
-    const { rows, list, clusters } = members.value;
+    const { rows, list, clusters, leader } = members.value;
     // Members have their names once they are listed.
     const known = list === null || clusters !== null ? [] : rows.filter(({ status }) => status !== null);
     // Of several endpoints of one member, one that answers counts.
@@ -92,9 +99,20 @@ export function followStatus(members: Live<MembersState>, timeline: Told): Dispo
         .toSorted((one, other) => Number(!one.failure) - Number(!other.failure))
         .map((row) => [row.name, row]),
     );
+    const clusterId = known.find(({ failure }) => !failure)?.status?.clusterId;
+    if (clusterId !== undefined && clusterId !== (seen.clusterId ??= clusterId)) {
+      seen.clusterId = clusterId;
+      [...told.keys()].forEach(forget);
+      tell(CLUSTER, { kind: 'other-cluster' });
+    }
+    // A leader that is an endpoint tells of itself.
+    const unasked = known.some(({ status }) => status?.memberId === leader?.memberId) ? null : leader;
     for (const name of told.keys()) if (!byName.has(name)) forget(name);
     for (const [name, row] of byName) {
-      const [before = [{ kind: 'joins', as: 'voter' }], now] = [told.get(name), shownBy(row)];
+      const [before = [{ kind: 'joins', as: 'voter' }], now] = [
+        told.get(name),
+        [...shownBy(row), ...following(row, unasked)],
+      ];
       told.set(name, now);
       for (const what of now) if (!before.some((each) => isDeepStrictEqual(each, what))) tell(name, what);
     }
@@ -118,4 +136,9 @@ function shownBy({ status, failure }: MemberRow): readonly Happening[] {
   if (status.leader === null) return [joins, { kind: 'unseen', why: 'no-leader' }];
   const role = status.leader === status.memberId ? 'leader' : 'follower';
   return [joins, { kind: 'became', role, term: status.raftTerm }];
+}
+
+function following({ status, failure }: MemberRow, leader: MembersState['leader']): readonly Happening[] {
+  if (failure || !leader || status?.leader !== leader.memberId || !status.raftTerm) return [];
+  return [{ kind: 'follows', peer: leader.name.slice(0, LONGEST_NAME), term: status.raftTerm }];
 }

@@ -49,6 +49,7 @@ export function wordsOf({ node, what }: Pick<Moment, 'node' | 'what'>): string {
     case 'hands-over':
     case 'takes-over':
     case 'removed':
+    case 'other-cluster':
     case 'sends-snapshot':
     case 'restores-snapshot':
     case 'disconnects':

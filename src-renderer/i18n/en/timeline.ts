@@ -108,6 +108,7 @@ export default {
     caughtUp: 'has caught up',
     fault: 'Fault: {fault}',
     faultEnds: 'Healed: {fault}',
+    'other-cluster': 'Another cluster answers',
     'load-starts': 'A workload starts',
     'load-ends': 'The workload ends',
     starts: 'starts',
