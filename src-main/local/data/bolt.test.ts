@@ -206,6 +206,6 @@ it('a branch must not mislead, and a page in use must not be free', () => {
     return [...allBoltEntries(file)];
   };
   expect(read('cluster', 5n)).toHaveLength(2);
-  expect(() => read('zzz', 5n)).toThrow();
+  for (const wrong of ['a', 'zzz']) expect(() => read(wrong, 5n)).toThrow();
   expect(() => read('cluster', 2n)).toThrow();
 });

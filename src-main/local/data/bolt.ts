@@ -106,12 +106,12 @@ type OrderCheck = (key: Buffer, of: typeof LEAF | typeof BRANCH) => void;
 /** Takes the keys of one tree in turn. bbolt lists a key that is out of order, but cannot find it to delete it. */
 function orderCheck(): OrderCheck {
   let last: Buffer | null = null;
-  let mayRepeat = false;
+  let mustRepeat = false;
   return (key, of) => {
-    if (last && key.compare(last) < (mayRepeat ? 0 : 1)) throw new BoltDamaged();
+    if (last && key.compare(last) !== (mustRepeat ? 0 : 1)) throw new BoltDamaged();
     last = key;
     // A branch repeats the first key of its child.
-    mayRepeat = of === BRANCH;
+    mustRepeat = of === BRANCH;
   };
 }
 

@@ -65,7 +65,7 @@ export function minorIn(file: string): string | null {
 /** Whether a database has authentication on; false when it cannot be read. Nobody may write to it meanwhile. */
 export function hasAuthIn(file: string): boolean {
   try {
-    return readBolt(file, 'auth', 'authEnabled')?.[0] === 1;
+    return readBolt(file, 'auth', 'authEnabled')?.toString('hex') === '01';
   } catch {
     return false;
   }

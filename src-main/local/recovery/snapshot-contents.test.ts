@@ -115,3 +115,12 @@ it.each([
   writeFileSync(file, withBucket(bucket, [[key, Buffer.from(value)]]));
   await expect(read(file)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
 });
+
+it.each([
+  ['01', true],
+  ['0100', false],
+])('authentication with the value %s is on: %s', async (value, hasAuth) => {
+  const file = join(folder, 'snapshot.db');
+  writeFileSync(file, withBucket('auth', [['authEnabled', Buffer.from(value, 'hex')]]));
+  expect(await contentsOf(file)).toMatchObject({ hasAuth });
+});

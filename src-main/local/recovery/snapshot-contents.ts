@@ -9,7 +9,7 @@ import { Breather } from '../../base/pace/slices';
 import { Damaged, Fields } from '../../etcd/fields';
 import { MOST_OTHER_FIELDS } from '../../etcd/limits';
 import { allBoltEntries, boltEntries, hasMoreEntries, MOST_VALUE_BYTES, readBolt } from '../data/bolt';
-import { minorIn } from '../data/data-says';
+import { hasAuthIn, minorIn } from '../data/data-says';
 
 export interface SnapshotContents {
   /** The last one that it knows. */
@@ -111,8 +111,7 @@ async function read(file: string): Promise<SnapshotContents> {
     else if (at.toString('latin1', REVISION_BYTES) === 't') keys.delete(key);
     else throw new RangeError('not a revision');
   }
-  const hasAuth = readBolt(file, 'auth', 'authEnabled')?.[0] === 1;
-  return { revision, keys: keys.size, minor: minorIn(file), hasAuth };
+  return { revision, keys: keys.size, minor: minorIn(file), hasAuth: hasAuthIn(file) };
 }
 
 /** Of a field that is repeated, etcd takes the last. */
