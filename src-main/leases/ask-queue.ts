@@ -1,6 +1,6 @@
 import { Allowance } from '../base/allowance';
 import type { Disposable } from '../base/lifecycle';
-import { DueQueue } from './due-queue';
+import { DueQueue } from '../base/pace/due-queue';
 import { UNSEEN_RATE } from './schedule';
 
 /** Maximum calls at a time, and how many of them may be for items out of sight. */

@@ -89,7 +89,9 @@ async function ask(
   id: bigint,
   signal?: AbortSignal,
 ): Promise<readonly Uint8Array[]> {
+  const askedAt = leases.clock();
   const { keys } = await leases.source.timeToLive(id, { keys: true, signal });
+  leases.counted(id, keys, { askedAt, answeredAt: leases.clock() });
   return sortedInSlices(signal, keys, (a, b) => Buffer.compare(a, b));
 }
 

@@ -57,6 +57,11 @@ export class ConnectionLeases implements Disposable {
     this.#book.value?.book.hear(id, asked, renewedExpiry(ttl, asked), ttl);
   }
 
+  /** The details have read the keys of a lease, so its row shows the same count. */
+  counted(id: bigint, keys: readonly Uint8Array[], asked: Asked): void {
+    this.#book.value?.book.hearKeys(id, keys, asked);
+  }
+
   ended(id: bigint): void {
     this.#book.value?.book.hearEnd(id);
   }

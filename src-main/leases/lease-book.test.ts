@@ -75,6 +75,25 @@ it.each([
   },
 );
 
+it('in another history, nothing that was known of a lease with the same ID is kept', async () => {
+  source.add(1n, 600);
+  open();
+  await pass(100);
+  source.term++;
+  await pass(2000);
+  expect(book.status.newLeaderAt).not.toBeNull();
+  const next = { clusterId: 1n, epoch: 1 };
+  source.present = () => next;
+  source.add(1n, 9000);
+  expect(book.listedFrom).toEqual({ clusterId: 1n });
+  await pass(2000);
+  expect([book.leases.get(1n)?.grantedTtl, book.status.newLeaderAt, book.listedFrom]).toEqual([
+    9000,
+    null,
+    next,
+  ]);
+});
+
 it('what is in sight is asked for every second, and before everything else', async () => {
   for (let id = 1n; id <= 2000n; id++) source.add(id, 600);
   source.latencyMs = 40;

@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { isDeepStrictEqual } from 'node:util';
 import type { LeasesStatus, RanOutLease, UncountedKeys } from '@shared/contract/leases';
 import { type Disposable, toDisposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
@@ -8,6 +9,7 @@ import { Backoff } from '../base/pace/backoff';
 import { eachInSlices } from '../base/pace/slices';
 import { isOverLimit } from '../etcd/calls/value-pages';
 import { hexId } from '../etcd/ids';
+import type { Meant } from '../etcd/meant';
 import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
 import { KeyCounter } from './key-counter';
@@ -27,6 +29,8 @@ const KEPT_RAN_OUT = 3;
 const WITNESSED_MS = 5000;
 /** When every call for a lease's time has failed for this long, the window says why. An election is shorter. Milliseconds. */
 const UNTOLD_MS = 3000;
+/** So much of a listing's time counts as its cost for each lease, even when the one before it was quick. Milliseconds. */
+const MS_EACH_LISTED = 0.002;
 
 export interface LeaseBookOptions {
   readonly source: LeaseSource;
@@ -55,9 +59,9 @@ export class LeaseBook implements Disposable {
   #inSight: ReadonlySet<bigint> = new Set();
   readonly #listeners = new Listeners();
   readonly #end = new AbortController();
-  /** The highest term that was seen, and its cluster. */
+  /** The highest term that was seen. */
   #term = 0n;
-  #clusterId = 0n;
+  #listedFrom: Meant = {};
   #untracked = 0;
   #byEnd: readonly TrackedLease[] | null = null;
   #arrangement = 0;
@@ -89,6 +93,11 @@ export class LeaseBook implements Disposable {
   /** The last listing, if it was sorted by end. Some of its leases may be gone by now. */
   get byEnd(): readonly TrackedLease[] | null {
     return this.#byEnd;
+  }
+
+  /** The cluster and history that its leases belong to. */
+  get listedFrom(): Meant {
+    return this.#listedFrom;
   }
 
   /** Grows with each change that may alter which leases a list shows, or their order. */
@@ -150,6 +159,11 @@ export class LeaseBook implements Disposable {
     else if (isSeen) this.#changed();
   }
 
+  /** etcd sent the keys of a lease for its details. */
+  hearKeys(id: bigint, keys: readonly Uint8Array[], asked: Asked): void {
+    if (this.#leases.get(id)?.hearKeys(keys, asked)) this.#changed();
+  }
+
   /** etcd reported that the lease no longer exists. */
   hearEnd(id: bigint): void {
     const lease = this.#leases.get(id);
@@ -176,7 +190,9 @@ export class LeaseBook implements Disposable {
         const listing = await this.#source.list(signal);
         if (isAborted(signal)) return;
         took = this.#clock() - askedAt;
+        tookBefore = Math.max(tookBefore, listing.total * MS_EACH_LISTED);
         this.#reconnects ??= this.#source.onReconnect(() => this.#countKeysAgain());
+        await this.#followHistory(signal);
         await this.#apply(listing, askedAt, signal);
         this.#listed();
       } catch (error) {
@@ -190,6 +206,21 @@ export class LeaseBook implements Disposable {
       await pause(listWait(took && Math.min(took, tookBefore), this.#isOverdue()), signal);
       tookBefore = took ?? 0;
     }
+  }
+
+  /** In another cluster or history, the same IDs are other leases. */
+  async #followHistory(signal: AbortSignal): Promise<void> {
+    const present = this.#source.present();
+    if (present.clusterId === undefined || isDeepStrictEqual(present, this.#listedFrom)) return;
+    if (this.#listedFrom.clusterId !== undefined) {
+      await eachInSlices(signal, this.#leases.values(), (lease) => {
+        lease.forgetEnd();
+        this.#remove(lease);
+      });
+      [this.#term, this.#newLeaderAt] = [0n, null];
+      this.#rearranged();
+    }
+    this.#listedFrom = present;
   }
 
   /** In slices, between which leases may be granted, end and be asked for. Rejects as `signal` does. */
@@ -215,11 +246,6 @@ export class LeaseBook implements Disposable {
       lease.listedAt = askedAt;
       listed.push(lease);
     });
-    const { clusterId = 0n } = this.#source.present();
-    if (clusterId !== this.#clusterId) {
-      [this.#clusterId, this.#term, this.#newLeaderAt] = [clusterId, 0n, null];
-      isChanged = true;
-    }
     // A new leader extends all leases.
     const isNewLeader = term > this.#term && this.#term > 0n;
     await eachInSlices(signal, this.#leases.values(), (lease) => {

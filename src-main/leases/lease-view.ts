@@ -3,6 +3,7 @@ import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';
 import { pause } from '../base/live';
+import type { Meant } from '../etcd/meant';
 import type { ConnectionLeases } from './connection-leases';
 import type { LeaseBook } from './lease-book';
 import { type LeaseOrder, ordered } from './lease-order';
@@ -54,10 +55,13 @@ export class LeaseView implements ListSource<LeaseRow> {
     this.ready = this.#open(search);
   }
 
-  /** The leases that it shows now. */
-  get ids(): readonly bigint[] {
+  /** The leases that it shows now, and the cluster and history that they belong to. */
+  get listed(): { readonly ids: readonly bigint[]; readonly meant: Meant } {
     this.#refresh();
-    return this.#shown.map(({ id }) => id);
+    return {
+      ids: this.#shown.flatMap(({ id, isGone }) => (isGone ? [] : id)),
+      meant: this.#held.book.listedFrom,
+    };
   }
 
   get length(): number {
@@ -121,7 +125,10 @@ export class LeaseView implements ListSource<LeaseRow> {
 
   async #findKeys(prefix: Uint8Array): Promise<void> {
     const ids = await this.#leases.source.ofKeys(prefix, this.#end.signal);
-    this.#finds = ({ id }) => ids.has(id);
+    const { clusterId, epoch } = this.#leases.source.present();
+    const { book } = this.#held;
+    this.#finds = ({ id }) =>
+      ids.has(id) && book.listedFrom.clusterId === clusterId && book.listedFrom.epoch === epoch;
     this.#arrangement = null;
     this.#tell();
   }

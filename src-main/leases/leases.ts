@@ -198,7 +198,7 @@ export class Leases implements Disposable {
   mark(list: string): number {
     const open = this.#views.get(list);
     if (!open) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    open.marked = { ids: open.view.ids, meant: this.#of(open.connection).source.present() };
+    open.marked = open.view.listed;
     return open.marked.ids.length;
   }
 
