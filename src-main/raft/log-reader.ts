@@ -16,9 +16,7 @@ export class LogReader {
   memberId: string | null = null;
   readonly #node: string;
   readonly #disconnected = new Map<string, number>();
-  #joinedAs = 'voter';
-  /** The member that was seen to vote. It never becomes a learner, but replays at each start that it was one. */
-  #voter: string | null = null;
+  #joined: { readonly id: string; readonly as: 'learner' | 'voter' } | null = null;
   #lastAt: number | null = null;
   /** The last line before the latest pause in the log. */
   #quietSince: number | null = null;
@@ -43,11 +41,11 @@ export class LogReader {
     // A leader says twice that it leads.
     if (what.kind === 'follows' && what.peer === own) return null;
     if (what.kind !== 'joins') return what;
-    if (own === this.#voter) return null;
-    if (what.as === 'voter') this.#voter = own;
-    if (what.as === this.#joinedAs) return null;
-    this.#joinedAs = what.as;
-    return what;
+    const before = this.#joined;
+    // A voter never becomes a learner, but replays at each start that it was one.
+    if (before?.id === own && (before.as === 'voter' || what.as === 'learner')) return null;
+    this.#joined = { id: own, as: what.as };
+    return what.as === 'learner' || before?.as === 'learner' ? what : null;
   }
 
   #ofServer(record: LogRecord, at: number): Happening | null {

@@ -152,13 +152,14 @@ it('a remote leader whose term has fallen has other data', () => {
   expect(told).toEqual(['election', 'no-answer', 'reused-term', 'leads']);
 });
 
-it('a promotion is told once for each member, although each start replays it', () => {
+it('each member is told to join once, although each start replays it', () => {
   const reader = new LogReader('n1');
-  const told = ['a', 'a', 'b'].map((id) =>
-    [`voters=(1) learners=(${id})`, `voters=(1 ${id})`].flatMap((members) => {
-      const message = `${id} switched to configuration ${members}`;
-      return reader.read({ at: null, level: 'info', message, fields: [], caller: null }, 0) ?? [];
-    }),
-  );
-  expect(told.map(({ length }) => length)).toEqual([2, 0, 2]);
+  const isTold = (id: string, members: string) => {
+    const message = `${id} switched to configuration ${members}`;
+    return reader.read({ at: null, level: 'info', message, fields: [], caller: null }, 0) !== null;
+  };
+  const learns = (id: string) => isTold(id, `voters=(1) learners=(${id})`);
+  const votes = (id: string) => isTold(id, `voters=(1 ${id})`);
+  expect([learns('a'), votes('a'), learns('a'), votes('a')]).toEqual([true, true, false, false]);
+  expect([learns('b'), learns('b'), learns('c')]).toEqual([true, false, true]);
 });
