@@ -34,7 +34,7 @@ const LONG_FREELIST = 0xffff;
 const DEEPEST = 32;
 
 /** The file is no bbolt file, or is damaged. */
-class BoltDamaged extends Error {}
+export class BoltDamaged extends Error {}
 
 /** Without an ID, the page of the buckets. */
 type PageAt = (id?: bigint) => Buffer;

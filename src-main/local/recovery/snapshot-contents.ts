@@ -8,7 +8,14 @@ import { fileFailure } from '../../base/files/file-failure';
 import { Breather } from '../../base/pace/slices';
 import { Damaged, Fields } from '../../etcd/fields';
 import { MOST_OTHER_FIELDS } from '../../etcd/limits';
-import { allBoltEntries, boltEntries, hasMoreEntries, MOST_VALUE_BYTES, readBolt } from '../data/bolt';
+import {
+  allBoltEntries,
+  BoltDamaged,
+  boltEntries,
+  hasMoreEntries,
+  MOST_VALUE_BYTES,
+  readBolt,
+} from '../data/bolt';
 import { hasAuthIn, minorIn } from '../data/data-says';
 
 export interface SnapshotContents {
@@ -66,12 +73,12 @@ async function matchesChecksum(file: string): Promise<boolean> {
 
 async function walk(file: string): Promise<void> {
   const breather = new Breather();
-  if (hasMoreEntries(file, 'alarm', MOST_ALARMS)) throw new RangeError('too many alarms');
+  if (hasMoreEntries(file, 'alarm', MOST_ALARMS)) throw new BoltDamaged();
   const entries = allBoltEntries(file);
   while (!entries.next().done) if (breather.isDue) await breather.breathe();
   for (const [key, member] of boltEntries(file, 'members')) {
     if (breather.isDue) await breather.breathe();
-    if (idOf(member) !== key.toString('latin1')) throw new RangeError('a member under another ID');
+    if (idOf(member) !== key.toString('latin1')) throw new BoltDamaged();
   }
 }
 
@@ -109,7 +116,7 @@ async function read(file: string): Promise<SnapshotContents> {
     if (key === null) continue;
     if (at.length === REVISION_BYTES) keys.add(key);
     else if (at.toString('latin1', REVISION_BYTES) === 't') keys.delete(key);
-    else throw new RangeError('not a revision');
+    else throw new BoltDamaged();
   }
   return { revision, keys: keys.size, minor: minorIn(file), hasAuth: hasAuthIn(file) };
 }
