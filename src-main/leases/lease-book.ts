@@ -29,7 +29,7 @@ const KEPT_RAN_OUT = 3;
 const WITNESSED_MS = 5000;
 /** When every call for a lease's time has failed for this long, the window says why. An election is shorter. Milliseconds. */
 const UNTOLD_MS = 3000;
-/** So much of a listing's time counts as its cost for each lease, even when the one before it was quick. Milliseconds. */
+/** What a listing is assumed to cost for each lease, even when the one before it was quick. Milliseconds. */
 const MS_EACH_LISTED = 0.002;
 
 export interface LeaseBookOptions {

@@ -47,14 +47,14 @@ describe.each(etcdFolders())('thousands of leases on etcd $version', (etcd) => {
   it('are sorted by time left, though only those in sight are asked for', async () => {
     const { view, asked } = listAt(cluster.endpoints);
     await until('ten count down', () => view.rows(0, 10).filter(({ life }) => life).length === 10);
-    expect(view.ids).toEqual(byEnd);
+    expect(view.listed.ids).toEqual(byEnd);
     expect(asked()).toEqual(new Set(byEnd.slice(0, 10)));
   });
 
   it('are found by the start of a key', async () => {
     const { view } = listAt(cluster.endpoints, '/services/3/');
     await until('they are found', () => view.length > 0);
-    expect(view.ids).toEqual(byEnd.filter((id) => id % 10n === 3n));
+    expect(view.listed.ids).toEqual(byEnd.filter((id) => id % 10n === 3n));
   });
 
   if (!isLast(etcd)) return;
@@ -62,7 +62,7 @@ describe.each(etcdFolders())('thousands of leases on etcd $version', (etcd) => {
   it('are sorted by asking for each when the only endpoint is a follower', async () => {
     const { clientUrl } = await leaderOf(cluster);
     const { view, asked } = listAt(cluster.endpoints.filter((each) => each !== clientUrl).slice(1));
-    await until('they are sorted', () => view.ids.join() === byEnd.join(), {
+    await until('they are sorted', () => view.listed.ids.join() === byEnd.join(), {
       everyMs: 200,
       deadlineMs: 50_000,
     });
