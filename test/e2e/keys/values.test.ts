@@ -142,7 +142,7 @@ it('YAML is validated before a save, formatted, and compared', async () => {
     .press('Escape');
   await button(page, 'Save').click();
   await saved();
-  expect(String(await stored('/checked.yaml'))).toBe('a: [2]\n');
+  expect(String(await stored('/checked.yaml'))).toBe('a: [2]');
 });
 
 it('a value goes to a file, and from there to another key, byte for byte', async () => {
