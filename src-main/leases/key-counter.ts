@@ -7,11 +7,11 @@ import type { TrackedLease } from './tracked-lease';
 
 /** The keys of most leases fit into a small answer. A row gives up beyond a large one. Bytes. */
 const [SMALL, LARGE] = [4096, 8 * 2 ** 20];
-/** So many keys are counted at full speed, and then so many a second. */
+/** How many keys are counted at full speed, and how many a second after that. */
 const [BURST, RATE] = [500_000, 20_000];
-/** A key counts once more for each so many bytes. */
+/** This many bytes cost as much as one key. */
 const BYTES_AS_KEY = 200;
-/** A failed call does not say how much it carried. It counts as so many keys. */
+/** A failed call does not say how much it carried. These are its assumed costs, in keys. */
 const COST = { notSmall: 5000, largeFailed: 50_000 } as const;
 
 /** Counts the keys of leases within one allowance for all of them. etcd counts them only by sending them all. */

@@ -120,7 +120,7 @@ it('a step-down counts from the absence that cost the quorum', () => {
   expect(story?.parts.map(({ fact }) => fact)).toContainEqual({ kind: 'steps-down', after: 1_500_000 });
 });
 
-it('a handover is no timeout when only the log of the new leader is left', () => {
+it('a handover is not a timeout when only the log of the new leader is left', () => {
   const told = toldOf([
     [1000, 'b [term 2] received MsgTimeoutNow from a and starts an election to get leadership.'],
     ...wins(1000, 'b', 'c', 3),
@@ -152,7 +152,7 @@ it('a remote leader whose term has fallen has other data', () => {
   expect(told).toEqual(['election', 'no-answer', 'reused-term', 'leads']);
 });
 
-it('each member is told to join once, although each start replays it', () => {
+it('a promotion appears once, although each start replays it', () => {
   const reader = new LogReader('n1');
   const isTold = (id: string, members: string) => {
     const message = `${id} switched to configuration ${members}`;

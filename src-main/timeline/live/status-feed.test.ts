@@ -57,11 +57,11 @@ it('a role that is missing from the log is taken from the status, once, at the t
 });
 
 it.each([
-  ['a leader that is no endpoint', { leader: 'b', raftTerm: '5' }, 'node a', ['leads']],
+  ['a leader that is not an endpoint', { leader: 'b', raftTerm: '5' }, 'node a', ['leads']],
   ['terms that nobody saw', { leader: 'b', raftTerm: '7' }, null, ['leads']],
   ['a term that fell', { leader: 'b', raftTerm: '2' }, 'node a', ['reused-term', 'leads']],
   ['another cluster', { leader: 'b', raftTerm: '2', clusterId: 'ff' }, null, ['other-cluster', 'leads']],
-])('a remote story knows of %s', (_, next, about, facts) => {
+])('a remote story accounts for %s', (_, next, about, facts) => {
   const stateOf = (status: typeof next): MembersState => ({
     rows: [answeredRow({ memberId: 'a', ...status })],
     leader: { memberId: status.leader, name: `node ${status.leader}`, term: status.raftTerm },

@@ -105,7 +105,7 @@ export function followStatus(
       [...told.keys()].forEach(forget);
       tell(CLUSTER, { kind: 'other-cluster' });
     }
-    // A leader that is an endpoint tells of itself.
+    // A leader that is an endpoint reports its own role.
     const unasked = known.some(({ status }) => status?.memberId === leader?.memberId) ? null : leader;
     for (const name of told.keys()) if (!byName.has(name)) forget(name);
     for (const [name, row] of byName) {
