@@ -70,13 +70,9 @@ function pasteList(field: EventTarget | null, text: string): boolean {
   return true;
 }
 
-const unfolded = ref(false);
 /** Open as long as there is something in it that matters. It never folds by itself, since the user may be typing in it. */
-const isAdvanced = computed({
-  get: () => unfolded.value || usesTls(form) || form.roundTripMs !== ROUND_TRIP_MS.usual,
-  set: (open) => (unfolded.value = open),
-});
-watchEffect(() => (unfolded.value ||= isAdvanced.value));
+const isAdvanced = ref(false);
+watchEffect(() => (isAdvanced.value ||= usesTls(form) || form.roundTripMs !== ROUND_TRIP_MS.usual));
 
 /** Enough rows to show most connections in full. */
 const rows = computed(() => Math.min(8, Math.max(3, form.endpoints.split('\n').length)));
