@@ -147,6 +147,7 @@ export class ClusterLinks {
     // Told first, so that no election comes before its cause.
     for (const node of after) if (!before.includes(node)) this.#cluster.lose(node);
     this.#faults = faults;
+    // The timeline dates a heal by this call, so it comes before the links change.
     this.#cluster.changed();
     await this.#rule();
     for (const node of before) if (!after.includes(node)) this.#cluster.regain(node);
