@@ -19,7 +19,7 @@ await runMain(async () => {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => (told = true));
   const outcomes = await outcomesOf(
     steps,
-    (step, background) => outcomeOf(step, root, background),
+    (step, background) => outcomeOf(step, root, background, () => told),
     () => told,
   );
   process.stdout.write(summary(outcomes));

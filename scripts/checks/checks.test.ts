@@ -9,7 +9,7 @@ import { alone } from '../steps/lock.mjs';
 import { run as runCommand } from '../steps/process.mjs';
 import { Leftovers } from './leftovers.mjs';
 import { countsOf } from './reporter.mjs';
-import { chosen, outcomesOf, summary, type Outcome } from './run.mjs';
+import { chosen, outcomeOf, outcomesOf, summary, type Outcome } from './run.mjs';
 import { swept } from './swept.mjs';
 import { withCode } from './vitest.mjs';
 
@@ -62,6 +62,16 @@ describe('a run of steps', () => {
   it('gives a command in the background the lowest priority', async () => {
     const script = 'setTimeout(() => console.log(os.getPriority()), 1000)';
     expect((await runCommand(process.execPath, ['-e', script], { background: true })).output).toBe('19');
+  });
+
+  it.runIf(process.platform === 'linux')('ends the processes that interrupted tests leave', async () => {
+    let ended: Promise<unknown[]> | undefined;
+    const run = (_: string, env: NodeJS.ProcessEnv) => {
+      ended = once(spawn('sleep', ['20'], { env }), 'exit');
+      return Promise.resolve({ passed: 0, failures: [] });
+    };
+    await outcomeOf({ name: 'interrupted', tests: true, run }, '.', false, () => true);
+    expect(await ended).toEqual([null, 'SIGTERM']);
   });
 
   it('begins nothing more once it is told to end', async () => {

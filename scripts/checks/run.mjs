@@ -26,13 +26,16 @@ export function chosen(names) {
 /**
  * Runs a step to its end, whatever happens, and returns its outcome.
  * @param {import('./catalogue.mjs').Step} step @param {string} root @param {boolean} background
+ * @param {() => boolean} isInterrupted Interrupted tests cannot clean up, so their processes are ended for them.
  * @returns {Promise<Outcome>}
  */
-export async function outcomeOf(step, root, background) {
+export async function outcomeOf(step, root, background, isInterrupted) {
   const start = performance.now();
   const leftovers = step.tests ? new Leftovers() : null;
   const outcome = await attempt(() => step.run(root, { ...process.env, ...leftovers?.env }, background));
-  const left = (await leftovers?.find()) ?? [];
+  const isCleared = isInterrupted();
+  if (isCleared) await leftovers?.clear();
+  const left = isCleared ? [] : ((await leftovers?.find()) ?? []);
   for (const line of left) say(step.name, `left behind: ${line}`);
   const failures = [...outcome.failures, ...left.map((line) => `left behind: ${line}`)];
   const result = outcome.result || (failures.length === 0 ? 'ok' : 'failed');
