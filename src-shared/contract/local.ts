@@ -291,6 +291,8 @@ export const snapshotFile = v.object({
   raises: v.boolean(),
   /** Whether authentication is on in it. Then only root can let the other nodes join. */
   hasAuth: v.boolean(),
+  /** Whether an alarm is raised in it. A restore keeps the alarm. */
+  hasAlarm: v.boolean(),
   /** Whether it has a downgrade enabled to an older etcd than the cluster's. Then no other node can join. */
   isDowngrading: v.boolean(),
 });

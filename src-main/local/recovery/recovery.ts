@@ -98,11 +98,11 @@ export class Recovery {
   /** What a snapshot file holds. Throws as `fromSnapshot`. */
   async look(file: string): Promise<SnapshotFile> {
     const fingerprint = await fingerprintOf(file);
-    const { revision, keys, minor, hasAuth } = await this.#checked(file);
+    const { revision, minor, ...contents } = await this.#checked(file);
     const { etcd } = this.#cluster.record();
     const raises = await new SnapshotTool(etcd).raises();
     const isDowngrading = minor !== null && compareMinors(minor, etcd.version) < 0 && goesDownTo(minor, file);
-    return { fingerprint, revision: String(revision), keys, etcd: minor, raises, hasAuth, isDowngrading };
+    return { ...contents, fingerprint, revision: String(revision), etcd: minor, raises, isDowngrading };
   }
 
   /**

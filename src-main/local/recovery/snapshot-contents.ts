@@ -27,6 +27,8 @@ export interface SnapshotContents {
   readonly minor: string | null;
   /** Whether authentication is on. */
   readonly hasAuth: boolean;
+  /** Whether an alarm is raised. A restore keeps it. */
+  readonly hasAlarm: boolean;
 }
 
 /** The key of an entry is its revision, in so many bytes; that of a deletion has a `t` behind it. */
@@ -118,7 +120,8 @@ async function read(file: string): Promise<SnapshotContents> {
     else if (at.toString('latin1', REVISION_BYTES) === 't') keys.delete(key);
     else throw new BoltDamaged();
   }
-  return { revision, keys: keys.size, minor: minorIn(file), hasAuth: hasAuthIn(file) };
+  const hasAlarm = hasMoreEntries(file, 'alarm', 0);
+  return { revision, keys: keys.size, minor: minorIn(file), hasAuth: hasAuthIn(file), hasAlarm };
 }
 
 /** Of a field that is repeated, etcd takes the last. */

@@ -44,7 +44,7 @@ export default {
   SNAPSHOT_UNUSABLE: {
     what: '{path} is not a snapshot of etcd, or it is damaged.',
     because: 'etcd cannot restore {path}: {reason}.',
-    next: 'Choose another file. The cluster was left as it was.',
+    next: 'Unpack the file if it is compressed, or choose another one. The cluster was left as it was.',
   },
   SNAPSHOT_OF_OTHER_VERSION: {
     what: '{path} is a snapshot of etcd {written}, which this cluster’s etcd {version} cannot restore.',

@@ -68,6 +68,7 @@ export default {
       'Revisions continue after {revision}. Restart clients that watch keys: they would silently miss changes.',
     hasAuth:
       'Authentication is on in this file. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
+    hasAlarm: 'This file was saved during an alarm. The restored cluster refuses writes until you disarm it.',
     submit: 'Replace all keys',
   },
 };

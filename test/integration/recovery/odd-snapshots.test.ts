@@ -43,7 +43,7 @@ describe.each(scenarioEtcds())('a snapshot of a cluster in an odd state, with et
       const statuses = () => clusters.observer(id).state.value.rows.map(({ status }) => status);
       const [before] = statuses();
       await expect(move()).rejects.toMatchObject({ code: 'MEMBERS_NEED_USER' });
-      expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ hasAuth: true });
+      expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ hasAuth: true, hasAlarm: false });
       await expect(clusters.restore(id, file)).rejects.toMatchObject({
         code: 'RECOVERED_ALONE',
         data: { node: 'n1' },
@@ -77,6 +77,7 @@ describe.each(scenarioEtcds())('a snapshot of a cluster in an odd state, with et
     await allNodes(clusters, id, 'unhealthy');
     const { clientUrl } = nodeOf(clusters, id, 'n1');
     await etcdctl(`--endpoints=${clientUrl}`, 'snapshot', 'save', file);
+    expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ hasAlarm: true });
     await clusters.restore(id, file);
     await allNodes(clusters, id, 'unhealthy');
     expect(clusterOf(clusters, id).nodes.map(({ joins }) => joins)).toEqual([null, null, null]);

@@ -101,6 +101,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
           :busy="isBusy"
         >
           <p v-if="words.hasAuth" class="text-warn">{{ words.hasAuth }}</p>
+          <p v-if="found?.hasAlarm" class="text-warn">{{ t('local.recovery.snapshot.hasAlarm') }}</p>
           <p v-if="words.isDowngrading" class="text-warn">{{ words.isDowngrading }}</p>
           <p v-if="words.goesBack" class="text-warn">{{ words.goesBack }}</p>
         </RecoverySteps>

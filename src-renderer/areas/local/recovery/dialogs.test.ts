@@ -181,6 +181,7 @@ it('keeps telling what a restore loses while it runs', async () => {
     ...file,
     raises: true,
     hasAuth: false,
+    hasAlarm: true,
     isDowngrading: false,
   });
   fakeEngine.local.restore.mockReturnValue(new Promise(() => undefined));
@@ -192,6 +193,7 @@ it('keeps telling what a restore loses while it runs', async () => {
   await dialog.findAll('button').at(-1)?.trigger('click');
   await dialog.setProps({ revision: '1000000005' });
   expect(dialog.text()).toContain('777');
+  expect(dialog.text()).toContain('saved during an alarm');
 });
 
 it.each(['data-older', 'data-corrupt'] as const)('does not suggest a node that ended with %s', (trouble) => {
