@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { peerUrlsIn } from '../data/whose-data';
 import { portIn } from '../process/plan';
@@ -16,7 +17,8 @@ export function correctedRecord(
 ): ClusterRecord {
   let { nodes } = record;
   const correct = (changed: readonly NodeRecord[]) => {
-    const all = [...new Map([...nodes, ...changed].map((node) => [node.name, node])).values()];
+    const others = nodes.flatMap((node) => (hasLostPorts(node, changed) ? displaced(folder, node) : node));
+    const all = [...new Map([...others, ...changed].map((node) => [node.name, node])).values()];
     if (areValidNodes(all)) nodes = all;
   };
   correct(running.flatMap((each) => runningNode(record, each) ?? []));
@@ -26,6 +28,21 @@ export function correctedRecord(
     if (node) correct([node]);
   }
   return { ...record, nodes };
+}
+
+/** Whether a node was not found, and another one has one of its ports. */
+function hasLostPorts({ name, clientPort, peerPort }: NodeRecord, found: readonly NodeRecord[]): boolean {
+  const taken = found.flatMap((node) => [node.clientPort, node.peerPort]);
+  return (
+    found.every((node) => node.name !== name) && (taken.includes(clientPort) || taken.includes(peerPort))
+  );
+}
+
+/** A node that has lost its ports was removed, or has moved to the ports that its data names. */
+function displaced(folder: string, node: NodeRecord): readonly NodeRecord[] {
+  if (!existsSync(join(folder, node.name))) return [];
+  const { clientPort, peerPort } = stoppedNode(folder, node.name) ?? node;
+  return [{ ...node, clientPort, peerPort, movedFrom: undefined }];
 }
 
 /** The node as it runs; null when its program is neither the cluster's nor an etcd. */

@@ -41,7 +41,7 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     expect(nodeOf(await fixture.open(), id, 'n2').clientPort).toBe(ports[1]);
   });
 
-  it('with outdated ports or an outdated etcd still finds its nodes', async () => {
+  it('with outdated ports, an outdated name or an outdated etcd still finds its nodes', async () => {
     const first = await fixture.open();
     const id = await first.create(plan(2));
     await allNodes(first, id, 'up');
@@ -63,7 +63,11 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     await allNodes(second, id, 'up');
     await fixture.close();
 
-    const third = await reopenWith((old) => ({ etcd: { ...old.etcd, path: '/old', executable: '/old' } }));
+    const third = await reopenWith((old) => ({
+      etcd: { ...old.etcd, path: '/old', executable: '/old' },
+      nodes: old.nodes.map((node) => (node.name === 'n2' ? { ...node, name: 'n7' } : node)),
+    }));
+    expect(clusterOf(third, id).nodes.map(({ name }) => name)).toEqual(['n1', 'n2']);
     await allNodes(third, id, 'up');
     await third.stop(id);
     for (const each of ports) expect(await portIsFree(each)).toBe(true);
