@@ -88,6 +88,22 @@ it('a write that waited for a leader is not sent when its recheck fails', async 
   link.dispose();
 });
 
+it('a write whose endpoint is dropped does not say that somebody cancelled it', async () => {
+  const clock = () => 0;
+  const link = new EndpointLink(new EtcdChannel('http://127.0.0.1:1'), clock, () => undefined);
+  const pick = () => Promise.resolve(link);
+  const written = attempts(
+    { pick, held: new HeldWrites(), leaderLost: () => false, clock, retries: new Retries(silentLog) },
+    { action: 'Txn', read: false, deadlineMs: 5000, signal: undefined },
+    () => Promise.reject(new Failure('CANCELLED', { action: 'Txn' })),
+  );
+  await expect(written).rejects.toMatchObject({
+    code: 'OUTCOME_UNKNOWN',
+    data: { because: [{ code: 'ENDPOINT_UNREACHABLE' }] },
+  });
+  link.dispose();
+});
+
 /** The deadline with which a call of 5 s is sent, when finding its endpoint took 40 s. */
 async function deadlineAfterWaiting(call: Pick<Task, 'action' | 'read'>): Promise<number> {
   let now = 0;

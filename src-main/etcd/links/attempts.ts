@@ -114,7 +114,9 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
         link.noteLate(task.action);
         void client.pick({ freshMs: 0, avoid: link }).catch(asFailure);
       }
-      if (!read && (isDropped(failure, task) || (verdict !== 'elsewhere' && verdict !== 'final')))
+      if (!read && isDropped(failure, task))
+        throw outcomeUnknown(connectionLost(link), link.endpoint, task.action);
+      if (!read && verdict !== 'elsewhere' && verdict !== 'final')
         throw outcomeUnknown(failure, link.endpoint, task.action);
       if (verdict === 'final' || verdict === 'answered') throw failure;
       learners = failure.code === 'LEARNER' ? learners + 1 : 0;
@@ -212,6 +214,10 @@ async function waitBefore(
   if (signal?.aborted || clock() + waitMs >= until) throw failure;
   retries.again(action, failure);
   await beforeSending(pause(waitMs, signal), task);
+}
+
+function connectionLost({ endpoint }: EndpointLink): Failure {
+  return new Failure('ENDPOINT_UNREACHABLE', { endpoint, reason: { kind: 'lost' } });
 }
 
 function outcomeUnknown(failure: Failure, endpoint: string, action: string): Failure {
