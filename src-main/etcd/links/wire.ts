@@ -28,7 +28,7 @@ import type { Security } from '../tls/security';
 import { answerOf } from './answer';
 import { boundAnswers, MOST_BYTES } from './bounded-answers';
 import { detourTo } from './detour';
-import { grpcOptions, withValidServerName } from './grpc-options';
+import { grpcOptions, silenceGrpc, withValidServerName } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, freeFailedDials, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
@@ -44,6 +44,7 @@ limitDials();
 freeFailedDials();
 meterConnections();
 closeRefusedTunnels();
+silenceGrpc();
 
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
 export interface WireOptions {

@@ -1,5 +1,6 @@
+import { constants } from 'node:http2';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
@@ -142,4 +143,21 @@ it('a connection that was sent away is closed, although its server keeps it open
     for (const socket of open) socket.write(settings);
     return open.size === 0;
   });
+});
+
+it('a server that complains of pings prints nothing on the console', async () => {
+  const printed = vi.spyOn(console, 'error');
+  const server = await LyingServer.start([], (session) =>
+    session.on('stream', () =>
+      session.goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings')),
+    ),
+  );
+  const channel = new EtcdChannel(server.endpoint);
+  onTestFinished(async () => {
+    printed.mockRestore();
+    channel.dispose();
+    await server.stop();
+  });
+  await expect(channel.unary(Maintenance.method.status, {})).rejects.toThrow();
+  expect(printed).not.toHaveBeenCalled();
 });
