@@ -4,7 +4,7 @@ import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { useRemotes } from '../../connection/remotes';
 import type { StorePart } from '../../connection/store-part.fixture';
-import { killed, sampleCluster, up } from '../../members/sample';
+import { killed, sampleCluster, sampleMembers, sampleRow, sampleStatus, up } from '../../members/sample';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import EtcdChanged from './EtcdChanged.vue';
@@ -16,6 +16,7 @@ vi.mock('../../connection/remotes', () => ({ useRemotes: () => remotes }));
 const remotes: StorePart<typeof useRemotes, 'connections' | 'told'> = { connections: [], told: true };
 const calls = fakeEngine.local;
 const { state } = fakeLive(calls.watch);
+const members = fakeLive(fakeEngine.members.watch);
 enableAutoUnmount(afterEach);
 beforeEach(() => {
   localStorage.clear();
@@ -50,6 +51,13 @@ describe('a cluster whose etcd was changed', () => {
       'Start all nodes of demo to finish the change to etcd 3.6.16',
     );
     expect(show([exited]).text()).toContain('demo does not run with etcd 3.6.16');
+  });
+
+  it('names a downgrade only if it holds up the change', () => {
+    const status = sampleStatus(0, { version: '3.6.16', downgrade: { enabled: true, target: '3.5.0' } });
+    members.state.value = sampleMembers([sampleRow(0, { status })]);
+    expect(show([stopped]).text()).toContain('downgrade cancel');
+    expect(show([stopped], { etcdBefore, version: '3.5.30' }).text()).not.toContain('downgrade cancel');
   });
 
   it('does not blame the new etcd for a node that ended before the change', () => {

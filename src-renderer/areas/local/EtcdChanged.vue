@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { Undo2 } from '@lucide/vue';
+import { awaitsDowngrade } from '@shared/contract/members';
 import { computed, shallowRef, watch } from 'vue';
 import { isRunning } from '../../connection/running';
 import { t } from '../../i18n/text';
+import { useMembers } from '../../members/members';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
@@ -27,6 +29,13 @@ const title = computed(() => {
   );
   return hasFailed ? t('local.etcd.failed', named.value) : t('local.etcd.notYet', named.value);
 });
+const members = useMembers();
+/** The last statuses may be those of the etcd before the change. */
+const isDowngrading = computed(() =>
+  members.state?.rows.some(
+    ({ status }) => status && awaitsDowngrade({ ...status, version: named.value.version }),
+  ),
+);
 const failure = shallowRef<unknown>(null);
 watch(before, () => (failure.value = null));
 
@@ -42,6 +51,7 @@ async function goBack(): Promise<void> {
 <template>
   <div v-if="cluster && before" class="shrink-0 px-3 pt-3">
     <UiBanner tone="warn" :title="title" :text="t('local.etcd.backText', named)">
+      <p v-if="isDowngrading" class="mt-1">{{ t('local.etcd.downgrading') }}</p>
       <UiFailure v-if="failure" class="mt-2" :error="failure" />
       <template #actions>
         <UiButton size="sm" :icon="Undo2" :busy="clusters.busy(`etcd ${cluster.id}`)" @click="goBack">

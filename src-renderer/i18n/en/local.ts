@@ -383,6 +383,8 @@ export default {
     notYet: 'Start all nodes of {name} to finish the change to etcd {version}',
     failed: '{name} does not run with etcd {version}',
     backText: 'The cluster last ran well with etcd {before}, which can still read its data.',
+    downgrading:
+      'A downgrade is still enabled. After the start, open a terminal and type: etcdctl downgrade cancel.',
     back: 'Back to etcd {before}',
     backDone: '{name} uses etcd {before} again. You can start it now.',
   },
