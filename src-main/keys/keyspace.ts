@@ -1,5 +1,5 @@
 import type { FailureValue } from '@shared/contract/base/failures';
-import { isAccessDenied } from '@shared/contract/base/refusals';
+import { isAccessDenied, isMisconfigured } from '@shared/contract/base/refusals';
 import type { KeyChange, KeyRange, KeysStatus } from '@shared/contract/keys';
 import { Backoff, refusedWait } from '../base/pace/backoff';
 import { errorText, Failure } from '../base/failure';
@@ -25,20 +25,8 @@ const WAITS_MS = [500, 1000, 2000, 5000] as const;
 /** Ranges that a user may read, at most; each takes a watch. */
 const MAX_RANGES = 100;
 
-/** Failures that only a person can fix, besides denied access; asking again at once would give the same answer. */
-const refusals: ReadonlySet<string> = new Set([
-  'TOO_MANY_GRANTS',
-  'DIFFERENT_CLUSTERS',
-  'NOT_ETCD',
-  'TLS_MISMATCH',
-  'CERTIFICATE_OTHER_NAME',
-  'CERTIFICATE_EXPIRED',
-  'CERTIFICATE_UNTRUSTED',
-  'CERTIFICATE_UNREADABLE',
-  'CERTIFICATE_KEY_MISMATCH',
-  'CLIENT_CERTIFICATE_REQUIRED',
-  'CLIENT_CERTIFICATE_REFUSED',
-]);
+/** Failures that only a person can fix, besides denied access and wrong settings; asking again at once would give the same answer. */
+const refusals: ReadonlySet<string> = new Set(['TOO_MANY_GRANTS', 'DIFFERENT_CLUSTERS']);
 
 /**
  * All keys of a cluster that the user may read, live: listed at one revision, then updated by a watch from the
@@ -230,7 +218,7 @@ export class Keyspace implements Disposable {
     this.#tell({ phase: { kind: 'failed', failure } });
     // To find out whether the keys fit by now, the cluster would have to send them all.
     if (failure.code === 'KEYS_TOO_LARGE') await aborted(signal);
-    else if (isAccessDenied(failure.code) || refusals.has(failure.code))
+    else if (isAccessDenied(failure.code) || isMisconfigured(failure.code) || refusals.has(failure.code))
       await pause(refusedWait(failures), signal);
     else await pause(WAITS_MS[Math.min(failures, WAITS_MS.length - 1)] ?? 0, signal);
   }

@@ -61,6 +61,7 @@ function bytesAsText(_name: string, value: unknown): unknown {
 function whatKey(failure: FailureValue): TextKey {
   if (isMixed(failure)) return 'failures.DIFFERENT_CLUSTERS.mixed';
   if (isHttpStatus(failure)) return 'failures.NOT_ETCD.http';
+  if (isUnnamed(failure)) return 'failures.CERTIFICATE_OTHER_NAME.unnamed';
   if (failure.code === 'NOT_FOUND') return `failures.NOT_FOUND.${failure.data.what}`;
   if (failure.code === 'ALERT_BLIND') return `failures.ALERT_BLIND.${failure.data.spot}`;
   if (failure.code === 'IMPORT_REFUSED') return `failures.IMPORT_REFUSED.${failure.data.why}`;
@@ -105,6 +106,9 @@ function whatKey(failure: FailureValue): TextKey {
 function nextKey(failure: FailureValue): TextKey {
   if (isMixed(failure)) return 'failures.DIFFERENT_CLUSTERS.nextMixed';
   if (isHttpStatus(failure)) return 'failures.NOT_ETCD.nextHttp';
+  if (isUnnamed(failure)) return 'failures.CERTIFICATE_OTHER_NAME.nextUnnamed';
+  if (failure.code === 'CERTIFICATE_REFUSED' && failure.data.detail === 'unsupported name constraint type')
+    return 'failures.CERTIFICATE_REFUSED.nextUnsupported';
   if (isStatusKept(failure)) return 'failures.PERMISSION_DENIED.nextStatus';
   if (failure.code === 'PERMISSION_DENIED' && failure.data.permitted)
     return failure.data.permitted.length > 0
@@ -174,4 +178,8 @@ const instead: Readonly<Record<HostAction, TextKey>> = {
 /** A member that answers this way is not failing: see `keepsStatus`. */
 function isStatusKept(failure: FailureValue): boolean {
   return failure.code === 'PERMISSION_DENIED' && failure.data.action === 'Status';
+}
+
+function isUnnamed(failure: FailureValue): boolean {
+  return failure.code === 'CERTIFICATE_OTHER_NAME' && failure.data.names === '';
 }

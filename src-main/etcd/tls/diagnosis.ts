@@ -38,11 +38,24 @@ const ABOUT_THE_CLIENT = /CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED|DECRYPT_ERROR|HAN
 /** Node's code for a trusted certificate that does not have the name that was asked for. */
 const OTHER_NAME = 'ERR_TLS_CERT_ALTNAME_INVALID';
 
+/** Node's codes for a chain that leads to no trusted CA. Another CA of the same name gives a wrong signature. */
+const OTHER_CA = /ISSUER_CERT|SELF_SIGNED|SIGNATURE|CERT_UNTRUSTED/;
+
+/** Why a server's certificate was refused. */
+interface Untrusted {
+  readonly kind: 'untrusted';
+  /** Node's code, which is UNSPECIFIED for many problems. */
+  readonly problem: string;
+  /** The TLS library's text. */
+  readonly detail: string;
+  readonly names: string;
+}
+
 /** The outcome of a try: the first bytes, or how it ended without any. */
 type Outcome =
   | { readonly kind: 'spoke'; readonly bytes: Buffer }
   | { readonly kind: 'silent' }
-  | { readonly kind: 'untrusted'; readonly problem: string; readonly names: string }
+  | Untrusted
   | { readonly kind: 'ended'; readonly code: string };
 
 /**
@@ -90,7 +103,7 @@ async function ofSecure(
 ): Promise<FailureValue | null> {
   if (outcome.kind === 'untrusted') {
     const asked = serverName ?? dialTarget(endpoint).host;
-    return ofCertificate(endpoint, outcome.problem, asked, outcome.names);
+    return ofCertificate(endpoint, asked, outcome);
   }
   if (outcome.kind === 'spoke')
     return isHttp2(outcome.bytes)
@@ -113,13 +126,21 @@ async function ofSecure(
     : { code: 'NOT_ETCD', data: { endpoint, found: kindOf(other.bytes) } };
 }
 
-function ofCertificate(endpoint: string, problem: string, asked: string, names: string): FailureValue {
+function ofCertificate(endpoint: string, asked: string, { problem, detail, names }: Untrusted): FailureValue {
   if (problem === OTHER_NAME) return { code: 'CERTIFICATE_OTHER_NAME', data: { endpoint, asked, names } };
   if (problem === 'CERT_HAS_EXPIRED')
     return { code: 'CERTIFICATE_EXPIRED', data: { endpoint, reason: 'expired' } };
   if (problem === 'CERT_NOT_YET_VALID')
     return { code: 'CERTIFICATE_EXPIRED', data: { endpoint, reason: 'not-yet-valid' } };
-  return { code: 'CERTIFICATE_UNTRUSTED', data: { endpoint, detail: words(problem) } };
+  if (OTHER_CA.test(problem))
+    return { code: 'CERTIFICATE_UNTRUSTED', data: { endpoint, detail: words(problem) } };
+  return { code: 'CERTIFICATE_REFUSED', data: { endpoint, detail } };
+}
+
+/** The TLS library's text for the problem of a chain. The socket keeps only the code. */
+function verifyText(socket: tls.TLSSocket): string | undefined {
+  const handle = Reflect.get(socket, '_handle') as { verifyError?(): Error | null } | null;
+  return handle?.verifyError?.()?.message;
 }
 
 /** What OpenSSL calls a problem, as a text: it is shown in its words. */
@@ -177,6 +198,7 @@ function trySecure(place: Place, endpoint: string, attempt: TlsAttempt, tryMs: n
       settle({
         kind: 'untrusted',
         problem: errorText(problem),
+        detail: verifyText(socket) ?? words(errorText(problem)),
         names: shown(names.replaceAll(/\b(?:DNS|IP Address):/g, '')),
       });
     }),

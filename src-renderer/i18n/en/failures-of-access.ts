@@ -8,6 +8,8 @@ export default {
   },
   CERTIFICATE_OTHER_NAME: {
     what: 'The certificate of {endpoint} is not for “{asked}”; it is for {names}.',
+    unnamed: 'The certificate of {endpoint} lists no host names.',
+    nextUnnamed: 'Give the server a certificate with “{asked}” as a subject alternative name.',
     next: 'Connect by a name it is for, or enter that name as the server name.',
   },
   CERTIFICATE_EXPIRED: {
@@ -18,6 +20,12 @@ export default {
   CERTIFICATE_UNTRUSTED: {
     what: 'The certificate of {endpoint} is not signed by a CA that this connection trusts: {detail}.',
     next: 'Choose the CA certificate that signed it.',
+  },
+  CERTIFICATE_REFUSED: {
+    what: 'Quorate does not accept the certificate of {endpoint}: {detail}.',
+    next: 'Replace the server’s certificate, or its CA if the problem is there.',
+    nextUnsupported:
+      'The desktop app cannot check a CA that is limited to certain IP addresses. Use Quorate in a browser: npm start -- --serve.',
   },
   CERTIFICATE_UNREADABLE: {
     ca: 'The CA certificate file cannot be used: {path}: {reason}.',

@@ -307,6 +307,8 @@ const single = {
   CERTIFICATE_EXPIRED: v.object({ endpoint: v.string(), reason: v.picklist(['expired', 'not-yet-valid']) }),
   /** The server's certificate was not signed by a trusted CA. */
   CERTIFICATE_UNTRUSTED: v.object({ endpoint: v.string(), detail: v.string() }),
+  /** The server's certificate has another problem, such as a weak signature or the wrong key usage. */
+  CERTIFICATE_REFUSED: v.object({ endpoint: v.string(), detail: v.string() }),
   /** A given certificate or key cannot be read, or is not one. */
   CERTIFICATE_UNREADABLE: v.object({
     part: v.picklist(['ca', 'certificate', 'key']),

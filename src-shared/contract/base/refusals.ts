@@ -18,19 +18,24 @@ export function isAccessDenied(code: FailureCode): boolean {
 }
 
 const OF_ENDPOINT: ReadonlySet<FailureCode> = new Set([
-  'NO_LEADER',
   'NOT_ETCD',
   'TLS_MISMATCH',
   'CERTIFICATE_OTHER_NAME',
   'CERTIFICATE_EXPIRED',
   'CERTIFICATE_UNTRUSTED',
+  'CERTIFICATE_REFUSED',
   'CERTIFICATE_UNREADABLE',
   'CERTIFICATE_KEY_MISMATCH',
   'CLIENT_CERTIFICATE_REQUIRED',
   'CLIENT_CERTIFICATE_REFUSED',
 ]);
 
+/** Whether an endpoint takes no call until a person changes the address or the TLS settings. */
+export function isMisconfigured(code: FailureCode): boolean {
+  return OF_ENDPOINT.has(code);
+}
+
 /** Whether the endpoint was reached, but takes no call at all for now. */
 export function isUnusable(code: FailureCode): boolean {
-  return OF_ENDPOINT.has(code);
+  return code === 'NO_LEADER' || isMisconfigured(code);
 }

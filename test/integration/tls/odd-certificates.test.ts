@@ -73,6 +73,20 @@ it.each([
   expect(read).not.toHaveBeenCalled();
 });
 
+it('a client’s certificate on a server is not blamed on the CA', async () => {
+  const files = ca.issue('client', { name: 'etcd', hosts: ['127.0.0.1'], isClientOnly: true });
+  await expect(getKey(clientOf(await webServerWith(files), { ca: ca.file }), key)).rejects.toMatchObject({
+    code: 'CERTIFICATE_REFUSED',
+    data: { detail: expect.stringContaining('certificate purpose') as string },
+  });
+});
+
+it('another CA of the same name is not trusted', async () => {
+  const endpoint = await webServerWith(ca.issue('plain', { name: 'etcd', hosts: ['127.0.0.1'] }));
+  const client = clientOf(endpoint, { ca: new TestCa(join(folder, 'namesake')).file });
+  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_UNTRUSTED' });
+});
+
 describe('a common name', () => {
   const tricks = ['x + CN=etcd.example', 'x\nCN=etcd.example', 'x\\ + CN=etcd.example', ' #ü,"\\0A" '];
 

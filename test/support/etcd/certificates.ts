@@ -22,6 +22,8 @@ export interface CertificatePlan {
   readonly keys?: KeyPairKeyObjectResult;
   /** More extended key usages, each an OID in DER. */
   readonly usages?: readonly Buffer[];
+  /** Leaves out the usage for servers. */
+  readonly isClientOnly?: boolean;
 }
 
 const DAY_MS = 86_400_000;
@@ -51,9 +53,10 @@ export class TestCa {
   issue(file: string, plan: CertificatePlan): CertificateFiles {
     const { hosts = [], usages = [], keys = generateKeyPairSync('ec', { namedCurve: 'P-256' }) } = plan;
     const { publicKey, privateKey } = keys;
+    const forServers = plan.isClientOnly ? [] : [oid('1.3.6.1.5.5.7.3.1')];
     const certificate = this.#sign(plan, publicKey, [
       // serverAuth and clientAuth, because etcd's gateway is its own client.
-      extension('2.5.29.37', sequence(oid('1.3.6.1.5.5.7.3.1'), oid('1.3.6.1.5.5.7.3.2'), ...usages)),
+      extension('2.5.29.37', sequence(...forServers, oid('1.3.6.1.5.5.7.3.2'), ...usages)),
       ...(hosts.length > 0 ? [extension('2.5.29.17', sequence(...hosts.map(alternative)))] : []),
     ]);
     return {
