@@ -1,3 +1,4 @@
+import { isRealTime } from '../format/calendar';
 import { bytesIn } from './scalars';
 import { fromJson, type Mapping, toJson, type Tree } from './tree';
 import { fieldsOf } from './types';
@@ -24,8 +25,7 @@ const time = (digits: number): Notation => ({
     if (tree === null) return {};
     const [, local = '', fraction = '', zone = ''] = (typeof tree === 'string' && TIME.exec(tree)) || [];
     const ms = Date.parse(local + zone);
-    // JavaScript takes February 30 for a day in March.
-    if (Number.isNaN(ms) || !new Date(`${local}Z`).toISOString().startsWith(local)) return null;
+    if (Number.isNaN(ms) || !isRealTime(local)) return null;
     return { seconds: BigInt(ms / 1000), nanos: BigInt(fraction.slice(0, digits).padEnd(9, '0')) };
   },
 });

@@ -36,11 +36,15 @@ it('every tree is read back from its YAML and from its JSON', () => {
 
 it('scalars mean what they mean to kubectl', () => {
   expect(fromYaml('[0644, yes, 2024-01-02, 12:30]').tree).toEqual([420n, true, '2024-01-02', '12:30']);
+  expect(fromYaml('[., e2, -.e1, .5, 1e2]').tree).toEqual(['.', 'e2', '-.e1', 0.5, 100n]);
 });
 
-it.each(['a: 1\na: 2', 'a: 1\n---\nb: 2', 'a: &a [*a]', 'a: !other 1'])('%j is refused', (yaml) => {
-  expect(() => fromYaml(yaml)).toThrow(Misfit);
-});
+it.each(['a: 1\na: 2', 'a: 1\n---\nb: 2', 'a: &a [*a]', 'a: !other 1', 'a: .inf', 'a: [.nan]'])(
+  '%j is refused',
+  (yaml) => {
+    expect(() => fromYaml(yaml)).toThrow(Misfit);
+  },
+);
 
 it('indentation cannot blow a value up', () => {
   const deep = fromJson(`${'['.repeat(90)}"${'a\\n'.repeat(100_000)}"${']'.repeat(90)}`);

@@ -1,4 +1,4 @@
-import { isMap, isNode, isScalar, isSeq, parseDocument, type Tags } from 'yaml';
+import { type Document, isMap, isNode, isScalar, isSeq, parseDocument, type Tags, visit } from 'yaml';
 import { errorText } from '../../base/failure';
 import { checkSize, Misfit } from '../format/format';
 import { checkUniqueKeys } from '../format/unique-keys';
@@ -70,14 +70,26 @@ export function toYaml(document: Mapping): Buffer {
   return Buffer.from(text);
 }
 
+/** The library's floats need no digit, so they include `.` and `e2`. */
+const HAS_DIGIT = /^(?![-+]?[._]*(?:[eE]|$))/;
+
 /** As in kubectl, `0644` is octal and `yes` is true, but dates and `12:30` are strings. */
 function kubectlTags(tags: Tags): Tags {
-  return tags.filter(
-    (each) =>
-      typeof each === 'object' &&
-      each.format !== 'TIME' &&
-      /:(map|seq|str|null|bool|int|float)$/.test(each.tag),
-  );
+  return tags.flatMap((each): Tags => {
+    if (typeof each !== 'object' || each.format === 'TIME') return [];
+    if (each.tag.endsWith(':float') && 'test' in each && each.test)
+      return [{ ...each, test: new RegExp(HAS_DIGIT.source + each.test.source) }];
+    return /:(map|seq|str|null|bool|int)$/.test(each.tag) ? [each] : [];
+  });
+}
+
+/** kubectl converts YAML to JSON, which has no `.inf` or `.nan`. */
+function checkFinite(document: Document): void {
+  visit(document, {
+    Scalar(_, { value, range }) {
+      if (typeof value === 'number' && !Number.isFinite(value)) throw new Misfit(range?.[0]);
+    },
+  });
 }
 
 /** Parses YAML as kubectl does. `placeOf` finds a path in the text, or as much of it as exists. Throws `Misfit`. */
@@ -94,6 +106,7 @@ export function fromYaml(text: string): { readonly tree: Tree; readonly placeOf:
   const [problem] = [...document.errors, ...document.warnings];
   if (problem) throw new Misfit(problem.pos[0], problem.message);
   checkUniqueKeys(document);
+  checkFinite(document);
 
   function placeOf(path: Path): number {
     if (path.length === 0) return 0;

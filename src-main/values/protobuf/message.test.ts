@@ -92,6 +92,30 @@ it.each([
   expect(() => saved(json)).toThrow(named);
 });
 
+it.each([
+  ['"b": "hello world"', '"b": "-_8"'],
+  ['"list": ["AA==", "A A"]', '"list": ["AA==", "+/8=", ""]'],
+  ['"boxed": "hello world"', '"boxed": "aGk="'],
+  ['"times": {"a": "2027-02-30T00:00:00Z"}', '"times": {"a": "2028-02-29T00:00:00.5+01:00"}'],
+  ['"my_wait": "1s500ms"', '"my_wait": "1.5s"'],
+  ['"id": ""', '"id": "0"'],
+  ['"any": {"@type": "x/M", "$unknown": "eAE="}', '"any": {"@type": "x/M"}, "$unknown": "eAE="'],
+  ['"any": {"@type": "x/M", "b": "a b"}', '"any": {"@type": "x/M", "b": "aGk="}'],
+])('%s is not saved as something else', (wrong, right) => {
+  const imports = ['timestamp', 'duration', 'wrappers', 'any'].map(
+    (name) => `import "google/protobuf/${name}.proto";`,
+  );
+  const strict = bound(
+    `syntax = "proto3"; ${imports.join('')} message M {
+      bytes b = 1; repeated bytes list = 2; google.protobuf.BytesValue boxed = 3; int64 id = 4; google.protobuf.Any any = 5;
+      map<string, google.protobuf.Timestamp> times = 6; google.protobuf.Duration my_wait = 7;
+    }`,
+    'M',
+  );
+  expect(() => strict.saved(`{${wrong}}`)).toThrow(Misfit);
+  expect(() => strict.saved(`{${right}}`)).not.toThrow();
+});
+
 it('proto2 has groups, extensions, stored zeros and lists that are not packed', () => {
   const old = bound(
     'message M { required int32 a = 1; repeated int32 b = 2; optional group G = 3 { optional int32 c = 1; } extensions 15; } extend M { optional int32 e = 15; }',

@@ -12,6 +12,7 @@ import { EmptySchema } from '@bufbuild/protobuf/wkt';
 import { errorText } from '../../base/failure';
 import { checkSize, type Format, Misfit } from '../format/format';
 import { type BoundType, boundType, CARRIER } from './bound-type';
+import { checkStrictly } from './strict';
 import { byNumber, joined, recordOf, recordsOf, spliced, split, type WireRecord } from './wire';
 
 /** Spaces for each level of the JSON. */
@@ -124,7 +125,10 @@ export const message = {
   },
   encode(content, before, context) {
     const bound = boundType(context.message);
-    return laidOutAs(before, bytesOf(content.toString(), bound), bound.type);
+    const json = content.toString();
+    const edited = bytesOf(json, bound);
+    checkStrictly(json, bound);
+    return laidOutAs(before, edited, bound.type);
   },
   fact: (_, context) => context.message && { is: 'message', type: context.message.type.slice(0, 253) },
 } satisfies Format;
