@@ -35,7 +35,6 @@ export function useLeaseList(clock: LeaseClock) {
   function choose(index: number | null): void {
     active.value = index;
     pending.value = index;
-    if (index === null) leases.selected = null;
   }
 
   /** Read through a function; otherwise the compiler assumes it cannot change during an await. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ArrowRight, SearchX } from '@lucide/vue';
-import { computed, ref, useTemplateRef } from 'vue';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { isSameConnection } from '../../connection/choice';
 import { type Connection, useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
@@ -45,6 +45,7 @@ const cellOf = (each: Connection, column: ConnectionColumn) =>
 const columns = useColumns('connections', columnsOfConnections);
 const list = useHeldList(() => found.value, columns, cellOf);
 const active = ref<number | null>(0);
+watch(search, () => (active.value = 0));
 /** The row that the buttons are about. */
 const chosen = computed(() => (active.value === null ? undefined : list.peek(active.value)) ?? null);
 const field = useTemplateRef<{ readonly focus: () => void }>('field');

@@ -138,6 +138,13 @@ test('the arrow keys move the active row, which is exposed and stays visible', a
   expect(selected(list)?.textContent).toBe('row 999');
 });
 
+test('no other row becomes active when the active one is gone', async () => {
+  const { list, told, setProps } = await show({ length: 3 });
+  await press(list, 'End');
+  await setProps({ length: 2 });
+  expect(told.active).toBeNull();
+});
+
 test('Enter and a double click choose a row', async () => {
   const { list, told } = await show({ length: 1000 });
   await press(list, 'Home', 'Enter');

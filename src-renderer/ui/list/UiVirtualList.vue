@@ -199,10 +199,11 @@ watch(
     const gone = Math.max(0, out - before);
     const last = length - 1;
     const [at, from] = [active.value, anchor.value];
-    const isGone = at !== null && (at < gone || last < 0);
+    // An owner takes another active row for the user's choice.
+    const isGone = at !== null && (at < gone || at - gone > last);
     if (isGone) activate(null);
-    else if (at !== null && (gone > 0 || at > last))
-      activate(Math.min(at - gone, last), from === null ? null : Math.min(Math.max(0, from - gone), last));
+    else if (at !== null && gone > 0)
+      activate(at - gone, from === null ? null : Math.min(Math.max(0, from - gone), last));
     // Before the rows are drawn, so that they are drawn once; the scroll bar has its new length after that.
     offset.value = clampOffset(
       follow.value ? maxOffset(list.value) : offset.value - gone * rowHeight,

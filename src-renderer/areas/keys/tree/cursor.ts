@@ -65,7 +65,7 @@ export function useCursor(rows: Rows, path: ShallowRef<Uint8Array | null>): Curs
     }
   }
 
-  // Before the list, which would take the user to its last row.
+  // Before the list, which would leave no row active.
   watch(rows.length, (length) => {
     if (active.value !== null && active.value >= length) active.value = length > 0 ? length - 1 : null;
   });
