@@ -122,3 +122,20 @@ it('another history ends the renewals at once', async () => {
   await pass(1);
   expect(keepAlive.state.kind).toBe('ended');
 });
+
+it('a new sign-in renews at once', async () => {
+  source.failure = new Failure('AUTH_REQUIRED', { endpoint: 'x' });
+  await pass(2100);
+  source.failure = null;
+  source.reconnects.tell();
+  await pass(10);
+  expect(renewals).toBe(1);
+});
+
+it('a refused renewal is tried again shortly before the lease ends', async () => {
+  source.failure = new Failure('AUTH_REQUIRED', { endpoint: 'x' });
+  await pass(5200);
+  source.failure = null;
+  await pass(600);
+  expect(renewals).toBe(1);
+});

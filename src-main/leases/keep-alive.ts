@@ -7,7 +7,7 @@ import { Backoff, refusedWait } from '../base/pace/backoff';
 import type { Log } from '../base/log';
 import { renewUntilAnswered } from '../etcd/calls/lease';
 import { hexId } from '../etcd/ids';
-import { linkedAbort } from '../etcd/signals';
+import { type LinkedAbort, linkedAbort } from '../etcd/signals';
 import type { Asked } from './expiry';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
@@ -37,11 +37,16 @@ export interface KeepAliveOptions {
 export class KeepAlive implements Disposable {
   readonly #options: KeepAliveOptions;
   readonly #end = new AbortController();
+  readonly #listening: readonly Disposable[];
   #state: KeepAliveState;
+  #wait: LinkedAbort | null = null;
 
   constructor(options: KeepAliveOptions) {
     this.#options = options;
     this.#state = { kind: 'kept', renewedAt: now() };
+    // A new password may save the lease, and another history should end it now, not minutes later.
+    const wake = () => this.#wait?.abort();
+    this.#listening = [options.source.onReconnect(wake), options.source.onOtherHistory(wake)];
     void this.#keep(options.ttl, this.#end.signal);
   }
 
@@ -51,6 +56,7 @@ export class KeepAlive implements Disposable {
 
   dispose(): void {
     this.#end.abort();
+    for (const each of this.#listening) void each.dispose();
   }
 
   async #keep(granted: number, signal: AbortSignal): Promise<void> {
@@ -60,7 +66,7 @@ export class KeepAlive implements Disposable {
     let renewedOn = Date.now();
     let refused = 0;
     const meant = this.#options.source.present();
-    await this.#untilDue(ttl);
+    await this.#pause(renewalWait(ttl));
     const backoff = new Backoff();
     while (!signal.aborted) {
       const { source, id, clock, renewed, log } = this.#options;
@@ -74,12 +80,13 @@ export class KeepAlive implements Disposable {
         renewed(ttl, { askedAt, answeredAt: clock() });
         [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
         this.#set({ kind: 'kept', renewedAt: now() });
-        await this.#untilDue(ttl);
+        await this.#pause(renewalWait(ttl));
       } catch (error) {
         if (isAborted(signal)) return;
         const failure = failureOf(error);
         const isRefused = isAccessDenied(failure.code);
-        const isOver = isRefused && clock() - renewedAt > ttl * 1000;
+        const leftMs = renewedAt + ttl * 1000 - clock();
+        const isOver = isRefused && leftMs < 0;
         const isGone = failure.code === 'LEASE_NOT_FOUND';
         if (isGone || isOver || failure.code === 'OTHER_CLUSTER') {
           const cause = error instanceof Error ? causeText(error) : null;
@@ -91,23 +98,18 @@ export class KeepAlive implements Disposable {
         }
         const since = this.#state.kind === 'trying' ? this.#state.since : now();
         this.#set({ kind: 'trying', since, failure });
-        await pause(
-          isRefused
-            ? Math.min(refusedWait(refused++), renewalWait(ttl))
-            : Math.max(AGAIN_MS, Math.min(backoff.next(), renewalWait(ttl) / 10)),
-          signal,
-        );
+        const waitMs = isRefused
+          ? Math.min(refusedWait(refused++), leftMs / 2)
+          : Math.min(backoff.next(), renewalWait(ttl) / 10);
+        await this.#pause(Math.max(AGAIN_MS, waitMs));
       }
     }
   }
 
-  /** Another history ends the wait, so that the next renewal is refused now, not minutes later. */
-  async #untilDue(ttl: number): Promise<void> {
-    const wait = linkedAbort(this.#end.signal);
-    const histories = this.#options.source.onOtherHistory(() => wait.abort());
-    await pause(renewalWait(ttl), wait.signal);
-    void histories.dispose();
-    void wait.dispose();
+  async #pause(ms: number): Promise<void> {
+    this.#wait = linkedAbort(this.#end.signal);
+    await pause(ms, this.#wait.signal);
+    void this.#wait.dispose();
   }
 
   #set(state: KeepAliveState): void {

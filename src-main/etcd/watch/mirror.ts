@@ -15,6 +15,7 @@ import type { CallOptions } from '../links/channel';
 import type { EtcdClient } from '../links/client';
 import { WatchSession } from './watch';
 import { checkHistory } from './watch-start';
+import { linkedAbort } from '../signals';
 
 /** What a mirror holds at most: keys, and their size with their values. */
 const MOST = { keys: 1000, kib: 1024 };
@@ -119,11 +120,17 @@ export class Mirror implements Disposable {
       const code = this.failure?.code;
       const restMs =
         code === 'PREFIX_TOO_LARGE' ? Math.min(restAfter(performance.now() - startedAt), LONGEST_REST_MS) : 0;
-      await pause(
-        code && isLasting(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next(),
-        signal,
-      );
+      await this.#rest(code && isLasting(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next());
     }
+  }
+
+  /** Ends early when the connection gets new settings, such as a password. */
+  async #rest(ms: number): Promise<void> {
+    const wait = linkedAbort(this.#ended.signal);
+    const reconnects = this.#client.onReconnect(() => wait.abort());
+    await pause(ms, wait.signal);
+    void reconnects.dispose();
+    void wait.dispose();
   }
 
   /** Resolves when the range must be listed again. */
