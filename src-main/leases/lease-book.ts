@@ -217,7 +217,7 @@ export class LeaseBook implements Disposable {
         lease.forgetEnd();
         this.#remove(lease);
       });
-      [this.#term, this.#newLeaderAt] = [0n, null];
+      [this.#term, this.#newLeaderAt, this.#ranOut] = [0n, null, []];
       this.#rearranged();
     }
     this.#listedFrom = present;

@@ -202,11 +202,12 @@ export class Leases implements Disposable {
     return open.marked.ids.length;
   }
 
-  /** Counts the keys of the marked leases. NOT_FOUND. */
+  /** Counts the keys of the marked leases. NOT_FOUND, OTHER_CLUSTER. */
   countMarked(list: string, signal?: AbortSignal) {
     const open = this.#views.get(list);
     if (!open?.marked) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    return countAll(open.marked.ids, (id) => this.countKeys(open.connection, hexId(id), { signal }));
+    const how = { signal, ...asReadFrom(open.marked.meant) };
+    return countAll(open.marked.ids, (id) => this.countKeys(open.connection, hexId(id), how));
   }
 
   /** Starts a job that revokes the marked leases, and returns its ID. NOT_FOUND. */
