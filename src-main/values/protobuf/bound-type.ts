@@ -26,11 +26,19 @@ export interface BoundType {
   readonly registry: Registry;
 }
 
-function addCarriers(messages: readonly DescriptorProto[], scope: string): void {
+/** A descriptor set need not have names for JSON, and in proto2 two fields may share one. Then the fields keep their own names. */
+function mendJsonNames({ field }: DescriptorProto): void {
+  const names = new Set(field.map(({ jsonName }) => jsonName));
+  if (names.has('') || names.size < field.length) for (const each of field) each.jsonName = each.name;
+}
+
+function prepareForJson(messages: readonly DescriptorProto[], scope: string): void {
   // The well-known types have a JSON of their own.
   if (scope === 'google.protobuf') return;
-  for (const { name, field, nestedType, options } of messages) {
+  for (const message of messages) {
+    const { name, field, nestedType, options } = message;
     if (options?.mapEntry) continue;
+    mendJsonNames(message);
     const type = FieldDescriptorProto_Type.BYTES;
     field.push(
       create(FieldDescriptorProtoSchema, {
@@ -40,13 +48,13 @@ function addCarriers(messages: readonly DescriptorProto[], scope: string): void 
         type,
       }),
     );
-    addCarriers(nestedType, scope === '' ? name : `${scope}.${name}`);
+    prepareForJson(nestedType, scope === '' ? name : `${scope}.${name}`);
   }
 }
 
 function registryOf(bytes: Uint8Array): Registry {
   const set = fromBinary(FileDescriptorSetSchema, bytes);
-  for (const file of set.file) addCarriers(file.messageType, file.package);
+  for (const file of set.file) prepareForJson(file.messageType, file.package);
   // Extensions are left out: they stay among the unknown fields, and would be written twice.
   return createRegistry(...[...createFileRegistry(set)].filter(({ kind }) => kind === 'message'));
 }

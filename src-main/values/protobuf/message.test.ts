@@ -1,3 +1,5 @@
+import { create, toBinary } from '@bufbuild/protobuf';
+import { FieldDescriptorProto_Type, FileDescriptorSetSchema } from '@bufbuild/protobuf/wkt';
 import fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { expect, it } from 'vitest';
@@ -114,6 +116,23 @@ it.each([
   );
   expect(() => strict.saved(`{${wrong}}`)).toThrow(Misfit);
   expect(() => strict.saved(`{${right}}`)).not.toThrow();
+});
+
+it.each(['', 'same'])('fields whose name for JSON is %j are all shown', (jsonName) => {
+  const field = ['a', 'b'].map((name, at) => ({
+    name,
+    jsonName,
+    number: at + 1,
+    type: FieldDescriptorProto_Type.BOOL,
+  }));
+  const files = create(FileDescriptorSetSchema, {
+    file: [{ name: 'a.proto', messageType: [{ name: 'M', field }] }],
+  });
+  const context = { message: { id: jsonName, set: toBinary(FileDescriptorSetSchema, files), type: 'M' } };
+  expect(JSON.parse(message.decode(Buffer.from('08011001', 'hex'), context).toString())).toEqual({
+    a: true,
+    b: true,
+  });
 });
 
 it('proto2 has groups, extensions, stored zeros and lists that are not packed', () => {
