@@ -288,6 +288,9 @@ it('a lease that runs out in sight is remembered with its keys, and a revoked on
   source.leases.clear();
   await pass(2000);
   expect(book.status.ranOut).toMatchObject([{ id: '1', keys: 2, firstKey: { key: Uint8Array.of(97) } }]);
+  source.present = () => ({ clusterId: 2n });
+  await pass(2000);
+  expect(book.status.ranOut).toEqual([]);
 });
 
 it('a lease that is gone after an outage is not said to have run out', async () => {

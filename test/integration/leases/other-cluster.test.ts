@@ -38,3 +38,13 @@ it('a lease is not revoked in another cluster than the one where its keys were c
     });
   expect(await other.etcdctl(['get', '/theirs', '--print-value-only'])).toBe('kept\n');
 });
+
+it('the keys of marked leases are not counted in another cluster', async () => {
+  const { client, leases } = await startWithLease();
+  const { cluster: other } = await startWithLease();
+  const view = leases.view({ connection, list: 'all', sort: 'remaining', descending: false, search: '' });
+  onTestFinished(() => view.dispose());
+  await expect.poll(() => leases.mark('all')).toBe(1);
+  client.reconnect({ endpoints: other.endpoints });
+  await expect(leases.countMarked('all')).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
+});
