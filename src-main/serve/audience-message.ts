@@ -6,13 +6,19 @@ import type { Gate } from './unanswered';
 /** The RPC library's type of a message that ends a call. */
 const ABORT = 4;
 
+/** Its type of a regular expression in an input. One of 4 kB can take seconds to compile. */
+const REGEXP = 5;
+
 /** How many messages of one socket may wait for their turn. A window has up to 20 calls, and can abort each. */
 const MOST_WAITING = 64;
 
+const input = v.looseObject({
+  meta: v.optional(v.array(v.looseTuple([v.pipe(v.number(), v.notValue(REGEXP))]))),
+});
 const call = v.strictObject({
   u: v.pipe(v.string(), v.startsWith('/')),
   h: v.optional(v.strictObject({ sender: v.string() })),
-  b: v.optional(v.unknown()),
+  b: v.optional(input),
 });
 const message = v.pipe(
   v.string(),

@@ -57,6 +57,7 @@ it('a large request of the audience is not read', async () => {
 });
 
 it.each([
+  ['a regular expression', '{"i":"1","p":{"u":"/app/hello","b":{"json":"/a/","meta":[[5]]}}}'],
   ['an event, which would wait in memory for a reader', '{"i":"1","t":3,"p":{"e":"message","d":[{},{}]}}'],
   ['what is not JSON, which would be printed on the terminal', '\x1b[2J'],
   ['a request without a procedure', '{"i":"1","p":{}}'],
