@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
 import { errorText, systemErrorCode } from '../base/failure';
 import type { Log } from '../base/log';
 import { pageHeaders, type SiteFile } from '../base/site';
@@ -68,6 +70,8 @@ type Files = (path: string) => Promise<Content> | undefined;
 
 interface Content extends SiteFile {
   readonly body: Buffer;
+  /** About a quarter of the size for scripts, which matters through a tunnel. */
+  readonly gzipped: Buffer;
   readonly inlineScript?: string;
 }
 
@@ -76,7 +80,8 @@ function readingOnce(site: ReadonlyMap<string, SiteFile>): Files {
   const contents = new Map<string, Promise<Content>>();
   const read = async (path: string, found: SiteFile): Promise<Content> => {
     const body = await readFile(found.file);
-    return { ...found, ...(path === '/' ? await pinnedPage(body, site) : { body }) };
+    const content = path === '/' ? await pinnedPage(body, site) : { body };
+    return { ...found, ...content, gzipped: await promisify(gzip)(content.body) };
   };
   return (path) => {
     const found = site.get(path);
@@ -139,7 +144,10 @@ async function answer(
   }
   const found = await files(path);
   if (found) {
-    send(response, 200, found.type, found.body, {
+    const isGzipped = request.headers['accept-encoding']?.split(/, ?/).includes('gzip');
+    send(response, 200, found.type, isGzipped ? found.gzipped : found.body, {
+      vary: 'accept-encoding',
+      ...(isGzipped && { 'content-encoding': 'gzip' }),
       ...pageHeaders(`'self' ws://${request.headers.host ?? ''}`, found.inlineScript),
       ...(found.hashed && { 'cache-control': FOREVER }),
     });

@@ -18,3 +18,8 @@
   document.documentElement.dataset.theme = theme;
   if (size >= 90 && size <= 150) document.documentElement.style.setProperty('--scale', size / 100);
 })();
+
+// By then all scripts have run or failed. Before that, index.html says that it is loading.
+addEventListener('load', function () {
+  document.documentElement.dataset.loaded = '';
+});

@@ -154,6 +154,11 @@ describe('the window’s files', () => {
     expect(headers['cache-control']).toBe('no-store');
   });
 
+  it('are compressed for a browser that accepts it', async () => {
+    const answer = await fetch(new URL('/assets/main-1a2b.js', server.url), { headers: { cookie } });
+    expect([answer.headers.get('content-encoding'), await answer.text()]).toEqual(['gzip', 'export {};']);
+  });
+
   it('are kept for ever when their name changes with their content', async () => {
     const { headers } = await get('/assets/main-1a2b.js', { cookie });
     expect(headers['content-type']).toContain('text/javascript');
