@@ -8,6 +8,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { addressForBrowser } from '../../scripts/steps/serve.mjs';
+import { aborted } from '../../src-main/base/live';
 import { ServedApp } from '../support/app/served-app';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
@@ -47,6 +48,18 @@ describe('the session of the headless host', () => {
     await second.goto(`${origin}/`);
     await connected(second);
     await second.close();
+  });
+
+  it('says that it is loading until a script has failed', async () => {
+    const tab = await app.page.context().newPage();
+    const failed = new AbortController();
+    const failing = aborted(failed.signal);
+    await tab.route('**/assets/*.js', (route) => failing.then(() => route.abort()));
+    await tab.goto(new URL('/', app.server.url).href, { waitUntil: 'commit' });
+    await expect.poll(() => tab.locator('#app').innerText()).toBe('Loading Quorate…');
+    failed.abort();
+    await expect.poll(() => tab.locator('#app').innerText()).toMatch(/^Quorate has not started/);
+    await tab.close();
   });
 
   it('begins in a browser whose command line tells other users nothing', async () => {

@@ -6,7 +6,7 @@ import { openArea } from '../../support/views/area';
 import { ConnectionView } from '../../support/views/connection-view';
 import { LeasesView } from '../../support/views/leases-view';
 
-it('a lease that can no longer be kept alive is announced in another area', async () => {
+async function openLeases() {
   const home = await TestHome.make();
   onTestFinished(() => home.dispose());
   const [{ page }, cluster] = await Promise.all([launch(home), startCluster({ size: 1 })]);
@@ -17,6 +17,26 @@ it('a lease that can no longer be kept alive is announced in another area', asyn
   await connection.saveAndConnect();
   const leases = new LeasesView(page);
   await leases.open();
+  return { page, cluster, leases };
+}
+
+it('the last lease stays selected when it ends', async () => {
+  const { page, cluster, leases } = await openLeases();
+  await cluster.etcdctl(['lease', 'grant', '600']);
+  const id = await leases.grant(900);
+  await expect.poll(() => page.getByRole('option').count()).toBe(2);
+  await leases.row(id).click();
+  await cluster.etcdctl(['lease', 'revoke', id]);
+  await page
+    .getByRole('region', { name: `Lease ${id}` })
+    .getByText('There is no such lease')
+    .waitFor();
+  await leases.row(id).waitFor({ state: 'detached' });
+  expect(await page.getByRole('option', { selected: true }).count()).toBe(0);
+});
+
+it('a lease that can no longer be kept alive is announced in another area', async () => {
+  const { page, cluster, leases } = await openLeases();
   const id = await leases.grant(15);
   await page.getByRole('button', { name: 'Keep alive', exact: true }).click();
   await page.getByRole('button', { name: 'Stop keeping alive' }).waitFor();
