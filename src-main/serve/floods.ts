@@ -1,4 +1,4 @@
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
 /**
@@ -7,8 +7,11 @@ import type { Socket } from 'node:net';
  */
 export const MOST_UNANSWERED = 2;
 
+/** What a connection may send without completing a request, and how often that is checked. Cookies alone can have 700 kB. */
+const HEAD = { bytes: 2 ** 20, everyMs: 100 };
+
 /**
- * Ends a connection that pipelines requests or sends a chunked body. Our pages do neither, and Node parses both without
+ * Ends a connection that pipelines requests or sends a body. Our pages do neither, and Node parses both without
  * yielding, so any local user could block the engine for seconds. The server needs `requireHostHeader: false`, or requests
  * without a Host would bypass this; `Access` still refuses them.
  */
@@ -20,13 +23,36 @@ export function refuseFloods(server: Server): void {
     const waiting = unanswered.get(socket) ?? new Set();
     unanswered.set(socket, waiting.add(response));
     response.once('finish', () => waiting.delete(response));
-    if (waiting.size > MOST_UNANSWERED || 'transfer-encoding' in headers) end(socket);
+    if (waiting.size > MOST_UNANSWERED || hasBody(headers)) end(socket);
   });
   // Node 26 parses the body of an upgrade, too.
   server.on('upgrade', ({ socket, headers }: IncomingMessage) => {
-    if ('transfer-encoding' in headers) end(socket);
+    if (hasBody(headers)) end(socket);
   });
   server.on('checkExpectation', ({ socket }: IncomingMessage) => end(socket));
+  limitHeads(server);
+}
+
+function hasBody(headers: IncomingHttpHeaders): boolean {
+  return 'transfer-encoding' in headers || Number(headers['content-length']) > 0;
+}
+
+/** Node's limit on headers does not count blanks and empty lines, and its parser tells nobody of them. */
+function limitHeads(server: Server): void {
+  const heads = new WeakMap<Socket, { from: number; readonly timer: NodeJS.Timeout }>();
+  server.on('connection', (socket: Socket) => {
+    const check = (): void => {
+      if (socket.bytesRead - head.from > HEAD.bytes) end(socket);
+    };
+    const head = { from: 0, timer: setInterval(check, HEAD.everyMs).unref() };
+    heads.set(socket, head);
+    socket.once('close', () => clearInterval(head.timer));
+  });
+  server.on('request', ({ socket }) => {
+    const head = heads.get(socket);
+    if (head) head.from = socket.bytesRead;
+  });
+  server.on('upgrade', ({ socket }: IncomingMessage) => clearInterval(heads.get(socket)?.timer));
 }
 
 /** Node parses all that it has read, even for a socket that is destroyed: up to 3,600 requests. The parser is not a public API. */

@@ -122,3 +122,17 @@ it.each([
   await until('the connection is closed', () => socket.closed);
   expect(socket.bytesRead).toBe(0);
 });
+
+it.each([
+  ['a body', 'POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 99999999999\r\n\r\n'],
+  ['endless empty lines', '\r\n'.repeat(2 ** 20)],
+  ['endless blanks', 'GET'.padEnd(2 ** 21)],
+])('whoever sends %s loses the connection without an answer', async (_, text) => {
+  const server = await serve();
+  onTestFinished(() => server.dispose());
+  const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
+  onTestFinished(() => void socket.destroy());
+  socket.resume().write(text);
+  await until('the connection is closed', () => socket.closed);
+  expect(socket.bytesRead).toBe(0);
+});
