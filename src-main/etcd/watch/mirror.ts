@@ -13,15 +13,20 @@ import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
 import type { CallOptions } from '../links/channel';
 import type { EtcdClient } from '../links/client';
+import { linkedAbort } from '../signals';
 import { WatchSession } from './watch';
 import { checkHistory } from './watch-start';
-import { linkedAbort } from '../signals';
 
-/** What a mirror holds at most: keys, and their size with their values. */
-const MOST = { keys: 1000, kib: 1024 };
+/**
+ * What a mirror holds at most: keys, their size with their values, and the size of one key. Its text can be four times as long,
+ * and V8 hashes a text above 16,383 characters by its length alone.
+ */
+const MOST = { keys: 1000, kib: 1024, keyKib: 2 };
 const BOUNDS = { keys: MOST.keys, bytes: MOST.kib * 1024, pages: { first: 16, most: MOST.keys } };
 /** The longest rest before a range that was too large is read again. Milliseconds. */
 const LONGEST_REST_MS = 5 * 60_000;
+
+type Pair = Pick<KeyValue, 'key' | 'value'>;
 
 /** Keys with their values, by the escaped text of the key. */
 export type Keys = ReadonlyMap<string, KeyValue>;
@@ -43,12 +48,14 @@ export async function readKeys(
   const read = await readSmallRange(client, of, BOUNDS, options);
   if (!read) throw new Failure('PREFIX_TOO_LARGE', MOST);
   const { kvs, bytes, revision } = read;
+  refuseTooMuch(kvs);
   return { keys: new Map(kvs.map((kv) => [toText(kv.key), copyOf(kv)])), bytes, revision };
 }
 
-/** PREFIX_TOO_LARGE when a mirror cannot hold so many keys, or keys and values of that size. */
-export function refuseTooMuch(keys: number, bytes: number): void {
-  if (isTooMuch(keys, bytes)) throw new Failure('PREFIX_TOO_LARGE', MOST);
+/** PREFIX_TOO_LARGE when a mirror cannot hold these keys. */
+export function refuseTooMuch(kvs: readonly Pair[]): void {
+  const bytes = kvs.reduce((sum, kv) => sum + sizeOf(kv), 0);
+  if (isTooMuch(kvs.length, bytes) || kvs.some(hasLongKey)) throw new Failure('PREFIX_TOO_LARGE', MOST);
 }
 
 /**
@@ -168,7 +175,7 @@ export class Mirror implements Disposable {
 
   /** Takes all events or, when they do not fit, none: half a transaction is a state that never existed. */
   #apply(events: readonly Event[]): boolean {
-    if (events.some(({ kv }) => isTooMuch(0, sizeOf(kv)))) return false;
+    if (events.some(({ kv }) => kv && (hasLongKey(kv) || isTooMuch(0, sizeOf(kv))))) return false;
     const changes = events.flatMap(({ type, kv }) =>
       kv
         ? {
@@ -211,7 +218,11 @@ function isTooMuch(keys: number, bytes: number): boolean {
   return keys > BOUNDS.keys || bytes > BOUNDS.bytes;
 }
 
-function sizeOf(kv: KeyValue | null | undefined): number {
+function hasLongKey({ key }: Pair): boolean {
+  return key.length > MOST.keyKib * 1024;
+}
+
+function sizeOf(kv: Pair | null | undefined): number {
   return kv ? kv.key.length + kv.value.length : 0;
 }
 

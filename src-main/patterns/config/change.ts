@@ -56,11 +56,7 @@ export async function changeConfig(
   });
   const writes = (canary ? [canaryEdit({ apps: canary, edits })] : edits).map(writeOf);
   const after = new Map([...keys.values(), ...writes].map((each) => [toText(each.key), each]));
-  const sizes = [...after.values()].flatMap(({ key, value }) => (value ? key.length + value.length : []));
-  refuseTooMuch(
-    sizes.length,
-    sizes.reduce((sum, size) => sum + size, 0),
-  );
+  refuseTooMuch([...after.values()].flatMap(({ key, value }) => (value ? { key, value } : [])));
   const guarded = canary ? [...writes, ...edits.map(writeOf)] : writes;
   const request = {
     compare: guarded.map(({ key, modRevision }) => unchangedSince(key, modRevision)),

@@ -13,7 +13,7 @@ export default {
     next: 'Give the drill a smaller quota, or fill the database less often.',
   },
   PREFIX_TOO_LARGE: {
-    what: 'This view takes at most {keys} keys or {kib} KiB under a prefix.',
+    what: 'This view takes at most {keys} keys or {kib} KiB under a prefix, and no key name above {keyKib} KiB.',
     next: 'Open a longer prefix, or browse and edit it under Keys.',
   },
   SCHEMA_TOO_COMPLEX: {

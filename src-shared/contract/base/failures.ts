@@ -223,7 +223,7 @@ const single = {
   /** A drill has reached its limit for filling, and the database still has room. */
   DRILL_FILL_LIMIT: v.object({ mib: v.number() }),
   /** A prefix has more keys, or larger ones, than the view of a pattern holds. */
-  PREFIX_TOO_LARGE: v.object({ keys: v.number(), kib: v.number() }),
+  PREFIX_TOO_LARGE: v.object({ keys: v.number(), kib: v.number(), keyKib: v.number() }),
   /** A configuration's JSON Schema is broken, or takes too long. `detail` is the validator's text. */
   SCHEMA_UNUSABLE: v.object({ detail: v.string() }),
   /** The check against a configuration's JSON Schema crashed, or had to be killed. */

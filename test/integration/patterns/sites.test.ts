@@ -52,6 +52,20 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     expect([...sizes]).toEqual([600, 0]);
   });
 
+  it('a mirror refuses a very long key', async () => {
+    const mirror = new Mirror(
+      client,
+      { key: Buffer.from('name/'), rangeEnd: Buffer.from('name0') },
+      silentLog,
+    );
+    onTestFinished(() => mirror.dispose());
+    await set('name/'.padEnd(2048, 'a'), '');
+    await until('it has the longest key that fits', () => mirror.keys.size === 1);
+    await set('name/'.padEnd(2049, 'a'), '');
+    await until('it has refused', () => mirror.failure?.code === 'PREFIX_TOO_LARGE');
+    expect(mirror.keys.size).toBe(1);
+  });
+
   function look(site: Site) {
     const own = connect();
     const view = new SiteView(own, site, silentLog);
@@ -267,5 +281,18 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       sites: [{ prefix: '/alice/config/' }],
       isWhole: false,
     });
+  });
+
+  it('a refused mirror reads again as soon as somebody signs in', async () => {
+    const own = connect();
+    const mirror = new Mirror(own, { key: Buffer.from('a'), rangeEnd: Buffer.from('b') }, silentLog);
+    onTestFinished(() => [mirror, own].forEach((each) => each.dispose()));
+    await until('it is refused', () => mirror.failure?.code === 'AUTH_REQUIRED');
+    const call = vi.spyOn(own, 'call');
+    const credentials = openCredentials({ user: { name: 'root', password: 'secret' }, tls: null });
+    own.reconnect({ endpoints: cluster.endpoints, credentials });
+    await new Promise(setImmediate);
+    expect(call).toHaveBeenCalled();
+    await until('it is live', () => mirror.isLive);
   });
 });
