@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { peerUrlsIn } from '../data/whose-data';
+import { allPeerUrlsIn, peerUrlsIn } from '../data/whose-data';
 import { portIn } from '../process/plan';
 import { type Command, flagValue, otherProgram } from '../process/process-entry';
 import { areValidNodes, type ClusterRecord, type NodeRecord } from '../record/record';
@@ -22,12 +22,33 @@ export function correctedRecord(
     if (areValidNodes(all)) nodes = all;
   };
   correct(running.flatMap((each) => runningNode(record, each) ?? []));
-  if (running.length === 0 && record.aside === undefined) correct(movedNodes(nodes, folder));
+  const aside = hasFinishedRecovery(record, folder) ? undefined : record.aside;
+  if (running.length === 0 && aside === undefined) {
+    correct(movedNodes(nodes, folder));
+    correct(removedNodes(nodes, folder));
+  }
   for (const name of foldersIn(folder)) {
     const node = nodes.some((each) => each.name === name) ? null : stoppedNode(folder, name);
     if (node) correct([node]);
   }
-  return { ...record, nodes };
+  return { ...record, nodes, aside };
+}
+
+/** Until a recovery can no longer be undone, only its first node has new data beside the old. */
+function hasFinishedRecovery({ nodes, aside }: ClusterRecord, folder: string): boolean {
+  if (aside === undefined) return false;
+  const has = (...path: string[]) => existsSync(join(folder, ...path));
+  return nodes.filter(({ name }) => has(name, `data-${aside}`) && has(name, 'data', 'member')).length > 1;
+}
+
+/** The nodes that have no folder any more, and that no other node's data lists. */
+function removedNodes(nodes: readonly NodeRecord[], folder: string): readonly NodeRecord[] {
+  const gone = nodes.filter(({ name, joins }) => !joins && !existsSync(join(folder, name)));
+  return gone.flatMap((node) => {
+    const listed = nodes.flatMap(({ name }) => allPeerUrlsIn(join(folder, name, 'data'))).map(portIn);
+    const isListed = listed.some((port) => port === node.peerPort || port === node.movedFrom);
+    return listed.length === 0 || isListed ? [] : { ...node, isRemoved: true };
+  });
 }
 
 /** Whether a node was not found, and another one has one of its ports. */

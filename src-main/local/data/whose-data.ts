@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { readBolt } from './bolt';
+import { boltEntries, readBolt } from './bolt';
 import { databaseOf } from './data-says';
 import { idIn } from './wal';
 
@@ -11,12 +11,25 @@ export function peerUrlsIn(dataFolder: string): readonly string[] {
   try {
     const id = idIn(logOf(dataFolder), 'member');
     const member = id === null ? null : readBolt(databaseOf(dataFolder), 'members', id);
-    const { peerURLs } = JSON.parse(member?.toString() ?? '{}') as { readonly peerURLs?: unknown };
-    return Array.isArray(peerURLs) ? peerURLs.map(String) : [];
+    return member ? urlsOf(member) : [];
   } catch {
     // etcd says what is wrong with damaged data when it starts.
     return [];
   }
+}
+
+/** As `peerUrlsIn`, for all members that the data lists. */
+export function allPeerUrlsIn(dataFolder: string): readonly string[] {
+  try {
+    return Array.from(boltEntries(databaseOf(dataFolder), 'members'), ([, member]) => urlsOf(member)).flat();
+  } catch {
+    return [];
+  }
+}
+
+function urlsOf(member: Buffer): string[] {
+  const { peerURLs } = JSON.parse(member.toString()) as { readonly peerURLs?: unknown };
+  return Array.isArray(peerURLs) ? peerURLs.map(String) : [];
 }
 
 /** The ID of the cluster whose data is in that folder, in hex; null when the data is missing or cannot be read. */

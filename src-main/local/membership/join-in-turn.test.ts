@@ -21,10 +21,10 @@ it('nodes that are to join wait for one that was joining when the app was killed
     return Promise.resolve();
   });
   await vi.advanceTimersByTimeAsync(5000);
-  expect(started).toEqual(['n3', 'n2']);
+  expect(started).toEqual(['n2', 'n3']);
   n2.record.joins = null;
   await vi.advanceTimersByTimeAsync(1000);
-  expect(started).toEqual(['n3', 'n2', 'n1']);
+  expect(started).toEqual(['n2', 'n3', 'n1']);
   n1.record.joins = null;
   await vi.advanceTimersByTimeAsync(1000);
   await done;

@@ -32,18 +32,18 @@ export async function joinInTurn(
   if (taken) throw taken;
 }
 
-/** Starts nodes together, and then those that are to join them: first those that the others have taken in already. */
+/** Starts the nodes that have data together, since any of them may have a vote by now. Then those that are to join them. */
 export async function startAll(
   nodes: readonly LocalNode[],
   start: (nodes: readonly LocalNode[]) => Promise<void>,
 ): Promise<void> {
-  const joining = nodes.filter(({ record }) => record.joins);
-  const isKnown = (node: LocalNode) => node.lives || !isNew(node);
-  const join = () => {
-    const inTurn = [...joining.filter(isKnown), ...joining.filter((node) => !isKnown(node))];
-    return joinInTurn(inTurn, nodes, (node) => start([node]));
+  const newcomers = nodes.filter((node) => node.record.joins && !node.lives && isNew(node));
+  const known = nodes.filter((node) => !newcomers.includes(node));
+  const join = async () => {
+    for (const node of known) await untilMember(node, nodes);
+    await joinInTurn(newcomers, nodes, (node) => start([node]));
   };
-  await start(nodes.filter((node) => !joining.includes(node))).then(join, async (error: unknown) => {
+  await start(known).then(join, async (error: unknown) => {
     // Report the first failure, not what follows from it.
     await join().catch(() => undefined);
     throw error;

@@ -14,6 +14,33 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
   });
   afterEach(() => fixture.dispose());
 
+  async function reopenWith(id: string, change: (record: ClusterRecord) => Partial<ClusterRecord>) {
+    const file = join(fixture.folder, id, 'cluster.json');
+    const record = JSON.parse(await readFile(file, 'utf8')) as ClusterRecord;
+    await writeFile(file, JSON.stringify({ ...record, ...change(record) }));
+    return fixture.open();
+  }
+
+  it('from the middle of a restore, with a node that has left since, starts the cluster as it is', async () => {
+    const first = await fixture.open();
+    const id = await first.create(plan(4));
+    await allNodes(first, id, 'up');
+    await fixture.etcdctl(clusterOf(first, id), 'put', 'kept', 'value');
+    await fixture.close();
+    const aside = '20270101000000';
+    for (const name of ['n1', 'n2']) await mkdir(join(fixture.folder, id, name, `data-${aside}`));
+    const second = await reopenWith(id, ({ nodes }) => ({
+      aside,
+      nodes: [
+        ...nodes.map((node, at) => (at === 0 ? node : { ...node, joins: 'voter' as const })),
+        { name: 'n5', clientPort: 1, peerPort: 2, fate: { kind: 'stopped' }, logOffset: 0, hasData: true },
+      ],
+    }));
+    expect(nodeOf(second, id, 'n5').isRemoved).toBe(true);
+    await second.start(id);
+    expect(await fixture.etcdctl(clusterOf(second, id), 'get', 'kept', '--print-value-only')).toBe('value\n');
+  });
+
   it('from an older copy is corrected by its nodes, running or not, so none is left behind', async () => {
     const first = await fixture.open();
     const id = await first.create(plan(1));
@@ -47,14 +74,8 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     await allNodes(first, id, 'up');
     const ports = clusterOf(first, id).nodes.map(({ peerPort }) => peerPort);
     await fixture.close();
-    async function reopenWith(change: (record: ClusterRecord) => Partial<ClusterRecord>) {
-      const file = join(fixture.folder, id, 'cluster.json');
-      const record = JSON.parse(await readFile(file, 'utf8')) as ClusterRecord;
-      await writeFile(file, JSON.stringify({ ...record, ...change(record) }));
-      return fixture.open();
-    }
 
-    const second = await reopenWith(({ nodes }) => ({
+    const second = await reopenWith(id, ({ nodes }) => ({
       keepRunning: true,
       nodes: nodes.map((node, at) => ({ ...node, clientPort: 2 * at + 1, peerPort: 2 * at + 2 })),
     }));
@@ -63,7 +84,7 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     await allNodes(second, id, 'up');
     await fixture.close();
 
-    const third = await reopenWith((old) => ({
+    const third = await reopenWith(id, (old) => ({
       etcd: { ...old.etcd, path: '/old', executable: '/old' },
       nodes: old.nodes.map((node) => (node.name === 'n2' ? { ...node, name: 'n7' } : node)),
     }));
