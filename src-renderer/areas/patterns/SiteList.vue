@@ -11,6 +11,7 @@ import { readAgainAfterOutage } from '../../members/outage';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiBadge from '../../ui/UiBadge.vue';
+import UiRemedy from '../../ui/UiRemedy.vue';
 import { compareTexts, formatClock } from '../../words/format';
 import { patternIcons } from './state/icons';
 import { usePlaygrounds } from './state/playgrounds';
@@ -115,6 +116,7 @@ const status = computed(() => {
           @click="isBusy ? sites.cancelSearch(connection) : search()"
         />
       </div>
+      <UiRemedy class="w-full" :error="sites.known.error" />
       <UiButton class="w-full" :icon="FolderSearch" @click="sites.isAsking = true">{{
         t('patterns.open.button')
       }}</UiButton>

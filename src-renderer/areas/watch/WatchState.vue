@@ -4,15 +4,13 @@ import type { WatchInfo } from '@shared/contract/watch';
 import { computed } from 'vue';
 import { failureSentence, failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
-import UiButton from '../../ui/buttons/UiButton.vue';
-import { remedyFor } from '../../ui/remedy';
+import UiRemedy from '../../ui/UiRemedy.vue';
 import UiBadge from '../../ui/UiBadge.vue';
 import { formatClock, formatNumber } from '../../words/format';
 
 /** The state of a watch, in a word or two; the tooltip says why, and a button offers what helps. `stale`: the engine does not tell it now. */
 const { watch, stale } = defineProps<{ watch: WatchInfo; stale: boolean }>();
 
-const remedy = computed(() => remedyFor(watch.phase.kind === 'failed' ? watch.phase.failure : null));
 const shown = computed(() => {
   if (stale)
     return {
@@ -93,7 +91,7 @@ const shown = computed(() => {
   >
     <UiBadge :tone="shown.tone" :icon="shown.icon">{{ shown.text }}</UiBadge>
   </span>
-  <UiButton v-if="remedy" size="sm" @click="remedy.run">{{ remedy.label }}</UiButton>
+  <UiRemedy v-if="watch.phase.kind === 'failed'" :error="watch.phase.failure" />
   <span
     v-if="watch.gap"
     :data-hint="t('watch.gapHint')"

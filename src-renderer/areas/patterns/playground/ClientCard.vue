@@ -10,6 +10,7 @@ import { formatNumber } from '../../../words/format';
 import LeaseLeft from '../site/LeaseLeft.vue';
 import { useClientActions } from './client-actions';
 import { lookOf } from './client-look';
+import UiRemedy from '../../../ui/UiRemedy.vue';
 
 /** A client with its lease and its key. `latest` is the revision of the configuration's last change, where that is known. */
 const { pattern, client, latest } = defineProps<{
@@ -76,6 +77,7 @@ const facts = computed((): readonly Fact[] => {
         class="pb-1 text-xs break-words text-ink-muted"
       >
         {{ failureSentence(client.belief.refusal) }}
+        <UiRemedy :error="client.belief.refusal" />
       </p>
       <dl class="grid grid-cols-[auto_minmax(0,1fr)] items-center gap-x-2 text-sm">
         <template v-for="{ id, text, isBad } in facts" :key="id">
