@@ -19,7 +19,7 @@ export default {
   noLine: 'Quorate did or saw this itself, so it has no log line.',
   dropped: '{n} older events dropped',
   droppedHint: 'A timeline keeps its last 50,000 events. Save a recording to keep them for good.',
-  full: 'Members after the first {n} are left out',
+  full: 'At most {n} members are shown',
   remote: 'From status only',
   remoteHint:
     'A remote cluster shows who leads, but not its votes, and times are those of its answers. Quorate follows it while the timeline is open and for five minutes after. For the whole story, open its logs under Replay.',
