@@ -63,29 +63,37 @@ const shown = computed(() => fittingColumns(columns.wanted.value, columns.look.v
 const ids = computed(() => shown.value.map(({ id }) => id));
 const grid = computed(() => gridOf(shown.value, columns.look.value));
 
-async function copyRows(form: CopyForm): Promise<void> {
-  const { from, to } = lines.value?.selection() ?? { from: 0, to: 0 };
+const selection = () => lines.value?.selection() ?? { from: 0, to: 0 };
+
+async function copyRows(form: CopyForm, rows: readonly R[], wanted = rows.length): Promise<void> {
+  const cells = rows.map((row) => shown.value.map(({ id }) => cellOf(row, id)));
+  const text = copied(form, { columns: shown.value, rows: cells });
+  const named = { n: formatNumber(rows.length), of: formatNumber(wanted) };
+  await copyAnnounced(
+    text,
+    t(rows.length === wanted ? 'ui.rows.copied' : 'ui.rows.copiedSome', named, rows.length),
+  );
+}
+
+async function copySelected(form: CopyForm): Promise<void> {
+  const { from, to } = selection();
   try {
-    const rows = await list.read(from, Math.min(to, from + MOST_COPIED));
-    const cells = rows.map((row) => shown.value.map(({ id }) => cellOf(row, id)));
-    const text = copied(form, { columns: shown.value, rows: cells });
-    const named = { n: formatNumber(rows.length), of: formatNumber(to - from) };
-    const isAll = rows.length === to - from;
-    await copyAnnounced(text, t(isAll ? 'ui.rows.copied' : 'ui.rows.copiedSome', named, rows.length));
+    await copyRows(form, await list.read(from, Math.min(to, from + MOST_COPIED)), to - from);
   } catch (error) {
     announceFailure(error);
   }
 }
 
-function copyMenu(index: number): readonly MenuItem[] {
-  const { from, to } = lines.value?.selection() ?? { from: 0, to: 0 };
+/** Copies the row that the menu was opened on, or all selected rows if it is one of them. */
+function copyMenu(index: number, row: R): readonly MenuItem[] {
+  const { from, to } = selection();
   const count = index >= from && index < to ? to - from : 1;
   return copyForms.map((form) => ({
     kind: 'item',
     id: `copy ${form}`,
     label: t(`ui.rows.${form}`, { n: formatNumber(count) }, count),
     icon: form === 'text' ? Copy : undefined,
-    run: () => void copyRows(form),
+    run: () => void (count === 1 ? copyRows(form, [row]) : copySelected(form)),
   }));
 }
 const menu = useRowMenu(
@@ -93,7 +101,7 @@ const menu = useRowMenu(
   (index) => {
     const row = list.peek(index);
     if (row === undefined) return null;
-    const copies = copyMenu(index);
+    const copies = copyMenu(index, row);
     return () => {
       const own = menuOf(row);
       return [...own, ...(own.length > 0 ? [{ kind: 'separator' } as const] : []), ...copies];
@@ -104,11 +112,11 @@ const menu = useRowMenu(
 
 /** Copying selected text works as everywhere. */
 function onCopy(event: ClipboardEvent): void {
-  const { from, to } = lines.value?.selection() ?? { from: 0, to: 0 };
+  const { from, to } = selection();
   if (String(document.getSelection()) !== '' || to === from) return;
   event.preventDefault();
   const row = list.peek(from);
-  if (to - from > 1) void copyRows('text');
+  if (to - from > 1) void copySelected('text');
   else if (row !== undefined) copyRow(row);
 }
 

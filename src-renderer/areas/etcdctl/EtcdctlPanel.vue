@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { FunnelX, SquareChevronRight } from '@lucide/vue';
 import type { CommandQuery, CommandRow } from '@shared/contract/etcdctl';
-import { computed, ref, useTemplateRef } from 'vue';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useList } from '../../rpc/list';
@@ -33,6 +33,8 @@ const list = useList<CommandQuery, CommandRow>(
 );
 const { length, dropped, version, error } = list;
 const active = ref<number | null>(null);
+// With another filter, its index belongs to another command.
+watch(query, () => (active.value = null));
 const columns = useCommandColumns();
 const toolbar = useTemplateRef<{ readonly focusSearch: () => void }>('toolbar');
 

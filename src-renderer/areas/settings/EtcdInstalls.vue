@@ -6,6 +6,7 @@ import { t } from '../../i18n/text';
 import { failureSentence } from '../../i18n/failure-text';
 import { useColumns } from '../../lists/columns';
 import { useHeldList } from '../../lists/held-list';
+import { useFollowedRow } from '../../lists/followed-row';
 import ListView from '../../lists/ListView.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import type { MenuItem } from '../../ui/overlays/menu';
@@ -44,6 +45,7 @@ const cellOf = (install: EtcdInstall, column: InstallColumn) =>
   installCell(install, column, toolchain.state?.preferred ?? null);
 const columns = useColumns('installs', columnsOfInstalls);
 const list = useHeldList(() => toolchain.installs, columns, cellOf);
+const active = useFollowedRow(list, ({ path }) => path);
 
 const copyPath = ({ path }: EtcdInstall) => copyAnnounced(path, t('toolchain.pathCopied'));
 const menuOf = (install: EtcdInstall): readonly MenuItem[] => [
@@ -108,6 +110,7 @@ async function remove(): Promise<void> {
         :style="{ height: `${TITLES + ROW * Math.min(toolchain.installs.length, MOST_SHOWN)}px` }"
       >
         <ListView
+          v-model:active="active"
           :list="list"
           role="grid"
           :label="t('toolchain.installed')"

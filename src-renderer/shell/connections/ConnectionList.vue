@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { ArrowRight, SearchX } from '@lucide/vue';
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import { isSameConnection } from '../../connection/choice';
+import { isSameConnection, nameOf } from '../../connection/choice';
 import { type Connection, useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { useColumns } from '../../lists/columns';
 import { useHeldList } from '../../lists/held-list';
+import { useFollowedRow } from '../../lists/followed-row';
 import ListView from '../../lists/ListView.vue';
 import { useAreas } from '../../navigation/area';
 import { showConnection } from '../../navigation/show-connection';
@@ -44,8 +45,8 @@ const cellOf = (each: Connection, column: ConnectionColumn) =>
   connectionCell(each, column, { state: stateOf(each), version: versionOf(each) });
 const columns = useColumns('connections', columnsOfConnections);
 const list = useHeldList(() => found.value, columns, cellOf);
-const active = ref<number | null>(0);
-watch(search, () => (active.value = 0));
+const active = useFollowedRow(list, (each) => nameOf(each.ref));
+watch(search, () => (active.value ??= 0), { immediate: true, flush: 'post' });
 /** The row that the buttons are about. */
 const chosen = computed(() => (active.value === null ? undefined : list.peek(active.value)) ?? null);
 const field = useTemplateRef<{ readonly focus: () => void }>('field');

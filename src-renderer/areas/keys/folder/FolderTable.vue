@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { Folder, FolderKey, KeyRound } from '@lucide/vue';
+import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed, watch } from 'vue';
 import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
+import { useFollowedRow } from '../../../lists/followed-row';
 import ListView from '../../../lists/ListView.vue';
 import { useAreas } from '../../../navigation/area';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -48,6 +50,7 @@ const columns = useFolderColumns(
   () => hasLeases.value,
 );
 const list = useFolderRows(connection, { tree, path }, () => sort.value, glances);
+const active = useFollowedRow(list, ({ row }) => toText(row.path));
 watch(
   () => list.length.value > 0,
   (hasRows) => emit('filled', hasRows),
@@ -85,6 +88,7 @@ function open(index: number): void {
     <FolderFields v-model="fields" />
     <UiFailure v-if="error" class="mx-3 mb-2" :error="error" />
     <ListView
+      v-model:active="active"
       class="border-t border-line"
       :list="list"
       :label="t('keys.folder.list')"

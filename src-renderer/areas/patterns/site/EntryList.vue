@@ -6,6 +6,7 @@ import { useActions } from '../../../actions/use-actions';
 import { t } from '../../../i18n/text';
 import { useColumns } from '../../../lists/columns';
 import { useHeldList } from '../../../lists/held-list';
+import { useFollowedRow } from '../../../lists/followed-row';
 import ListView from '../../../lists/ListView.vue';
 import { openPlace } from '../../../navigation/open-place';
 import { copyAnnounced } from '../../../words/announce';
@@ -57,6 +58,7 @@ const texts: Readonly<Record<Id, (entry: SiteEntry) => string>> = {
 };
 const cellOf = (entry: SiteEntry, id: Id) => ({ text: texts[id](entry) });
 const list = useHeldList(() => state.entries, columns, cellOf);
+const active = useFollowedRow(list, keyOf);
 
 const openKey = (entry?: SiteEntry) =>
   entry && openPlace({ area: 'keys', connection: null, parts: { key: keyOf(entry) } });
@@ -75,6 +77,7 @@ const actions = useActions<SiteEntry>('patterns', [
 
 <template>
   <ListView
+    v-model:active="active"
     :list="list"
     :label="t(`patterns.name.${site.pattern}`)"
     :columns="columns"

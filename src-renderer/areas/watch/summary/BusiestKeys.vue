@@ -6,6 +6,7 @@ import { t } from '../../../i18n/text';
 import { useColumns } from '../../../lists/columns';
 import type { CopiedCell } from '../../../lists/copies';
 import { useHeldList } from '../../../lists/held-list';
+import { useFollowedRow } from '../../../lists/followed-row';
 import ListView from '../../../lists/ListView.vue';
 import type { MenuItem } from '../../../ui/overlays/menu';
 import KeyText from '../../../values/KeyText.vue';
@@ -33,6 +34,7 @@ function cellOf(row: Row, column: keyof Row): CopiedCell {
   return column === 'key' ? { text: keyText(row) } : { text: formatNumber(row[column]), value: row[column] };
 }
 const list = useHeldList(() => rows, columns, cellOf);
+const active = useFollowedRow(list, keyText);
 
 function show(row: Row | undefined): void {
   if (row) filter.showKey(row.key);
@@ -45,6 +47,7 @@ const copy = (row: Row) => copyAnnounced(keyText(row), t('watch.details.keyCopie
 
 <template>
   <ListView
+    v-model:active="active"
     :list="list"
     :label="t('watch.summary.busiest')"
     :columns="columns"
