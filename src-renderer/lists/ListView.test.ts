@@ -7,7 +7,6 @@ import { fakeEngine } from '../rpc/fake-engine.fixture';
 import { fakeLive } from '../rpc/fake-live.fixture';
 import type { copyText } from '../ui/clipboard';
 import { toasts } from '../ui/overlays/toast';
-import UiContextMenu from '../ui/overlays/UiContextMenu.vue';
 import { useColumns } from './columns';
 import ListView from './ListView.vue';
 
@@ -109,10 +108,10 @@ it('a menu copies its own row, not the selected one', async () => {
   const { view, press } = show();
   await press('Home');
   await view.get('[data-index="1"]').trigger('contextmenu');
-  const [first] = view.findAllComponents(UiContextMenu).at(-1)?.props('items') ?? [];
-  if (first?.kind === 'item') first.run();
   await flushPromises();
-  expect(clipboard).toHaveBeenCalledWith('Name    Letters\nbanana        6');
+  document.querySelector<HTMLElement>('[role=menuitem]')?.click();
+  await flushPromises();
+  await expect.poll(() => clipboard.mock.calls).toEqual([['Name    Letters\nbanana        6']]);
 });
 
 it('Ctrl+A selects all rows, and an arrow key one again', async () => {

@@ -1,4 +1,4 @@
-import { type ChannelCredentials, type ClientOptions, logVerbosity, setLogVerbosity } from '@grpc/grpc-js';
+import type { ChannelCredentials, ClientOptions } from '@grpc/grpc-js';
 import { ANSWER_MIB } from '../limits';
 import { serverNameOf } from '../tls/server-name';
 
@@ -25,11 +25,6 @@ export const grpcOptions: ClientOptions = {
   'grpc.service_config_disable_resolution': 1,
   'grpc.enable_channelz': 0,
 };
-
-/** A server could make gRPC fill the standard error, and failed calls report the same. GRPC_VERBOSITY turns the log back on. */
-export function silenceGrpc(): void {
-  if (!process.env['GRPC_VERBOSITY']) setLogVerbosity(logVerbosity.NONE);
-}
 
 /** gRPC sends even an IP address as the TLS server name, and has no option to turn that off. */
 export function withValidServerName(secure: ChannelCredentials): ChannelCredentials {

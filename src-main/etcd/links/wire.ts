@@ -10,7 +10,15 @@ import type {
 } from '@bufbuild/protobuf';
 import { isMessage, toBinary } from '@bufbuild/protobuf';
 import type { ClientDuplexStream, ClientOptions, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
-import { Client, connectivityState, credentials, Metadata, status } from '@grpc/grpc-js';
+import {
+  Client,
+  connectivityState,
+  credentials,
+  logVerbosity,
+  Metadata,
+  setLogVerbosity,
+  status,
+} from '@grpc/grpc-js';
 import { asBuffer } from '../../base/memory/buffer';
 import { Backoff } from '../../base/pace/backoff';
 import { inTurn } from '../../base/pace/turns';
@@ -28,7 +36,7 @@ import type { Security } from '../tls/security';
 import { answerOf } from './answer';
 import { boundAnswers, MOST_BYTES } from './bounded-answers';
 import { detourTo } from './detour';
-import { grpcOptions, silenceGrpc, withValidServerName } from './grpc-options';
+import { grpcOptions, withValidServerName } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, freeFailedDials, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
@@ -44,7 +52,8 @@ limitDials();
 freeFailedDials();
 meterConnections();
 closeRefusedTunnels();
-silenceGrpc();
+// A server could make gRPC fill the standard error, and failed calls report the same.
+if (!process.env['GRPC_VERBOSITY']) setLogVerbosity(logVerbosity.NONE);
 
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
 export interface WireOptions {

@@ -77,7 +77,7 @@ const HAS_DIGIT = /^(?![-+]?[._]*(?:[eE]|$))/;
 function kubectlTags(tags: Tags): Tags {
   return tags.flatMap((each): Tags => {
     if (typeof each !== 'object' || each.format === 'TIME') return [];
-    if (each.tag.endsWith(':float') && 'test' in each && each.test)
+    if (each.tag.endsWith(':float') && !each.collection && each.test)
       return [{ ...each, test: new RegExp(HAS_DIGIT.source + each.test.source) }];
     return /:(map|seq|str|null|bool|int)$/.test(each.tag) ? [each] : [];
   });
