@@ -83,7 +83,7 @@ function show() {
     await listbox.trigger('copy');
     await flushPromises();
   };
-  return { view, listbox, press, copy, copyRow, typed };
+  return { view, list, listbox, press, copy, copyRow, typed };
 }
 
 it('a single row is copied as its list says', async () => {
@@ -101,7 +101,7 @@ it('several rows are copied as text, those that are not loaded, too', async () =
   expect(clipboard).toHaveBeenCalledWith(
     'Name    Letters\napple         5\nbanana        6\ncherry        6',
   );
-  expect(toasts.value.at(-1)?.title).toBe('3 rows copied');
+  expect(toasts.value.at(-1)?.title).toBe('3 rows copied as shown');
 });
 
 it('a menu copies its own row, not the selected one', async () => {
@@ -112,6 +112,26 @@ it('a menu copies its own row, not the selected one', async () => {
   document.querySelector<HTMLElement>('[role=menuitem]')?.click();
   await flushPromises();
   await expect.poll(() => clipboard.mock.calls).toEqual([['Name    Letters\nbanana        6']]);
+});
+
+it('a menu copies nothing when a deleted row has ended its selection', async () => {
+  const { view, list, press } = show();
+  await press('Home', 'ArrowDown');
+  await view.get('[data-index="1"]').trigger('contextmenu');
+  list.length.value--;
+  await flushPromises();
+  document.querySelector<HTMLElement>('[role=menuitem]')?.click();
+  await expect.poll(() => toasts.value.at(-1)?.title).toContain('the list changed');
+  expect(clipboard).not.toHaveBeenCalled();
+});
+
+it('rows that were selected with Shift and a click are copied, not their text', async () => {
+  const { view, listbox, press, copy } = show();
+  await press('Home');
+  document.getSelection()?.selectAllChildren(listbox.element);
+  await view.get('[data-index="1"]').trigger('click', { shiftKey: true });
+  await copy();
+  expect(toasts.value.at(-1)?.title).toBe('2 rows copied as shown');
 });
 
 it('Ctrl+A selects all rows, and an arrow key one again', async () => {

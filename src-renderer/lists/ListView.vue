@@ -9,6 +9,7 @@ import { useRowMenu } from '../ui/list/row-menu';
 import UiListHeader from '../ui/list/UiListHeader.vue';
 import UiVirtualList from '../ui/list/UiVirtualList.vue';
 import type { MenuItem } from '../ui/overlays/menu';
+import { showToast } from '../ui/overlays/toast';
 import UiContextMenu from '../ui/overlays/UiContextMenu.vue';
 import { announceFailure, copyAnnounced } from '../words/announce';
 import { formatNumber } from '../words/format';
@@ -75,8 +76,7 @@ async function copyRows(form: CopyForm, rows: readonly R[], wanted = rows.length
   );
 }
 
-async function copySelected(form: CopyForm): Promise<void> {
-  const { from, to } = selection();
+async function copyRange(form: CopyForm, from: number, to: number): Promise<void> {
   try {
     await copyRows(form, await list.read(from, Math.min(to, from + MOST_COPIED)), to - from);
   } catch (error) {
@@ -88,12 +88,18 @@ async function copySelected(form: CopyForm): Promise<void> {
 function copyMenu(index: number, row: R): readonly MenuItem[] {
   const { from, to } = selection();
   const count = index >= from && index < to ? to - from : 1;
+  function copy(form: CopyForm): void {
+    const now = selection();
+    if (count === 1) void copyRows(form, [row]);
+    else if (now.to - now.from === count) void copyRange(form, now.from, now.to);
+    else showToast({ tone: 'warn', title: t('ui.rows.moved') });
+  }
   return copyForms.map((form) => ({
     kind: 'item',
     id: `copy ${form}`,
     label: t(`ui.rows.${form}`, { n: formatNumber(count) }, count),
     icon: form === 'text' ? Copy : undefined,
-    run: () => void (count === 1 ? copyRows(form, [row]) : copySelected(form)),
+    run: () => copy(form),
   }));
 }
 const menu = useRowMenu(
@@ -116,7 +122,7 @@ function onCopy(event: ClipboardEvent): void {
   if (String(document.getSelection()) !== '' || to === from) return;
   event.preventDefault();
   const row = list.peek(from);
-  if (to - from > 1) void copySelected('text');
+  if (to - from > 1) void copyRange('text', from, to);
   else if (row !== undefined) copyRow(row);
 }
 

@@ -52,7 +52,8 @@ export default {
     text: 'Copy row as text | Copy {n} rows as text',
     csv: 'Copy row as CSV | Copy {n} rows as CSV',
     json: 'Copy row as JSON | Copy {n} rows as JSON',
-    copied: 'Row copied | {n} rows copied',
+    copied: 'Row copied as shown | {n} rows copied as shown',
+    moved: 'Nothing was copied, because the list changed. Select the rows again.',
     copiedSome: 'One row copied, of {of} | {n} rows copied, of {of}',
   },
   diff: {

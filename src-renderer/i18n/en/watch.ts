@@ -289,6 +289,7 @@ export default {
     copyValue: 'Copy value',
     show: 'Show details',
     keyCopied: 'Key copied',
+    keyCopiedAsShown: 'Key copied as shown, with escapes or shortened',
     valueCopied: 'Value copied',
     copyKey: 'Copy key',
     copied: 'Copied',

@@ -177,7 +177,11 @@ function isOnButton({ target }: Event): boolean {
 
 function onClick(event: MouseEvent): void {
   const row = rowIndexOf(event);
-  if (row !== null) activate(row, extending(event));
+  if (row === null) return;
+  const from = extending(event);
+  // Shift also makes the browser select text, which Ctrl+C would copy in place of the rows.
+  if (from !== null && from !== row) document.getSelection()?.removeAllRanges();
+  activate(row, from);
 }
 
 function onDblclick(event: MouseEvent): void {
@@ -195,8 +199,10 @@ defineExpose({ reveal, selection: () => selected.value });
 
 watch(
   () => [length, dropped] as const,
-  ([, out], [, before]) => {
+  ([, out], [lengthBefore, before]) => {
     const gone = Math.max(0, out - before);
+    // When rows are deleted, others move into the selection.
+    if (length + gone < lengthBefore) anchor.value = null;
     const last = length - 1;
     const [at, from] = [active.value, anchor.value];
     // An owner takes another active row for the user's choice.
