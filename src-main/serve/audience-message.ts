@@ -6,7 +6,7 @@ import type { Gate } from './unanswered';
 /** The RPC library's type of a message that ends a call. */
 const ABORT = 4;
 
-/** Its type of a regular expression in an input. One of 4 kB can take seconds to compile. */
+/** The library's tag for a regular expression. One of 4 kB can take seconds to compile. */
 const REGEXP = 5;
 
 /** How many messages of one socket may wait for their turn. A window has up to 20 calls, and can abort each. */

@@ -37,7 +37,7 @@ function hasBody(headers: IncomingHttpHeaders): boolean {
   return 'transfer-encoding' in headers || Number(headers['content-length']) > 0;
 }
 
-/** Node's limit on headers does not count blanks and empty lines, and its parser tells nobody of them. */
+/** Node's limit on headers does not count blanks and empty lines, and its parser skips them silently. */
 function limitHeads(server: Server): void {
   const heads = new WeakMap<Socket, { from: number; readonly timer: NodeJS.Timeout }>();
   server.on('connection', (socket: Socket) => {

@@ -52,7 +52,7 @@ limitDials();
 freeFailedDials();
 meterConnections();
 closeRefusedTunnels();
-// A server could make gRPC fill the standard error, and failed calls report the same.
+// A server could make gRPC flood stderr. Failed calls report their own errors.
 if (!process.env['GRPC_VERBOSITY']) setLogVerbosity(logVerbosity.NONE);
 
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */

@@ -32,7 +32,7 @@ export async function joinInTurn(
   if (taken) throw taken;
 }
 
-/** Starts the nodes that have data together, since any of them may have a vote by now. Then those that are to join them. */
+/** Starts the nodes that have data together, since any of them may have a vote by now. New nodes then join one by one. */
 export async function startAll(
   nodes: readonly LocalNode[],
   start: (nodes: readonly LocalNode[]) => Promise<void>,

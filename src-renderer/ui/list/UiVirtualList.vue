@@ -205,7 +205,7 @@ watch(
     if (length + gone < lengthBefore) anchor.value = null;
     const last = length - 1;
     const [at, from] = [active.value, anchor.value];
-    // An owner takes another active row for the user's choice.
+    // No other row takes its place, or the owner would think that the user chose it.
     const isGone = at !== null && (at < gone || at - gone > last);
     if (isGone) activate(null);
     else if (at !== null && gone > 0)
