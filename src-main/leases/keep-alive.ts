@@ -2,12 +2,11 @@ import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { KeepAliveState } from '@shared/contract/leases';
 import { causeText, Failure, failureOf } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
-import { pause } from '../base/live';
 import { Backoff, refusedWait } from '../base/pace/backoff';
+import { rest } from '../base/pace/rest';
 import type { Log } from '../base/log';
 import { renewUntilAnswered } from '../etcd/calls/lease';
 import { hexId } from '../etcd/ids';
-import { type LinkedAbort, linkedAbort } from '../etcd/signals';
 import type { Asked } from './expiry';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
@@ -37,16 +36,11 @@ export interface KeepAliveOptions {
 export class KeepAlive implements Disposable {
   readonly #options: KeepAliveOptions;
   readonly #end = new AbortController();
-  readonly #listening: readonly Disposable[];
   #state: KeepAliveState;
-  #wait: LinkedAbort | null = null;
 
   constructor(options: KeepAliveOptions) {
     this.#options = options;
     this.#state = { kind: 'kept', renewedAt: now() };
-    // A new password may save the lease, and another history should end it now, not minutes later.
-    const wake = () => this.#wait?.abort();
-    this.#listening = [options.source.onReconnect(wake), options.source.onOtherHistory(wake)];
     void this.#keep(options.ttl, this.#end.signal);
   }
 
@@ -56,7 +50,6 @@ export class KeepAlive implements Disposable {
 
   dispose(): void {
     this.#end.abort();
-    for (const each of this.#listening) void each.dispose();
   }
 
   async #keep(granted: number, signal: AbortSignal): Promise<void> {
@@ -106,10 +99,15 @@ export class KeepAlive implements Disposable {
     }
   }
 
-  async #pause(ms: number): Promise<void> {
-    this.#wait = linkedAbort(this.#end.signal);
-    await pause(ms, this.#wait.signal);
-    void this.#wait.dispose();
+  /** A new password may save the lease, and another history should end it now, not minutes later. */
+  #pause(ms: number): Promise<void> {
+    const { source } = this.#options;
+    return rest(
+      ms,
+      this.#end.signal,
+      (wake) => source.onReconnect(wake),
+      (wake) => source.onOtherHistory(wake),
+    );
   }
 
   #set(state: KeepAliveState): void {

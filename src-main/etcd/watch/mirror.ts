@@ -5,15 +5,14 @@ import type { KeyRange } from '@shared/contract/keys';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
-import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import { Backoff, refusedWait, restAfter } from '../../base/pace/backoff';
+import { rest } from '../../base/pace/rest';
 import { readSmallRange } from '../calls/small-range';
 import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
 import type { CallOptions } from '../links/channel';
 import type { EtcdClient } from '../links/client';
-import { linkedAbort } from '../signals';
 import { WatchSession } from './watch';
 import { checkHistory } from './watch-start';
 
@@ -127,17 +126,9 @@ export class Mirror implements Disposable {
       const code = this.failure?.code;
       const restMs =
         code === 'PREFIX_TOO_LARGE' ? Math.min(restAfter(performance.now() - startedAt), LONGEST_REST_MS) : 0;
-      await this.#rest(code && isLasting(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next());
+      const waitMs = code && isLasting(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next();
+      await rest(waitMs, signal, (wake) => this.#client.onReconnect(wake));
     }
-  }
-
-  /** Ends early when the connection gets new settings, such as a password. */
-  async #rest(ms: number): Promise<void> {
-    const wait = linkedAbort(this.#ended.signal);
-    const reconnects = this.#client.onReconnect(() => wait.abort());
-    await pause(ms, wait.signal);
-    void reconnects.dispose();
-    void wait.dispose();
   }
 
   /** Resolves when the range must be listed again. */
@@ -151,13 +142,13 @@ export class Mirror implements Disposable {
         resolve();
       };
       // A batch can end in the middle of a revision.
-      let rest: Event[] = [];
+      let partial: Event[] = [];
       const events = (batch: readonly Event[]) => {
-        const all = [...rest, ...batch];
+        const all = [...partial, ...batch];
         const whole = all.filter(({ kv }) => (kv?.modRevision ?? 0n) <= (session.revision ?? 0n));
-        rest = all.slice(whole.length);
-        const restBytes = rest.reduce((sum, { kv }) => sum + sizeOf(kv), 0);
-        if (isOver || !this.#apply(whole) || isTooMuch(rest.length, restBytes)) end();
+        partial = all.slice(whole.length);
+        const partialBytes = partial.reduce((sum, { kv }) => sum + sizeOf(kv), 0);
+        if (isOver || !this.#apply(whole) || isTooMuch(partial.length, partialBytes)) end();
         else this.#listeners.tell();
       };
       const reconnects = this.#client.onReconnect(end);

@@ -2,10 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied } from '@shared/contract/base/refusals';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
+import { rest, type Waker } from '../../base/pace/rest';
 import { causeText, type Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
-import { aborted, LiveValue, pause } from '../../base/live';
+import { LiveValue, pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import { asFailure } from '../failures';
 import { type Event, Event_EventType } from '../gen/mvcc_pb';
@@ -13,7 +14,6 @@ import type { WatchCreateRequest_FilterType } from '../gen/watch_pb';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
 import type { Landmark, WentBack } from '../links/lineage';
-import { linkedAbort } from '../signals';
 import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
 import { ownEnd } from './own-range';
@@ -182,20 +182,15 @@ export class WatchSession implements Disposable {
   }
 
   /** Resolves when a refused watch may be tried again: when the client reconnects, or after `waitMs`. Each try costs one refused call. */
-  async #mended(waitMs: number | null): Promise<void> {
-    const wait = linkedAbort(this.#ended.signal);
-    const reconnects = this.#client.onReconnect(() => {
-      this.#state.value = { kind: 'connecting', failure: null };
-      wait.abort();
-    });
+  #mended(waitMs: number | null): Promise<void> {
+    const reconnects: Waker = (wake) =>
+      this.#client.onReconnect(() => {
+        this.#state.value = { kind: 'connecting', failure: null };
+        wake();
+      });
     // Another history may have other users and roles.
-    const histories = this.#client.lineage.onWentBack(() => {
-      if (waitMs !== null) wait.abort();
-    });
-    await (waitMs === null ? aborted(wait.signal) : pause(waitMs, wait.signal));
-    void reconnects.dispose();
-    void histories.dispose();
-    void wait.dispose();
+    const histories: Waker = (wake) => this.#client.lineage.onWentBack(wake);
+    return rest(waitMs, this.#ended.signal, reconnects, ...(waitMs === null ? [] : [histories]));
   }
 
   /** Watches at one member until that ends. Without a failure, the watch restarts at once. */
