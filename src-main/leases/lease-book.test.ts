@@ -210,6 +210,14 @@ it('while nobody answers what is known stays, few calls are made, and it is said
   expect(book.phase.value).toEqual({ kind: 'live' });
 });
 
+it('listings that take long and end in an error use a tenth of the time', async () => {
+  source.latencyMs = 2000;
+  source.failure = new Failure('ETCD_ERROR', { endpoint: 'x', code: 'INTERNAL', message: 'no' });
+  open();
+  await pass(60_000);
+  expect(source.listed).toBeLessThanOrEqual(7);
+});
+
 it('while etcd lists leases but cannot tell their time, it is asked a few times a second at most', async () => {
   for (let id = 1n; id <= 200n; id++) source.add(id, 600);
   open();

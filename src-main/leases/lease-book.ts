@@ -14,7 +14,7 @@ import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
 import { KeyCounter } from './key-counter';
 import { failureOf } from '../base/failure';
-import { listWait, nextAsk, nextAskAmong } from './schedule';
+import { listWait, mayHaveCost, nextAsk, nextAskAmong } from './schedule';
 import { AskQueue } from './ask-queue';
 import type { LeaseListing } from './listing';
 import type { LeaseSource } from './source';
@@ -197,8 +197,7 @@ export class LeaseBook implements Disposable {
         this.#listed();
       } catch (error) {
         if (isAborted(signal)) return;
-        // An answer that is of no use costs as much as a good one.
-        if (failureOf(error).code === 'ANSWER_UNREADABLE') took = this.#clock() - askedAt;
+        if (mayHaveCost(failureOf(error).code)) took = this.#clock() - askedAt;
         this.#untold = null;
         this.#failed(error);
       }
