@@ -2,16 +2,20 @@ import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { MembersState } from '@shared/contract/members';
+import { runCommand } from '../../../actions/commands';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import type { useMembers } from '../../../members/members';
 import { viewNodes } from '../../../members/nodes';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
+import type { copyText } from '../../../ui/clipboard';
 import MemberTable from './MemberTable.vue';
 import { sampleCluster, sampleMembers, sampleRow, sampleStatus, unreachable } from '../../../members/sample';
 
 const members: StorePart<typeof useMembers, 'state' | 'refresh'> = { state: null, refresh: vi.fn() };
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+const clipboard = vi.hoisted(() => vi.fn<typeof copyText>());
+vi.mock('../../../ui/clipboard', () => ({ copyText: clipboard }));
 vi.mock('../../../members/members', () => ({ useMembers: () => members }));
 
 const settings = fakeLive(fakeEngine.settings.watch);
@@ -65,6 +69,17 @@ describe('the member table', () => {
     const wrapper = table(sampleMembers([sampleRow(0, { status }), sampleRow(1)]));
     const old = wrapper.findAll('tbody [aria-label="since etcd 3.6"]');
     expect(old.map((cell) => cell.text())).toEqual(['-', '-']);
+  });
+
+  it('copies what a server cannot report as an empty CSV field', async () => {
+    const status = sampleStatus(0, { storageVersion: null, dbSizeQuota: null, downgrade: null });
+    table(sampleMembers([sampleRow(0, { status }), sampleRow(1)]));
+    runCommand('members.copyCsv');
+    await flushPromises();
+    const [titles = [], first = []] = (clipboard.mock.lastCall?.[0] ?? '')
+      .split('\r\n')
+      .map((line) => line.split(','));
+    expect(first[titles.indexOf('Quota')]).toBe('');
   });
 
   it('leaves out the columns that no member is new enough for', () => {

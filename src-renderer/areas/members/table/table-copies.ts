@@ -32,8 +32,9 @@ export function useTableCopies(table: () => Table): { readonly menu: ComputedRef
     const rows = entries.map((entry) =>
       columns.map(({ id }) => {
         const cell = cellOf(id, entry);
-        const value = cell.kind === 'text' ? cell.value : undefined;
-        return { text: cellText(cell), ...(value === undefined ? {} : { value }) };
+        const text = cellText(cell);
+        if (cell.kind === 'text') return { text, value: cell.value ?? text };
+        return cell.kind === 'flag' ? { text } : { text, value: null };
       }),
     );
     return copied(form, { columns, rows });
