@@ -7,10 +7,10 @@ import { computed } from 'vue';
  */
 const { text } = defineProps<{ text: string }>();
 
-/** The port, the four characters before it and what follows are always shown. */
+/** The tail is the port, the four characters before it and what follows. It is cut only to leave room for the ellipsis. */
 const parts = computed(() => {
   const [tail] = /.{0,4}:\d{1,5}(?=$|[\s,)]).*$/.exec(text) ?? [];
-  return tail === undefined || tail.length === text.length
+  return tail === undefined || text.length - tail.length < 4
     ? { head: text, tail: '' }
     : { head: text.slice(0, -tail.length), tail };
 });
@@ -20,6 +20,8 @@ const parts = computed(() => {
   <span v-if="parts.tail === ''" class="truncate">{{ text }}</span>
   <span v-else class="inline-flex max-w-full min-w-0" :title="text"
     ><span class="truncate">{{ parts.head }}</span
-    ><span class="shrink-0">{{ parts.tail }}</span></span
+    ><span class="flex max-w-[calc(100%-1.7em)] shrink-0 justify-end overflow-hidden whitespace-pre">{{
+      parts.tail
+    }}</span></span
   >
 </template>
