@@ -2,9 +2,8 @@ import type { CommandRow } from '@shared/contract/etcdctl';
 import { t } from '../../i18n/text';
 import { engine, engineInfo } from '../../rpc/engine';
 import { useDock } from '../../navigation/dock';
-import { copyText } from '../../ui/clipboard';
 import { showToast } from '../../ui/overlays/toast';
-import { announceFailure } from '../../words/announce';
+import { announceFailure, copyAnnounced } from '../../words/announce';
 import { typeIntoTerminal } from '../../navigation/terminal-input';
 import { fitsLine, MAX_LINE_BYTES } from '../../navigation/terminal-line';
 
@@ -26,11 +25,7 @@ export function useCommand() {
 
   async function copy(row: CommandRow): Promise<void> {
     const line = await lineOf(row);
-    if (line === null) return;
-    const done = await copyText(line);
-    showToast(
-      done ? { tone: 'ok', title: t('etcdctl.copied') } : { tone: 'warn', title: t('ui.copyFailed') },
-    );
+    if (line !== null) await copyAnnounced(line, t('etcdctl.copied'));
   }
 
   /** Why it cannot be typed into a terminal, in words; null when it can. */

@@ -4,8 +4,7 @@ import type { LogRow } from '@shared/contract/logs';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { formatClockMs } from '../../words/format';
-import { copyText } from '../../ui/clipboard';
-import { showToast } from '../../ui/overlays/toast';
+import { copyAnnounced } from '../../words/announce';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import { levelClass } from './level';
 import { asJson, prettyValue } from './line';
@@ -18,14 +17,7 @@ const fields = computed(() => row.fields.map(({ name, value }) => ({ name, value
 /** To the microsecond, as etcd wrote it. */
 const utc = computed(() => row.at?.replace('T', ' ').replace('Z', '') ?? null);
 
-async function copy(): Promise<void> {
-  const copied = await copyText(asJson(row));
-  showToast(
-    copied
-      ? { tone: 'ok', title: t('logs.details.copied') }
-      : { tone: 'warn', title: t('logs.details.copyFailed') },
-  );
-}
+const copy = () => copyAnnounced(asJson(row), t('logs.details.copied'));
 </script>
 
 <template>

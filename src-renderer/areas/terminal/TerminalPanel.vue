@@ -5,8 +5,7 @@ import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import { engineInfo } from '../../rpc/engine';
 import { registerCommands } from '../../actions/commands';
-import { copyText } from '../../ui/clipboard';
-import { showToast } from '../../ui/overlays/toast';
+import { copyAnnounced } from '../../words/announce';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
@@ -124,11 +123,7 @@ async function copyAll(): Promise<void> {
   if (!current.value) return;
   const { text } = (await terminals.view(current.value)).screen;
   const n = text.split('\n').length;
-  showToast(
-    (await copyText(text))
-      ? { tone: 'ok', title: t('terminal.copied', { n: formatNumber(n) }, n) }
-      : { tone: 'warn', title: t('ui.copyFailed') },
-  );
+  await copyAnnounced(text, t('terminal.copied', { n: formatNumber(n) }, n));
 }
 registerCommands(() => [
   {

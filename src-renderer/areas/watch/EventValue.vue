@@ -4,8 +4,6 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { WatchEvent } from '@shared/contract/watch';
 import { computed, shallowRef } from 'vue';
 import { t } from '../../i18n/text';
-import { copyText } from '../../ui/clipboard';
-import { showToast } from '../../ui/overlays/toast';
 import UiCodeEditor from '../../ui/UiCodeEditor.vue';
 import UiDiff from '../../ui/UiDiff.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -15,7 +13,7 @@ import { autoMode, showValue, type ValueMode } from '../../values/value-mode';
 import { AUTOMATIC, type Route, useDecoded } from '../../values/decoded';
 import { stoppedText } from '../../values/stopped-text';
 import { maskedText } from '../../values/masked';
-import { copiedKey } from '../../values/key-text';
+import { copyValue, copyWholeKey } from '../../values/copy';
 
 /** The value of a change: the new value, as a diff or in full; for a deletion, the deleted value. Hex shows the stored bytes, and the other views what they decode to. */
 const { connection, event, withPrevious } = defineProps<{
@@ -98,19 +96,6 @@ const steps = computed(() =>
   (mode.value === 'hex' ? [] : (latest.value?.steps ?? [])).map((name) => t(`values.formats.${name}`)),
 );
 const title = computed(() => t(`watch.details.valueOf.${event.change}`));
-
-function copyKey(): Promise<void> {
-  const { text: key, as } = copiedKey(event.key);
-  return copyAs(key, as === 'key' ? t('watch.details.keyCopied') : t('keys.key.copied.notation'));
-}
-function copy(bytes: Uint8Array): Promise<void> {
-  return copyAs(showValue(bytes, 'text').text, t('watch.details.copied'));
-}
-async function copyAs(copied: string, title: string): Promise<void> {
-  showToast(
-    (await copyText(copied)) ? { tone: 'ok', title } : { tone: 'warn', title: t('watch.details.copyFailed') },
-  );
-}
 </script>
 
 <template>
@@ -130,13 +115,18 @@ async function copyAs(copied: string, title: string): Promise<void> {
         :label="t('values.reveal')"
         @click="revealed = event"
       />
-      <UiIconButton :icon="KeyRound" size="sm" :label="t('watch.details.copyKey')" @click="copyKey" />
+      <UiIconButton
+        :icon="KeyRound"
+        size="sm"
+        :label="t('watch.details.copyKey')"
+        @click="copyWholeKey(event.key)"
+      />
       <UiIconButton
         v-if="value"
         :icon="Copy"
         size="sm"
         :label="t('watch.details.copyValue')"
-        @click="copy(value)"
+        @click="copyValue(value)"
       />
     </div>
     <p v-if="event.change !== 'created' && event.previous === null" class="px-3 py-1 text-sm text-ink-muted">

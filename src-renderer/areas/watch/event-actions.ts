@@ -8,9 +8,8 @@ import { useConnection } from '../../connection/current';
 import { openPlace } from '../../navigation/open-place';
 import { engine } from '../../rpc/engine';
 import { showToast } from '../../ui/overlays/toast';
-import { copiedKey } from '../../values/key-text';
-import { showValue } from '../../values/value-mode';
-import { announceFailure, copyAnnounced } from '../../words/announce';
+import { copyValue, copyWholeKey } from '../../values/copy';
+import { announceFailure } from '../../words/announce';
 
 /** The actions on a change in the log of `watch`. */
 export function useEventActions(watch: () => string, open: (row: EventRow) => void): Actions<EventRow> {
@@ -24,20 +23,12 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       announceFailure(error);
     }
   }
-  const copy = (row: EventRow, of: (event: WatchEvent) => string, copied: (event: WatchEvent) => string) =>
-    withWhole(row, (event) => copyAnnounced(of(event), copied(event)));
   const connection = useConnection();
   const openKey = (row: EventRow) =>
     withWhole(row, ({ key }) =>
       openPlace({ area: 'keys', connection: connection.ref, parts: { key: toText(key) } }),
     );
-  const keyCopied = ({ key }: WatchEvent) =>
-    t(copiedKey(key).as === 'key' ? 'watch.details.keyCopied' : 'keys.key.copied.notation');
-  const valueOf = ({ value, previous }: WatchEvent) => {
-    const bytes = value ?? previous?.value ?? new Uint8Array(0);
-    const text = showValue(bytes, 'text');
-    return text.as === 'exact' ? text.text : showValue(bytes, 'hex').text;
-  };
+  const valueOf = ({ value, previous }: WatchEvent) => value ?? previous?.value ?? new Uint8Array(0);
 
   const all: readonly Action<EventRow>[] = [
     {
@@ -59,7 +50,7 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       section: 'copy',
       title: () => t('watch.details.copyKey'),
       icon: Copy,
-      run: (row) => void copy(row, ({ key }) => copiedKey(key).text, keyCopied),
+      run: (row) => void withWhole(row, ({ key }) => copyWholeKey(key)),
     },
     {
       id: 'copyValue',
@@ -68,7 +59,7 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       icon: Copy,
       hindrance: ({ value, previous }) =>
         value === null && previous === null ? t('watch.details.noValue') : null,
-      run: (row) => void copy(row, valueOf, () => t('watch.details.valueCopied')),
+      run: (row) => void withWhole(row, (event) => copyValue(valueOf(event))),
     },
   ];
   return useActions('watch.event', all);

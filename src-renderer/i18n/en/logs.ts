@@ -35,7 +35,6 @@ export default {
     close: 'Close details',
     copy: 'Copy as JSON',
     copied: 'Line copied as JSON',
-    copyFailed: 'The system refused access to the clipboard',
     time: 'Time',
     utc: '{at} UTC',
     noTime: 'Not in the line',

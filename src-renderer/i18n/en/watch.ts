@@ -288,12 +288,9 @@ export default {
     empty: 'Empty value',
     copyValue: 'Copy value',
     show: 'Show details',
-    keyCopied: 'Key copied',
-    keyCopiedAsShown: 'Key copied as shown, with escapes or shortened',
-    valueCopied: 'Value copied',
+    keyCopiedInPart: 'Only the beginning of the key was copied',
     copyKey: 'Copy key',
     copied: 'Copied',
-    copyFailed: 'The system refused access to the clipboard',
   },
   command: {
     group: 'Watch',

@@ -1,42 +1,25 @@
-import { t, type TextKey } from '../../../i18n/text';
-import { copyText } from '../../../ui/clipboard';
+import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
+import { copyValue, copyWholeKey } from '../../../values/copy';
 import { copiedKey } from '../../../values/key-text';
+import { copyAnnounced } from '../../../words/announce';
 import type { Draft } from './drafts';
 import { tooLong } from './paths';
-import { isText, showValue } from '../../../values/value-mode';
 
-async function copyAs(text: string, done: TextKey): Promise<void> {
-  showToast(
-    (await copyText(text)) ? { tone: 'ok', title: t(done) } : { tone: 'warn', title: t('ui.copyFailed') },
-  );
-}
-
-/** Copies a key itself if it is text, otherwise in notation, and says which. */
+/** Copies a row's key, unless the row has only its beginning. */
 export async function copyKey(key: Uint8Array): Promise<void> {
   const hindrance = tooLong(key);
-  if (hindrance) {
-    showToast({ tone: 'warn', ...hindrance });
-    return;
-  }
-  const { text, as } = copiedKey(key);
-  await copyAs(text, as === 'key' ? 'keys.key.copied.key' : 'keys.key.copied.notation');
+  if (hindrance) showToast({ tone: 'warn', ...hindrance });
+  else await copyWholeKey(key);
 }
 
-/** Copies a folder's prefix the same way. */
+/** Copies a folder's prefix itself if it is text, otherwise in notation, and says which. */
 export function copyPrefix(prefix: Uint8Array): Promise<void> {
   const { text, as } = copiedKey(prefix);
-  return copyAs(text, as === 'key' ? 'keys.folder.copied' : 'keys.folder.copiedNotation');
-}
-
-/** Copies a value as text if it is text, otherwise as hex, and says which. */
-export function copyValue(value: Uint8Array): Promise<void> {
-  return isText(value)
-    ? copyAs(showValue(value, 'text').text, 'keys.key.copied.value')
-    : copyAs(showValue(value, 'hex').text, 'keys.key.copied.hex');
+  return copyAnnounced(text, t(as === 'key' ? 'keys.folder.copied' : 'keys.folder.copiedNotation'));
 }
 
 /** Copies the value that an unsaved edit stands for; what was typed while that is invalid. */
 export function copyDraft({ bytes, text }: Draft): Promise<void> {
-  return bytes ? copyValue(bytes) : copyAs(text, 'keys.key.copied.value');
+  return bytes ? copyValue(bytes) : copyAnnounced(text, t('keys.key.copied.value'));
 }

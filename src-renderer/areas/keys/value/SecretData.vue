@@ -6,7 +6,7 @@ import { t } from '../../../i18n/text';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber, shortened } from '../../../words/format';
-import { copyValue } from '../state/copy';
+import { copyValue } from '../../../values/copy';
 
 /** What the base64 in a Kubernetes Secret says. It stands beside the editor's text, so it never becomes part of a save. */
 const { text } = defineProps<{ text: string }>();

@@ -9,7 +9,7 @@ import { useHeldList } from '../../../lists/held-list';
 import { useFollowedRow } from '../../../lists/followed-row';
 import ListView from '../../../lists/ListView.vue';
 import type { MenuItem } from '../../../ui/overlays/menu';
-import { copiedKey } from '../../../values/key-text';
+import { copyWholeKey } from '../../../values/copy';
 import KeyText from '../../../values/KeyText.vue';
 import { copyAnnounced } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
@@ -44,10 +44,9 @@ const menuOf = (row: Row): MenuItem[] => [
   { kind: 'item', id: 'show', label: t('watch.summary.show'), icon: Funnel, run: () => show(row) },
 ];
 function copy(row: Row): Promise<void> {
-  const { text, as } = copiedKey(row.key.bytes);
-  return as === 'key' && row.key.size === row.key.bytes.length
-    ? copyAnnounced(text, t('watch.details.keyCopied'))
-    : copyAnnounced(keyText(row), t('watch.details.keyCopiedAsShown'));
+  return row.key.size === row.key.bytes.length
+    ? copyWholeKey(row.key.bytes)
+    : copyAnnounced(keyText(row), t('watch.details.keyCopiedInPart'));
 }
 </script>
 
