@@ -36,12 +36,26 @@ it('a missing file gives the error of the system', async () => {
   await expect(readRegular(path)).rejects.toMatchObject({ code: 'ENOENT', path });
 });
 
-it('a file that is larger than allowed is not read', async () => {
+it('a file that is larger than allowed is refused', async () => {
   writeFileSync(path, '12345');
   expect(await readRegular(path, 5)).toBe('12345');
   await expect(readRegular(path, 4)).rejects.toMatchObject({ code: 'EFBIG', path });
   expect(readRegularSync(path, 5)).toBe('12345');
   expect(() => readRegularSync(path, 4)).toThrow(expect.objectContaining({ code: 'EFBIG', path }));
+});
+
+it('a character that spans two reads stays whole', async () => {
+  const text = `a${'é'.repeat(100_000)}`;
+  writeFileSync(path, text);
+  expect([readRegularSync(path), await readRegular(path)]).toEqual([text, text]);
+});
+
+describe.skipIf(process.platform !== 'linux')('a file that reports a size of 0', () => {
+  it('is refused when it has too much', async () => {
+    const refused = { code: 'EFBIG' };
+    expect(() => readRegularSync('/proc/self/maps', 100)).toThrow(expect.objectContaining(refused));
+    await expect(readRegular('/proc/self/maps', 100)).rejects.toMatchObject(refused);
+  });
 });
 
 it('a file is appended to or replaced, and made with its mode', async () => {

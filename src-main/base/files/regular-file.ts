@@ -1,5 +1,5 @@
 import type { Stats } from 'node:fs';
-import { closeSync, constants, fstatSync, openSync, readFileSync, unlinkSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readSync, unlinkSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { open, unlink } from 'node:fs/promises';
 import { getSystemErrorMap } from 'node:util';
@@ -71,14 +71,15 @@ export async function openRegular(path: string, use: Use, mode?: number): Promis
 const MOST_BYTES = 16 * 1024 * 1024;
 
 /**
- * The text of a regular file. Throws as `openRegularSync` does, and EFBIG without reading a file of more than
- * `mostBytes`.
+ * The text of a regular file. Throws as `openRegularSync` does, and EFBIG for a file of more than `mostBytes`. It counts
+ * what it reads, because a file in /proc can report a size of 0 and have gigabytes.
  */
 export function readRegularSync(path: string, mostBytes = MOST_BYTES): string {
   const descriptor = openRegularSync(path, 'read');
   try {
-    refuseLarger(fstatSync(descriptor), path, mostBytes);
-    return readFileSync(descriptor, 'utf8');
+    const text = new BoundedText(path, mostBytes);
+    while (text.take(readSync(descriptor, text.piece)));
+    return text.toString();
   } finally {
     closeSync(descriptor);
   }
@@ -88,10 +89,35 @@ export function readRegularSync(path: string, mostBytes = MOST_BYTES): string {
 export async function readRegular(path: string, mostBytes = MOST_BYTES): Promise<string> {
   const handle = await openRegular(path, 'read');
   try {
-    refuseLarger(await handle.stat(), path, mostBytes);
-    return await handle.readFile('utf8');
+    const text = new BoundedText(path, mostBytes);
+    while (text.take((await handle.read(text.piece)).bytesRead));
+    return text.toString();
   } finally {
     await handle.close();
+  }
+}
+
+/** Collects a file that is read into `piece`, one read after the other. */
+class BoundedText {
+  readonly piece = Buffer.allocUnsafe(2 ** 16);
+  readonly #pieces: Buffer[] = [];
+  #bytes = 0;
+
+  constructor(
+    private readonly path: string,
+    private readonly mostBytes: number,
+  ) {}
+
+  /** Returns whether the file may have more. Throws EFBIG. */
+  take(bytesRead: number): boolean {
+    this.#bytes += bytesRead;
+    if (this.#bytes > this.mostBytes) throw systemError('EFBIG', this.path);
+    this.#pieces.push(Buffer.from(this.piece.subarray(0, bytesRead)));
+    return bytesRead > 0;
+  }
+
+  toString(): string {
+    return Buffer.concat(this.#pieces).toString();
   }
 }
 
@@ -102,10 +128,6 @@ function leaveToOpening(error: unknown): void {
 
 function refuseOthers(stats: Stats, path: string): void {
   if (!stats.isFile()) throw systemError('EISDIR', path);
-}
-
-function refuseLarger({ size }: Stats, path: string, mostBytes: number): void {
-  if (size > mostBytes) throw systemError('EFBIG', path);
 }
 
 /** An error in the shape of those of Node's file system, with the system's own text. */
