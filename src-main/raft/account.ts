@@ -1,7 +1,8 @@
 import type { Fact, Story, StoryPart } from '@shared/contract/stories';
+import { MOST_LANES } from '@shared/contract/timeline';
 import { absenceOf, type Evidence } from './roster';
 
-/** Sentences of one kind in a story, at most. The list of moments has the rest. */
+/** Sentences of one kind in a story, at most; `MOST_LANES` for other kinds. The list of moments has the rest. */
 const MOST_ALIKE: Readonly<Partial<Record<Fact['kind'], number>>> = {
   notices: 1,
   refuses: 3,
@@ -125,7 +126,7 @@ export class Account {
       return last?.kind !== fact.kind || (isPause(last) && !isPause(fact));
     }
     const alike = this.story.parts.filter((part) => part.fact.kind === fact.kind);
-    return alike.length !== MOST_ALIKE[fact.kind] && alike.every((part) => part.node !== node);
+    return alike.length < (MOST_ALIKE[fact.kind] ?? MOST_LANES) && alike.every((part) => part.node !== node);
   }
 
   #movesOf(node: string, track: Track): readonly StoryPart[] {

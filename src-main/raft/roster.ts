@@ -3,11 +3,15 @@ import { type LinkFault, reachedBy } from '@shared/contract/links';
 import { MOST_NODES } from '@shared/contract/local';
 import type { Moment } from '@shared/contract/moments';
 import type { Absence } from '@shared/contract/stories';
+import { MOST_LANES } from '@shared/contract/timeline';
 import { quorumOf } from '@shared/etcd/quorum';
 import { type Standing, standingAfter, UNKNOWN } from './standing';
 
 /** Only this many of the latest link faults count. With more, a story may not mention a lost quorum. */
 const MOST_FAULTS = 20;
+
+/** Room for the nodes that have a lane, and for as many that only others name. A made-up log can name any number. */
+const MOST_SEATS = 2 * MOST_LANES;
 
 /** A moment, and its index in the timeline. */
 export interface Evidence extends Moment {
@@ -131,7 +135,7 @@ export class Roster {
 
   #seatOf(node: string): Seat {
     const seat = this.#seats.get(node) ?? newSeat();
-    this.#seats.set(node, seat);
+    if (this.#seats.size < MOST_SEATS) this.#seats.set(node, seat);
     return seat;
   }
 }

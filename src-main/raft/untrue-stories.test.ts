@@ -163,3 +163,21 @@ it('a promotion appears once, although each start replays it', () => {
   expect([learns('a'), votes('a'), learns('a'), votes('a')]).toEqual([true, true, false, false]);
   expect([learns('b'), learns('b'), learns('c')]).toEqual([true, false, true]);
 });
+
+it('a log that names a thousand peers makes no long story', () => {
+  const handovers: Scene = Array.from({ length: 1000 }, (_, at) => [
+    2001 + at,
+    'b',
+    { kind: 'takes-over', peer: `peer${at}`, term: '2' },
+  ]);
+  const told = toldOf([[2000, 'a stepped down to follower since quorum is not active'], ...handovers]);
+  expect(told).toContain('hands-over');
+  expect(told.length).toBeLessThan(40);
+});
+
+it('the roster does not grow with the peers that a log names', () => {
+  const roster = new Roster();
+  for (let at = 0; at < 1000; at++)
+    roster.take({ at, node: `peer${at}`, what: killed, line: null, index: at });
+  expect(roster.absences).toHaveLength(64);
+});
