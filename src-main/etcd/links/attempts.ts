@@ -27,12 +27,12 @@ const AGAIN_PAUSE_MS = 100;
 const LEADERLESS_PAUSE_MS = 500;
 /** So many refusals in a row by learners show that no endpoint is of a voter. */
 const LEARNERS_MOST = 5;
-/** A read fails after this many attempts, which take as long as an election, even if its deadline is much later. */
-const READS_MOST = ELECTION_MS / AGAIN_PAUSE_MS;
 /** A channel whose dial was refused repeats that error for a while; after this time it dials again. Milliseconds. */
 const REDIAL_MS = REFUSED_REST_MS + 60;
 /** How a probe fails when no endpoint answers. */
 const NO_ANSWER: ReadonlySet<string> = new Set(['ENDPOINT_UNREACHABLE', 'DEADLINE_EXCEEDED', 'NO_ENDPOINT']);
+/** How a call fails at a member that answers probes but may never serve it. Unlike an election, that need not end soon. */
+const BACKS_OFF: ReadonlySet<string> = new Set(['ETCD_ERROR', 'ENDPOINT_UNREACHABLE']);
 
 /** A call in progress: its purpose and its limits. */
 export interface Task {
@@ -90,7 +90,7 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
   const hungAfterMs = read ? READ_HUNG_MS : WRITE_HUNG_MS;
   const guard: GuardOptions = { signal, needsLeader: read, hungAfterMs };
   let avoid: EndpointLink | null = null;
-  let learners = 0;
+  let [learners, restedMs] = [0, 0];
   const refusals = new Backoff(client.clock);
   for (let tries = 1; ; tries++) {
     const picked = await pickFor(client, timed, avoid);
@@ -120,9 +120,11 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
         throw outcomeUnknown(failure, link.endpoint, task.action);
       if (verdict === 'final' || verdict === 'answered') throw failure;
       learners = failure.code === 'LEARNER' ? learners + 1 : 0;
-      if (learners >= LEARNERS_MOST || (read && tries >= READS_MOST)) throw failure;
-      const restMs = failure.code === 'ETCD_ERROR' ? refusals.next() : 0;
-      await waitBefore(client, timed, failure, Math.max(AGAIN_PAUSE_MS, restMs));
+      const restMs = Math.max(AGAIN_PAUSE_MS, BACKS_OFF.has(failure.code) ? refusals.next() : 0);
+      restedMs += restMs;
+      // A read waits out an election and no more, even if its deadline is much later.
+      if (learners >= LEARNERS_MOST || (read && restedMs >= ELECTION_MS)) throw failure;
+      await waitBefore(client, timed, failure, restMs);
       avoid = link;
     }
   }

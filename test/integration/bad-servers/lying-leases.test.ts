@@ -18,6 +18,19 @@ async function clientOf(lie: Lie): Promise<EtcdClient> {
   return client;
 }
 
+it('a read whose stream is refused backs off, and fails long before its deadline', async () => {
+  let calls = 0;
+  const client = await clientOf((reply) => {
+    calls++;
+    reply.refuse();
+  });
+  await expect(leaseTimeToLive(client, 1n, { keys: false, deadlineMs: 600_000 })).rejects.toMatchObject({
+    code: 'ENDPOINT_UNREACHABLE',
+  });
+  // gRPC repeats each attempt once.
+  expect(calls).toBeLessThanOrEqual(24);
+});
+
 it('a megabyte for the time of a lease is refused before it is sent', async () => {
   const client = await clientOf((reply) => reply.announce(2 ** 20));
   await expect(leaseTimeToLive(client, 1n)).rejects.toMatchObject({

@@ -25,6 +25,8 @@ export interface Reply {
   end(error?: { readonly code: number; readonly message: string }): void;
   /** Ends the call as a server does that has failed, without a status. */
   reset(): void;
+  /** Refuses the call's stream, as an overloaded proxy does. */
+  refuse(): void;
   /** Begins a stream that nobody asked for, and never ends it. */
   push(): void;
   /** Sends headers that say that an answer will follow. */
@@ -131,6 +133,7 @@ function answer(stream: ServerHttp2Stream, lie: Lie): void {
   const reply: Reply = {
     session: stream.session as ServerHttp2Session,
     reset: () => stream.close(constants.NGHTTP2_INTERNAL_ERROR),
+    refuse: () => stream.close(constants.NGHTTP2_REFUSED_STREAM),
     push: () => {
       stream.pushStream({ ':path': '/pushed' }, (_error, pushed) => {
         pushed.on('error', () => undefined);
