@@ -222,6 +222,17 @@ describe('the keys of a cluster', () => {
     expect(change.value).not.toEqual(first);
   });
 
+  it('that are open are read again when a listing succeeds after a failure', async () => {
+    const source = new FakeSource();
+    source.refusal = { code: 'NO_LEADER', data: { endpoint: 'x' } };
+    const keyspace = open(source);
+    await until(() => keyspace.status.value.phase.kind === 'failed');
+    const change = store.add(keyspace.changesOf(text('a')));
+    source.refusal = null;
+    await until(() => isLive(keyspace));
+    expect(change.value?.kind).toBe('unknown');
+  });
+
   it('keep the reason why they could not be read while that is tried again, but not when they are reloaded', async () => {
     const source = new FakeSource();
     for (let n = 0; n < 20; n++) source.put(text(`k${n}`));

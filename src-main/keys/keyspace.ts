@@ -99,6 +99,8 @@ export class Keyspace implements Disposable {
       try {
         const ranges = scope.kind === 'all' ? [allKeys] : scope.ranges;
         const revision = await this.#list(scope, ranges, signal, failures > 0);
+        // Nobody has followed the open keys since the failure, and their reads may have failed, too.
+        if (revision !== null && failures > 0) this.#changes.tellUnknown(revision);
         // Keys that can be listed and not watched have failed as well.
         if (revision !== null) await this.#follow(ranges, revision, signal, () => (failures = 0));
         this.#tell({ phase: { kind: 'loading', loaded: 0, total: null } });
