@@ -83,7 +83,10 @@ export class Recovery {
           await stop();
         }
         // With its log it would not do: etcd 3.4 gives the others fewer writes from there than the node itself has.
-        const made = await this.#make(databaseOf(node.dataFolder), node, tool);
+        const database = databaseOf(node.dataFolder);
+        // The user may have put back data from before a restore.
+        const revision = this.#raisedTo > 0n ? (await contentsOf(database)).revision : 0n;
+        const made = await this.#make(database, revision, node, tool);
         await erase(node.dataFolder);
         await move(made, node.dataFolder);
       }).catch((error: unknown) => {
@@ -117,8 +120,8 @@ export class Recovery {
     const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
     if (!first) return;
     await during('starting', async () => {
-      const behind = this.#raisedTo - (await this.#checked(file)).revision;
-      const made = await this.#make(file, first, new SnapshotTool(record().etcd), behind > 0n ? behind : 0n);
+      const { revision } = await this.#checked(file);
+      const made = await this.#make(file, revision, first, new SnapshotTool(record().etcd));
       try {
         if (fingerprint !== undefined && fingerprint !== (await fingerprintOf(file)))
           throw new Failure('SNAPSHOT_CHANGED', { path: file });
@@ -175,13 +178,14 @@ export class Recovery {
     return contents;
   }
 
-  /** Makes the data of a node that begins a new cluster; returns its folder, which lies beside that of the node. */
+  /** Makes the data of a node that begins a new cluster, from a file at `revision`. Returns its folder, which is beside the node's own. */
   async #make(
     file: string,
+    revision: bigint,
     { record, dataFolder }: LocalNode,
     tool: SnapshotTool,
-    behind = 0n,
   ): Promise<string> {
+    const behind = this.#raisedTo > revision ? this.#raisedTo - revision : 0n;
     const made = `${dataFolder}.new`;
     await erase(made);
     try {

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareMinors } from '@shared/etcd/versions';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -79,5 +79,21 @@ it.each(etcdFolders().filter(isLast))(
     }
     const kept = readdirSync(nodeOf(clusters, id, 'n1').folder).filter((name) => /^data-\d+$/.test(name));
     expect(kept).toHaveLength(2);
+  },
+);
+
+it.each(etcdFolders().filter(isLast))(
+  'a recovery from data that the user put back reuses no revision, with etcd $version',
+  async (etcd) => {
+    const { clusters, id, file, billions } = await withSnapshot(etcd);
+    const { raises } = await clusters.lookAtSnapshot(id, file);
+    await clusters.restore(id, file);
+    await clusters.stop(id);
+    const { folder } = nodeOf(clusters, id, 'n1');
+    const old = readdirSync(folder).find((name) => /^data-\d+$/.test(name)) ?? '';
+    rmSync(join(folder, 'data'), { recursive: true });
+    renameSync(join(folder, old), join(folder, 'data'));
+    await clusters.recoverFrom(id, 'n1');
+    expect(await billions()).toBe(raises ? 2 : 0);
   },
 );
