@@ -1,11 +1,19 @@
-const senders = new WeakMap<AbortSignal, string>();
-
-/** Notes which part of which window made a call. The call's signal stands for it, since that goes wherever its work goes. */
-export function noteSender(call: AbortSignal, sender: string): void {
-  senders.set(call, sender);
+/** A call of a window. One change may take it several calls to etcd. */
+export interface WindowCall {
+  /** Which part of which window made it. */
+  readonly sender: string;
+  /** Resolves when it has been answered, or has failed. */
+  readonly ended: Promise<unknown>;
 }
 
-/** Who made the call that one of these signals belongs to; null for the engine's own work, such as a job. */
-export function senderOf(signals: readonly (AbortSignal | undefined)[]): string | null {
-  return signals.map((signal) => signal && senders.get(signal)).find(Boolean) ?? null;
+const calls = new WeakMap<AbortSignal, WindowCall>();
+
+/** Notes a call under its signal, since that goes wherever its work goes. */
+export function noteCall(signal: AbortSignal, call: WindowCall): void {
+  calls.set(signal, call);
+}
+
+/** The call that one of these signals belongs to; null for the engine's own work, such as a job. */
+export function callOf(signals: readonly (AbortSignal | undefined)[]): WindowCall | null {
+  return signals.map((signal) => signal && calls.get(signal)).find(Boolean) ?? null;
 }

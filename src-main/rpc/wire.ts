@@ -1,7 +1,7 @@
 import type { Base64 } from '@shared/base64';
 import { wireWith } from '@shared/contract/base/bytes';
 import { asBuffer } from '../base/memory/buffer';
-import { noteSender } from '../base/senders';
+import { noteCall } from '../base/senders';
 
 /** Every window is told the sender of a held write. Characters. */
 const LONGEST_SENDER = 100;
@@ -18,13 +18,15 @@ function isBase64(text: string): boolean {
 
 interface Arriving<T> {
   readonly request: { readonly headers: Record<string, unknown>; readonly signal: AbortSignal | undefined };
-  readonly next: () => T;
+  readonly next: () => Promise<T>;
 }
 
-function readSender<T>({ request: { headers, signal }, next }: Arriving<T>): T {
+function readSender<T>({ request: { headers, signal }, next }: Arriving<T>): Promise<T> {
   const { sender } = headers;
-  if (signal && typeof sender === 'string' && sender.length <= LONGEST_SENDER) noteSender(signal, sender);
-  return next();
+  if (!signal || typeof sender !== 'string' || sender.length > LONGEST_SENDER) return next();
+  let end = (): void => undefined;
+  noteCall(signal, { sender, ended: new Promise<void>((resolve) => (end = resolve)) });
+  return next().finally(end);
 }
 
 /** What the engine's handlers need to carry bytes, and to know who made a call. */

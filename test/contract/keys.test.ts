@@ -234,4 +234,21 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     const future = one.keys.get({ connection, key: text('k'), revision: '999999' });
     await expect(future).rejects.toMatchObject({ code: 'REVISION_FUTURE' });
   });
+
+  it('that wait for a leader are changed in the order in which the user acted', async () => {
+    const [prefix, key] = [text('order/'), text('order/a')];
+    await put(one, key, 'old', { kind: 'none' });
+    const confirmed = await one.keys.countPrefix({ connection, prefix });
+    leaderLost = true;
+    const removed = one.keys.removePrefix({ connection, prefix, confirmed });
+    await until('the deletion waits', () => etcd.held.state.value.length === 1);
+    const saved = put(two, key, 'new', { kind: 'none' });
+    await until('the save waits', () => etcd.held.state.value.length === 2);
+    leaderLost = false;
+    const last = put(one, key, 'newest', { kind: 'none' });
+    expect(await removed).toMatchObject({ kind: 'removed', deleted: 1 });
+    await Promise.all([saved, last]);
+    const { current } = await one.keys.get({ connection, key, revision: null });
+    expect(current).toMatchObject({ value: text('newest'), version: '2' });
+  });
 });

@@ -10,6 +10,7 @@ import { keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
 import { WebSocket } from 'ws';
 import { silentLog } from '../../src-main/base/log';
 import { callContext } from '../../src-main/rpc/open-streams';
+import { wire as engineWire } from '../../src-main/rpc/wire';
 import type { ServedRouter } from '../../src-main/areas';
 import { startServer } from '../../src-main/serve/server';
 
@@ -33,7 +34,7 @@ export type Transport = (router: ServedRouter) => Promise<Served>;
 /** As in the desktop window, with ports of worker threads instead of Electron's. */
 export const messagePort: Transport = (router) => {
   const links = new Set<Link>();
-  const handler = new RPCHandler(router, wire);
+  const handler = new RPCHandler(router, engineWire);
   const connect = () => {
     const { port1, port2 } = new MessageChannel();
     handler.upgrade(port1, callContext());

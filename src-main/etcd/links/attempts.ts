@@ -160,7 +160,8 @@ async function pickFor(client: Attempting, task: Timed, avoid: EndpointLink | nu
   const startedAt = client.clock();
   let looked = false;
   // A follower that names a dead leader would take the write and hand it to nobody.
-  if (isHeld && client.leaderLost()) return { link: await heldUntilLed(client, task), held: true };
+  if (isHeld && (client.leaderLost() || client.held.isBehind([task.signal, task.unsent])))
+    return { link: await heldUntilLed(client, task), held: true };
   for (;;) {
     try {
       const picking = client.pick({ freshMs, ...(avoid && { avoid }) });

@@ -1,22 +1,27 @@
 import { randomUUID } from 'node:crypto';
 import { Failure } from '../../base/failure';
 import { type Live, LiveValue } from '../../base/live';
-import { senderOf } from '../../base/senders';
-import { linkedAbort } from '../signals';
+import { callOf, type WindowCall } from '../../base/senders';
+import { linkedAbort, orCancelled } from '../signals';
 
 /** A write that was not sent yet, because the cluster has no leader. */
 export interface HeldWrite {
   /** Stays the same when a member refuses the write and it waits again. */
   readonly id: string;
-  /** See `senderOf`. */
+  /** See `WindowCall`. */
   readonly sender: string | null;
 }
 
-/** The writes of a client that wait for a leader. */
+/**
+ * The writes of a client that wait for a leader. Those of windows go out in the order in which they were made, each when the call
+ * before it has ended. Otherwise a deletion could overtake a save, or be overtaken by one.
+ */
 export class HeldWrites {
   readonly #state = new LiveValue<readonly HeldWrite[]>([]);
   /** The calls that wait or have waited, until they end. */
   readonly #calls = new Map<symbol, { readonly id: string; readonly cancel: AbortController }>();
+  /** The calls of windows that had to wait and have not ended, the oldest first. */
+  readonly #queue = new Set<WindowCall>();
 
   get state(): Live<readonly HeldWrite[]> {
     return this.#state;
@@ -30,8 +35,14 @@ export class HeldWrites {
     for (const { id, cancel } of this.#calls.values()) if (ids?.includes(id) ?? true) cancel.abort();
   }
 
+  /** Whether a write with these signals must wait for an earlier one, even if the cluster has a leader again. */
+  isBehind(signals: readonly (AbortSignal | undefined)[]): boolean {
+    const [own, [first]] = [callOf(signals), this.#queue];
+    return own !== null && first !== undefined && first !== own;
+  }
+
   /**
-   * Holds a write while `wait` runs. The signal that `wait` gets follows `signals`, and also aborts when the write is
+   * Holds a write until it is its turn, and then while `wait` runs. The signal that `wait` gets follows `signals`, and also aborts when the write is
    * cancelled here: NOT_SENT. `call` identifies the write over all its attempts: `forget` it after the last.
    */
   async hold<T>(
@@ -43,8 +54,10 @@ export class HeldWrites {
     const { id, cancel } = this.#calls.get(call) ?? { id: randomUUID(), cancel: new AbortController() };
     this.#calls.set(call, { id, cancel });
     const abort = linkedAbort(cancel.signal, ...signals);
-    this.#state.value = [...this.#state.value, { id, sender: senderOf(signals) }];
+    const own = callOf(signals);
+    this.#state.value = [...this.#state.value, { id, sender: own?.sender ?? null }];
     try {
+      if (own) await orCancelled(this.#turnOf(own), abort.signal, action);
       const done = await wait(abort.signal);
       if (abort.signal.aborted) throw new Failure('CANCELLED', { action });
       return done;
@@ -58,5 +71,12 @@ export class HeldWrites {
 
   forget(call: symbol): void {
     this.#calls.delete(call);
+  }
+
+  /** Queues a call, unless it has its place. Resolves when all calls before it have ended. */
+  #turnOf(own: WindowCall): Promise<unknown> {
+    if (!this.#queue.has(own)) void own.ended.then(() => this.#queue.delete(own));
+    const all = [...this.#queue.add(own)];
+    return Promise.all(all.slice(0, all.indexOf(own)).map(({ ended }) => ended));
   }
 }
