@@ -45,7 +45,7 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
       clusters.setKeepRunning(input.cluster, input.keep),
     ),
     setEtcd: os.setEtcd.handler(({ input }) => clusters.setEtcd(input.cluster, input.etcdPath)),
-    setFlags: os.setFlags.handler(({ input }) => clusters.setFlags(input.cluster, input.extraFlags)),
+    setTuning: os.setTuning.handler(({ input }) => clusters.setTuning(input.cluster, input.tuning)),
     lookAtData: os.lookAtData.handler(({ input }) => clusters.lookAtData(input.cluster)),
     startNode: os.startNode.handler(({ input }) => clusters.startNode(input.cluster, input.node)),
     stopNode: os.stopNode.handler(({ input }) => clusters.stopNode(input.cluster, input.node)),

@@ -1,7 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { realpath } from 'node:fs/promises';
 import type { LinkFault } from '@shared/contract/links';
-import type { ClustersState, CreateCluster, LinkedFolder, SnapshotFile } from '@shared/contract/local';
+import type {
+  ClustersState,
+  ClusterTuning,
+  CreateCluster,
+  LinkedFolder,
+  SnapshotFile,
+} from '@shared/contract/local';
 import { errorText, Failure, isFailure } from '../base/failure';
 import { withHome } from '../base/files/typed-path';
 import type { Disposable } from '../base/lifecycle';
@@ -218,9 +224,9 @@ export class LocalClusters implements Disposable {
     await cluster.setEtcd(await this.#resolve(etcdPath));
   }
 
-  /** Replaces the extra flags of a stopped cluster. Throws BUSY, CLUSTER_RUNNING, FLAG_REFUSED. */
-  async setFlags(id: string, extraFlags: string[]): Promise<void> {
-    await this.#cluster(id).setFlags(extraFlags);
+  /** Replaces the tuning of a stopped cluster. Throws BUSY, CLUSTER_RUNNING, and as `checkTuning`. */
+  async setTuning(id: string, tuning: ClusterTuning): Promise<void> {
+    await this.#cluster(id).setTuning(tuning);
   }
 
   lookAtData(cluster: string): void {

@@ -283,6 +283,8 @@ export const snapshotFile = v.object({
   /** Changes when the file is written or replaced. */
   fingerprint: v.string(),
   revision: v.string(),
+  /** Its size in bytes, which is that of the restored database. */
+  size: v.number(),
   /** How many keys there are at that revision. */
   keys: v.number(),
   /** The minor version of etcd that wrote it, such as `3.5`; null when it does not say. */
@@ -338,10 +340,8 @@ export const local = {
    * Extra flags that its version does not know are renamed or removed.
    */
   setEtcd: procedure.input(v.object({ cluster: v.string(), etcdPath: v.string() })).output(done),
-  /** Replaces the extra flags of a stopped cluster, for its next start. BUSY, CLUSTER_RUNNING, FLAG_REFUSED. */
-  setFlags: procedure
-    .input(v.object({ cluster: v.string(), extraFlags: clusterTuning.entries.extraFlags }))
-    .output(done),
+  /** Replaces the tuning of a stopped cluster, for its next start. BUSY, CLUSTER_RUNNING, and refuses a tuning as `create` does. */
+  setTuning: procedure.input(v.object({ cluster: v.string(), tuning: clusterTuning })).output(done),
   /** Reads a stopped cluster's `dataVersion` again, because the user may have replaced its data with a backup. */
   lookAtData: procedure.input(ofCluster).output(done),
   startNode: procedure.input(ofNode).output(done),

@@ -1,6 +1,7 @@
 import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { defaultTuning } from '../../src-shared/contract/local';
 import { compareMinors } from '../../src-shared/etcd/versions';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { etcdFolders } from '../support/etcd/etcd';
@@ -34,16 +35,41 @@ describe('the etcd of a cluster', () => {
     return path;
   }
 
+  const setFlags = (extraFlags: string[]) => clusters.setTuning(id, { ...defaultTuning, extraFlags });
+
+  it('takes writes again after its quota was raised', async () => {
+    // A node with an alarm does not count as up.
+    const endpoint = `--endpoints=${nodeOf(clusters, id, 'n1').clientUrl}`;
+    const etcdctl = (...args: string[]) =>
+      fixture.etcdctl({ ...clusterOf(clusters, id), nodes: [] }, endpoint, ...args);
+    async function restartWith(quotaBytes: number): Promise<void> {
+      await clusters.stop(id);
+      await clusters.setTuning(id, { ...defaultTuning, quotaBytes });
+      await clusters.start(id);
+      await until('it answers', () =>
+        etcdctl('get', 'a').then(
+          () => true,
+          () => false,
+        ),
+      );
+    }
+    await restartWith(1024);
+    await expect(etcdctl('put', 'a', '1')).rejects.toThrow('database space exceeded');
+    await restartWith(2 ** 24);
+    await etcdctl('alarm', 'disarm');
+    expect(await etcdctl('put', 'a', '1')).toBe('OK\n');
+  });
+
   it('gets other flags while it is stopped, so that a wrong one can be removed', async () => {
     await fixture.etcdctl(clusterOf(clusters, id), 'put', 'kept', 'yes');
-    await expect(clusters.setFlags(id, [])).rejects.toMatchObject({ code: 'CLUSTER_RUNNING' });
+    await expect(setFlags([])).rejects.toMatchObject({ code: 'CLUSTER_RUNNING' });
     await clusters.stop(id);
-    await expect(clusters.setFlags(id, ['--name=x'])).rejects.toMatchObject({ code: 'FLAG_REFUSED' });
-    await clusters.setFlags(id, ['--auth-token=jwt,priv-key=/missing,sign-method=RS256']);
+    await expect(setFlags(['--name=x'])).rejects.toMatchObject({ code: 'FLAG_REFUSED' });
+    await setFlags(['--auth-token=jwt,priv-key=/missing,sign-method=RS256']);
     await clusters.start(id);
     await allNodes(clusters, id, 'exited');
     expect(clusterOf(clusters, id).nodes[0]?.state).toMatchObject({ reason: { trouble: 'flag-unknown' } });
-    await clusters.setFlags(id, []);
+    await setFlags([]);
     expect(clusterOf(clusters, id).nodes[0]?.state).toEqual({ kind: 'stopped' });
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
@@ -53,7 +79,7 @@ describe('the etcd of a cluster', () => {
   it('takes edited flags to the next etcd, and goes back with those that ran well', async () => {
     await clusters.stop(id);
     await clusters.setEtcd(id, await copyAs(newerBy(1)));
-    await clusters.setFlags(id, ['--max-txn-ops=9']);
+    await setFlags(['--max-txn-ops=9']);
     await clusters.setEtcd(id, await copyAs(`${newerBy(1)}0`));
     expect(clusterOf(clusters, id).tuning.extraFlags).toEqual(['--max-txn-ops=9']);
     await clusters.setEtcd(id, fixture.binary);

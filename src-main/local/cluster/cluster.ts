@@ -275,11 +275,10 @@ export class LocalCluster implements Disposable {
     this.watch.forgetAnswers(this.nodes);
   }
 
-  /** Replaces the extra flags; takes effect at the next start. Throws BUSY, CLUSTER_RUNNING, FLAG_REFUSED. */
-  async setFlags(extraFlags: string[]): Promise<void> {
+  /** Replaces the tuning; takes effect at the next start. Throws BUSY, CLUSTER_RUNNING, and as `checkTuning`. */
+  async setTuning(tuning: ClusterRecord['tuning']): Promise<void> {
     this.#busy.refuseAny();
     if (this.nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: this.name });
-    const tuning = { ...this.#record.tuning, extraFlags };
     checkTuning(tuning, this.nodes.length);
     await this.change({ tuning });
     for (const node of this.nodes) node.forgetTrouble('flag-unknown');

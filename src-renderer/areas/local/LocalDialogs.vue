@@ -4,7 +4,7 @@ import { t } from '../../i18n/text';
 import { isVoter } from '../../members/role';
 import { provideLocalRemedies, registerLocalCommands } from './commands';
 import ChangeEtcd from './create/ChangeEtcd.vue';
-import EditFlags from './create/EditFlags.vue';
+import EditTuning from './create/EditTuning.vue';
 import { useClusters, type Question } from './state/clusters';
 import CreateCluster from './create/CreateCluster.vue';
 import DeleteCluster from './DeleteCluster.vue';
@@ -74,7 +74,7 @@ const isOpen = (about: Question['about']) => ({
       :send="(name) => clusters.duplicate(asked?.id ?? '', name)"
     />
     <ChangeEtcd v-bind="isOpen('etcd')" :cluster="asked" />
-    <EditFlags v-bind="isOpen('flags')" :cluster="asked" />
+    <EditTuning v-bind="isOpen('tuning')" :cluster="asked" />
     <AddNode v-bind="isOpen('addNode')" :cluster="asked" :voters="voters" :is-short="isShort" />
     <RecoverCluster
       v-bind="isOpen('recover')"

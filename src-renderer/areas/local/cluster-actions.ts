@@ -2,7 +2,6 @@ import {
   ArchiveRestore,
   Copy,
   CopyPlus,
-  Flag,
   FolderOpen,
   LifeBuoy,
   Pencil,
@@ -10,6 +9,7 @@ import {
   Plus,
   PlugZap,
   Replace,
+  SlidersHorizontal,
   Split,
   Square,
   Trash2,
@@ -40,7 +40,7 @@ export const menuOfCluster: readonly string[] = [
   'rename',
   'duplicate',
   'etcd',
-  'flags',
+  'tuning',
   'openFolder',
   'copyFolder',
   'keepRunning',
@@ -198,10 +198,10 @@ export function useClusterActions(): Actions<Cluster> {
       icon: Replace,
       hindrance: whileRunning,
     }),
-    asks('flags', {
+    asks('tuning', {
       section: 'shape',
-      title: () => t('local.header.flags'),
-      icon: Flag,
+      title: () => t('local.header.tuning'),
+      icon: SlidersHorizontal,
       hindrance: whileRunning,
     }),
     {

@@ -73,7 +73,7 @@ export default {
     keptHint: 'Its nodes keep running when Quorate closes',
     new: 'New cluster…',
     etcd: 'Change etcd…',
-    flags: 'Edit flags…',
+    tuning: 'Edit settings…',
     etcdRunning: 'Stop the cluster first',
     rename: 'Rename…',
     duplicate: 'Duplicate…',
@@ -364,7 +364,7 @@ export default {
     suggestion: '{name} copy',
   },
 
-  flags: { title: 'Flags of {name}', text: 'All nodes get them at the next start.', submit: 'Save' },
+  tuning: { title: 'Settings of {name}', text: 'All nodes get them at the next start.', submit: 'Save' },
   etcd: {
     title: 'Change the etcd of {name}',
     text: 'Its nodes use it from their next start; their data is kept. You can go back until they have run with it.',
@@ -414,7 +414,7 @@ export default {
     rename: 'Rename cluster…',
     duplicate: 'Duplicate cluster…',
     etcd: 'Change etcd of cluster…',
-    flags: 'Edit flags of cluster…',
+    tuning: 'Edit settings of cluster…',
     addNode: 'Add a node to the cluster…',
     recover: 'Recover the cluster from one node…',
     restore: 'Restore a snapshot into the cluster…',

@@ -20,6 +20,10 @@ export default {
       'The cluster refuses writes, but allows reads and deletions while it has a leader. Free space in this order:',
     compactStep: 'Discard the history of all keys. Their current values stay.',
     compact: 'Compact',
+    moreSpace: {
+      local: 'Then delete keys, or stop the cluster and raise its quota in “Edit settings…”.',
+      remote: 'Then delete keys, or restart the members with a larger quota.',
+    },
     compactTitle: 'Compact “{name}”?',
     compactText:
       'This discards all earlier values of all keys, and cannot be undone. Clients whose watches are behind must read their keys again.',

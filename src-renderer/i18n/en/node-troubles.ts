@@ -42,7 +42,7 @@ export default {
   },
   'flag-unknown': {
     what: 'etcd refuses one of the extra flags: this version does not know it, or its value is wrong.',
-    next: 'Correct or remove it in the cluster’s menu: “Edit flags…”.',
+    next: 'Correct or remove it in the cluster’s menu: “Edit settings…”.',
   },
   'already-bootstrapped': {
     what: 'The cluster knows this member, but its data is gone: there is no write-ahead log in its data folder (member/wal).',

@@ -12,13 +12,14 @@ import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiDisclosure from '../../../ui/UiDisclosure.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiField from '../../../ui/form/UiField.vue';
+import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import { useToolchain } from '../../../toolchain/toolchain';
 import { useClusters } from '../state/clusters';
 import { useFirstField } from '../../../ui/form/first-field';
-import CreateAdvanced from './CreateAdvanced.vue';
 import CreateSize from './CreateSize.vue';
+import TuningFields from './TuningFields.vue';
 import NoEtcd from '../../../toolchain/NoEtcd.vue';
 import { useEtcdOptions } from '../../../toolchain/etcd-options';
 import { emptyDraft, fieldOf, inputOf, isAdvanced, problemsOf, type Draft, type DraftField } from './form';
@@ -146,7 +147,22 @@ function unfold(fields: readonly DraftField[]): void {
         />
       </UiField>
       <UiDisclosure v-model:open="advanced" :label="t('local.create.advanced')">
-        <CreateAdvanced :draft="draft" :errors="errors" @change="change" />
+        <TuningFields :draft="draft" :errors="errors" @change="change">
+          <UiField
+            v-slot="field"
+            :label="t('local.create.firstPort')"
+            :hint="t('local.create.firstPortHint', { n: 2 * (numberIn(draft.size) ?? 3) })"
+            :error="errors.firstPort"
+          >
+            <UiNumberInput
+              v-bind="field"
+              :min="1024"
+              :max="65535"
+              :model-value="draft.firstPort"
+              @update:model-value="(firstPort) => change({ firstPort })"
+            />
+          </UiField>
+        </TuningFields>
       </UiDisclosure>
       <UiFailure v-if="otherFailure" :error="otherFailure" />
     </form>

@@ -5,12 +5,8 @@ import type { Words } from '../../../i18n/text';
 import { defineKeptForm } from '../../../ui/form/kept-form';
 import { isWhole, numberIn, type TypedNumber } from '../../../ui/form/typed-number';
 
-/** The input of the form for a new cluster; numbers may be missing while the user types. */
-export interface Draft {
-  readonly name: string;
-  readonly size: TypedNumber;
-  /** Path of an installed etcd; '' means the preferred one. */
-  readonly etcdPath: string;
+/** The input of the fields for a cluster's tuning; numbers may be missing while the user types. */
+export interface TuningDraft {
   readonly heartbeatMs: TypedNumber;
   readonly electionMs: TypedNumber;
   /** In `quotaUnit`; null means etcd's default. */
@@ -21,6 +17,14 @@ export interface Draft {
   readonly retention: string;
   /** One flag per line. */
   readonly extraFlags: string;
+}
+
+/** The input of the form for a new cluster. */
+export interface Draft extends TuningDraft {
+  readonly name: string;
+  readonly size: TypedNumber;
+  /** Path of an installed etcd; '' means the preferred one. */
+  readonly etcdPath: string;
   readonly firstPort: TypedNumber;
 }
 
@@ -49,31 +53,28 @@ export function minimumElectionMs(heartbeatMs: number): number {
 
 const UNIT = { MiB: 2 ** 20, GiB: 2 ** 30 };
 
-/** What the form itself sees wrong with the draft, by field; empty when it can be sent. */
-export function problemsOf(draft: Draft): Readonly<Partial<Record<DraftField, Words>>> {
-  const problems: Partial<Record<DraftField, Words>> = {};
-  if (!v.is(clusterName, draft.name)) {
-    problems.name = {
-      key: /[/\\]/.test(draft.name) ? 'local.create.nameSigns' : 'local.create.nameEmpty',
-      named: {},
-    };
-  }
-  const range = (field: 'size' | 'heartbeatMs' | 'electionMs', min: number, max: number) => {
-    if (!isWhole(draft[field], min, max))
-      problems[field] = { key: 'local.create.range', named: { min, max } };
-  };
-  const optional = (field: 'quota' | 'snapshotCount' | 'firstPort', min: number, max: number) => {
-    if (draft[field] !== null && !isWhole(draft[field], min, max)) {
-      problems[field] = { key: 'local.create.range', named: { min, max } };
-    }
-  };
-  range('size', 1, 9);
-  range('heartbeatMs', 1, 10_000);
-  range('electionMs', 5, 50_000);
-  optional('quota', 1, 1_000_000);
-  optional('snapshotCount', 1, 1_000_000_000);
-  optional('firstPort', 1024, 65_535 - 2 * (numberIn(draft.size) ?? 1));
+type Problems = Partial<Record<DraftField, Words>>;
+
+/** The problem of each number that is outside its range. */
+function outOfRange(
+  ...numbers: readonly (readonly [DraftField, TypedNumber, min: number, max: number])[]
+): Problems {
+  const problems: Problems = {};
+  for (const [field, typed, min, max] of numbers)
+    if (!isWhole(typed, min, max)) problems[field] = { key: 'local.create.range', named: { min, max } };
+  return problems;
+}
+
+/** What the form itself sees wrong with a tuning, by field; empty when it can be sent. */
+export function tuningProblems(draft: TuningDraft): Readonly<Problems> {
   const { heartbeatMs, electionMs, compaction, retention } = draft;
+  const problems = outOfRange(
+    ['heartbeatMs', heartbeatMs, 1, 10_000],
+    ['electionMs', electionMs, 5, 50_000],
+    // These two may be empty.
+    ['quota', draft.quota ?? 1, 1, 1_000_000],
+    ['snapshotCount', draft.snapshotCount ?? 1, 1, 1_000_000_000],
+  );
   if (!problems.electionMs && typeof heartbeatMs === 'number' && typeof electionMs === 'number') {
     const min = minimumElectionMs(heartbeatMs);
     if (electionMs < min) problems.electionMs = { key: 'local.create.electionShort', named: { min } };
@@ -87,13 +88,27 @@ export function problemsOf(draft: Draft): Readonly<Partial<Record<DraftField, Wo
   return problems;
 }
 
-/** The draft in the engine's format; null while it has problems. */
-export function inputOf(draft: Draft): CreateCluster | null {
-  if (Object.keys(problemsOf(draft)).length > 0) return null;
-  const { size, heartbeatMs, electionMs } = draft;
-  if (typeof size !== 'number' || typeof heartbeatMs !== 'number' || typeof electionMs !== 'number')
-    return null;
-  const tuning: ClusterTuning = {
+/** The same for a new cluster. */
+export function problemsOf(draft: Draft): Readonly<Problems> {
+  const problems = outOfRange(
+    ['size', draft.size, 1, 9],
+    ['firstPort', draft.firstPort ?? 1024, 1024, 65_535 - 2 * (numberIn(draft.size) ?? 1)],
+  );
+  if (!v.is(clusterName, draft.name)) {
+    problems.name = {
+      key: /[/\\]/.test(draft.name) ? 'local.create.nameSigns' : 'local.create.nameEmpty',
+      named: {},
+    };
+  }
+  return { ...problems, ...tuningProblems(draft) };
+}
+
+/** A tuning in the engine's format; null while it has problems. */
+export function tuningOf(draft: TuningDraft): ClusterTuning | null {
+  const { heartbeatMs, electionMs } = draft;
+  if (Object.keys(tuningProblems(draft)).length > 0) return null;
+  if (typeof heartbeatMs !== 'number' || typeof electionMs !== 'number') return null;
+  return {
     heartbeatMs,
     electionMs,
     quotaBytes: (numberIn(draft.quota) ?? 0) * UNIT[draft.quotaUnit],
@@ -102,6 +117,25 @@ export function inputOf(draft: Draft): CreateCluster | null {
       draft.compaction === 'off' ? null : { mode: draft.compaction, retention: draft.retention },
     extraFlags: flagsIn(draft.extraFlags),
   };
+}
+
+/** The fields of a saved tuning. Its quota is rounded up to whole MiB. */
+export function draftOf({ quotaBytes, autoCompaction, extraFlags, ...numbers }: ClusterTuning): TuningDraft {
+  const quotaUnit = quotaBytes % UNIT.GiB === 0 ? 'GiB' : 'MiB';
+  return {
+    ...numbers,
+    quota: quotaBytes === 0 ? null : Math.ceil(quotaBytes / UNIT[quotaUnit]),
+    quotaUnit,
+    compaction: autoCompaction?.mode ?? 'off',
+    retention: autoCompaction?.retention ?? emptyDraft.retention,
+    extraFlags: extraFlags.join('\n'),
+  };
+}
+
+/** The draft in the engine's format; null while it has problems. */
+export function inputOf(draft: Draft): CreateCluster | null {
+  const [{ size }, tuning] = [draft, tuningOf(draft)];
+  if (!tuning || typeof size !== 'number' || Object.keys(problemsOf(draft)).length > 0) return null;
   return {
     name: draft.name.trim(),
     size,
@@ -112,7 +146,7 @@ export function inputOf(draft: Draft): CreateCluster | null {
 }
 
 /** The flags of a text that has one on each line, or several as on a command line. */
-export function flagsIn(text: string): string[] {
+function flagsIn(text: string): string[] {
   return text
     .split(/\n|\s(?=--[a-z])/)
     .map((line) => line.trim())
@@ -158,5 +192,7 @@ export function isAdvanced(field: DraftField): boolean {
   return field !== 'name' && field !== 'size' && field !== 'etcdPath';
 }
 
-/** The edited flags of each cluster; null until the user types. */
-export const useFlagForms = defineKeptForm('flags', (): { typed: string | null } => ({ typed: null }));
+/** The edited tuning of each cluster; null until the user types. */
+export const useTuningForms = defineKeptForm('tuning', (): { typed: TuningDraft | null } => ({
+  typed: null,
+}));

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Cluster, SnapshotFile } from '@shared/contract/local';
+import { DEFAULT_QUOTA } from '@shared/contract/members';
 import { computed, ref, shallowRef, watch } from 'vue';
 import PathField from '../../../app/PathField.vue';
 import { t } from '../../../i18n/text';
@@ -10,7 +11,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { formatNumber } from '../../../words/format';
+import { formatBytes, formatNumber, formatQuota } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
 import { asBefore } from './as-before';
@@ -38,9 +39,10 @@ const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 const reached = asBefore(() => revision, isBusy);
 const words = computed(() => {
   if (!found.value) return null;
-  const { keys, etcd, raises, hasAuth, isDowngrading } = found.value;
+  const { keys, size, etcd, raises, hasAuth, isDowngrading } = found.value;
   const named = { revision: formatNumber(found.value.revision) };
   const last = reached.value;
+  const quota = cluster.tuning.quotaBytes || DEFAULT_QUOTA;
   const isBehind = last !== null && BigInt(last) > BigInt(found.value.revision);
   return {
     holds: t('local.recovery.snapshot.holds', { ...named, n: formatNumber(keys) }, keys),
@@ -51,6 +53,10 @@ const words = computed(() => {
     hasAuth: hasAuth && cluster.nodes.length > 1 ? t('local.recovery.snapshot.hasAuth') : null,
     isDowngrading:
       isDowngrading && cluster.nodes.length > 1 ? t('local.recovery.snapshot.isDowngrading') : null,
+    isTooLarge:
+      size < quota
+        ? null
+        : t('local.recovery.snapshot.isTooLarge', { size: formatBytes(size), quota: formatQuota(quota) }),
     goesBack: raises ? null : t('local.recovery.snapshot.goesBack', named),
   };
 });
@@ -102,6 +108,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
         >
           <p v-if="words.hasAuth" class="text-warn">{{ words.hasAuth }}</p>
           <p v-if="found?.hasAlarm" class="text-warn">{{ t('local.recovery.snapshot.hasAlarm') }}</p>
+          <p v-if="words.isTooLarge" class="text-warn">{{ words.isTooLarge }}</p>
           <p v-if="words.isDowngrading" class="text-warn">{{ words.isDowngrading }}</p>
           <p v-if="words.goesBack" class="text-warn">{{ words.goesBack }}</p>
         </RecoverySteps>

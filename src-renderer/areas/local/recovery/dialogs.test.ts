@@ -176,7 +176,7 @@ it('keeps telling what the nodes had before while the recovery runs', async () =
 
 it('keeps telling what a restore loses while it runs', async () => {
   setActivePinia(createPinia());
-  const file = { fingerprint: 'f', revision: '5', keys: 1, etcd: null };
+  const file = { fingerprint: 'f', revision: '5', size: 3e9, keys: 1, etcd: null };
   fakeEngine.local.lookAtSnapshot.mockResolvedValue({
     ...file,
     raises: true,
@@ -194,6 +194,7 @@ it('keeps telling what a restore loses while it runs', async () => {
   await dialog.setProps({ revision: '1000000005' });
   expect(dialog.text()).toContain('777');
   expect(dialog.text()).toContain('saved during an alarm');
+  expect(dialog.text()).toContain('but the cluster’s quota is 2 GiB');
 });
 
 it.each(['data-older', 'data-corrupt'] as const)('does not suggest a node that ended with %s', (trouble) => {

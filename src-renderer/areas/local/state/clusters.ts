@@ -20,7 +20,7 @@ export type ClusterQuestion =
   | 'rename'
   | 'duplicate'
   | 'etcd'
-  | 'flags'
+  | 'tuning'
   | 'addNode'
   | 'recover'
   | 'restore'

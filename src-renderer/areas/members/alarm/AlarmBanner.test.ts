@@ -72,6 +72,7 @@ test('a full database names the member, and each step is one button that says wh
   const wrapper = show(raised('NOSPACE'));
   expect(wrapper.get('[role="alert"]').text()).toContain('The database of n2 has reached its quota');
   expect(wrapper.text()).toContain('8.0 MB of');
+  expect(wrapper.text()).toContain('Then delete keys, or');
   const buttons = wrapper.findAll('button');
   expect(buttons.map((each) => each.text())).toEqual([
     'Compact',

@@ -144,7 +144,11 @@ function disarm(): void {
           :text="t('members.alarm.learnerStep', { members: namesOf(learners) })"
         />
         <AlarmStep v-if="corrupt.length > 0" :text="t('members.alarm.corruptFirst')" />
-        <AlarmStep v-else :text="t('members.alarm.disarmStep')">
+        <AlarmStep
+          v-else
+          :text="t('members.alarm.disarmStep')"
+          :detail="t(`members.alarm.moreSpace.${connection.ref?.kind ?? 'remote'}`)"
+        >
           <UiButton size="sm" variant="primary" :busy="busy('disarm')" @click="disarm">
             {{ t('members.alarm.disarm') }}
           </UiButton>

@@ -1,20 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
-import { numberIn } from '../../../ui/form/typed-number';
 import UiField from '../../../ui/form/UiField.vue';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
-import { minimumElectionMs, type Draft, type DraftField } from './form';
+import { minimumElectionMs, type DraftField, type TuningDraft } from './form';
 
-/** The advanced settings of a new cluster. Empty fields mean etcd's defaults. */
+/** A cluster's timeouts, quota, compaction and flags. Empty fields mean etcd's defaults. The slot adds fields. */
 const { draft, errors } = defineProps<{
-  draft: Draft;
+  draft: TuningDraft;
   errors: Readonly<Partial<Record<DraftField, string>>>;
 }>();
-const emit = defineEmits<{ change: [part: Partial<Draft>] }>();
+const emit = defineEmits<{ change: [part: Partial<TuningDraft>] }>();
 
 const modes = (['off', 'periodic', 'revision'] as const).map((value) => ({
   value,
@@ -144,19 +143,6 @@ function chooseMode(mode: string): void {
         @update:model-value="(extraFlags) => emit('change', { extraFlags })"
       />
     </UiField>
-    <UiField
-      v-slot="field"
-      :label="t('local.create.firstPort')"
-      :hint="t('local.create.firstPortHint', { n: 2 * (numberIn(draft.size) ?? 3) })"
-      :error="errors.firstPort"
-    >
-      <UiNumberInput
-        v-bind="field"
-        :min="1024"
-        :max="65535"
-        :model-value="draft.firstPort"
-        @update:model-value="(firstPort) => emit('change', { firstPort })"
-      />
-    </UiField>
+    <slot />
   </div>
 </template>

@@ -1,0 +1,54 @@
+import { type ClusterTuning, defaultTuning } from '@shared/contract/local';
+import { flushPromises, mount } from '@vue/test-utils';
+import { createPinia } from 'pinia';
+import { expect, it, vi } from 'vitest';
+import { sampleCluster } from '../../../members/sample';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import EditTuning from './EditTuning.vue';
+
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+
+const tuning: ClusterTuning = {
+  ...defaultTuning,
+  quotaBytes: 2 * 2 ** 20,
+  autoCompaction: { mode: 'revision', retention: '50' },
+  extraFlags: ['--a=1'],
+};
+const cluster = { ...sampleCluster([]), tuning };
+const { setTuning } = fakeEngine.local;
+
+function open() {
+  setTuning.mockReset().mockResolvedValue();
+  const dialog = mount(EditTuning, {
+    props: { open: true, cluster },
+    global: { plugins: [createPinia()], stubs: { UiDialog: { template: '<div><slot /></div>' } } },
+  });
+  return { dialog, submit: () => dialog.get('form').trigger('submit').then(flushPromises) };
+}
+
+it('refused flags stay in the field, and saved ones close the dialog', async () => {
+  const { dialog, submit } = open();
+  setTuning.mockRejectedValueOnce({ code: 'CLUSTER_RUNNING', data: { name: 'local' } });
+  expect(dialog.get('textarea').element.value).toBe('--a=1');
+  await dialog.get('textarea').setValue(' --b=2\n\n--c --d=x y');
+  await submit();
+  expect(dialog.text()).toContain('Stop all of its nodes first.');
+  await submit();
+  const extraFlags = ['--b=2', '--c', '--d=x y'];
+  expect(setTuning).toHaveBeenLastCalledWith({ cluster: cluster.id, tuning: { ...tuning, extraFlags } });
+  expect(dialog.emitted('update:open')).toEqual([[false]]);
+});
+
+it('the quota can be raised, and a bad one is not sent', async () => {
+  const { dialog, submit } = open();
+  const label = dialog.findAll('label').find((each) => each.text() === 'Database quota');
+  const quota = dialog.get(`[id="${label?.attributes('for') ?? ''}"]`);
+  await quota.setValue('0');
+  await submit();
+  expect(quota.attributes('aria-invalid')).toBe('true');
+  await quota.setValue('16');
+  await submit();
+  expect(setTuning.mock.calls).toEqual([
+    [{ cluster: cluster.id, tuning: { ...tuning, quotaBytes: 2 ** 24 } }],
+  ]);
+});

@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import type { Cluster } from '@shared/contract/local';
+import { computed, ref, useId } from 'vue';
+import { useAttempt } from '../../../actions/attempt';
+import { t } from '../../../i18n/text';
+import { engine } from '../../../rpc/engine';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
+import UiFailure from '../../../ui/UiFailure.vue';
+import { draftOf, type TuningDraft, tuningOf, tuningProblems, useTuningForms } from './form';
+import TuningFields from './TuningFields.vue';
+
+/** Edits the tuning of a stopped cluster: the remedy for a flag that etcd refuses, or for a quota that is too small. Escape keeps the input. */
+const { cluster } = defineProps<{ cluster: Cluster }>();
+const open = defineModel<boolean>('open', { required: true });
+const form = useId();
+const { busy, error, attempt } = useAttempt({ isOpen: () => open.value });
+
+const forms = useTuningForms();
+/** An older edit must not undo what a change of etcd has done to the flags. */
+const name = computed(() => `${cluster.id} ${JSON.stringify(cluster.tuning)}`);
+const draft = computed(() => forms.of(name.value).typed ?? draftOf(cluster.tuning));
+function change(part: Partial<TuningDraft>): void {
+  forms.of(name.value).typed = { ...draft.value, ...part };
+}
+
+const tried = ref(false);
+const errors = computed(() => {
+  const problems = Object.entries(tried.value ? tuningProblems(draft.value) : {});
+  return Object.fromEntries(problems.map(([field, { key, named }]) => [field, t(key, named)]));
+});
+
+function finish(edited = name.value): void {
+  forms.clear(edited);
+  [error.value, tried.value, open.value] = [null, false, false];
+}
+async function save(): Promise<void> {
+  const [edited, tuning] = [name.value, tuningOf(draft.value)];
+  tried.value = true;
+  if (!tuning) return;
+  await engine.local.setTuning({ cluster: cluster.id, tuning });
+  finish(edited);
+}
+</script>
+
+<template>
+  <UiDialog
+    v-model:open="open"
+    :title="t('local.tuning.title', { name: cluster.name })"
+    :description="t('local.tuning.text')"
+  >
+    <form :id="form" novalidate class="flex flex-col gap-3" @submit.prevent="attempt(save)">
+      <TuningFields :draft="draft" :errors="errors" @change="change" />
+      <p v-if="cluster.etcdBefore" class="text-xs text-ink-muted">
+        {{ t('local.etcd.flagsBack', cluster.etcdBefore) }}
+      </p>
+      <UiFailure v-if="error" :error="error" />
+    </form>
+    <template #footer>
+      <UiDialogCancel :sent="busy" @leave="finish()" />
+      <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{
+        t('local.tuning.submit')
+      }}</UiButton>
+    </template>
+  </UiDialog>
+</template>
