@@ -173,6 +173,15 @@ it('a .zip with megabytes of names is refused', async () => {
   await expect(unpacking).rejects.toMatchObject({ value: { data: { reason: { kind: 'too-large' } } } });
 });
 
+it('a .tar.gz of only zeros has no etcd', async () => {
+  const archive = join(folder, 'zeros');
+  await writeFile(archive, gzipSync(Buffer.alloc(2 ** 26), { level: 9 }));
+  const release = releaseOf(supportedVersion('3.6.14'), LINUX, OFFICIAL_BASE);
+  await expect(unpack(archive, release, LINUX, folder)).rejects.toMatchObject({
+    data: { reason: { kind: 'no-etcd' } },
+  });
+});
+
 it('a .zip whose program is nearly all zeros is refused', async () => {
   const archive = join(folder, 'bomb');
   const body = Buffer.concat([program(MAC, ''), Buffer.alloc(2 ** 24)]);

@@ -182,7 +182,9 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
       const part = chunk as Buffer;
       bytes += part.length;
       if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead || headers > MAX_HEADERS)
-        throw new ArchiveError({ kind: 'too-large', name: shown(basename(latest)) });
+        throw new ArchiveError(
+          latest === '' ? { kind: 'no-etcd' } : { kind: 'too-large', name: shown(basename(latest)) },
+        );
       if (entries > MAX_ENTRIES || overhead > MAX_OVERHEAD) throw new ArchiveError({ kind: 'too-many' });
       const hasRoom = write(part);
       if (refusals.length > 0) throw refusals[0];
