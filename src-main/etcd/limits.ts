@@ -4,7 +4,7 @@
  */
 export const ANSWER_MIB = 256;
 
-/** What the answers that arrive over one connection at the same time may take up together. */
+/** What the answers that arrive from one endpoint at the same time may take up together, and again those that a connection's watches work on. */
 export const ANSWERS_MIB = 512;
 
 /**
@@ -16,7 +16,7 @@ export const LEAST_PART_KIB = 128;
 /** The same as `ANSWER_MIB` for calls that are answered with a few figures and names. */
 export const SMALL_ANSWER_MIB = 16;
 
-/** Limits for a status. Each endpoint is asked for it up to 40 times a second; etcd's has about 20 fields. */
+/** Limits for a status; the first one also for a member list. Each endpoint is asked for it up to 40 times a second; etcd's has about 20 fields. */
 export const STATUS_MIB = 1;
 export const MOST_STATUS_FIELDS = 1000;
 

@@ -81,9 +81,14 @@ const large: ReadonlySet<string> = new Set(
   ].map(rpcPath),
 );
 
+/** RPCs that are asked again and again, and whose answers have a few hundred bytes. */
+const polled: ReadonlySet<string> = new Set(
+  [Maintenance.method.status, Cluster.method.memberList].map(rpcPath),
+);
+
 /** The largest answer that is accepted to an RPC, by its path. */
 export function mostAnswerMib(path: string): number {
-  if (path === rpcPath(Maintenance.method.status)) return STATUS_MIB;
+  if (polled.has(path)) return STATUS_MIB;
   return large.has(path) ? ANSWER_MIB : SMALL_ANSWER_MIB;
 }
 

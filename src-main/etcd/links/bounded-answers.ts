@@ -46,18 +46,21 @@ function limitByRpc(): void {
   };
 }
 
-/** The calls of a connection that may be receiving an answer. */
-const receiving = new WeakMap<object, Set<StreamDecoder>>();
+/** The calls that may be receiving an answer, by endpoint: a server can send a connection away and keep its calls open. */
+const receiving = new Map<string, Set<StreamDecoder>>();
 
-/** Limits an answer by its RPC, by its call, and by the room that the other answers of its connection leave. */
+/** Limits an answer by its RPC, by its call, and by the room that the other answers of its endpoint leave. */
 function limit(decoder: StreamDecoder, stream: ClientHttp2Stream): void {
   const { session, sentHeaders } = stream;
   if (!session) return;
-  const all = receiving.get(session) ?? new Set();
-  receiving.set(session, all);
+  const endpoint = String(sentHeaders[':authority']);
+  const all = receiving.get(endpoint) ?? new Set();
   if (all.has(decoder)) return;
-  all.add(decoder);
-  stream.once('close', () => all.delete(decoder));
+  receiving.set(endpoint, all.add(decoder));
+  stream.once('close', () => {
+    all.delete(decoder);
+    if (all.size === 0) receiving.delete(endpoint);
+  });
   const most = Math.min(
     mostAnswerMib(String(sentHeaders[':path'])) * MIB,
     Number(sentHeaders[MOST_BYTES] ?? Infinity),

@@ -47,10 +47,11 @@ export class EtcdStream<I extends DescMessage> implements Disposable {
     this.#input = input;
     this.#call = call;
     this.#listener = listener;
+    // Node would read 16 messages ahead, each as large as an answer may be. gRPC has no option for that.
+    Reflect.set(Reflect.get(call, '_readableState') as object, 'highWaterMark', 1);
     call.on('data', (answer: unknown) => {
       this.#taking = this.#ended ? null : inSlice(() => listener.message(answer));
       if (!this.#taking) return;
-      // gRPC reads ahead by at most 16 messages.
       call.pause();
       void this.#taking.finally(() => call.resume());
     });

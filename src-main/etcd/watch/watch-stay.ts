@@ -75,19 +75,25 @@ export async function watchAt({
     function* taken(bytes: Uint8Array): Generator<unknown, void> {
       if (silence.endIfSlept()) return;
       silence.heard();
+      if (!unfinished.take(bytes.length)) {
+        giveUp(tooLarge(link));
+        return;
+      }
       const response = yield* read(bytes);
       restMs = response instanceof Damaged || response.events ? 0 : idle.spend();
       if (response instanceof Damaged) stream.fail(response);
-      else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response)) {
-        void stream.dispose();
-        end(unreadable(link));
-      } else if (!unfinished.hasRoom(response)) {
-        void stream.dispose();
-        end(tooLarge(link));
-      } else if (isRefusal(response, request.startRevision ?? 0n)) stream.fail(refusal(response));
+      else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response))
+        giveUp(unreadable(link));
+      else if (!unfinished.hasRoom(response)) giveUp(tooLarge(link));
+      else if (isRefusal(response, request.startRevision ?? 0n)) stream.fail(refusal(response));
       else if (yield* take(response)) end(null);
       else lag.heard(promisedBy(response));
+      unfinished.taken();
       silence.heard();
+    }
+    function giveUp(failure: Failure): void {
+      void stream.dispose();
+      end(failure);
     }
     const stream: EtcdStream<typeof WatchRequestSchema> = await link.channel.stream(
       watchCall,

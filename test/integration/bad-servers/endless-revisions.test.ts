@@ -73,6 +73,34 @@ it('all watches of a connection together keep no more of such revisions', async 
   await watchesOf(4, partOf(20 * 2 ** 20), 8);
 });
 
+it('a server gets no more room by sending its connections away', async () => {
+  const server = await LyingServer.start([
+    [
+      Watch.method.watch,
+      (reply) => {
+        reply.announce(250 * 2 ** 20);
+        reply.session.goaway(0, reply.session.state.lastProcStreamID);
+      },
+    ],
+  ]);
+  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+  ends.push(
+    () => server.stop(),
+    () => client.dispose(),
+  );
+  const failures: unknown[] = [];
+  for (let count = 1; count <= 3; count++) {
+    const watch = new WatchSession(client, { key, startRevision: 6n }, listener, silentLog);
+    ends.push(() => watch.dispose());
+    const { state } = watch;
+    state.onChange(() => {
+      if (state.value.kind === 'connecting' && state.value.failure) failures.push(state.value.failure);
+    });
+    await until('it has left its connection', () => server.connections > count);
+  }
+  await until('a watch is refused', () => JSON.stringify(failures).includes('too-large'));
+});
+
 it('a mirror lists again instead of taking many megabytes of one revision at once', async () => {
   const [{ range }, { watch }] = [KV.method, Watch.method];
   const header = { revision: 6n };

@@ -33,3 +33,16 @@ it('messages without a pause between them are all taken, and do not hold the eve
   expect(taken).toBe(MESSAGES);
   expect(turn).toBeLessThan(0.2);
 });
+
+it('a stream whose listener is busy reads only one message ahead', async () => {
+  const call = flood();
+  const busy = { message: () => new Promise<void>(() => undefined), ended: () => undefined };
+  new EtcdStream(
+    WatchRequestSchema,
+    call as unknown as ClientDuplexStream<WatchRequest, unknown>,
+    new Set(),
+    busy,
+  );
+  await expect.poll(() => call.isPaused() && call.readableLength > 0).toBe(true);
+  expect(call.readableLength).toBe(1);
+});

@@ -69,7 +69,7 @@ describe('a server that lies', () => {
   it.each<[string, AnswerReason['kind'], Lie]>([
     ['that is compressed', 'packing', (reply) => reply.sendPacked(gzipSync(nothing), 'gzip')],
     ['that is compressed in an unknown way', 'packing', (reply) => reply.sendPacked(nothing, null)],
-    ['of far more members than there can be', 'too-large', (reply) => reply.announce(17 * 2 ** 20)],
+    ['of far more members than there can be', 'too-large', (reply) => reply.announce(2 * 2 ** 20)],
     ['with nothing in it', 'empty', (reply) => reply.end()],
   ])('with an answer %s is said to send what cannot be read', async (_name, kind, lie) => {
     const { server, client } = await connect([memberList, lie]);
