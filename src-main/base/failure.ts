@@ -10,6 +10,8 @@ export class Failure<C extends FailureCode = FailureCode> extends Error {
     options?: ErrorOptions,
   ) {
     super(`${code} ${JSON.stringify(data)}`, options);
+    // Until a stack is read, V8 keeps the objects of its frames, and with them an answer of any size.
+    for (const error of [this, options?.cause]) if (error instanceof Error) Reflect.get(error, 'stack');
   }
 
   /** The failure as plain data, for a state that outlives the call. */

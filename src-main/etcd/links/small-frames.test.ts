@@ -18,6 +18,7 @@ it('a message that comes byte by byte is whole in the end, and takes little more
   expect(whole).toHaveLength(1);
   expect(whole[0]?.equals(message)).toBe(true);
   expect(most).toBeLessThan(2000);
+  expect(piecesOf(reader)).toEqual([]);
 });
 
 it('large pieces stay as they are', () => {

@@ -12,7 +12,9 @@ export function joinSmallFrames(): void {
   const read = Reflect.get(reader, 'write');
   reader.write = function (data) {
     const whole = read.call(this, data);
-    join(piecesOf(this));
+    // gRPC keeps the pieces of a whole message until the next one begins.
+    if (Reflect.get(this, 'readMessageRemaining') === 0) piecesOf(this).length = 0;
+    else join(piecesOf(this));
     return whole;
   };
 }
