@@ -2,6 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import {
   ENDED_JOBS,
   incompleteCopies,
+  isCutShort,
   type Job,
   type JobKind,
   type JobLog,
@@ -141,14 +142,15 @@ export class Jobs implements Disposable {
     return this.#jobs.find((job) => job.id === id) ?? null;
   }
 
-  /** Keeps for the next start: the jobs that run, those that closing has left half done, and incomplete copies. */
+  /** Keeps for the next start: the jobs that run, those that an end of the app has left half done, and incomplete copies. */
   #save(): void {
     const copies = this.#keptCopies();
     this.#underWay?.write(
       this.#jobs.flatMap((job) => {
         const state: Job = job.state.value;
         if (this.#interrupted.includes(job) && state.status.state !== 'done') return asCutShort(state);
-        return job.running || copies.has(job.id) ? state : [];
+        const wasLeftHalfDone = LEAVES_CHANGES[state.kind] && isCutShort(state.status);
+        return job.running || wasLeftHalfDone || copies.has(job.id) ? state : [];
       }),
     );
   }

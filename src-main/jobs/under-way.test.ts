@@ -33,9 +33,10 @@ function remove(jobs: Jobs, prefix: string) {
   });
 }
 
-it('a job that ran when the app was killed is said to be cut short at the next start, and only then', async () => {
+it('a job that ran when the app was killed is said to be cut short at each start, until it is dismissed', async () => {
   const killed = open();
   const { id } = remove(killed, '/a/');
+  await open().dispose();
   const next = open();
   expect(next.state.value.jobs).toMatchObject([
     {
