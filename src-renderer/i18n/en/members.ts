@@ -51,6 +51,11 @@ export default {
     corruptUnnamed: 'The members disagree about the data (alarm CORRUPT)',
     corruptUnnamedText:
       'The cluster refuses requests, and etcd does not say whose data is wrong. Compare the members with etcdctl endpoint hashkv --cluster, then replace those that you do not trust, or restore a snapshot. Disarm the alarm only after that.',
+    corruptAlone: 'etcd reports that the data of {members} is damaged (alarm CORRUPT)',
+    corruptAloneText:
+      'The cluster refuses requests, and no other member has a copy of its data. Keep its data folder, and restore a snapshot. Disarm the alarm only if you trust the data.',
+    disarmTitle: 'Disarm the alarms of “{name}”?',
+    disarmText: 'This does not repair anything. A member with wrong data serves it to clients again.',
     corruptLeft:
       'That member is no longer among the voting members. The cluster refuses requests until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
     named: '{member}: {alarm}',

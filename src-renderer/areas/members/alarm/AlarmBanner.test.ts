@@ -189,10 +189,22 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
   expect(wrapper.text()).not.toContain('no longer among');
   fakeEngine.members.disarm.mockResolvedValue();
   fakeEngine.members.refresh.mockResolvedValue();
+  fakeEngine.members.disarm.mockClear();
   await wrapper.get('button').trigger('click');
+  expect(fakeEngine.members.disarm).not.toHaveBeenCalled();
+  const question = wrapper.findAllComponents(UiConfirm).find((each) => each.props('open'));
+  question?.vm.$emit('confirm');
   await flushPromises();
   const alarm = { memberId: '0', kind: 'corrupt' };
   expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm });
+});
+
+test('the only member is not told to delete its data', async () => {
+  const wrapper = show();
+  const errors = [`memberID:${BigInt(`0x${memberIds[0]}`)} alarm:CORRUPT `];
+  const rows = [sampleRow(0, { status: sampleStatus(0, { errors }) })];
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1') } });
+  expect(wrapper.text()).toContain('Keep its data folder, and restore a snapshot');
 });
 
 test('the steps for a full database do not disarm the alarm of data that differs', async () => {

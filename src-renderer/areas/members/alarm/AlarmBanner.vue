@@ -24,6 +24,7 @@ const underWay = useUnderWay();
 const nameOf = (step: string) => `alarm ${JSON.stringify(connection.ref)} ${step}`;
 const busy = (step: string) => underWay.busy(nameOf(step));
 
+const kindOfConnection = computed(() => connection.ref?.kind ?? 'remote');
 const alarms = computed(() => alarmsOf(state));
 const noSpace = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'nospace'));
 const corrupt = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'corrupt'));
@@ -53,14 +54,20 @@ const unreached = computed(() =>
 const hasLeft = computed(() =>
   state?.list?.every(({ memberId }) => corrupt.value.every(({ alarm }) => alarm.memberId !== memberId)),
 );
-const corruptWords = computed(() =>
-  corrupt.value.some(({ alarm }) => alarm.memberId === NO_MEMBER)
-    ? { title: t('members.alarm.corruptUnnamed'), text: t('members.alarm.corruptUnnamedText') }
-    : {
-        title: t('members.alarm.corrupt', { members: namesOf(corrupt.value) }, corrupt.value.length),
-        text: t(hasLeft.value ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText'),
-      },
-);
+const isUnnamed = computed(() => corrupt.value.some(({ alarm }) => alarm.memberId === NO_MEMBER));
+/** Whether the damaged member is known to be out of the cluster. */
+const isRepaired = computed(() => hasLeft.value === true && !isUnnamed.value);
+const corruptWords = computed(() => {
+  const named = { members: namesOf(corrupt.value) };
+  if (isUnnamed.value)
+    return { title: t('members.alarm.corruptUnnamed'), text: t('members.alarm.corruptUnnamedText') };
+  if (!hasLeft.value && state?.list?.length === 1)
+    return { title: t('members.alarm.corruptAlone', named), text: t('members.alarm.corruptAloneText') };
+  return {
+    title: t('members.alarm.corrupt', named, corrupt.value.length),
+    text: t(hasLeft.value ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText'),
+  };
+});
 const space = computed(() => {
   const inUse = Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? []));
   const quota = members.value.map(({ dbSizeQuota }) => dbSizeQuota ?? 0).find((bytes) => bytes > 0) ?? null;
@@ -83,6 +90,8 @@ function step(id: string, action: (to: Target) => Promise<unknown>): void {
 const asksToCompact = ref(false);
 // The question is about the connection and the alarm that were shown.
 watch([() => connection.ref, () => noSpace.value.length > 0], () => (asksToCompact.value = false));
+const asksToDisarm = ref(false);
+watch([() => connection.ref, () => corrupt.value.length > 0], () => (asksToDisarm.value = false));
 const compact = () => step('compact', (to) => engine.members.compact(to));
 const defragment = (endpoint: string) =>
   step(`defragment ${endpoint}`, (to) => engine.members.defragment({ ...to, endpoint }));
@@ -108,7 +117,9 @@ function disarm(): void {
   <div v-if="alarms.length > 0" class="flex shrink-0 flex-col gap-2 px-3 pb-2">
     <UiBanner v-if="corrupt.length > 0" tone="danger" :title="corruptWords.title" :text="corruptWords.text">
       <template #actions>
-        <UiButton size="sm" :busy="busy('disarm')" @click="disarm">{{ t('members.alarm.disarm') }}</UiButton>
+        <UiButton size="sm" :busy="busy('disarm')" @click="isRepaired ? disarm() : (asksToDisarm = true)">{{
+          t('members.alarm.disarm')
+        }}</UiButton>
       </template>
     </UiBanner>
     <UiBanner
@@ -147,7 +158,7 @@ function disarm(): void {
         <AlarmStep
           v-else
           :text="t('members.alarm.disarmStep')"
-          :detail="t(`members.alarm.moreSpace.${connection.ref?.kind ?? 'remote'}`)"
+          :detail="t(`members.alarm.moreSpace.${kindOfConnection}`)"
         >
           <UiButton size="sm" variant="primary" :busy="busy('disarm')" @click="disarm">
             {{ t('members.alarm.disarm') }}
@@ -161,6 +172,13 @@ function disarm(): void {
       :text="t('members.alarm.compactText')"
       :submit="t('members.alarm.compact')"
       @confirm="compact"
+    />
+    <UiConfirm
+      v-model:open="asksToDisarm"
+      :title="t('members.alarm.disarmTitle', { name: connection.name })"
+      :text="t('members.alarm.disarmText')"
+      :submit="t('members.alarm.disarm')"
+      @confirm="disarm"
     />
   </div>
 </template>
