@@ -155,6 +155,15 @@ describe('the dialog that changes the etcd of a cluster', () => {
     expect(textFor('3.6.10')).not.toContain('snapshots');
   });
 
+  it.each([
+    ['--enable-v2', true],
+    ['--enable-v2=false', false],
+  ])('with %s, warns that 3.6 does not start with v2 keys: %s', (flag, warns) => {
+    const tuning = { ...defaultTuning, extraFlags: [flag] };
+    const text = dialogOf({ tuning, dataVersion: '3.5.30', etcdPath: '/gone' }, own.path, own).text();
+    expect(text.includes('does not start with v2 keys')).toBe(warns);
+  });
+
   it('names the flags that the new version dropped, with their successors', async () => {
     const extraFlags = ['--experimental-compaction-batch-limit=500', '--enable-v2=false'];
     const tuning = { ...defaultTuning, extraFlags };

@@ -69,6 +69,9 @@ const isBack = computed(() => path.value === cluster.etcdBefore?.path);
 const flagChanges = computed(() =>
   isNew.value && !isBack.value ? flagsFor(cluster.tuning.extraFlags, version.value).changes : [],
 );
+const losesV2 = computed(() =>
+  flagChanges.value.some(({ from }) => /^--?enable-v2(=(1|t|true))?$/i.test(from)),
+);
 
 async function confirm(): Promise<void> {
   if (!isNew.value || refusal.value) return;
@@ -116,6 +119,12 @@ async function confirm(): Promise<void> {
       <p v-if="isNew && needsSnapshot(cluster.dataVersion, version)" class="text-xs text-ink-muted">
         {{ t('local.etcd.snapshots') }}
       </p>
+      <UiBanner
+        v-if="losesV2"
+        tone="warn"
+        :title="t('local.etcd.v2', { version })"
+        :text="t('local.etcd.v2Why')"
+      />
       <p v-if="isBack" class="text-xs text-ink-muted">{{ t('local.etcd.flagsBack', { version }) }}</p>
       <UiBanner v-if="flagChanges.length > 0" tone="info" :title="t('local.etcd.flags', { version })">
         <ul class="mt-1 flex flex-col gap-1 break-words select-text">
