@@ -86,9 +86,9 @@ export default {
       'Revisions before {revision} were compacted before they reached this list, so all keys were loaded again. The list is complete; what happened in between is not known.',
     otherHistory: 'Reloaded at {at}: the cluster went back to an earlier state',
     changeGoneHint:
-      'It no longer has the change of revision {from}, as after a snapshot was restored. All keys were loaded again. What happened in between is not known.',
+      'It no longer has the change of revision {from}: a snapshot was restored, or another cluster answers. All keys were loaded again. What happened in between is not known.',
     otherHistoryHint:
-      'It was at revision {from} and then answered from revision {to}, as after a snapshot was restored. All keys were loaded again. What happened in between is not known.',
+      'It was at revision {from} and then answered from revision {to}: a snapshot was restored, or another cluster answers. All keys were loaded again. What happened in between is not known.',
     otherCluster: 'Reloaded at {at}: another cluster answers at this address',
     otherClusterHint:
       'The address of this connection now leads to another cluster, with another cluster ID. These keys are those of the cluster that answers now.',

@@ -236,9 +236,9 @@ export default {
     uncertain:
       'Deletions made at revision {revision} may be missing: it was compacted meanwhile, and this version of etcd can lose them',
     otherHistory:
-      'The cluster went back from revision {last} to {revision}, as after a snapshot was restored. The watch continues from there; what changed in between is not known',
+      'The cluster went back from revision {last} to {revision}: a snapshot was restored, or another cluster answers. The watch continues from there; what changed in between is not known',
     changeGone:
-      'The cluster no longer has the change of revision {last}, as after a snapshot was restored. What changed up to revision {revision} is not known',
+      'The cluster no longer has the change of revision {last}: a snapshot was restored, or another cluster answers. What changed up to revision {revision} is not known',
     otherCluster:
       'Another cluster answers at this address. The watch was at revision {last} of the first cluster and continues after revision {revision} of this one',
     ended: 'Ended: {reason}',
