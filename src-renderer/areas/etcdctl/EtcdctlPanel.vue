@@ -47,7 +47,7 @@ function typeRow(index: number): void {
 
 <template>
   <div class="flex h-full min-h-0 flex-col">
-    <EtcdctlToolbar ref="toolbar" :length="length" :dropped="dropped" />
+    <EtcdctlToolbar ref="toolbar" :length="version > 0 ? length : null" :dropped="dropped" />
     <div v-if="error !== null" class="p-3"><UiFailure :error="error" /></div>
     <div class="min-h-0 flex-1">
       <ListView

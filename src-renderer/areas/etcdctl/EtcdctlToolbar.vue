@@ -11,7 +11,7 @@ import { formatNumber } from '../../words/format';
 import { useCommandFilter } from './filter';
 
 /** Which commands are shown, and how many. */
-const { length, dropped } = defineProps<{ length: number; dropped: number }>();
+const { length, dropped } = defineProps<{ length: number | null; dropped: number }>();
 const filter = useCommandFilter();
 const search = useTemplateRef<{ readonly focus: () => void }>('search');
 defineExpose({ focusSearch: () => search.value?.focus() });
@@ -53,7 +53,7 @@ const area = computed({
     />
     <UiListCount
       class="ml-auto"
-      :count="t('etcdctl.count', { n: formatNumber(length) }, length)"
+      :count="length === null ? '' : t('etcdctl.count', { n: formatNumber(length) }, length)"
       :dropped="dropped > 0 ? t('etcdctl.dropped', { n: formatNumber(dropped) }, dropped) : null"
       :hint="t('etcdctl.droppedHint')"
     />

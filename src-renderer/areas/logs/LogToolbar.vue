@@ -14,7 +14,7 @@ import { useLogFilter } from './filter';
 /** The filter of the log, and how many lines it shows. */
 const { nodes, length, dropped, stale } = defineProps<{
   nodes: readonly string[];
-  length: number;
+  length: number | null;
   dropped: number;
   stale: boolean;
 }>();
@@ -72,7 +72,7 @@ const chosenLevel = computed({
     <UiBadge v-if="stale" tone="warn">{{ t('logs.stale') }}</UiBadge>
     <UiListCount
       class="ml-auto"
-      :count="t('logs.lines', { n: formatNumber(length) }, length)"
+      :count="length === null ? '' : t('logs.lines', { n: formatNumber(length) }, length)"
       :dropped="dropped > 0 ? t('logs.dropped', { n: formatNumber(dropped) }, dropped) : null"
       :hint="t('logs.droppedHint')"
     />

@@ -95,7 +95,7 @@ function closeDetails(): void {
       ref="toolbar"
       v-model:node="node"
       :nodes="nodes"
-      :length="length"
+      :length="version > 0 ? length : null"
       :dropped="dropped"
       :stale="stale && version > 0"
     />

@@ -122,7 +122,7 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
     <WatchToolbar
       ref="toolbar"
       :watch="info"
-      :length="length"
+      :length="version > 0 ? length : null"
       :stale="stale && version > 0"
       @pause="watches.togglePause(info)"
       @clear="watches.clear(info.id)"

@@ -15,7 +15,7 @@ import { useWatches } from './watches';
 import WatchState from './WatchState.vue';
 
 /** The state of the watch, the actions on it, and the filter of its log. */
-const { watch, length, stale } = defineProps<{ watch: WatchInfo; length: number; stale: boolean }>();
+const { watch, length, stale } = defineProps<{ watch: WatchInfo; length: number | null; stale: boolean }>();
 const emit = defineEmits<{ pause: []; clear: [] }>();
 const watches = useWatches();
 const follows = computed({
@@ -55,7 +55,7 @@ const droppedHint = computed(() => {
       <UiBadge v-if="stale" tone="warn">{{ t('watch.state.stale') }}</UiBadge>
       <UiListCount
         class="ml-auto"
-        :count="t('watch.events', { n: formatNumber(length) }, length)"
+        :count="length === null ? '' : t('watch.events', { n: formatNumber(length) }, length)"
         :dropped="dropped"
         :hint="droppedHint"
       />
