@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Failure } from '../../base/failure';
 import { silentLog } from '../../base/log';
 import { attempts, type Task } from './attempts';
@@ -128,4 +128,29 @@ it('a write that had to wait for its endpoint still gets its whole deadline', as
 
 it('a read that had to wait for its endpoint still gets time for an answer', async () => {
   expect(await deadlineAfterWaiting({ action: 'Range', read: true })).toBe(1000);
+});
+
+it('a write waits for a long election, although a follower still names the dead leader', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  const clock = () => performance.now();
+  const link = new EndpointLink(new EtcdChannel('http://127.0.0.1:1'), clock, () => undefined);
+  onTestFinished(() => {
+    link.dispose();
+    vi.useRealTimers();
+  });
+  const electedAt = clock() + 40_000;
+  const leaderLost = () => clock() < electedAt;
+  const sentAt = attempts(
+    {
+      pick: () => Promise.resolve(link),
+      held: new HeldWrites(),
+      leaderLost,
+      clock,
+      retries: new Retries(silentLog),
+    },
+    { action: 'Put', read: false, deadlineMs: 5000, signal: undefined },
+    () => Promise.resolve(clock()),
+  );
+  await vi.advanceTimersByTimeAsync(41_000);
+  expect(await sentAt).toBeGreaterThanOrEqual(electedAt);
 });
