@@ -33,6 +33,12 @@ describe('the reason why a process ended', () => {
     expect(reasonOf(['panic: need non-empty snapshot', 'goroutine 1 [running]:']).trouble).toBe('data-older');
   });
 
+  it('is a setting when etcd cannot read its retention', () => {
+    const line =
+      '{"level":"fatal","msg":"discovery failed","error":"error parsing CompactionRetention: time: invalid duration"}';
+    expect(reasonOf([line]).trouble).toBe('flag-unknown');
+  });
+
   it('is the panic itself when nobody knows it', () => {
     expect(reasonOf(['{"level":"info","msg":"a"}', 'panic: boom', 'goroutine 1 [running]:'])).toEqual({
       trouble: 'other',

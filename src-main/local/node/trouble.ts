@@ -23,7 +23,7 @@ const SIGNS: readonly (readonly [Trouble, RegExp])[] = [
   ['data-folder-in-use', /flocked by another process|another etcd process is using|file already locked/i],
   [
     'flag-unknown',
-    /^flag provided but not defined|^invalid value .* for flag|^flag needs an argument|failed to verify flags|invalid auth options/,
+    /^flag provided but not defined|^invalid value .* for flag|^flag needs an argument|failed to verify flags|invalid auth options|error parsing CompactionRetention/,
   ],
   ['already-bootstrapped', /has already been bootstrapped/],
   // A removed member serves for up to a second more, and panics if anybody asks for its status in that time.

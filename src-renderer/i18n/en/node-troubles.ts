@@ -41,7 +41,7 @@ export default {
     next: 'Check the disk, then start the node again. If you made the disk fail in Quorate, it works again after a start.',
   },
   'flag-unknown': {
-    what: 'etcd refuses one of the extra flags: this version does not know it, or its value is wrong.',
+    what: 'etcd refuses a setting or an extra flag: this version does not know it, or its value is wrong.',
     next: 'Correct or remove it in the cluster’s menu: “Edit settings…”.',
   },
   'already-bootstrapped': {
@@ -74,7 +74,7 @@ export default {
   },
   'alarm-nospace': {
     what: 'The database has reached its quota (alarm NOSPACE): the cluster refuses writes.',
-    next: 'Compact and defragment, or delete keys; then disarm the alarm: etcdctl alarm disarm',
+    next: 'If it is still full, free space or raise the quota. Then disarm the alarm: etcdctl alarm disarm',
   },
   'alarm-corrupt': {
     what: 'The members disagree about the data (alarm CORRUPT): the cluster refuses requests.',
