@@ -159,7 +159,12 @@ test.each([1, 2])(
     const wrapper = show();
     const rows = Array.from({ length: count }, (_, index) =>
       sampleRow(index, {
-        status: sampleStatus(index, { errors: [raised('NOSPACE')], isLearner: index === 1 }),
+        status: sampleStatus(index, {
+          errors: [raised('NOSPACE')],
+          isLearner: index === 1,
+          dbSize: 9 * MB,
+          dbSizeQuota: 8 * MB,
+        }),
       }),
     );
     const list = sampleList('n1', 'n2').map((member, index) => ({ ...member, isLearner: index === 1 }));
@@ -192,11 +197,22 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
   fakeEngine.members.disarm.mockClear();
   await wrapper.get('button').trigger('click');
   expect(fakeEngine.members.disarm).not.toHaveBeenCalled();
-  const question = wrapper.findAllComponents(UiConfirm).find((each) => each.props('open'));
+  const question = wrapper.findAllComponents(UiConfirm).at(-1);
+  expect(question?.props('open')).toBe(true);
   question?.vm.$emit('confirm');
   await flushPromises();
   const alarm = { memberId: '0', kind: 'corrupt' };
   expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm });
+});
+
+test('after the quota was raised, only disarming is offered', async () => {
+  const wrapper = show();
+  const roomy = { errors: [raised('NOSPACE')], dbSize: 9 * MB, dbSizeQuota: 100 * MB };
+  const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, roomy) }));
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
+  expect(wrapper.findAll('button').map((each) => each.text())).toEqual(['Disarm alarms']);
+  await wrapper.setProps({ state: { ...sampleMembers(rows.slice(1)), list: sampleList('n1', 'n2', 'n3') } });
+  expect(wrapper.get('button').text()).toBe('Compact');
 });
 
 test('the only member is not told to delete its data', async () => {

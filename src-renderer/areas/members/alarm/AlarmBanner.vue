@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { type MembersState, NO_MEMBER } from '@shared/contract/members';
+import { DEFAULT_QUOTA, type MembersState, NO_MEMBER } from '@shared/contract/members';
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { useConnection } from '../../../connection/current';
@@ -68,12 +68,24 @@ const corruptWords = computed(() => {
     text: t(hasLeft.value ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText'),
   };
 });
+/** Bytes; null for a remote cluster before etcd 3.6. */
+const quota = computed(() => {
+  const told = members.value.map(({ dbSizeQuota }) => dbSizeQuota ?? 0).find((bytes) => bytes > 0);
+  return told ?? (connection.cluster ? connection.cluster.tuning.quotaBytes || DEFAULT_QUOTA : null);
+});
 const space = computed(() => {
-  const inUse = Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? []));
-  const quota = members.value.map(({ dbSizeQuota }) => dbSizeQuota ?? 0).find((bytes) => bytes > 0) ?? null;
-  return quota === null
-    ? t('members.alarm.inUse', { inUse: formatBytes(inUse) })
-    : t('members.alarm.inUseOf', { inUse: formatBytes(inUse), quota: formatQuota(quota) });
+  const inUse = formatBytes(Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? [])));
+  return quota.value === null
+    ? t('members.alarm.inUse', { inUse })
+    : t('members.alarm.inUseOf', { inUse, quota: formatQuota(quota.value) });
+});
+/** Whether every database is at most half full before any step, as after the quota was raised. An alarm outlasts its cause. */
+const hasRoom = computed(() => {
+  const isHalfEmpty = ({ memberId }: { readonly memberId: string }) =>
+    members.value.some(
+      (each) => each.memberId === memberId && 2 * (each.dbSize ?? Infinity) <= (quota.value ?? 0),
+    );
+  return taken.size === 0 && corrupt.value.length === 0 && state?.list?.every(isHalfEmpty) === true;
 });
 
 type Target = Parameters<typeof engine.members.compact>[0];
@@ -123,7 +135,19 @@ function disarm(): void {
       </template>
     </UiBanner>
     <UiBanner
-      v-if="noSpace.length > 0"
+      v-if="noSpace.length > 0 && hasRoom"
+      tone="danger"
+      :title="t('members.alarm.hasRoom')"
+      :text="t('members.alarm.hasRoomText', { space })"
+    >
+      <template #actions>
+        <UiButton size="sm" variant="primary" :busy="busy('disarm')" @click="disarm">{{
+          t('members.alarm.disarm')
+        }}</UiButton>
+      </template>
+    </UiBanner>
+    <UiBanner
+      v-else-if="noSpace.length > 0"
       tone="danger"
       :title="t('members.alarm.noSpace', { members: namesOf(noSpace) }, noSpace.length)"
       :text="t('members.alarm.noSpaceText')"
