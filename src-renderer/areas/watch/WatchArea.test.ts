@@ -23,7 +23,7 @@ import { rangeName, useWatches } from './watches';
 const bytes = (text: string) => new TextEncoder().encode(text);
 const calls = fakeEngine.watch;
 const { state } = fakeLive(calls.state);
-const { rows, asked, known } = fakeList(calls.log);
+const { rows, asked } = fakeList(calls.log);
 fakeLive(calls.alerts);
 fakeLive(fakeEngine.settings.watch);
 const shown = reactive<StorePart<typeof useConnection, 'ref' | 'cluster'>>({ ref: null, cluster: null });
@@ -428,15 +428,4 @@ it('opens the change that comes after Clear in the place of the chosen one', asy
     rows.value = [];
     await flushPromises();
   }
-});
-
-it('counts no rows before the engine has told how many there are', async () => {
-  state.value = { watches: [watchOf('a')] };
-  known.value = false;
-  const wrapper = area();
-  await flushPromises();
-  expect(wrapper.text()).not.toContain('0 rows');
-  known.value = true;
-  await flushPromises();
-  expect(wrapper.text()).toContain('0 rows');
 });

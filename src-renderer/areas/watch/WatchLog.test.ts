@@ -1,0 +1,27 @@
+import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
+import { createPinia } from 'pinia';
+import { afterEach, expect, it, vi } from 'vitest';
+import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { fakeList } from '../../rpc/fake-list.fixture';
+import { fakeLive } from '../../rpc/fake-live.fixture';
+import { watchOf } from './watch.fixture';
+import WatchLog from './WatchLog.vue';
+
+vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
+vi.mock('../../rpc/list', async () => (await import('../../rpc/fake-list.fixture')).listModule);
+vi.mock('../../connection/current', () => ({ useConnection: () => ({ ref: null, cluster: null }) }));
+const { known } = fakeList(fakeEngine.watch.log);
+fakeLive(fakeEngine.watch.alerts);
+fakeLive(fakeEngine.settings.watch);
+enableAutoUnmount(afterEach);
+
+it('counts no rows before the engine has told how many there are', async () => {
+  known.value = false;
+  const log = mount(WatchLog, { props: { info: watchOf('a') }, global: { plugins: [createPinia()] } });
+  await flushPromises();
+  expect(log.text()).not.toContain('0 rows');
+  known.value = true;
+  await flushPromises();
+  expect(log.text()).toContain('0 rows');
+});
