@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
+import { toasts } from '../../ui/overlays/toast';
 import CreateKey from './CreateKey.vue';
 
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
@@ -265,6 +266,19 @@ describe('the form of a new key', () => {
     finish();
     await flushPromises();
     expect(second.wrapper.props('open')).toBe(false);
+  });
+
+  it('a key that is written after its dialog closed is announced, and not opened', async () => {
+    let finish = (): void => undefined;
+    put.mockReturnValue(new Promise((resolve) => (finish = () => resolve({ kind: 'saved', revision: '7' }))));
+    const { wrapper, opened, field, submit } = show();
+    await field('Key').setValue('/app/late');
+    await submit();
+    await wrapper.setProps({ open: false });
+    finish();
+    await flushPromises();
+    expect(opened).not.toHaveBeenCalled();
+    expect(toasts.value.at(-1)?.title).toBe('Created /app/late');
   });
 
   it('a key that is written after its dialog closed leaves the dialog of another folder alone', async () => {

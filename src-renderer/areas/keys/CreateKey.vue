@@ -12,9 +12,11 @@ import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
+import { showToast } from '../../ui/overlays/toast';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiField from '../../ui/form/UiField.vue';
+import UiKeptInput from '../../ui/form/UiKeptInput.vue';
 import { announceConflict, announceFailedWrite } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 import {
@@ -202,10 +204,9 @@ async function submit(): Promise<void> {
       return;
     }
     forms.clear(sentForm);
-    // By now the dialog may be open for another prefix.
-    if (open.value && formName.value !== sentForm) return;
-    open.value = false;
-    emit('open', key.bytes);
+    // A user who has left the dialog is working on something else by now.
+    if (isLeft()) showToast({ tone: 'ok', title: t('keys.create.done', { key: toText(key.bytes) }) });
+    else openExisting(key.bytes);
   } catch (error) {
     failed.value = { error, sent };
     // The user is told, and may want it there.
@@ -233,10 +234,7 @@ function openExisting(key: Uint8Array): void {
   <UiDialog v-model:open="open" size="lg" :title="t('keys.create.title')">
     <form :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
       <KubernetesWarning :connection="connection" />
-      <div v-if="isBack" class="flex items-center gap-2 text-sm text-ink-muted" role="status">
-        {{ t('keys.create.isBack') }}
-        <UiButton size="sm" variant="ghost" @click="clear">{{ t('keys.create.clear') }}</UiButton>
-      </div>
+      <UiKeptInput v-if="isBack" @clear="clear" />
       <UiField
         v-slot="field"
         :label="t('keys.create.key')"

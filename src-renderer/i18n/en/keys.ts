@@ -281,8 +281,7 @@ export default {
     leaseInvalid: 'A lease ID is 1 to 16 hex digits, or a decimal that is negative or longer, and not 0.',
     exists: 'This key already exists (revision {revision}). Nothing was written.',
     open: 'Open it',
-    isBack: 'What you typed earlier is back.',
-    clear: 'Clear',
+    done: 'Created {key}',
     submit: 'Create',
   },
   changeLease: {

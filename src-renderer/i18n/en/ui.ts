@@ -46,6 +46,7 @@ export default {
     descending: 'Sorted by {column}, highest first; reverse the order',
     resize: 'Drag to resize, double-click to reset. With the keyboard: Shift and an arrow key.',
   },
+  kept: { isBack: 'What you typed earlier is back.', clear: 'Clear' },
   /** Rows of a list, to be copied. */
   rows: {
     menu: 'Actions on this row',

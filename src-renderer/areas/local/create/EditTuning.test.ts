@@ -52,3 +52,13 @@ it('the quota can be raised, and a bad one is not sent', async () => {
     [{ cluster: cluster.id, tuning: { ...tuning, quotaBytes: 2 ** 24 } }],
   ]);
 });
+
+it('says when it shows earlier input instead of the saved settings, and can go back to them', async () => {
+  const { dialog } = open();
+  await dialog.get('textarea').setValue('--b=2');
+  await dialog.setProps({ open: false });
+  await dialog.setProps({ open: true });
+  await dialog.get('[role="status"] button').trigger('click');
+  expect(dialog.get('textarea').element.value).toBe('--a=1');
+  expect(dialog.text()).not.toContain('What you typed earlier');
+});

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
-import { computed, ref, useId } from 'vue';
+import { computed, ref, useId, watch } from 'vue';
 import { useAttempt } from '../../../actions/attempt';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiKeptInput from '../../../ui/form/UiKeptInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
@@ -23,6 +24,13 @@ const name = computed(() => `${cluster.id} ${JSON.stringify(cluster.tuning)}`);
 const draft = computed(() => forms.of(name.value).typed ?? draftOf(cluster.tuning));
 function change(part: Partial<TuningDraft>): void {
   forms.of(name.value).typed = { ...draft.value, ...part };
+}
+
+const isBack = ref(false);
+watch(open, (isOpen) => (isBack.value = isOpen && forms.of(name.value).typed !== null), { immediate: true });
+function clear(): void {
+  forms.clear(name.value);
+  isBack.value = false;
 }
 
 const tried = ref(false);
@@ -51,6 +59,7 @@ async function save(): Promise<void> {
     :description="t('local.tuning.text')"
   >
     <form :id="form" novalidate class="flex flex-col gap-3" @submit.prevent="attempt(save)">
+      <UiKeptInput v-if="isBack" @clear="clear" />
       <TuningFields :draft="draft" :errors="errors" @change="change" />
       <p v-if="cluster.etcdBefore" class="text-xs text-ink-muted">
         {{ t('local.etcd.flagsBack', cluster.etcdBefore) }}
