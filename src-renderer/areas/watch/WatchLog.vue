@@ -18,7 +18,7 @@ import ListView from '../../lists/ListView.vue';
 import AlertsPane from './alerts/AlertsPane.vue';
 import { eventCell, useEventColumns } from './columns';
 import { useEventActions } from './event-actions';
-import EventDetails from './EventDetails.vue';
+import EventDetails from './details/EventDetails.vue';
 import EventLine from './EventLine.vue';
 import { whyEmpty } from './empty-log';
 import FileStrip from './files/FileStrip.vue';

@@ -1,7 +1,7 @@
 import type { WatchEvent } from '@shared/contract/watch';
 import { onScopeDispose, shallowReadonly, shallowRef, type ShallowRef, watch } from 'vue';
-import { engine } from '../../rpc/engine';
-import { readAgainWhenLinked } from '../../rpc/read-again';
+import { engine } from '../../../rpc/engine';
+import { readAgainWhenLinked } from '../../../rpc/read-again';
 
 /** The state of loading a whole event. */
 export type EventState =

@@ -3,17 +3,17 @@ import { Copy, Eye, KeyRound } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { WatchEvent } from '@shared/contract/watch';
 import { computed, shallowRef } from 'vue';
-import { t } from '../../i18n/text';
-import UiCodeEditor from '../../ui/UiCodeEditor.vue';
-import UiDiff from '../../ui/UiDiff.vue';
-import UiButton from '../../ui/buttons/UiButton.vue';
-import UiIconButton from '../../ui/buttons/UiIconButton.vue';
-import UiSegmented from '../../ui/form/UiSegmented.vue';
-import { autoMode, showValue, type ValueMode } from '../../values/value-mode';
-import { AUTOMATIC, type Route, useDecoded } from '../../values/decoded';
-import { stoppedText } from '../../values/stopped-text';
-import { maskedText } from '../../values/masked';
-import { copyValue, copyWholeKey } from '../../values/copy';
+import { t } from '../../../i18n/text';
+import UiCodeEditor from '../../../ui/UiCodeEditor.vue';
+import UiDiff from '../../../ui/UiDiff.vue';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
+import UiSegmented from '../../../ui/form/UiSegmented.vue';
+import { autoMode, showValue, type ValueMode } from '../../../values/value-mode';
+import { AUTOMATIC, type Route, useDecoded } from '../../../values/decoded';
+import { stoppedText } from '../../../values/stopped-text';
+import { maskedText } from '../../../values/masked';
+import { copyValue, copyWholeKey } from '../../../values/copy';
 
 /** The value of a change: the new value, as a diff or in full; for a deletion, the deleted value. Hex shows the stored bytes, and the other views what they decode to. */
 const { connection, event, withPrevious } = defineProps<{

@@ -2,15 +2,15 @@ import type { WatchEvent } from '@shared/contract/watch';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { copyText } from '../../ui/clipboard';
-import { toasts } from '../../ui/overlays/toast';
-import { withoutFormats } from '../../values/decoded.fixture';
+import type { copyText } from '../../../ui/clipboard';
+import { toasts } from '../../../ui/overlays/toast';
+import { withoutFormats } from '../../../values/decoded.fixture';
 import EventValue from './EventValue.vue';
 
 const clipboard = vi.hoisted(() => vi.fn<typeof copyText>());
-vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
-vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
-vi.mock('../../ui/clipboard', () => ({ copyText: clipboard }));
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
+vi.mock('../../../ui/clipboard', () => ({ copyText: clipboard }));
 enableAutoUnmount(afterEach);
 withoutFormats();
 
