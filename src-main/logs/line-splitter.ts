@@ -39,6 +39,11 @@ export class LineSplitter {
     return decode(Buffer.concat(this.#parts));
   }
 
+  /** Whether the unfinished line is longer than the limit. */
+  get isCutting(): boolean {
+    return this.#cut > 0;
+  }
+
   /** Ends the unfinished line: null when there is none. */
   end(): Line | null {
     return this.#held > 0 ? this.#finish(Buffer.alloc(0)) : null;

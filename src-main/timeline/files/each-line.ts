@@ -8,17 +8,19 @@ const AT_ONCE = 2 ** 12;
 
 export type Chunks = Iterable<Buffer> | AsyncIterable<Buffer>;
 
-/** Calls `take` with each line of a file, in slices of time. Rejects as `signal` and `take` do. */
+/** Calls `take` with each line of a file, in slices of time, and `tooLong` while it skips the rest of a line. Rejects as they and `signal` do. */
 export async function eachLine(
   chunks: Chunks,
   signal: AbortSignal | undefined,
   take: (text: string) => void,
+  tooLong: () => void = () => undefined,
 ): Promise<void> {
   const splitter = new LineSplitter(LONGEST_LINE);
   const breather = new Breather();
   for await (const chunk of chunks) {
     for (let at = 0; at < chunk.length; at += AT_ONCE) {
       for (const { text } of splitter.push(chunk.subarray(at, at + AT_ONCE))) take(text);
+      if (splitter.isCutting) tooLong();
       if (breather.isDue) await breather.breathe();
       signal?.throwIfAborted();
     }

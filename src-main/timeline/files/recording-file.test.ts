@@ -45,3 +45,16 @@ it('a file with more items than the app ever writes is refused at the first one 
     data: { line: 100_002 },
   });
 });
+
+it('a line that is far too long is not read to its end', async () => {
+  let read = 0;
+  function* chunks(): Generator<Buffer> {
+    yield Buffer.from(`${HEAD}\n`);
+    while (++read < 1000) yield Buffer.alloc(2 ** 16);
+  }
+  await expect(parseRecording(chunks(), 'file')).rejects.toMatchObject({
+    code: 'RECORDING_DAMAGED',
+    data: { line: 2 },
+  });
+  expect(read).toBe(2);
+});

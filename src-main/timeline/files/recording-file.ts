@@ -112,7 +112,11 @@ export async function parseRecording(chunks: Chunks, path: string, signal?: Abor
     if (last && 'at' in last && 'at' in each && each.at < last.at) throw new RangeError('order');
     if (alike.push(each) > MOST_ITEMS[kind]) throw new RangeError('count');
   };
-  await eachLine(chunks, signal, (text) => {
+  const refuseLong = () => {
+    read.line++;
+    throw damaged();
+  };
+  const takeLine = (text: string) => {
     if (read.line++ === 0) read.head = headOf(text, path);
     else if (text === END) read.isWhole = true;
     else {
@@ -122,7 +126,8 @@ export async function parseRecording(chunks: Chunks, path: string, signal?: Abor
         throw damaged(error);
       }
     }
-  });
+  };
+  await eachLine(chunks, signal, takeLine, refuseLong);
   if (!read.head || !read.isWhole) throw damaged();
   return { head: read.head, ...items };
 }
