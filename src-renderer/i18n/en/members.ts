@@ -18,8 +18,8 @@ export default {
     former: 'former member {member}',
     noSpaceText:
       'The cluster refuses writes, but allows reads and deletions while it has a leader. Free space in this order:',
-    hasRoom: 'There is room again, but the alarm NOSPACE is still raised',
-    hasRoomText: '{space} The cluster refuses writes until you disarm the alarm.',
+    hasRoom: 'The database has room again, but writes are still refused (alarm NOSPACE)',
+    hasRoomText: '{space} Disarm the alarm to accept writes again.',
     compactStep: 'Discard the history of all keys. Their current values stay.',
     compact: 'Compact',
     moreSpace: {

@@ -198,7 +198,7 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
   await wrapper.get('button').trigger('click');
   expect(fakeEngine.members.disarm).not.toHaveBeenCalled();
   const question = wrapper.findAllComponents(UiConfirm).at(-1);
-  expect(question?.props('open')).toBe(true);
+  expect(question?.props()).toMatchObject({ open: true });
   question?.vm.$emit('confirm');
   await flushPromises();
   const alarm = { memberId: '0', kind: 'corrupt' };
