@@ -1,4 +1,4 @@
-/** A call of a window. One change may take it several calls to etcd. */
+/** A call from a window. It may need several calls to etcd. */
 export interface WindowCall {
   /** Which part of which window made it. */
   readonly sender: string;

@@ -4,7 +4,7 @@
  */
 export const ANSWER_MIB = 256;
 
-/** What the answers that arrive from one endpoint at the same time may take up together, and again those that a connection's watches work on. */
+/** The limit for all answers that are arriving from one endpoint. The responses that a connection's watches work on have the same limit. */
 export const ANSWERS_MIB = 512;
 
 /**
@@ -16,7 +16,10 @@ export const LEAST_PART_KIB = 128;
 /** The same as `ANSWER_MIB` for calls that are answered with a few figures and names. */
 export const SMALL_ANSWER_MIB = 16;
 
-/** Limits for a status; the first one also for a member list. Each endpoint is asked for it up to 40 times a second; etcd's has about 20 fields. */
+/**
+ * Limits for a status. Each endpoint is asked for it up to 40 times a second; etcd's has about 20 fields. The size limit also
+ * applies to a member list.
+ */
 export const STATUS_MIB = 1;
 export const MOST_STATUS_FIELDS = 1000;
 

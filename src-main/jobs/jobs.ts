@@ -142,7 +142,7 @@ export class Jobs implements Disposable {
     return this.#jobs.find((job) => job.id === id) ?? null;
   }
 
-  /** Keeps for the next start: the jobs that run, those that an end of the app has left half done, and incomplete copies. */
+  /** Keeps for the next start: the jobs that run, those that a close or a crash has left half done, and incomplete copies. */
   #save(): void {
     const copies = this.#keptCopies();
     this.#underWay?.write(

@@ -42,8 +42,8 @@ export class HeldWrites {
   }
 
   /**
-   * Holds a write until it is its turn, and then while `wait` runs. The signal that `wait` gets follows `signals`, and also aborts when the write is
-   * cancelled here: NOT_SENT. `call` identifies the write over all its attempts: `forget` it after the last.
+   * Holds a write until its turn has come and `wait` has ended. The signal that `wait` gets follows `signals`, and also aborts when
+   * the write is cancelled here: NOT_SENT. `call` identifies the write over all its attempts: `forget` it after the last.
    */
   async hold<T>(
     call: symbol,

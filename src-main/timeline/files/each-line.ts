@@ -8,7 +8,10 @@ const AT_ONCE = 2 ** 12;
 
 export type Chunks = Iterable<Buffer> | AsyncIterable<Buffer>;
 
-/** Calls `take` with each line of a file, in slices of time, and `tooLong` while it skips the rest of a line. Rejects as they and `signal` do. */
+/**
+ * Calls `take` with each line of a file, in slices of time. Calls `tooLong` while it skips the rest of a long line. Rejects when
+ * either throws, or `signal` aborts.
+ */
 export async function eachLine(
   chunks: Chunks,
   signal: AbortSignal | undefined,

@@ -378,7 +378,7 @@ export default {
       'The first run takes Raft snapshots all the time, which slows writes until the nodes restart. Without a snapshot, etcd 3.7 could not start with this data later.',
     v2: 'etcd {version} does not start with v2 keys',
     v2Why:
-      'This cluster has the v2 API on. If you wrote keys with it, keep the present etcd, or restore a snapshot into a new cluster. A snapshot has only the v3 keys.',
+      'This cluster has the v2 API on. If you wrote keys with it, keep the current etcd, or restore a snapshot into a new cluster. A snapshot has only the v3 keys.',
     flags: 'etcd {version} does not know some of the extra flags',
     flagsBack: 'Going back to etcd {version} also restores the flags that it ran with.',
     flagTo: '{from} becomes {to}',

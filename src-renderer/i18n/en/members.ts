@@ -57,7 +57,7 @@ export default {
     corruptAloneText:
       'The cluster refuses requests, and no other member has a copy of its data. Keep its data folder, and restore a snapshot. Disarm the alarm only if you trust the data.',
     disarmTitle: 'Disarm the alarms of “{name}”?',
-    disarmText: 'This does not repair anything. A member with wrong data serves it to clients again.',
+    disarmText: 'This does not repair anything. A member that has wrong data will serve it to clients again.',
     corruptLeft:
       'That member is no longer among the voting members. The cluster refuses requests until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
     named: '{member}: {alarm}',
