@@ -59,8 +59,9 @@ async function save(): Promise<void> {
     :description="t('local.tuning.text')"
   >
     <form :id="form" novalidate class="flex flex-col gap-3" @submit.prevent="attempt(save)">
-      <UiKeptInput v-if="isBack" @clear="clear" />
       <TuningFields :draft="draft" :errors="errors" @change="change" />
+      <!-- After the fields, so that the focus does not start on Clear. -->
+      <UiKeptInput v-if="isBack" class="order-first" @clear="clear" />
       <p v-if="cluster.etcdBefore" class="text-xs text-ink-muted">
         {{ t('local.etcd.flagsBack', cluster.etcdBefore) }}
       </p>
