@@ -7,6 +7,7 @@ it.each([
   ['https://[fd00::1]:2379', ['https://[fd00', '::1]:2379']],
   ['remote · etcd-1.example.org:2379 and 2 more', ['remote · etcd-1.example', '.org:2379 and 2 more']],
   ['1: etcd-1.example.org:2379 (ended)', ['1: etcd-1.example', '.org:2379 (ended)']],
+  ['etcd-1:2379', ['etcd', '-1:2379']],
   ['n1', []],
   ['a:1', []],
 ])('%s is cut before its end, where its port is', (text, parts) => {

@@ -7,12 +7,13 @@ import { computed } from 'vue';
  */
 const { text } = defineProps<{ text: string }>();
 
-/** The tail is the port, the four characters before it and what follows. It is cut only to leave room for the ellipsis. */
+/**
+ * The tail is the port, up to four characters before it, and what follows. It is cut only to leave room for the ellipsis, so the head
+ * has at least four characters, which are as wide as that room.
+ */
 const parts = computed(() => {
-  const [tail] = /.{0,4}:\d{1,5}(?=$|[\s,)]).*$/.exec(text) ?? [];
-  return tail === undefined || text.length - tail.length < 4
-    ? { head: text, tail: '' }
-    : { head: text.slice(0, -tail.length), tail };
+  const [, head = text, tail = ''] = /^(.{4,}?)(.{0,4}:\d{1,5}(?=$|[\s,)]).*)$/.exec(text) ?? [];
+  return { head, tail };
 });
 </script>
 
