@@ -283,7 +283,7 @@ export const snapshotFile = v.object({
   /** Changes when the file is written or replaced. */
   fingerprint: v.string(),
   revision: v.string(),
-  /** Its size in bytes, which is that of the restored database. */
+  /** Bytes. The restored database has the same size. */
   size: v.number(),
   /** How many keys there are at that revision. */
   keys: v.number(),
@@ -340,7 +340,7 @@ export const local = {
    * Extra flags that its version does not know are renamed or removed.
    */
   setEtcd: procedure.input(v.object({ cluster: v.string(), etcdPath: v.string() })).output(done),
-  /** Replaces the tuning of a stopped cluster, for its next start. BUSY, CLUSTER_RUNNING, and refuses a tuning as `create` does. */
+  /** Replaces the tuning of a stopped cluster, for its next start. Checks it as `create` does. BUSY, CLUSTER_RUNNING. */
   setTuning: procedure.input(v.object({ cluster: v.string(), tuning: clusterTuning })).output(done),
   /** Reads a stopped cluster's `dataVersion` again, because the user may have replaced its data with a backup. */
   lookAtData: procedure.input(ofCluster).output(done),

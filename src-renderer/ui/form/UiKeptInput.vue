@@ -2,7 +2,7 @@
 import { t } from '../../i18n/text';
 import UiButton from '../buttons/UiButton.vue';
 
-/** Says that a form shows input from an earlier time, and offers to drop it. */
+/** Says that a form shows what the user typed earlier, and offers to clear it. */
 const emit = defineEmits<{ clear: [] }>();
 </script>
 
