@@ -279,6 +279,22 @@ it('a key that is opened again while its save waits cannot be saved twice', asyn
   expect(await second.save()).toBe('nothing');
 });
 
+it.each(['before', 'after'])('a reopened key says why its save failed %s it was left', async (when) => {
+  const unknown = { code: 'OUTCOME_UNKNOWN', data: { endpoint: 'a', action: 'Txn', because: [] } };
+  const first = await opened();
+  calls.put.mockRejectedValue(unknown);
+  first.type('mine');
+  const outcome = first.save();
+  if (when === 'before') await outcome;
+  scopes.pop()?.stop();
+  await outcome;
+  const second = await opened();
+  expect(second.saveError.value).toBe(unknown);
+  second.type('mine, too');
+  scopes.pop()?.stop();
+  expect((await opened()).saveError.value).toBeNull();
+});
+
 it('stops saying that the password is wrong once a read works, and keeps the edit', async () => {
   const open = await opened();
   calls.put.mockRejectedValue({ code: 'AUTH_FAILED', data: { endpoint: 'a', user: 'al' } });

@@ -104,6 +104,8 @@ const QUICK_TO_DRAW = 2000;
 const encodings = new WeakMap<Draft, Uint8Array>();
 /** The bytes to store for an edit, as far as they are known. */
 const storedOf = (edit: Draft) => (edit.decoded ? (encodings.get(edit) ?? null) : edit.bytes);
+/** Why the last save of an edit failed. The key says so again when it is reopened. */
+const saveErrors = new WeakMap<Draft, unknown>();
 
 /** One key that a window has open: the cluster's version, live, and the user's edit. Until the effect scope ends. */
 export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey {
@@ -254,8 +256,13 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   );
   const { mode, chosenMode, shown } = view;
 
-  const saveError = shallowRef<unknown>(null);
+  const saveError = shallowRef<unknown>((draft.value && saveErrors.get(draft.value)) ?? null);
   clearAfterSignIn(saveError);
+  function keepSaveError(): void {
+    const edit = keys.draftOf(connection, key);
+    if (edit) saveErrors.set(edit, saveError.value);
+  }
+  onScopeDispose(keepSaveError);
   const misfit = ref<string | null>(null);
 
   function keep(next: Draft | null): void {
@@ -322,6 +329,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
 
   /** A save can wait for a leader until long after the user has left the key. */
   function announce(outcome: SaveOutcome): void {
+    keepSaveError();
     if (outcome === 'saved') showToast({ tone: 'ok', title: t('keys.unsaved.saved', { key: toText(key) }) });
     if (outcome === 'conflict') announceConflict(toText(key));
     if (saveError.value) announceFailedWrite(saveError.value, { does: 'save', name: toText(key) });
