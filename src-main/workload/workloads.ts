@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { DEFAULT_QUOTA } from '@shared/contract/members';
+import { defaultTuning, quotaOf } from '@shared/contract/local';
 import type { HostCapabilities } from '../base/host';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
@@ -29,7 +29,7 @@ export function openWorkloads({ connections, clusters, timelines, dataFolder, ho
       client: () => connections.client(connection),
       access: () => connections.access(connection),
       isLocal: connection.kind === 'local',
-      quota: () => tuningOf(connection)?.quotaBytes || DEFAULT_QUOTA,
+      quota: () => quotaOf(tuningOf(connection) ?? defaultTuning),
       timeline: timelines.of(connection),
       folder: join(dataFolder, 'workloads'),
       thread: host.threads === null ? null : join(host.threads, 'workload.js'),

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 import { lastingFault, linkFault } from './links';
+import { DEFAULT_QUOTA } from './members';
 
 /** Nodes of a cluster, at most: etcd advises seven. */
 export const MOST_NODES = 9;
@@ -42,6 +43,11 @@ export const defaultTuning: ClusterTuning = {
   autoCompaction: null,
   extraFlags: [],
 };
+
+/** The quota that a tuning gives. Bytes. */
+export function quotaOf({ quotaBytes }: ClusterTuning): number {
+  return quotaBytes || DEFAULT_QUOTA;
+}
 
 /** Why a process failed or is unhealthy, according to its exit, its log and its status. */
 export const trouble = v.picklist([

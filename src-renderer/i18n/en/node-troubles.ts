@@ -73,7 +73,7 @@ export default {
     next: 'With a quorum up, the nodes elect one on their own: start or resume the others, or heal its links.',
   },
   'alarm-nospace': {
-    what: 'The database has reached its quota (alarm NOSPACE): the cluster refuses writes.',
+    what: 'The cluster refuses writes, because a database reached its quota (alarm NOSPACE).',
     next: 'If it is still full, free space or raise the quota. Then disarm the alarm: etcdctl alarm disarm',
   },
   'alarm-corrupt': {

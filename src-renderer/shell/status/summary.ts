@@ -1,11 +1,5 @@
-import { type Cluster, withoutRemoved } from '@shared/contract/local';
-import {
-  DEFAULT_QUOTA,
-  keepsStatus,
-  mayHideLeader,
-  type MemberRow,
-  type MembersState,
-} from '@shared/contract/members';
+import { type Cluster, quotaOf, withoutRemoved } from '@shared/contract/local';
+import { keepsStatus, mayHideLeader, type MemberRow, type MembersState } from '@shared/contract/members';
 import { viewRemoteMembers } from '../../members/remote-members';
 import { isStranger } from '../../members/stranger';
 import { type Vacancy, vacancyOf } from '../../members/vacancy';
@@ -43,7 +37,7 @@ export interface Expected {
 
 /** The expected figures of a local cluster. */
 export function expectedOf({ nodes, tuning }: Cluster): Expected {
-  return { total: withoutRemoved(nodes).length, quota: tuning.quotaBytes || DEFAULT_QUOTA };
+  return { total: withoutRemoved(nodes).length, quota: quotaOf(tuning) };
 }
 
 /** The same for a remote cluster. Its endpoints show how many members to expect, but one may be left from a removed member. */

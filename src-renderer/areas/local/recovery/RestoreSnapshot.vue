@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import type { Cluster, SnapshotFile } from '@shared/contract/local';
-import { DEFAULT_QUOTA } from '@shared/contract/members';
+import { type Cluster, quotaOf, type SnapshotFile } from '@shared/contract/local';
 import { computed, ref, shallowRef, watch } from 'vue';
 import PathField from '../../../app/PathField.vue';
 import { t } from '../../../i18n/text';
@@ -42,7 +41,7 @@ const words = computed(() => {
   const { keys, size, etcd, raises, hasAuth, isDowngrading } = found.value;
   const named = { revision: formatNumber(found.value.revision) };
   const last = reached.value;
-  const quota = cluster.tuning.quotaBytes || DEFAULT_QUOTA;
+  const quota = quotaOf(cluster.tuning);
   const isBehind = last !== null && BigInt(last) > BigInt(found.value.revision);
   return {
     holds: t('local.recovery.snapshot.holds', { ...named, n: formatNumber(keys) }, keys),

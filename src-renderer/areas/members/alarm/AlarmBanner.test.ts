@@ -267,7 +267,7 @@ test('an audience sees an alarm once, and only while it is raised', async () => 
   members.state = stateWith(raised('NOSPACE'));
   const stage = mount(StageAlarms);
   expect(stage.text()).toBe(
-    'The database has reached its quota (alarm NOSPACE): the cluster refuses writes.',
+    'The cluster refuses writes, because a database reached its quota (alarm NOSPACE).',
   );
   members.state = stateWith();
   await flushPromises();

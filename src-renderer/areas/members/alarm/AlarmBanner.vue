@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { DEFAULT_QUOTA, type MembersState, NO_MEMBER } from '@shared/contract/members';
+import { quotaOf } from '@shared/contract/local';
+import { type MembersState, NO_MEMBER } from '@shared/contract/members';
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { useConnection } from '../../../connection/current';
@@ -71,7 +72,7 @@ const corruptWords = computed(() => {
 /** Bytes; null for a remote cluster before etcd 3.6. */
 const quota = computed(() => {
   const told = members.value.map(({ dbSizeQuota }) => dbSizeQuota ?? 0).find((bytes) => bytes > 0);
-  return told ?? (connection.cluster ? connection.cluster.tuning.quotaBytes || DEFAULT_QUOTA : null);
+  return told ?? (connection.cluster ? quotaOf(connection.cluster.tuning) : null);
 });
 const space = computed(() => {
   const inUse = formatBytes(Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? [])));
