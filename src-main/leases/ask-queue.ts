@@ -17,8 +17,8 @@ export interface AskQueueOptions<T> {
 }
 
 /**
- * Asks for each item when it is due: a few at a time, those in sight first. When calls fall behind, items are
- * asked for later; nothing piles up.
+ * Asks for each item when it is due: a few at a time, and half of the calls are kept for those in sight. When calls fall behind,
+ * the item that has waited longest goes first; nothing piles up.
  */
 export class AskQueue<T> implements Disposable {
   readonly #options: AskQueueOptions<T>;
@@ -93,8 +93,10 @@ export class AskQueue<T> implements Disposable {
       const [sight, rest] = [this.#sight.first, this.#background < MAX_BACKGROUND ? this.#rest.first : null];
       const restAt = Math.max(rest?.at ?? Infinity, this.#backgroundFrom);
       const isResting = now < this.#restsUntil;
-      if (!isResting && sight && sight.at <= now) void this.#run(sight.item, this.#sight);
-      else if (!isResting && rest && restAt <= now) void this.#run(rest.item, this.#rest);
+      const dueRest = !isResting && restAt <= now ? rest : null;
+      // On a slow link, some item in sight is always due.
+      if (!isResting && sight && sight.at <= (dueRest?.at ?? now)) void this.#run(sight.item, this.#sight);
+      else if (dueRest) void this.#run(dueRest.item, this.#rest);
       else {
         const next = Math.max(Math.min(sight?.at ?? Infinity, restAt), this.#restsUntil);
         if (next < Infinity) this.#timer = setTimeout(() => this.#pump(), Math.min(next - now, LONGEST_MS));

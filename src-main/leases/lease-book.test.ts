@@ -40,6 +40,18 @@ it('2,000 leases are asked for once each, a few at a time, and then left alone',
   expect(source.listed).toBeLessThanOrEqual(71);
 });
 
+it('on a slow link, the leases in sight do not keep the others from being asked for', async () => {
+  for (let id = 1n; id <= 200n; id++) source.add(id, 600);
+  source.latencyMs = 500;
+  const inSight = [...source.leases.keys()].slice(-35);
+  open().look({}, inSight);
+  await pass(5000);
+  expect(inSight.map(left)).not.toContain(null);
+  await pass(25_000);
+  expect(ids().map(left)).not.toContain(null);
+  expect(askedFor(200n)).toBeGreaterThan(5);
+});
+
 it('lease calls slow down when a server reports a new leader in every listing', async () => {
   for (let id = 1n; id <= 5000n; id++) source.add(id, 600);
   source.latencyMs = 0;
