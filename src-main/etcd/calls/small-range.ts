@@ -7,6 +7,8 @@ import { isTooLarge } from './key-pages';
 import { range } from './kv';
 import { isOverLimit, keysFor } from './value-pages';
 
+export type SmallRange = KeyRange & { readonly revision?: bigint; readonly keysOnly?: boolean };
+
 export interface RangeBounds {
   readonly keys: number;
   /** Of all keys and values. */
@@ -24,7 +26,7 @@ const FRAMING = 100;
  */
 export async function readSmallRange(
   client: EtcdClient,
-  of: KeyRange & { readonly revision?: bigint },
+  of: SmallRange,
   bounds: RangeBounds,
   options?: CallOptions,
 ) {

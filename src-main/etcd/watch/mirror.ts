@@ -8,7 +8,7 @@ import { Listeners } from '../../base/listeners';
 import type { Log } from '../../base/log';
 import { Backoff, refusedWait, restAfter } from '../../base/pace/backoff';
 import { rest } from '../../base/pace/rest';
-import { readSmallRange } from '../calls/small-range';
+import { readSmallRange, type SmallRange } from '../calls/small-range';
 import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
 import type { CallOptions } from '../links/channel';
@@ -39,11 +39,7 @@ export interface MirrorFollower {
 }
 
 /** Reads a small range, now or at `revision`. PREFIX_TOO_LARGE, and as `range` fails. */
-export async function readKeys(
-  client: EtcdClient,
-  of: KeyRange & { readonly revision?: bigint },
-  options?: CallOptions,
-) {
+export async function readKeys(client: EtcdClient, of: SmallRange, options?: CallOptions) {
   const read = await readSmallRange(client, of, BOUNDS, options);
   if (!read) throw new Failure('PREFIX_TOO_LARGE', MOST);
   const { kvs, bytes, revision } = read;

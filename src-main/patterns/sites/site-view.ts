@@ -6,8 +6,9 @@ import type { Log } from '../../base/log';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/links/client';
-import { type Keys, Mirror, readKeys } from '../../etcd/watch/mirror';
+import { type Keys, Mirror } from '../../etcd/watch/mirror';
 import { Backlog } from './backlog';
+import { earlierKeys } from './earlier-keys';
 import { History, type When } from './history';
 import { meaningOf } from './meaning';
 import { rangeOf } from './range';
@@ -95,9 +96,10 @@ export class SiteView implements Disposable {
       0n,
     );
     if (latest < 2n) return;
-    const at = async (revision: bigint) =>
-      this.#entriesOf((await readKeys(this.#client, { ...rangeOf(this.#site), revision })).keys);
-    const [before, after] = await Promise.all([at(latest - 1n), at(latest)]);
+    const range = rangeOf(this.#site);
+    const atLatest = await earlierKeys(this.#client, range, latest, keys);
+    const before = this.#entriesOf(await earlierKeys(this.#client, range, latest - 1n, atLatest));
+    const after = this.#entriesOf(atLatest);
     this.#catchUp();
     if (history !== this.#history || history.changes.length > 0) return;
     this.#noteAll({ revision: String(latest), at: null }, before, after);

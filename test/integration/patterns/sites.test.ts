@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
+import type { RangeResponse } from '../../../src-main/etcd/gen/kv_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { Mirror } from '../../../src-main/etcd/watch/mirror';
@@ -208,6 +209,19 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       [true, 2],
       [false, 1],
     ]);
+  });
+
+  it('the last change of a configuration is found without reading unchanged values again', async () => {
+    for (const name of ['a', 'b', 'c']) await set(`once/${name}`, `first ${name}`);
+    await set('once/b', 'second b');
+    const call = vi.spyOn(EtcdClient.prototype, 'call');
+    onTestFinished(() => call.mockRestore());
+    const { shows } = look({ pattern: 'config', prefix: 'once/' });
+    const { history } = await shows((state) => state.history.length > 0);
+    expect(history).toMatchObject([{ keys: [{ name: 'b', before: 'first b', after: 'second b' }] }]);
+    const answers = call.mock.settledResults.map(({ value }) => value as Partial<RangeResponse>);
+    const values = answers.flatMap(({ kvs = [] }) => kvs.map(({ value }) => Buffer.from(value).toString()));
+    expect(values.filter(Boolean).sort()).toEqual(['first a', 'first b', 'first c', 'second b']);
   });
 
   it('a prefix that outgrows the view says so', async () => {

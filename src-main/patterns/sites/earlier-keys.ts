@@ -1,0 +1,34 @@
+import type { KeyRange } from '@shared/contract/keys';
+import type { KeyValue } from '../../etcd/gen/mvcc_pb';
+import type { EtcdClient } from '../../etcd/links/client';
+import { nextKey } from '../../etcd/ranges';
+import { type Keys, readKeys, refuseTooMuch } from '../../etcd/watch/mirror';
+
+/**
+ * The keys of a small range at `revision`. Reads their names, and only the values that `known` lacks, with one call for each run of
+ * neighbours. Fails as `readKeys`.
+ */
+export async function earlierKeys(
+  client: EtcdClient,
+  of: KeyRange,
+  revision: bigint,
+  known: Keys,
+): Promise<Keys> {
+  const { keys: names } = await readKeys(client, { ...of, revision, keysOnly: true });
+  const keys = new Map<string, KeyValue>();
+  const runs: KeyRange[] = [];
+  let run: KeyRange | null = null;
+  for (const [name, { key, modRevision }] of names) {
+    const kept = known.get(name);
+    if (kept?.modRevision === modRevision) {
+      keys.set(name, kept);
+      run = null;
+    } else if (run) run.rangeEnd = nextKey(key);
+    else runs.push((run = { key, rangeEnd: nextKey(key) }));
+  }
+  for (const each of runs) {
+    for (const [name, kv] of (await readKeys(client, { ...each, revision })).keys) keys.set(name, kv);
+    refuseTooMuch([...keys.values()]);
+  }
+  return keys;
+}
