@@ -21,6 +21,8 @@ describe('a tuning is refused', () => {
   it.each([
     ['--log-level=warn', 'hides-raft'],
     ['--enable-log-rotation', 'set-by-app'],
+    ['--proxy=on', 'set-by-app'],
+    ['-proxy=readonly', 'set-by-app'],
     ['--listen-metrics-urls=http://127.0.0.1:2381', 'one-port'],
   ])('with %s in a new cluster, but not in a saved one', (flag, reason) => {
     expect(() => checkTuning(withFlag(flag), 3)).toThrow(expect.objectContaining({ data: { flag, reason } }));

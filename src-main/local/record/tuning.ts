@@ -51,6 +51,9 @@ export function checkTuning(tuning: ClusterTuning, size = 1): void {
     // etcd rotates only a file that it opens itself, and refuses to start without one.
     if (/^--?enable-log-rotation(=(1|t|true))?$/i.test(flag))
       throw new Failure('FLAG_REFUSED', { flag, reason: 'set-by-app' });
+    // A node that has once started as a v2 proxy stays one, even without the flag.
+    if (/^--?proxy=(on|readonly)$/.test(flag))
+      throw new Failure('FLAG_REFUSED', { flag, reason: 'set-by-app' });
   }
   if (size > 1) refuseSharedPort(tuning);
 }
