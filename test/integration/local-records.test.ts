@@ -312,4 +312,29 @@ describe('the record of a cluster', () => {
     expect(await readFile(join(fixture.folder, id, 'cluster.json'), 'utf8')).toContain('renamed');
     expect((await lstat(join(fixture.folder, id, 'cluster.json'))).isFile()).toBe(true);
   });
+
+  it.skipIf(process.platform === 'win32')(
+    'is not written again after its folder was renamed, and its nodes stop when the app closes',
+    async () => {
+      const clusters = await fixture.open();
+      const id = await clusters.create(plan(1));
+      await allNodes(clusters, id, 'up');
+      await clusters.setKeepRunning(id, true);
+      const [folder, moved] = [join(fixture.folder, id), join(fixture.folder, 'moved')];
+      await rename(folder, moved);
+      const gone = { code: 'CLUSTER_FOLDER_GONE', data: { path: folder } };
+      await expect(clusters.rename(id, 'other')).rejects.toMatchObject(gone);
+      await fixture.close();
+      expect(await readdir(fixture.folder)).toEqual(['moved']);
+      expect(await fixture.processes()).toEqual([]);
+
+      const again = await fixture.open();
+      expect(again.state.value).toMatchObject({ clusters: [], unreadable: [{ folder: moved }] });
+      await rename(moved, folder);
+      expect(await again.reload()).toBe(0);
+      await again.start(id);
+      await allNodes(again, id, 'up');
+      await again.stop(id);
+    },
+  );
 });

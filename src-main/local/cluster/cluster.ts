@@ -16,6 +16,7 @@ import { DataFaults } from '../membership/data-faults';
 import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
 import { isCrash } from '../node/node-fate';
+import { isGone } from '../data/folders';
 import { writerOf } from '../process/folder-holder';
 import type { ProcessEntry } from '../process/process-entry';
 import { startAll } from '../membership/join-in-turn';
@@ -132,7 +133,8 @@ export class LocalCluster implements Disposable {
     this.#keepRunning = new KeepRunning({
       nodes: this.nodes,
       busy: this.#busy,
-      isKept: () => this.#record.keepRunning,
+      // Without its folder, the next app would not find its nodes.
+      isKept: () => this.#record.keepRunning && !isGone(around.folder),
       restart: (node) => this.restartNode(node.name),
       refuseUnusableEtcd: () => this.#etcd.usable(),
       stop: (nodes) => this.#runner.stop(nodes).catch((error: unknown) => this.#notStopped(error)),
@@ -244,7 +246,7 @@ export class LocalCluster implements Disposable {
       await refuseHeldData(this.nodes, this.#around.table);
       await this.#runner.stop();
       await this.dispose();
-      // A write that is still under way would bring the folder back.
+      // A write may still be under way.
       await this.#saver.save().catch(() => undefined);
       await remove();
     });
@@ -342,7 +344,7 @@ export class LocalCluster implements Disposable {
     } finally {
       // From here on nothing else is saved, so this is the last write.
       await this.dispose();
-      await this.#saver.save();
+      if (!isGone(this.#around.folder)) await this.#saver.save();
     }
   }
 

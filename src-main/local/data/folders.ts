@@ -1,5 +1,21 @@
+import { lstatSync } from 'node:fs';
 import { cp, rename, rm } from 'node:fs/promises';
+import { Failure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
+
+/** Whether nothing is at that path. What cannot be looked at is not gone. */
+export function isGone(folder: string): boolean {
+  try {
+    return lstatSync(folder, { throwIfNoEntry: false }) === undefined;
+  } catch {
+    return false;
+  }
+}
+
+/** Throws CLUSTER_FOLDER_GONE. A new folder in its place would look like the cluster, and make the real one look like a copy. */
+export function refuseGoneCluster(folder: string): void {
+  if (isGone(folder)) throw new Failure('CLUSTER_FOLDER_GONE', { path: folder });
+}
 
 /** Of a folder that is a link, only the link is deleted. */
 export async function erase(folder: string): Promise<void> {

@@ -1,10 +1,11 @@
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { type ClusterNode, isServing, type NodeState } from '@shared/contract/local';
 import type { MemberRow } from '@shared/contract/members';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { PRIVATE_FOLDER } from '../../base/private';
+import { refuseGoneCluster } from '../data/folders';
 import { pause } from '../../base/live';
 import { fileFailure } from '../../base/files/file-failure';
 import { refuseForeign } from '../../base/files/own-folder';
@@ -143,6 +144,7 @@ export class LocalNode {
   prepare(listensAt: ListensAt | null): OpenLog {
     try {
       refuseForeign(this.folder);
+      refuseGoneCluster(dirname(this.folder));
       mkdirSync(this.folder, { recursive: true, mode: PRIVATE_FOLDER });
     } catch (error) {
       throw fileFailure(error, this.folder, 'create');

@@ -6,6 +6,7 @@ import { errorText, systemErrorCode } from '../../base/failure';
 import { refuseForeign } from '../../base/files/own-folder';
 import { openRegular, readRegular } from '../../base/files/regular-file';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/private';
+import { refuseGoneCluster } from '../data/folders';
 import { CLUSTER_ID, type ClusterRecord, recordFormat } from './record';
 import { fileFailure, onDisk } from '../../base/files/file-failure';
 
@@ -38,6 +39,9 @@ export interface ReadRecords {
 
 /** The records of all clusters, one folder each. */
 export class RecordStore {
+  /** The clusters that have had a folder. */
+  readonly #known = new Set<string>();
+
   private constructor(readonly folder: string) {}
 
   /** Opens the store, creating the folder if needed. Throws DISK_FULL, NOT_PERMITTED or PATH_TAKEN. */
@@ -72,18 +76,24 @@ export class RecordStore {
       if ('record' in read) records.push(read.record);
       else unreadable.push({ folder, ...read });
     }
+    for (const { id } of records) this.#known.add(id);
     records.sort((a, b) => a.createdAt.localeCompare(b.createdAt));
     return { records, unreadable };
   }
 
-  /** Writes a record so that a crash at any moment leaves the old or the new one. Throws DISK_FULL, NOT_PERMITTED, PATH_TAKEN. */
+  /**
+   * Writes a record so that a crash at any moment leaves the old or the new one. Creates the folder only for a new cluster.
+   * Throws CLUSTER_FOLDER_GONE, DISK_FULL, NOT_PERMITTED, PATH_TAKEN.
+   */
   async write(record: ClusterRecord): Promise<void> {
     const folder = this.folderOf(record.id);
     const file = join(folder, FILE);
     const temporary = join(folder, UNFINISHED);
     try {
       refuseForeign(file);
-      await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
+      if (this.#known.has(record.id)) refuseGoneCluster(folder);
+      else await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
+      this.#known.add(record.id);
       const handle = await openRegular(temporary, 'replace', PRIVATE_FILE);
       try {
         await handle.writeFile(recordFormat.text(record));

@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import type { SnapshotFile } from '@shared/contract/local';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
 import { databaseOf, goesDownTo, minorIn } from '../data/data-says';
-import { copy, erase, move } from '../data/folders';
+import { copy, erase, move, refuseGoneCluster } from '../data/folders';
 import { joinInTurn } from '../membership/join-in-turn';
 import type { LocalNode } from '../node/node';
 import { refuseWithoutData } from '../node/without-data';
@@ -64,7 +65,7 @@ export class Recovery {
 
   /**
    * Goes on with the data of one node. Writes that only the others had are not in the cluster any more, nor are those of the
-   * node's last 100 ms if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, RECOVERY_NOT_NEEDED, and
+   * node's last batch interval (100 ms by default) if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, RECOVERY_NOT_NEEDED, and
    * RECOVERY_UNDONE when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE when the version of its data explains that.
    */
   async fromNode(node: LocalNode): Promise<void> {
@@ -184,9 +185,10 @@ export class Recovery {
   async #make(
     file: string,
     revision: bigint,
-    { record, dataFolder }: LocalNode,
+    { record, folder, dataFolder }: LocalNode,
     tool: SnapshotTool,
   ): Promise<string> {
+    refuseGoneCluster(dirname(folder));
     const behind = this.#raisedTo > revision ? this.#raisedTo - revision : 0n;
     const made = `${dataFolder}.new`;
     await erase(made);
@@ -209,9 +211,10 @@ export class Recovery {
     const roles = others.map(roleOf);
     const joined = nodes().map((node) => [node, node.record.joins ?? null] as const);
     const aside = unusedStamp(nodes());
-    await stop();
+    // Saved first, so that the next app tells the user even if this one is killed during the stop.
     await note({ aside });
     try {
+      await stop();
       for (const node of nodes()) await putAside(node, aside);
       await prepare(aside);
       forgetAnswers([first]);

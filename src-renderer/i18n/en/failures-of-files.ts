@@ -109,6 +109,10 @@ export default {
     what: 'Quorate’s data folder was removed, renamed or replaced: {path}. Nothing is saved any more.',
     next: 'Put it back in its place, or close Quorate and start it again with what is there now.',
   },
+  CLUSTER_FOLDER_GONE: {
+    what: 'The cluster’s folder was removed or renamed: {path}.',
+    next: 'Put it back and try again. If you no longer need the cluster, delete it.',
+  },
   DATA_FOLDER_NOT_YOURS: {
     what: '{path} belongs to another user.',
     next: 'Start Quorate with a data folder that holds only your own files.',

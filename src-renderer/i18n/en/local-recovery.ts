@@ -44,7 +44,7 @@ export default {
       'A downgrade is under way. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
     submitNone: 'Recover',
     begins: '{node} starts a new cluster with its data, as the only member.',
-    lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its last 100 ms of writes may be missing, too.',
+    lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its very last writes may be missing, too.',
     submit: 'Recover from {node}',
     notNeeded: 'Not needed: the cluster has a quorum',
   },

@@ -146,6 +146,8 @@ const single = {
   LINKS_DIRECT: v.object({ node: v.string() }),
   /** A node of the cluster has a process, and the action needs all to be stopped. */
   CLUSTER_RUNNING: v.object({ name: v.string() }),
+  /** The folder of a cluster was removed or renamed while the app runs. */
+  CLUSTER_FOLDER_GONE: v.object({ path: v.string() }),
   /** The binary exists but cannot be used: it does not run, is for another architecture, or prints no version. */
   ETCD_UNUSABLE: v.object({ path: v.string(), reason: binaryReason }),
   /** The file is no snapshot of etcd's data, or is damaged; `reason` is how etcd's own tool ended, null when it was not asked. */

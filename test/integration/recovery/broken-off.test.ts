@@ -113,3 +113,13 @@ it('a cluster comes back from a node that ended while it joined, before it was k
   await allNodes(clusters, id, 'up');
   expect(await keys()).toEqual(['before']);
 });
+
+it('a restore is in the record before a node stops, so the next app knows of it after a kill', async () => {
+  await create(1);
+  const file = join(fixture.folder, 'saved.db');
+  await etcdctl('snapshot', 'save', file);
+  const write = vi.spyOn(RecordStore.prototype, 'write');
+  await clusters.restore(id, file);
+  const first = write.mock.calls.map(([record]) => record).find(({ aside }) => aside !== undefined);
+  expect(first?.nodes[0]?.fate).toEqual({ kind: 'running' });
+});
