@@ -138,6 +138,22 @@ describe('the story of a leader', () => {
     expect(story.change()?.lost).toEqual({ node: 'n1', how: 'unknown', at: `${at(6)}Z` });
   });
 
+  it.each([
+    [4, { lost: { how: 'cut-off' }, afterMs: 14_000 }],
+    [16, { lost: { how: 'unknown', at: `${at(6)}Z` }, afterMs: null }],
+  ])('counts a cut at second %i only if the leader has not stepped down before', (second, change) => {
+    const story = begun();
+    const cut = () => {
+      steady = second;
+      story.lose({ node: 'n1', how: 'cut-off', at: `${at(second)}Z` });
+    };
+    if (second < 6) cut();
+    then(story, 6, 'n1', 'raft.node: a1 lost leader a1 at term 2');
+    if (second > 6) cut();
+    then(story, 18, 'n2', 'b2 became leader at term 3');
+    expect(story.change()).toMatchObject(change);
+  });
+
   it('says who forced the leader out by coming back with a higher term', () => {
     const story = begun();
     const forced = 'a1 [term: 2] received a MsgAppResp message with higher term from b2 [term: 8]';

@@ -9,13 +9,22 @@ export type Loss = NonNullable<LeaderChange['lost']>;
 /** Losses that may be over before anybody else leads. */
 export type Passing = Extract<Loss['how'], 'paused' | 'cut-off'>;
 
-interface Election {
-  readonly leader: string;
-  readonly term: string;
+/** When something was logged. */
+interface Logged {
   /** The earliest time at which a node logged it. */
   readonly at: string;
   /** When that line was read, by the monotonic clock. */
   readonly tick: number;
+}
+
+interface Election extends Logged {
+  readonly leader: string;
+  readonly term: string;
+}
+
+/** A leader's own log says that it no longer leads. */
+interface StepDown extends Logged {
+  readonly leader: string;
 }
 
 interface TimedLoss extends Loss {
@@ -46,6 +55,7 @@ export class LeaderStory {
   #ahead = 0;
   #elections: readonly Election[] = [];
   #losses: readonly TimedLoss[] = [];
+  #stepDowns: readonly StepDown[] = [];
   /** The member that forced a leader out, by the leader's term. */
   readonly #forced = new Map<string, string>();
   readonly #names = new Map<string, string>();
@@ -62,6 +72,7 @@ export class LeaderStory {
     this.#ahead = this.#clocks.wall() - this.#clocks.steady();
     this.#elections = [];
     this.#losses = [];
+    this.#stepDowns = [];
     this.#forced.clear();
     this.#knowsLeader.clear();
   }
@@ -98,6 +109,10 @@ export class LeaderStory {
     if (event.kind === 'follows') return this.#follow(node, { leader: event.peer, term: event.term, at });
     if (event.kind === 'became' && event.role === 'leader')
       return this.#follow(node, { leader: event.own, term: event.term, at });
+    if (event.kind === 'lost' && event.peer === event.own) {
+      const stepDown = { leader: event.own, at, tick: this.#clocks.steady() };
+      this.#stepDowns = [...this.#stepDowns, stepDown].slice(-KEPT);
+    }
     if (event.kind === 'lost') this.#knowsLeader.set(node, false);
     else if (event.kind === 'forced') this.#forced.set(event.term, event.peer);
     // Its first words: it takes part in Raft, and knows no leader before it says so.
@@ -154,12 +169,12 @@ export class LeaderStory {
   #lossOf(before: Election, latest: Election): Omit<LeaderChange, 'leader' | 'term' | 'electedAt'> | null {
     const node = this.#names.get(before.leader);
     if (node === undefined) return null;
-    const [from, to] = [milliseconds(before.at), milliseconds(latest.at)];
-    const isBetween = (loss: TimedLoss) =>
-      clocksAgree(loss, latest)
-        ? loss.at >= from && loss.at <= to
-        : loss.tick >= before.tick && loss.tick <= latest.tick;
-    const losses = this.#losses.filter((loss) => loss.node === node && isBetween(loss));
+    const stepDown = this.#stepDowns.find(
+      (each) => each.leader === before.leader && isBetween(each, before, latest),
+    );
+    // What befalls a node after it has stepped down is not how the leader was lost.
+    const end = stepDown ?? latest;
+    const losses = this.#losses.filter((loss) => loss.node === node && isBetween(loss, before, end));
     // The first that lasts: a leader that is paused and then killed was lost by the pause. One that is over can have begun
     // an election only just before.
     const known =
@@ -167,17 +182,23 @@ export class LeaderStory {
       losses.findLast(({ until }) => until > latest.tick - LAG_MS);
     if (!known) {
       const forcedBy = this.#names.get(this.#forced.get(before.term) ?? '') ?? null;
-      return { lost: { node, how: 'unknown', at: to }, forcedBy, afterMs: null };
+      return { lost: { node, how: 'unknown', at: milliseconds(end.at) }, forcedBy, afterMs: null };
     }
     const { how, at } = known;
     return { lost: { node, how, at }, forcedBy: null, afterMs: durationOf(known, latest) };
   }
 }
 
+function isBetween(event: Logged, first: Logged, last: Logged): boolean {
+  if (!clocksAgree(event, last)) return event.tick >= first.tick && event.tick <= last.tick;
+  const at = Date.parse(event.at);
+  return at >= Date.parse(first.at) && at <= Date.parse(last.at);
+}
+
 /** Whether nobody set the clock between the two. */
-function clocksAgree(loss: TimedLoss, election: Election): boolean {
-  const byWall = Date.parse(election.at) - Date.parse(loss.at);
-  return Math.abs(byWall - (election.tick - loss.tick)) < LAG_MS;
+function clocksAgree(one: Logged, other: Logged): boolean {
+  const byWall = Date.parse(other.at) - Date.parse(one.at);
+  return Math.abs(byWall - (other.tick - one.tick)) < LAG_MS;
 }
 
 /** The log's own times are the more exact ones, while they can be trusted. Milliseconds. */
