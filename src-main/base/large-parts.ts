@@ -51,9 +51,9 @@ export function shownValue(value: Uint8Array): Uint8Array {
 const MOST_TEXT = 500;
 
 /** A text for people to read, or the beginning of it with an ellipsis when nobody would read it to its end. */
-export function shown(text: string): string {
-  if (text.length <= MOST_TEXT) return text;
+export function shown(text: string, most = MOST_TEXT): string {
+  if (text.length <= most) return text;
   // Through bytes, since a slice would keep the whole text in memory.
-  const start = Buffer.from(text.slice(0, MOST_TEXT), 'utf16le').toString('utf16le');
+  const start = Buffer.from(text.slice(0, most), 'utf16le').toString('utf16le');
   return `${start.replace(/[\uD800-\uDBFF]$/, '')}…`;
 }

@@ -50,8 +50,11 @@ export const MOST_TOLD_RANGES_KIB = 64;
 /** A member list is cut to this length, because every update sends it to the windows. etcd advises seven. */
 export const MOST_MEMBERS = 100;
 
-/** Errors in a member's status, at most; etcd has one for each alarm of a member, and one for a missing leader. */
-export const MOST_ERRORS = 100;
+/**
+ * Characters of texts that every update sends to the windows: one member's errors, all names of a member list, and a version.
+ * etcd has an error of 45 characters for each alarm, and one for a missing leader.
+ */
+export const MOST_TOLD = { errors: 1500, names: 1500, version: 50 } as const;
 
 /** Revisions, terms and indexes count up by one and stay below this: a million a second would take 146,000 years. */
 export const COUNT_LIMIT: bigint = 2n ** 62n;

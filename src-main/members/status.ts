@@ -2,7 +2,7 @@ import type { Impossible, MemberFigure, MemberStatus } from '@shared/contract/me
 import type { StatusResponse } from '../etcd/gen/maintenance_pb';
 import { hexId } from '../etcd/ids';
 import { shown } from '../base/large-parts';
-import { MOST_ERRORS, COUNT_LIMIT } from '../etcd/limits';
+import { COUNT_LIMIT, MOST_TOLD } from '../etcd/limits';
 
 /**
  * Converts a member's answer to the contract's type. Fields that the server's version is too old for are null; a
@@ -25,8 +25,8 @@ export function memberStatus(response: StatusResponse): MemberStatus {
   return {
     clusterId: hexId(header?.clusterId ?? 0n),
     memberId: hexId(header?.memberId ?? 0n),
-    version: shown(version),
-    storageVersion: since36 ? shown(response.storageVersion) : null,
+    version: shownVersion(version),
+    storageVersion: since36 ? shownVersion(response.storageVersion) : null,
     dbSize: bytes('dbSize'),
     dbSizeInUse: bytes('dbSizeInUse'),
     dbSizeQuota: since36 ? Number(response.dbSizeQuota) : null,
@@ -37,9 +37,25 @@ export function memberStatus(response: StatusResponse): MemberStatus {
     raftAppliedIndex: count('raftAppliedIndex'),
     revision: count('revision'),
     impossible,
-    errors: response.errors.slice(0, MOST_ERRORS).map(shown),
-    downgrade: since36 ? { enabled, target: shown(targetVersion) } : null,
+    errors: firstErrors(response.errors),
+    downgrade: since36 ? { enabled, target: shownVersion(targetVersion) } : null,
   };
+}
+
+const shownVersion = (version: string) => shown(version, MOST_TOLD.version);
+
+/** The errors that fit, and an ellipsis in place of the rest. */
+function firstErrors(errors: readonly string[]): string[] {
+  let left: number = MOST_TOLD.errors;
+  const kept: string[] = [];
+  for (const error of errors) {
+    const text = shown(error);
+    // JSON adds two quotes and a comma.
+    left -= text.length + 3;
+    if (left < 0) return [...kept, '…'];
+    kept.push(text);
+  }
+  return kept;
 }
 
 /** As the member tells them. */

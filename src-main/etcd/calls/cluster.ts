@@ -3,7 +3,7 @@ import { DowngradeRequest_DowngradeAction, Maintenance } from '../gen/maintenanc
 import { isFailure } from '../../base/failure';
 import { shown } from '../../base/large-parts';
 import { pause } from '../../base/live';
-import { MOST_MEMBERS } from '../limits';
+import { MOST_MEMBERS, MOST_TOLD } from '../limits';
 import type { ChannelCallOptions, EtcdChannel } from '../links/channel';
 
 export interface NamedMember {
@@ -24,9 +24,11 @@ export async function memberList(
   options?: ChannelCallOptions,
 ): Promise<readonly NamedMember[]> {
   const answer = await channel.unary(Cluster.method.memberList, { linearizable: false }, options);
-  return answer.members.slice(0, MOST_MEMBERS).map(({ ID, name, peerURLs, clientURLs, isLearner }) => ({
+  const members = answer.members.slice(0, MOST_MEMBERS);
+  const longest = Math.floor(MOST_TOLD.names / members.length);
+  return members.map(({ ID, name, peerURLs, clientURLs, isLearner }) => ({
     ID,
-    name: shown(name),
+    name: shown(name, longest),
     peerUrls: peerURLs,
     clientUrls: clientURLs,
     isLearner,

@@ -296,13 +296,13 @@ describe('a server that lies', () => {
   it('with endless texts and lists in its status has the windows told the beginning of each', async () => {
     const endless = 'é'.repeat(100_000);
     const header = { memberId: 1n, clusterId: 1n, revision: 5n };
-    const errors = [endless, ...Array<string>(900).fill('memberID:1 alarm:NOSPACE ')];
+    const errors = [endless, 'memberID:1 alarm:NOSPACE ', ...Array<string>(200).fill('e'.repeat(300))];
     const texts = { version: `3.6.${endless}`, storageVersion: endless, errors };
     const downgradeInfo = { enabled: true, targetVersion: endless };
     const { output } = Maintenance.method.status;
     const members = Array.from({ length: 50_000 }, (_, at) => ({
       ID: BigInt(at + 1),
-      name: at === 0 ? endless : 'n',
+      name: at === 0 ? endless : 'n'.repeat(at < 100 ? 500 : 1),
     }));
     const { server } = await connect(
       [
@@ -319,7 +319,8 @@ describe('a server that lies', () => {
     expect(rows[0]?.name).toMatch(/^é+…$/);
     expect(rows[0]?.status?.version).toMatch(/^3\.6\.é+…$/);
     expect(rows[0]?.status?.errors).toContain('memberID:1 alarm:NOSPACE ');
-    expect(JSON.stringify(observer.state.value).length).toBeLessThan(20_000);
+    expect(rows[0]?.status?.errors.at(-1)).toBe('…');
+    expect(JSON.stringify(observer.state.value).length).toBeLessThan(12_000);
   });
 
   it.each([
