@@ -45,7 +45,7 @@ it.each<[RecordProblem, RegExp]>([
   ],
   [{ kind: 'damaged', field: '', detail: 'Unexpected end' }, /^cluster\.json is damaged: Unexpected end\./],
   [{ kind: 'damaged', field: 'nodes.0.name', detail: 'Bad' }, /^“nodes\.0\.name” in .* not valid: Bad\./],
-  [{ kind: 'other-cluster', cluster: 'ab' }, /belongs to the cluster ab\. Rename the folder to ab,/],
+  [{ kind: 'other-cluster', cluster: 'ab' }, /belongs to the cluster ab\. Rename the folder to ab\./],
   [{ kind: 'missing' }, /^There is no cluster\.json\./],
   [
     { kind: 'link', target: '/disk/ab', detail: 'ENOENT: no such file' },

@@ -288,13 +288,14 @@ export default {
         'It is shutting down. If it still runs after 4 s, it is killed. A leader gets more time to hand over.',
       exited: {
         itself: 'It exited on its own at {at} with code {code}.',
-        unseen: 'It exited at {at}. Its exit code is not known: an earlier run of Quorate started it.',
+        unseen:
+          'It exited (noticed at {at}). Its exit code is not known: an earlier run of Quorate started it.',
         missed: 'It exited while Quorate was not watching.',
         'given-up': 'Quorate stopped it at {at}: it would have waited forever.',
       },
       dataGone: 'It ended at {at} ({signal}). Its data was deleted, so it cannot start.',
       killed: 'You killed it at {at} (SIGKILL). Its data is just as the crash left it.',
-      crashed: 'Something outside Quorate ended it at {at} with {signal}.',
+      crashed: 'Something outside Quorate ended it with {signal} (noticed at {at}).',
       failed: 'It could not be started at {at}.',
     },
     next: {
