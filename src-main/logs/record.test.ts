@@ -52,6 +52,17 @@ describe('a line of etcd', () => {
     ]);
   });
 
+  it('that was cut in a field does not have that field in its message', () => {
+    const start = '{"level":"warn","ts":1668157337.12,"caller":"a.go:1","msg":"not \\"excluded\\""';
+    expect(parseLogLine(`${start},"checks":"flocked by another process`)).toEqual({
+      at: '2022-11-11T09:02:17.120000Z',
+      level: 'warn',
+      message: 'not "excluded"',
+      caller: 'a.go:1',
+      fields: [{ name: '…', value: JSON.stringify('"checks":"flocked by another process') }],
+    });
+  });
+
   it('that was cut still tells its level and time', () => {
     const line = '{"level":"error","ts":"2026-11-23T17:16:57.629696Z","caller":"raft/ra';
     expect(parseLogLine(line)).toEqual({

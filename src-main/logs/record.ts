@@ -32,16 +32,18 @@ const grpcLevels: Readonly<Record<string, LogLevel>> = {
 
 /** A truncated JSON line (after a kill, or by our own limit) still shows its level and time. */
 const CUT = /^\{"level":"(\w+)","ts":"?([^",]+)/;
+/** Its part up to the end of the message. zap writes the other fields after that. */
+const UP_TO_MESSAGE = /^\{(?:"(?:level|ts|logger|caller)":(?:"[^"\\]*"|[\d.]+),){1,4}"msg":"(?:[^"\\]|\\.)*"/;
 
 /**
  * Parses one line, without its line end. zap's JSON (etcd 3.4 to 3.7) becomes level, time, message, caller and the
  * other fields in order, each value as the JSON text that etcd wrote, so that integers above 2^53 keep their
- * digits. Any other line becomes a message as a whole. Its level is `error` when it begins like the end of a
+ * digits. A line that is cut after its message has the rest as one field, `…`. Any other line becomes a message as a whole. Its level is `error` when it begins like the end of a
  * process, else `context`, the level of the lines around it, so that a panic's stack stays with its panic. Never
  * fails.
  */
 export function parseLogLine(line: string, context: LogLevel = 'info'): LogRecord {
-  const members = topLevelMembers(line);
+  const members = topLevelMembers(line) ?? membersOfCut(line);
   if (!members) return plain(line, context);
   let level: LogLevel = context;
   let at: string | null = null;
@@ -59,6 +61,15 @@ export function parseLogLine(line: string, context: LogLevel = 'info'): LogRecor
     else fields.push({ name, value });
   }
   return { at, level, message, fields, caller };
+}
+
+/** The fields must not count as the message: a web page chooses what is in them, and can make the line long enough to be cut. */
+function membersOfCut(line: string): ReturnType<typeof topLevelMembers> {
+  const [start] = UP_TO_MESSAGE.exec(line) ?? [];
+  const members = start === undefined ? null : topLevelMembers(`${start}}`);
+  return (
+    members && [...members, { name: '…', value: JSON.stringify(line.slice(start?.length).replace(/^,/, '')) }]
+  );
 }
 
 function plain(line: string, context: LogLevel): LogRecord {

@@ -214,7 +214,8 @@ export class ClusterWatch implements Disposable {
     // Both times have the same format down to milliseconds.
     if (started === undefined || line.at === null || line.at.slice(0, 23) < started.slice(0, 23)) return;
     if (SERVING.test(line.message)) void this.observer.refresh(node.name);
-    if (LOCKED.test(line.message)) this.#inBackground(this.#giveUpWhenLocked(node, line.message));
+    if (!node.serves && LOCKED.test(line.message))
+      this.#inBackground(this.#giveUpWhenLocked(node, line.message));
   }
 
   #tellLogged(): void {

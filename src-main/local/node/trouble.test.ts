@@ -10,6 +10,12 @@ const files = readdirSync(samples).flatMap((version) =>
 );
 
 describe('the reason why a process ended', () => {
+  it('is not what a web page has put into a line that was cut', () => {
+    const line =
+      '{"level":"warn","ts":"2026-11-23T17:16:57.629696Z","msg":"not excluded","checks":"failed to find local ID';
+    expect(reasonOf([line])).toEqual({ trouble: 'other', detail: 'not excluded' });
+  });
+
   it.each(files)('is read off %s', (file) => {
     const lines = readFileSync(join(samples, file), 'utf8').trimEnd().split('\n');
     const { trouble, detail } = reasonOf(lines);
