@@ -93,7 +93,7 @@ export class Moves {
         throw new Failure('MEMBERS_NEED_USER', { endpoint: clientUrl(first.record) });
     }
     // This comes last: with authentication on, waiting for that node would not help.
-    const moving = others.find(({ record }) => record.movedFrom !== undefined);
+    const moving = others.find(({ record }) => record.movedFrom !== undefined && !isStillToJoin(record));
     if (moving) throw new Failure('NODE_STILL_MOVING', { node: moving.name });
   }
 
@@ -120,4 +120,9 @@ export class Moves {
         });
     }
   }
+}
+
+/** No quorum needs such a node, and its join tells the members its ports. */
+function isStillToJoin({ joins, hasData }: LocalNode['record']): boolean {
+  return joins !== undefined && !hasData;
 }

@@ -91,7 +91,7 @@ export default {
   },
   NODE_STILL_MOVING: {
     what: 'The members do not know the new ports of {node} yet. If another node moved now, they might never find each other again.',
-    next: 'Start the cluster, wait until {node} is up, and try again. If most nodes cannot start, choose “Recover from one node…”, and pick the node with the latest data.',
+    next: 'Start the cluster, wait until {node} is up, and try again. If most nodes cannot start, end the programs that have their ports, or choose “Recover from one node…” and pick the node with the latest data.',
   },
   MEMBERS_NEED_USER: {
     what: 'The cluster has authentication on, so only its user root may change its members.',

@@ -3,6 +3,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { findPorts } from '../../../src-main/local/process/ports';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import { etcdctlAt } from '../../support/etcd/etcdctl';
 import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
@@ -46,6 +47,17 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
     await expect(clusters.restore(id, file)).rejects.toMatchObject({
       value: { code: 'RECOVERED_IN_PART', data: { node: 'n2' } },
     });
+  });
+
+  it('lets all nodes that could not join move to other ports', async () => {
+    await takePortOf('n2');
+    await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'RECOVERED_IN_PART' });
+    await clusters.stop(id);
+    const port = await findPorts(nodeOf(clusters, id, 'n3').peerPort + 1, { count: 4, reserved: new Map() });
+    await clusters.moveNode(id, 'n2', port);
+    await clusters.moveNode(id, 'n3', port + 2);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
   });
 
   it('is still reported as undone after a restart of the app', async () => {
