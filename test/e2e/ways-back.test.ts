@@ -76,7 +76,7 @@ describe('a broken cluster is whole again', () => {
     await put('before the disk died');
     await damage('n3', 'Delete data');
     await untilDown('n3');
-    await app.page.getByRole('option', { name: /^n3.*data deleted/ }).waitFor();
+    await app.page.getByRole('option', { name: /^n3.*data missing/ }).waitFor();
     await put('while the disk was dead', 'n1', 'n2');
     await view.act('Start', 'n3');
     await details('n3').getByText('The data of node n3 is gone').waitFor();
@@ -197,9 +197,9 @@ it('a stopped node whose data was deleted does not say that its data is kept', a
   await view.card('n1').click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Damage its data…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete data' }).click();
-  await page.getByRole('region', { name: 'Node n1' }).getByText('Its data was deleted').waitFor();
+  await page.getByRole('region', { name: 'Node n1' }).getByText('Its data is missing').waitFor();
   await page.getByRole('region', { name: 'Ways back' }).getByText('Restore a snapshot…').waitFor();
   expect(await page.getByRole('main').innerText()).not.toMatch(/data is kept|Replace…/);
   await openArea(page, 'Keys');
-  await page.getByText('The data of all its nodes was deleted').waitFor();
+  await page.getByText('The data of all its nodes is missing').waitFor();
 });

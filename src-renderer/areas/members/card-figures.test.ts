@@ -45,7 +45,7 @@ describe('a card says of', () => {
     ['an unhealthy one, nothing that its triangle says', unhealthy, {}, 'follower / index 1,204, in sync'],
     ['a killed one, that it is down once', killed, {}, 'killed / '],
     ['a killed one, what it missed', killed, { raftIndex: '1192' }, 'killed / index 1,192, 12 behind'],
-    ['one without data, no index', { ...killed, isDataGone: true }, { raftIndex: '1192' }, 'data deleted / '],
+    ['one without data, no index', { ...killed, isDataGone: true }, { raftIndex: '1192' }, 'data missing / '],
   ] as const)('%s', (_, state, status, said) => {
     expect(cards(state, status)).toEqual(['leader / index 1,204', said]);
   });

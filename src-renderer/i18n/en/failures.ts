@@ -165,7 +165,7 @@ export default {
   NO_LEADER: {
     what: '{endpoint} knows of no leader: the cluster has lost quorum, or an election is in progress.',
     unnamed: 'The cluster has no working leader: it has lost quorum, or an election is in progress.',
-    next: 'Wait for the election, or start or resume members until more than half of them are up.',
+    next: 'Wait for the election. Otherwise start or resume members, or heal their links, until more than half of them reach each other.',
   },
   DIFFERENT_CLUSTERS: {
     what: 'The endpoints of this connection lead to different clusters: {clusters}.',

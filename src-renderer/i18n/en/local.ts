@@ -277,7 +277,7 @@ export default {
     lastLines: 'Last lines of its log',
     what: {
       stopped: 'The node is stopped, and its data is kept.',
-      stoppedDataGone: 'The node is stopped. Its data was deleted, so it cannot start.',
+      stoppedDataGone: 'The node is stopped. Its data is missing, so it cannot start.',
       joining: 'It joins the cluster as a new member, and gets its data from the others.',
       notJoined: 'The node is stopped, and has not finished joining the cluster.',
       starting: 'The process started at {at} and is not serving yet.',
@@ -293,7 +293,7 @@ export default {
         missed: 'It exited while Quorate was not watching.',
         'given-up': 'Quorate stopped it at {at}: it would have waited forever.',
       },
-      dataGone: 'It ended at {at} ({signal}). Its data was deleted, so it cannot start.',
+      dataGone: 'It ended at {at} ({signal}). Its data is missing, so it cannot start.',
       killed: 'You killed it at {at} (SIGKILL). Its data is just as the crash left it.',
       crashed: 'Something outside Quorate ended it with {signal} (noticed at {at}).',
       failed: 'It could not be started at {at}.',
@@ -381,7 +381,8 @@ export default {
     v2Why:
       'This cluster has the v2 API on. If you wrote keys with it, keep the current etcd, or restore a snapshot into a new cluster. A snapshot has only the v3 keys.',
     flags: 'etcd {version} does not know some of the extra flags',
-    flagsBack: 'Going back to etcd {version} also restores the flags that it ran with.',
+    flagsBack:
+      'Going back to etcd {version} also restores the flags that it ran with. Any later changes to the flags are lost.',
     flagTo: '{from} becomes {to}',
     flagGone: '{from} is removed: nothing replaces it',
     notYet: 'Start all nodes of {name} to finish the change to etcd {version}',
@@ -406,7 +407,7 @@ export default {
   stopped: {
     title: '{name} is stopped',
     text: 'Its data is kept. Start it to read and change what it holds.',
-    dataGone: 'The data of all its nodes was deleted. If you have a snapshot, restore it under Cluster.',
+    dataGone: 'The data of all its nodes is missing. If you have a snapshot, restore it under Cluster.',
   },
 
   command: {

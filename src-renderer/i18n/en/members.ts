@@ -156,7 +156,7 @@ export default {
     exitedCode: 'exited ({code})',
     killed: 'killed',
     removed: 'removed',
-    dataGone: 'data deleted',
+    dataGone: 'data missing',
     crashed: 'crashed ({signal})',
     failed: 'failed',
   },

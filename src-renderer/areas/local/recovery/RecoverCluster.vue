@@ -102,7 +102,11 @@ const isDowngrading = computed(() => {
   return status ? awaitsDowngrade(status) : false;
 });
 const isDone = computed(() => isRecovered(failed.value));
-const isNeedless = computed(() => hasQuorum && open.value && !isBusy.value && !isDone.value);
+/** The action stops being busy a moment before its outcome is here. */
+const awaitsOutcome = ref(false);
+const isNeedless = computed(
+  () => hasQuorum && open.value && !isBusy.value && !awaitsOutcome.value && !isDone.value,
+);
 /** The best node, if it is known to have more entries than the chosen one. */
 const ahead = computed(() => {
   const [own, most] = [chosen.value, best.value].map((view) => view && indexOf(view));
@@ -123,7 +127,9 @@ watch([open, isNeedless], () => {
 async function confirm(): Promise<void> {
   picked.value = survivor.value;
   failed.value = null;
+  awaitsOutcome.value = true;
   const outcome = await clusters.recoverFrom(cluster.id, survivor.value);
+  awaitsOutcome.value = false;
   if (outcome.ok) open.value = false;
   else failed.value = outcome.error;
 }

@@ -91,7 +91,7 @@ it('does not suggest a node whose data was deleted, although it was further', ()
   const props = { open: true, cluster, nodes: viewNodes(cluster, members, sampleTrail) };
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
   expect(text).toContain('Recover from n3');
-  expect(text.match(/data deleted/g)).toHaveLength(2);
+  expect(text.match(/data missing/g)).toHaveLength(2);
 });
 
 it('suggests the node that runs when authentication hides how far it has come', () => {
@@ -229,6 +229,21 @@ describe('when two running nodes hide how far they have come', () => {
     expect(text).toContain('Recover from n3');
     expect(text.match(/cut off; /g)).toHaveLength(1);
   });
+});
+
+it('says that a recovery was done in part, although the new cluster has a quorum', async () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([killed, killed, up]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  fakeEngine.local.recoverFrom.mockImplementation(async () => {
+    await dialog.setProps({ hasQuorum: true });
+    return Promise.reject(Object.assign(new Error(), { code: 'RECOVERED_IN_PART', data: { node: 'n3' } }));
+  });
+  await dialog.findAll('button').at(-1)?.trigger('click');
+  await flushPromises();
+  expect(dialog.text()).toContain('n3 has the data of the new cluster');
+  expect(dialog.text()).not.toContain('has a quorum again');
 });
 
 it('does not recover a cluster whose quorum came back while the dialog was open', async () => {
