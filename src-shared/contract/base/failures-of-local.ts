@@ -1,0 +1,127 @@
+import * as v from 'valibot';
+import { archiveReason, binaryReason, downloadReason, hostActions, packageReason } from './reasons';
+
+/** The failures of local clusters and of the etcd programs that they run. See `failures.ts`. */
+export const localFailures = {
+  /** The node has no process to act on. */
+  NODE_NOT_RUNNING: v.object({ node: v.string() }),
+  /** This system cannot refuse the writes of one process. */
+  DISK_FAULT_IMPOSSIBLE: v.object({}),
+  /** The system did not end the node's process, which still lives. */
+  NODE_NOT_ENDED: v.object({ node: v.string(), pid: v.number() }),
+  /** Another process has the node's data folder open. */
+  NODE_DATA_IN_USE: v.object({ node: v.string(), path: v.string(), pid: v.number() }),
+  /** A node of the same cluster runs from another folder. */
+  CLUSTER_COPY_RUNS: v.object({ pid: v.number() }),
+  /** The node's data folder has the data of another node of its cluster, which was copied there. */
+  NODE_DATA_OF_OTHER: v.object({ node: v.string(), other: v.string(), path: v.string() }),
+  /** The node's data folder has the data of a member of another cluster. */
+  NODE_DATA_OF_OTHER_CLUSTER: v.object({ node: v.string(), path: v.string() }),
+  /**
+   * The node has run before, and its data is gone: the folder `path` is not there. `others` says how
+   * many nodes of the cluster have theirs: none, fewer than a quorum, or a quorum.
+   */
+  NODE_DATA_GONE: v.object({
+    node: v.string(),
+    path: v.string(),
+    others: v.picklist(['none', 'few', 'quorum']),
+  }),
+  /** The node was added while the others ran, and has not joined them yet: a running member has to take it in. */
+  NODE_NOT_JOINED: v.object({ node: v.string() }),
+  /** The members do not know the node's new ports yet, so no other node may get new ones. */
+  NODE_STILL_MOVING: v.object({ node: v.string() }),
+  /** The cluster has authentication on, where only root may change its members; for its own clusters the app has no user. */
+  MEMBERS_NEED_USER: v.object({ endpoint: v.string() }),
+  /** The cluster has a quorum, so a recovery could only lose writes. */
+  RECOVERY_NOT_NEEDED: v.object({}),
+  /** The first node of a recovery or a restore did not serve, so all nodes have their old data back. */
+  RECOVERY_UNDONE: v.object({ node: v.string() }),
+  /** A recovery or a restore is done, and its first node serves. Authentication keeps the other nodes from joining it. */
+  RECOVERED_ALONE: v.object({ node: v.string() }),
+  /** A recovery or a restore is done, but a node could not join, for example because the first node died. */
+  RECOVERED_IN_PART: v.object({ node: v.string() }),
+  /** All other nodes are learners, so this one cannot leave. */
+  ONLY_VOTER: v.object({ node: v.string() }),
+  /** Without the node, `left` voting members would be up, and `needed` have to be. */
+  QUORUM_NEEDS_NODE: v.object({ node: v.string(), left: v.number(), needed: v.number() }),
+  /** The system cannot do this (pausing a process on Windows). */
+  UNSUPPORTED_HERE: v.object({ action: hostActions, platform: v.string() }),
+  /** etcd refuses an election timeout under five heartbeats, and so does the app. Milliseconds. */
+  ELECTION_TIMEOUT_TOO_SHORT: v.object({
+    heartbeatMs: v.number(),
+    electionMs: v.number(),
+    minimumMs: v.number(),
+  }),
+  /** An extra flag is set by the app itself, or is not a flag. */
+  FLAG_REFUSED: v.object({
+    flag: v.string(),
+    reason: v.picklist(['set-by-app', 'not-a-flag', 'hides-raft', 'one-port']),
+  }),
+  /** A port is in use. `by` names our cluster that has it; null when none does. */
+  PORT_TAKEN: v.object({ port: v.number(), by: v.nullable(v.string()) }),
+  /**
+   * A port of an existing node is in use. `by` names another cluster of ours that has it; null when none does.
+   * `pid` is the process that listens on it; null when that is not visible.
+   */
+  NODE_PORT_TAKEN: v.object({
+    node: v.string(),
+    port: v.number(),
+    by: v.nullable(v.string()),
+    pid: v.nullable(v.number()),
+  }),
+  /** No sequence of free ports was found from that port on. */
+  NO_FREE_PORTS: v.object({ first: v.number(), count: v.number() }),
+  /** There is no etcd binary at all, or none of the version that the cluster wants. */
+  ETCD_MISSING: v.object({ version: v.nullable(v.string()) }),
+  /** The binary that a cluster runs with is gone. */
+  ETCD_GONE: v.object({ version: v.string(), path: v.string() }),
+  /** The cluster's data was written by a newer minor version (`written`) than the one that should read it. */
+  ETCD_DOWNGRADE: v.object({ version: v.string(), written: v.string() }),
+  /**
+   * The cluster's data was written by `written`, and etcd updates data one minor version at a time. `first` are the
+   * versions to run before, each or a later patch of it.
+   */
+  ETCD_STEPWISE: v.object({ version: v.string(), written: v.string(), first: v.array(v.string()) }),
+  /** The cluster ran with `written`, but a node's data is still that of `older`, so it would skip a version. */
+  ETCD_UPDATE_UNFINISHED: v.object({ version: v.string(), written: v.string(), older: v.string() }),
+  /** A node of etcd 3.4 has saved no write yet, so a newer etcd would mark the other members as removed. */
+  ETCD_UPDATE_TOO_EARLY: v.object({ version: v.string(), written: v.string() }),
+  /** The copy of a node's data was written by the minor version `written`; the cluster's etcd `version` cannot start with it. */
+  COPY_OTHER_VERSION: v.object({ node: v.string(), version: v.string(), written: v.string() }),
+  /** The links of that node do not go through the app, so it cannot disturb them. */
+  LINKS_DIRECT: v.object({ node: v.string() }),
+  /** A node of the cluster has a process, and the action needs all to be stopped. */
+  CLUSTER_RUNNING: v.object({ name: v.string() }),
+  /** The folder of a cluster was removed or renamed while the app runs. */
+  CLUSTER_FOLDER_GONE: v.object({ path: v.string() }),
+  /** The binary exists but cannot be used: it does not run, is for another architecture, or prints no version. */
+  ETCD_UNUSABLE: v.object({ path: v.string(), reason: binaryReason }),
+  /** The file is no snapshot of etcd's data, or is damaged; `reason` is how etcd's own tool ended, null when it was not asked. */
+  SNAPSHOT_UNUSABLE: v.object({ path: v.string(), reason: v.nullable(binaryReason) }),
+  /** The file is no longer the one that the user confirmed. */
+  SNAPSHOT_CHANGED: v.object({ path: v.string() }),
+  /** The file is from a newer etcd than the cluster's `version`, or from one that is more than a minor version older. */
+  SNAPSHOT_OF_OTHER_VERSION: v.object({ path: v.string(), written: v.string(), version: v.string() }),
+  /** An etcd still writes to the file. */
+  SNAPSHOT_IN_USE: v.object({ path: v.string(), pid: v.number() }),
+  /** The binary is older than the oldest supported version. */
+  ETCD_TOO_OLD: v.object({ version: v.string(), minimum: v.string() }),
+  /** The named clusters use that version of etcd. */
+  ETCD_IN_USE: v.object({ version: v.string(), clusters: v.array(v.string()) }),
+  /** Not a version like 3.6.14. */
+  VERSION_INVALID: v.object({ version: v.string() }),
+  /** The release, or its archive for this system, does not exist. */
+  RELEASE_NOT_FOUND: v.object({ version: v.string(), archive: v.string(), url: v.string() }),
+  /** The download failed or broke off. */
+  DOWNLOAD_FAILED: v.object({ url: v.string(), reason: downloadReason }),
+  /** The archive does not match its publisher's SHA-256. Nothing of it was run or kept. */
+  CHECKSUM_MISMATCH: v.object({ archive: v.string(), expected: v.string(), actual: v.string() }),
+  /** The archive's checksum could not be obtained, so the archive was not accepted. */
+  CHECKSUM_UNKNOWN: v.object({ archive: v.string() }),
+  /** The archive cannot be read, or contains no etcd. */
+  ARCHIVE_UNUSABLE: v.object({ archive: v.string(), reason: archiveReason }),
+  /** The binary in the archive is for another system or processor. */
+  WRONG_ARCHITECTURE: v.object({ path: v.string(), found: v.string(), wanted: v.string() }),
+  /** Debian's package could not be installed. */
+  PACKAGE_FAILED: v.object({ command: v.string(), reason: packageReason }),
+} as const;
