@@ -56,7 +56,7 @@ export async function installRelease(
     step('unpacking', {});
     const programs = join(staging, 'programs');
     await onDisk(folder, 'write', () => mkdir(programs));
-    await unpack(archive, release, target, programs);
+    await unpack(archive, release, target, programs, signal);
     throwIfCancelled(signal);
     step('installing', {});
     await checkVersion(options, programs);

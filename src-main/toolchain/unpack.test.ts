@@ -43,12 +43,16 @@ function program(target: Target, mark: string): Buffer {
 }
 
 /** Unpacks the entries as an archive for `target` and returns the names of the resulting files. */
-async function unpacked(entries: readonly ArchiveEntry[], target: Target): Promise<string[]> {
+async function unpacked(
+  entries: readonly ArchiveEntry[],
+  target: Target,
+  signal?: AbortSignal,
+): Promise<string[]> {
   const archive = join(folder, 'archive');
   const into = join(folder, 'into', 'programs');
   await writeFile(archive, target.system === 'linux' ? tarball(entries) : zipball(entries));
   await mkdir(into, { recursive: true });
-  await unpack(archive, releaseOf(supportedVersion('3.6.14'), target, OFFICIAL_BASE), target, into);
+  await unpack(archive, releaseOf(supportedVersion('3.6.14'), target, OFFICIAL_BASE), target, into, signal);
   return (await readdir(into)).sort();
 }
 
@@ -59,6 +63,10 @@ describe.each([
 ] as const)('%s', (_name, target, suffix) => {
   const entry = (name: string, mark = name): ArchiveEntry => ({ name, body: program(target, mark) });
   const etcd = entry(`etcd-v3.6.14/etcd${suffix}`, 'the etcd');
+
+  it('is not unpacked after Cancel', async () => {
+    await expect(unpacked([etcd], target, AbortSignal.abort())).rejects.toMatchObject({ code: 'CANCELLED' });
+  });
 
   it('gives its programs and nothing else of it', async () => {
     const others = [

@@ -46,22 +46,23 @@ const OF_NAMES: ReadonlySet<string | null> = new Set([
 /**
  * Extracts etcd, etcdctl and etcdutl from an archive into `folder`, which must exist and be empty, and checks from
  * their headers that they are for `target`. Runs nothing, and writes nothing outside `folder`; after a failure the
- * caller deletes what is in it. Throws ARCHIVE_UNUSABLE, WRONG_ARCHITECTURE, DISK_FULL, NOT_PERMITTED.
+ * caller deletes what is in it. Throws ARCHIVE_UNUSABLE, WRONG_ARCHITECTURE, DISK_FULL, NOT_PERMITTED, CANCELLED.
  */
 export async function unpack(
   archive: string,
   release: Release,
   target: Target,
   folder: string,
+  signal?: AbortSignal,
 ): Promise<void> {
   const wanted = PROGRAMS.map((name) => programName(name, target));
   try {
-    const taken =
-      release.kind === 'zip' ? await unzip(archive, wanted, folder) : await untar(archive, wanted, folder);
+    const taken = await (release.kind === 'zip' ? unzip : untar)(archive, wanted, folder, signal);
     const [etcd = ''] = wanted;
     if (!taken.includes(etcd)) throw unusable(release, { kind: 'no-etcd' });
     for (const name of taken) await accept(join(folder, name), name, target);
   } catch (error) {
+    if (signal?.aborted) throw new Failure('CANCELLED', { action: 'download' });
     if (error instanceof Failure) throw error;
     const failure = OF_NAMES.has(systemErrorCode(error)) ? error : fileFailure(error, folder, 'write');
     throw failure instanceof Failure ? failure : unusable(release, reasonOf(error), error);
@@ -118,7 +119,12 @@ function judge(entry: ArchiveEntry, wanted: readonly string[], taken: readonly s
 }
 
 /** Extracts into a subfolder first, by the archive's own names, then moves each program to its place. */
-async function untar(archive: string, wanted: readonly string[], folder: string): Promise<string[]> {
+async function untar(
+  archive: string,
+  wanted: readonly string[],
+  folder: string,
+  signal?: AbortSignal,
+): Promise<string[]> {
   const raw = join(folder, '.raw');
   await mkdir(raw);
   const taken = new Map<string, string>();
@@ -179,6 +185,7 @@ async function untar(archive: string, wanted: readonly string[], folder: string)
   let bytes = 0;
   try {
     for await (const chunk of file.pipe(gunzip)) {
+      signal?.throwIfAborted();
       const part = chunk as Buffer;
       bytes += part.length;
       if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead || headers > MAX_HEADERS)
@@ -209,7 +216,12 @@ function tarKind(type: string): ArchiveEntry['kind'] {
   return type === 'File' || type === 'OldFile' ? 'file' : 'other';
 }
 
-async function unzip(archive: string, wanted: readonly string[], folder: string): Promise<string[]> {
+async function unzip(
+  archive: string,
+  wanted: readonly string[],
+  folder: string,
+  signal?: AbortSignal,
+): Promise<string[]> {
   const zip = await openPromise(archive, { autoClose: false });
   const taken: string[] = [];
   let headers = 0;
@@ -227,6 +239,7 @@ async function unzip(archive: string, wanted: readonly string[], folder: string)
       await pipeline(
         await zip.openReadStreamPromise(entry),
         createWriteStream(join(folder, name), { flags: 'wx' }),
+        { signal },
       );
       taken.push(name);
     }
