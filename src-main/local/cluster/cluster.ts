@@ -358,7 +358,7 @@ export class LocalCluster implements Disposable {
 
   #make(record: NodeRecord): LocalNode {
     const { folder: clusterFolder, table } = this.#around;
-    const { electionMs } = this.#record.tuning;
+    const electionMs = () => this.#record.tuning.electionMs;
     const events = {
       changed: () => this.#nodeChanged(),
       recordChanged: () => void this.#saver.keepSaved(),

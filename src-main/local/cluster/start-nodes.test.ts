@@ -32,7 +32,7 @@ function node(name: string): LocalNode {
   const record: NodeRecord = { name, clientPort: 1, peerPort: 2, fate: { kind: 'stopped' }, logOffset: 0 };
   const nothing = () => undefined;
   const events = { changed: nothing, recordChanged: nothing, ended: nothing };
-  return new LocalNode(record, { clusterFolder: folder, electionMs: 1000, table: broken, events });
+  return new LocalNode(record, { clusterFolder: folder, electionMs: () => 1000, table: broken, events });
 }
 
 /** A node with data, so that a start asks the table. */

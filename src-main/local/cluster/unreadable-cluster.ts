@@ -30,7 +30,7 @@ export class UnreadableCluster {
       const unknown = { clientPort: 0, peerPort: 0, fate: { kind: 'running' }, logOffset: 0 } as const;
       const node = new LocalNode(
         { name: identity.name, ...unknown },
-        { clusterFolder: record.folder, electionMs: 0, table, events },
+        { clusterFolder: record.folder, electionMs: () => 0, table, events },
       );
       node.adopt(entry, identity);
       return node;

@@ -34,7 +34,7 @@ it.each([
     const events = { changed: vi.fn(), recordChanged: vi.fn(), ended: vi.fn() };
     const node = new LocalNode(
       { name: 'n1', clientPort: 2379, peerPort: 2380, fate: { kind: 'stopped' }, logOffset: 0, ...record },
-      { clusterFolder: '/nowhere', electionMs: 1000, table: systemProcesses(), events },
+      { clusterFolder: '/nowhere', electionMs: () => 1000, table: systemProcesses(), events },
     );
     noteListed({ nodes: [node], recovery: { isUnfinished } }, members, hasLeader);
     expect(node.isRemoved).toBe(expected);

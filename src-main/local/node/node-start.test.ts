@@ -22,13 +22,14 @@ beforeEach(() => vi.useFakeTimers({ toFake: ['Date', 'performance'], now: Date.p
 afterEach(() => vi.useRealTimers());
 
 /** A node whose process has just begun and whose member does not answer. */
-function begun() {
+function begun(electionMsAtStart = 1000) {
+  let electionMs = 1000;
   const none = () => undefined;
   const node = new LocalNode(
     { name: 'n1', clientPort: 1, peerPort: 2, fate: { kind: 'running' }, logOffset: 0 },
     {
       clusterFolder: folder,
-      electionMs: 1000,
+      electionMs: () => electionMs,
       table: {
         intervalMs: 1000,
         list: () => Promise.resolve([entry]),
@@ -37,6 +38,7 @@ function begun() {
       events: { changed: none, recordChanged: none, ended: none },
     },
   );
+  electionMs = electionMsAtStart;
   node.adopt(entry, { name: 'n1', dataFolder, path: '/opt/etcd', executable: '/opt/etcd', runs: null });
   const kind = () => {
     node.observe(undefined, false);
@@ -57,6 +59,14 @@ it('a node still has its time to start when the clock was put forward', () => {
   const { kind, setClock } = begun();
   setClock(1);
   expect(kind()).toBe('starting');
+});
+
+it('a node has more time to start after its election timeout was raised', () => {
+  const { kind } = begun(20_000);
+  vi.advanceTimersByTime(44_000);
+  expect(kind()).toBe('starting');
+  vi.advanceTimersByTime(2000);
+  expect(kind()).toBe('unhealthy');
 });
 
 it('a node is up since its process started, also after an alarm was disarmed', () => {

@@ -56,7 +56,7 @@ export class LocalNode {
   readonly logFile: string;
   readonly #table: ProcessTable;
   readonly #events: NodeEvents;
-  readonly #startMs: number;
+  readonly #electionMs: () => number;
   #record: NodeRecord;
   #process: NodeProcess | null = null;
   #health: Health = { kind: 'starting', since: '', reason: null, failure: null };
@@ -69,14 +69,14 @@ export class LocalNode {
 
   constructor(
     record: NodeRecord,
-    of: { clusterFolder: string; electionMs: number; table: ProcessTable; events: NodeEvents },
+    of: { clusterFolder: string; electionMs: () => number; table: ProcessTable; events: NodeEvents },
   ) {
     this.name = record.name;
     this.folder = join(of.clusterFolder, record.name);
     this.dataFolder = join(this.folder, 'data');
     this.logFile = join(this.folder, 'etcd.log');
     this.#record = record;
-    this.#startMs = START_MS + 2 * of.electionMs;
+    this.#electionMs = of.electionMs;
     this.#table = of.table;
     this.#events = of.events;
     this.#ended = endedAs(record.fate, this.#run());
@@ -419,7 +419,7 @@ export class LocalNode {
     this.#intent = { kind: 'none' };
     this.#stoppingSince = null;
     this.#health = { kind: 'starting', since: process.startedAt, reason: null, failure: null };
-    this.#startUntil = performance.now() + this.#startMs;
+    this.#startUntil = performance.now() + START_MS + 2 * this.#electionMs();
     this.#data = new DataPresence(this.dataFolder);
     void process.ended.then((end) => this.#processEnded(process, end));
     this.#events.changed();
