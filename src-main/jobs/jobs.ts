@@ -2,7 +2,6 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import {
   ENDED_JOBS,
   incompleteCopies,
-  isCutShort,
   type Job,
   type JobKind,
   type JobLog,
@@ -142,14 +141,14 @@ export class Jobs implements Disposable {
     return this.#jobs.find((job) => job.id === id) ?? null;
   }
 
-  /** Keeps for the next start: the jobs that run, those that a close or a crash has left half done, and incomplete copies. */
+  /** Keeps for the next start: the jobs that run, those that a failure, close or crash may have left half done, and incomplete copies. */
   #save(): void {
     const copies = this.#keptCopies();
     this.#underWay?.write(
       this.#jobs.flatMap((job) => {
         const state: Job = job.state.value;
         if (this.#interrupted.includes(job) && state.status.state !== 'done') return asCutShort(state);
-        const wasLeftHalfDone = LEAVES_CHANGES[state.kind] && isCutShort(state.status);
+        const wasLeftHalfDone = LEAVES_CHANGES[state.kind] && state.status.state === 'failed';
         return job.running || wasLeftHalfDone || copies.has(job.id) ? state : [];
       }),
     );

@@ -91,6 +91,19 @@ it('of very many jobs that were cut short the latest are told', async () => {
   await killed.dispose();
 });
 
+it('a deletion that failed is still listed after a restart', async () => {
+  const jobs = open();
+  const { id, ended } = jobs.run({
+    kind: 'removePrefix',
+    about: { prefix: '/a/' },
+    connection: null,
+    work: () => Promise.reject(new Failure('NO_LEADER', { endpoint: '' })),
+  });
+  await ended;
+  await jobs.dispose();
+  expect(open().state.value.jobs).toMatchObject([{ id, status: { state: 'failed' } }]);
+});
+
 it('a failed copy outlasts later jobs and restarts, until it is dismissed', async () => {
   const jobs = open();
   const permitted = [{ key: Uint8Array.of(1), rangeEnd: Uint8Array.of(2), access: 'read' as const }];
