@@ -7,6 +7,7 @@ import {
   formatMs,
   formatNumber,
   formatQuota,
+  formatUsed,
   formatShort,
   shareNotInUse,
   shortened,
@@ -88,4 +89,12 @@ it.each([
 
 it('a shortened text has no half of a character', () => {
   expect([shortened('😀😀😀', 3), shortenedToEnd('😀😀😀', 3)]).toEqual(['😀…', '…😀']);
+});
+
+it.each([
+  [20_480, 2 ** 31, '20 kB'],
+  [8_100_000, 2 ** 23, '7.7 MiB'],
+  [8_100_000, 9_000_000, '8.1 MB'],
+])('%d bytes beside a quota of %d read as %s', (bytes, quota, text) => {
+  expect(formatUsed(bytes, quota)).toBe(text);
 });

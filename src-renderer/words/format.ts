@@ -38,11 +38,21 @@ function roundHalfEven(value: number): number {
  * `formatBytes`.
  */
 export function formatQuota(bytes: number): string {
-  for (const [unit, size] of [['GiB', 2 ** 30] as const, ['MiB', 2 ** 20] as const]) {
-    if (bytes >= size && bytes % size === 0) return `${formatNumber(bytes / size)} ${unit}`;
-  }
-  return formatBytes(bytes);
+  const unit = unitOfQuota(bytes);
+  return unit ? `${formatNumber(bytes / unit.size)} ${unit.name}` : formatBytes(bytes);
 }
+
+/** A size beside its quota. From half of it on, both have the same unit: `8.1 MB of 8 MiB` would look too large. */
+export function formatUsed(bytes: number, quota: number): string {
+  const unit = unitOfQuota(quota);
+  return unit && bytes >= quota / 2 ? `${tenths.format(bytes / unit.size)} ${unit.name}` : formatBytes(bytes);
+}
+
+const BINARY_UNITS = [
+  { name: 'GiB', size: 2 ** 30 },
+  { name: 'MiB', size: 2 ** 20 },
+];
+const unitOfQuota = (bytes: number) => BINARY_UNITS.find(({ size }) => bytes >= size && bytes % size === 0);
 
 /** `1,204`. Accepts 64-bit figures as decimal strings and keeps them exact. */
 export function formatNumber(value: number | string): string {

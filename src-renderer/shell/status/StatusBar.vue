@@ -6,7 +6,7 @@ import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
 import { isSlowLink } from '../../members/figures';
-import { formatBytes, formatMs, formatNumber, formatQuota } from '../../words/format';
+import { formatBytes, formatMs, formatNumber, formatQuota, formatUsed } from '../../words/format';
 import { useMembers } from '../../members/members';
 import { leaderNamed, viewNodes } from '../../members/nodes';
 import { useConnection } from '../../connection/current';
@@ -77,7 +77,7 @@ const db = computed(() => {
   if (dbSize === null) return null;
   return quota === null
     ? formatBytes(dbSize)
-    : t('shell.status.dbOf', { size: formatBytes(dbSize), quota: formatQuota(quota) });
+    : t('shell.status.dbOf', { size: formatUsed(dbSize, quota), quota: formatQuota(quota) });
 });
 </script>
 

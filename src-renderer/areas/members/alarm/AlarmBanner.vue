@@ -13,7 +13,7 @@ import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
-import { formatBytes, formatQuota, shortened } from '../../../words/format';
+import { formatBytes, formatQuota, formatUsed, shortened } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
 import { useTakenSteps } from './taken-steps';
 
@@ -75,10 +75,10 @@ const quota = computed(() => {
   return told ?? (connection.cluster ? quotaOf(connection.cluster.tuning) : null);
 });
 const space = computed(() => {
-  const inUse = formatBytes(Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? [])));
+  const inUse = Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? []));
   return quota.value === null
-    ? t('members.alarm.inUse', { inUse })
-    : t('members.alarm.inUseOf', { inUse, quota: formatQuota(quota.value) });
+    ? t('members.alarm.inUse', { inUse: formatBytes(inUse) })
+    : t('members.alarm.inUseOf', { inUse: formatUsed(inUse, quota.value), quota: formatQuota(quota.value) });
 });
 /** Whether every database is at most half full before any step, as after the quota was raised. An alarm outlasts its cause. */
 const hasRoom = computed(() => {
