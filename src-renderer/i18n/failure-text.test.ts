@@ -184,7 +184,11 @@ test('of a compacted revision the oldest that is left is named when it is known'
 
 test('a missing leader is told in a whole sentence when no endpoint is named', () => {
   const { what } = failureText({ code: 'NO_LEADER', data: { endpoint: '' } });
-  expect(what).toMatch(/^The cluster has no working leader/);
+  expect(what).toMatch(/^The members that answer have no working leader/);
+});
+
+test.each(['', 'http://x'])('a member without a leader may only be cut off (endpoint "%s")', (endpoint) => {
+  expect(failureText({ code: 'NO_LEADER', data: { endpoint } }).what).toContain('cut off');
 });
 
 test('an HTTP status does not claim that there is no etcd', () => {

@@ -179,6 +179,7 @@ describe('the list', () => {
     status.value = { ...noNews, phase, count: 2, keepAlives: [] };
     const view = area();
     expect(view.find('[role=toolbar]').text()).toContain('not up to date');
+    expect(view.get('[role=toolbar] [role=img]').attributes('aria-label')).toContain('leases may have ended');
     expect(optionTexts(view)).toHaveLength(2);
   });
 

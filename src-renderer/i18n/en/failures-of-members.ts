@@ -95,7 +95,7 @@ export default {
   },
   MEMBERS_NEED_USER: {
     what: 'The cluster has authentication on, so only its user root may change its members.',
-    next: 'Open a terminal and type: etcdctl --user root auth disable. Then try again. To switch it on again, type: etcdctl auth enable.',
+    next: 'While the cluster runs, open a terminal and type: etcdctl --user root auth disable. Then try again. To switch it on again, type: etcdctl auth enable.',
   },
   RECOVERY_NOT_NEEDED: {
     what: 'The cluster has a quorum again, so nothing was changed.',

@@ -163,9 +163,10 @@ export default {
     next: 'Check what is there now before you do it again. Quorate did not repeat it.',
   },
   NO_LEADER: {
-    what: '{endpoint} knows of no leader: the cluster has lost quorum, or an election is in progress.',
-    unnamed: 'The cluster has no working leader: it has lost quorum, or an election is in progress.',
-    next: 'Wait for the election. Otherwise start or resume members, or heal their links, until more than half of them reach each other.',
+    what: '{endpoint} knows of no leader: an election is in progress, this member is cut off, or the cluster has lost quorum.',
+    unnamed:
+      'The members that answer have no working leader: an election is in progress, they are cut off, or the cluster has lost quorum.',
+    next: 'Wait for the election, or check the other members. More than half of them must run and reach each other.',
   },
   DIFFERENT_CLUSTERS: {
     what: 'The endpoints of this connection lead to different clusters: {clusters}.',

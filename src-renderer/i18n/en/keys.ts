@@ -137,7 +137,7 @@ export default {
       value: 'Value copied',
       hex: 'Value copied as hex',
     },
-    noQuorum: 'Its value is read as soon as the cluster has a quorum again.',
+    noQuorum: 'Its value is read as soon as a member with a leader answers.',
     atMember: 'Read it from one member',
     atMemberHint: 'A serializable read: a member answers from its own data, without asking the others',
     copyOf:

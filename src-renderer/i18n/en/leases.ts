@@ -8,8 +8,7 @@ export default {
   first: 'the first {n} of {all} by ID',
   countOf: '{n} of {all}',
   stale: 'not up to date',
-  staleHint:
-    'No answer since {since}. Times count down from the last answer, but no lease ends while the cluster has no leader: {reason}',
+  staleHint: 'Not updated since {since}, so leases may have ended or been extended. {reason}',
   staleLink: 'Reconnecting. Times count down from the last answer.',
   denied: 'etcd lists leases only to users who can read all of their keys. Leases granted here are shown.',
   search: 'Search by ID, key or TTL',

@@ -212,7 +212,8 @@ export default {
       '{nodes} is not healthy: etcd takes in a new member only while all others are | {nodes} are not healthy: etcd takes in a new member only while all others are',
     move: {
       title: 'Change the ports of {node}',
-      restarts: '{node} restarts, and the other nodes learn its new address.',
+      restarts:
+        '{node} restarts, and the other nodes learn its new address. While another node is down, that can interrupt writes.',
       port: 'Client port',
       next: 'The peer port is {port}.',
       invalid: 'Type a whole number from {min} to {max}.',

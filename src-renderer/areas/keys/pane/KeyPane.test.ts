@@ -154,7 +154,7 @@ it('without a quorum leaves it to the tree of keys to say why nothing can be rea
   calls.get.mockRejectedValue(failure);
   const wrapper = show();
   await flushPromises();
-  expect(wrapper.text()).toContain('Its value is read as soon as the cluster has a quorum again.');
+  expect(wrapper.text()).toContain('Its value is read as soon as a member with a leader answers.');
   expect(wrapper.find('[role="alert"]').exists()).toBe(false);
 
   const endpoint = 'http://127.0.0.1:2381';
