@@ -33,6 +33,7 @@ describe('the head of a request from one etcd to another', () => {
     ['Host: localhost:2480', 'Origin: http://pages.example'],
     ['Host: 127.0.0.1:2480', 'Origin: null'],
     ['Host: 127.0.0.1:2480', 'Sec-Fetch-Site: cross-site'],
+    ['Host: 127.0.0.1:2480', 'Sec-Fetch-Site: none', 'Sec-Purpose: prefetch'],
   ])('is refused from a web page, with %s', (...lines) => {
     expect(() => readHead(head('GET /members HTTP/1.1', ...lines))).toThrow('page');
   });

@@ -42,10 +42,10 @@ export function readHead(bytes: Buffer): RequestHead | null {
   };
 }
 
-/** Browsers name no origin when a page loads a picture or a frame, but they say that a site asks, and not the user (`none`). */
+/** A picture or a frame has no origin, but browsers send `Sec-Fetch-Site`. Even its value `none` can be a page's prefetch. */
 function isOfPage(headers: ReadonlyMap<string, string>): boolean {
-  const isAskedBySite = (headers.get('sec-fetch-site') ?? 'none') !== 'none';
-  return isAskedBySite || headers.has('origin') || !OUR_HOST.test(headers.get('host') ?? 'localhost');
+  const isOfBrowser = headers.has('sec-fetch-site') || headers.has('origin');
+  return isOfBrowser || !OUR_HOST.test(headers.get('host') ?? 'localhost');
 }
 
 function lengthOf(text: string): number {
