@@ -18,10 +18,13 @@ export interface LeaseLife {
   readonly keys: readonly Uint8Array[];
 }
 
+/** Far longer than etcd grants. Seconds. */
+const UNCOUNTED_TTL = 9_200_000_000;
+
 const granting = {
   ...Lease.method.leaseGrant,
   output: checkedOutput(Lease.method.leaseGrant, ({ ID, TTL }, asked) => {
-    if (TTL < 0n) throw new Damaged('ttl');
+    if (TTL < 0n || TTL > UNCOUNTED_TTL) throw new Damaged('ttl');
     if (ID === 0n || (asked.ID !== 0n && ID !== asked.ID)) throw new Damaged('no-id');
   }),
 };
@@ -43,9 +46,6 @@ export async function grantLease(
 export async function revokeLease(client: EtcdClient, id: bigint, options?: CallOptions): Promise<void> {
   await client.call(Lease.method.leaseRevoke, { ID: id }, options);
 }
-
-/** Far longer than etcd grants. Seconds. */
-const UNCOUNTED_TTL = 9_200_000_000;
 
 /** The size limit for an answer without keys, which holds only a few numbers. Many such calls run at once. */
 const TIME_BYTES = 4096;
@@ -89,17 +89,20 @@ export async function listLeases(client: EtcdClient, options?: CallOptions): Pro
   return answer.leases.map(({ ID }) => ID);
 }
 
+const renewing = {
+  ...Lease.method.leaseKeepAlive,
+  output: checkedOutput(Lease.method.leaseKeepAlive, ({ TTL }) => {
+    if (TTL > UNCOUNTED_TTL) throw new Damaged('ttl');
+  }),
+};
+
 /** Renews a lease once and returns its new TTL in seconds. LEASE_NOT_FOUND when it has expired. */
 export async function keepAliveOnce(
   client: EtcdClient,
   id: bigint,
   options: CallOptions = {},
 ): Promise<number> {
-  const answer = await client.exchange(
-    Lease.method.leaseKeepAlive,
-    { ID: id },
-    { ...options, subject: { lease: hexId(id) } },
-  );
+  const answer = await client.exchange(renewing, { ID: id }, { ...options, subject: { lease: hexId(id) } });
   const ttl = Number(answer.TTL);
   if (ttl <= 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
   return ttl;

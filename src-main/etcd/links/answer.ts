@@ -60,6 +60,7 @@ export function checkOf(
 /**
  * The output of a call whose decoded answer must fit its request: `check` throws Damaged when it does not, and the call
  * then fails as it does for an answer that cannot be decoded. `mostFields` limits the answer before it is decoded.
+ * On a client stream, both get an empty request.
  */
 export function checkedOutput<I extends DescMessage, O extends DescMessage>(
   { input, output }: { readonly input: I; readonly output: O },
@@ -68,9 +69,9 @@ export function checkedOutput<I extends DescMessage, O extends DescMessage>(
 ): O {
   const own = { ...output };
   decoders.set(own, (bytes, request) => {
-    if (!isMessage(request, input)) return decoded(output, bytes);
-    const answer = decoded(output, bytes, mostFields?.(request));
-    check(answer, request, bytes.length);
+    const asked = isMessage(request, input) ? request : create(input);
+    const answer = decoded(output, bytes, mostFields?.(asked));
+    check(answer, asked, bytes.length);
     return answer;
   });
   return own;

@@ -1,6 +1,7 @@
+import type { DescMethod } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { leaseTimeToLive } from '../../../src-main/etcd/calls/lease';
+import { grantLease, keepAliveOnce, leaseTimeToLive } from '../../../src-main/etcd/calls/lease';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { KeyCounter } from '../../../src-main/leases/key-counter';
@@ -10,8 +11,8 @@ import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/ly
 
 const { output } = Lease.method.leaseTimeToLive;
 
-async function clientOf(lie: Lie): Promise<EtcdClient> {
-  const server = await LyingServer.start([[Lease.method.leaseTimeToLive, lie]]);
+async function clientOf(lie: Lie, method: DescMethod = Lease.method.leaseTimeToLive): Promise<EtcdClient> {
+  const server = await LyingServer.start([[method, lie]]);
   onTestFinished(() => server.stop());
   const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
   onTestFinished(() => client.dispose());
@@ -62,4 +63,18 @@ it.each([
       code: 'LEASE_NOT_FOUND',
     });
   expect(counter.dueAt(new TrackedLease(11n, 0)) > 0).toBe(waits);
+});
+
+const endless = { ID: 1n, TTL: 2n ** 63n - 1n };
+
+it('a renewal with an impossible TTL is refused', async () => {
+  const method = Lease.method.leaseKeepAlive;
+  const client = await clientOf(answering(encoded(method.output, endless)), method);
+  await expect(keepAliveOnce(client, 1n)).rejects.toMatchObject({ code: 'ANSWER_UNREADABLE' });
+});
+
+it('a grant with an impossible TTL has an unknown outcome', async () => {
+  const method = Lease.method.leaseGrant;
+  const client = await clientOf(answering(encoded(method.output, endless)), method);
+  await expect(grantLease(client, { ttl: 5 })).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
 });
