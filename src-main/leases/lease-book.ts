@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
+import { mayHaveCost } from '@shared/contract/base/refusals';
 import type { LeasesStatus, RanOutLease, UncountedKeys } from '@shared/contract/leases';
 import { type Disposable, toDisposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
@@ -14,7 +15,7 @@ import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
 import { KeyCounter } from './key-counter';
 import { failureOf } from '../base/failure';
-import { listWait, mayHaveCost, nextAsk, nextAskAmong } from './schedule';
+import { listWait, nextAsk, nextAskAmong } from './schedule';
 import { AskQueue } from './ask-queue';
 import type { LeaseListing } from './listing';
 import type { LeaseSource } from './source';

@@ -1,4 +1,3 @@
-import type { FailureCode } from '@shared/contract/base/failures';
 import type { UncountedKeys } from '@shared/contract/leases';
 import { restAfter } from '../base/pace/backoff';
 import type { Expiry } from './expiry';
@@ -71,11 +70,6 @@ const LIST_MS = 1000;
 const LIST_OVERDUE_MS = 250;
 /** The pause after a failed listing. */
 const LIST_AGAIN_MS = 1000;
-
-/** Whether a listing that failed may have cost as much as a good one. In an outage, it has only waited. */
-export function mayHaveCost(code: FailureCode): boolean {
-  return code === 'ANSWER_UNREADABLE' || code === 'ANSWER_TOO_LARGE' || code === 'ETCD_ERROR';
-}
 
 /** How long to wait before the next listing; `tookMs` is the duration of the last one, null when it failed. */
 export function listWait(tookMs: number | null, overdue: boolean): number {

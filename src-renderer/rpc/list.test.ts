@@ -1,3 +1,4 @@
+import { ORPCError } from '@orpc/client';
 import { flushPromises } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { effectScope, type EffectScope, ref, watch } from 'vue';
@@ -276,3 +277,15 @@ it.each([30, -30])(
     expect(blank).toEqual([0]);
   },
 );
+
+it.each([
+  ['ETCD_ERROR', 5, { endpoint: '', code: 'INTERNAL', message: '' }],
+  ['NO_LEADER', 60, { endpoint: '' }],
+])('a list that fails with %s is opened %i times in its first minute', async (code, times, data) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const open = vi.fn(() => Promise.reject(new ORPCError(code, { data })));
+  scope.run(() => useList({ open, rows: vi.fn() }, () => ({})));
+  await vi.advanceTimersByTimeAsync(59_999);
+  expect(open).toHaveBeenCalledTimes(times);
+});

@@ -1,4 +1,5 @@
 import type { FailureValue } from '@shared/contract/base/failures';
+import { mayHaveCost } from '@shared/contract/base/refusals';
 import {
   computed,
   onScopeDispose,
@@ -39,6 +40,8 @@ interface LiveOptions<T> {
 
 /** Wait before retrying a stream that failed for a reason other than the link. Milliseconds. */
 const RETRY_MS = 1000;
+/** Opening a stream can make etcd send megabytes, so each bad answer in a row doubles that wait, up to this. Milliseconds. */
+const LAST_RETRY_MS = 30_000;
 
 /**
  * Follows a live state of the engine until the effect scope ends. Opens it at once, and again after a
@@ -119,11 +122,13 @@ export async function followStream<T>(
   signal: AbortSignal,
   on: { value(value: T): void; broken(reason: unknown): void },
 ): Promise<void> {
+  let waitMs = RETRY_MS;
   while (!signal.aborted) {
     try {
       await connection.opened(signal);
       for await (const value of await open(signal)) {
         if (isAborted(signal)) return;
+        waitMs = RETRY_MS;
         on.value(value);
       }
       if (isAborted(signal)) return;
@@ -132,9 +137,11 @@ export async function followStream<T>(
       if (isAborted(signal)) return;
       on.broken(error instanceof LinkLost ? null : error);
       if (error instanceof LinkLost) continue;
-      if (failureOf(error)?.code === 'VIEW_ONLY') return;
+      const code = failureOf(error)?.code;
+      if (code === 'VIEW_ONLY') return;
+      waitMs = code && mayHaveCost(code) ? Math.min(2 * waitMs, LAST_RETRY_MS) : RETRY_MS;
     }
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    await new Promise((resolve) => setTimeout(resolve, waitMs));
   }
 }
 
