@@ -52,6 +52,16 @@ it('on a slow link, the leases in sight do not keep the others from being asked 
   expect(askedFor(200n)).toBeGreaterThan(5);
 });
 
+it('a lease that is listed but never found is asked for less and less often', async () => {
+  vi.spyOn(source, 'list').mockResolvedValue({ ids: [1n], total: 1, term: 1n, isByEnd: false });
+  open();
+  await pass(60_000);
+  expect(askedFor(1n)).toBeLessThanOrEqual(8);
+  source.add(1n, 600);
+  await pass(32_000);
+  expect(left(1n)).not.toBeNull();
+});
+
 it('lease calls slow down when a server reports a new leader in every listing', async () => {
   for (let id = 1n; id <= 5000n; id++) source.add(id, 600);
   source.latencyMs = 0;

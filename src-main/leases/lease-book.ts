@@ -11,6 +11,7 @@ import { eachInSlices } from '../base/pace/slices';
 import { isOverLimit } from '../etcd/calls/value-pages';
 import { hexId } from '../etcd/ids';
 import type { Meant } from '../etcd/meant';
+import { EndedLeases, LAG_MS } from './ended-leases';
 import type { Asked, Expiry } from './expiry';
 import { heardExpiry } from './expiry';
 import { KeyCounter } from './key-counter';
@@ -21,8 +22,6 @@ import type { LeaseListing } from './listing';
 import type { LeaseSource } from './source';
 import { TrackedLease } from './tracked-lease';
 
-/** For this long after a grant or an end, a listing may still lack the lease or contain it. */
-const LAG_MS = 500;
 /** Above so many leases, changes out of sight are told together, after so many milliseconds. */
 const GATHERED = { above: 1000, ms: 1000 } as const;
 const KEPT_RAN_OUT = 3;
@@ -51,8 +50,7 @@ export class LeaseBook implements Disposable {
   readonly #source: LeaseSource;
   readonly #clock: () => number;
   readonly #leases = new IdMap<TrackedLease>();
-  /** Leases that ended lately, and when we learned it; a member that lags may still list them. */
-  readonly #ended = new IdMap<number>();
+  readonly #ended = new EndedLeases();
   readonly #asks: AskQueue<TrackedLease>;
   readonly #backoff: Backoff;
   readonly #counter: KeyCounter;
@@ -168,7 +166,7 @@ export class LeaseBook implements Disposable {
   /** etcd reported that the lease no longer exists. */
   hearEnd(id: bigint): void {
     const lease = this.#leases.get(id);
-    this.#ended.set(id, this.#clock());
+    this.#ended.add(id, lease, this.#clock());
     if (!lease) return;
     this.#remove(lease);
     this.#moved(id);
@@ -239,7 +237,7 @@ export class LeaseBook implements Disposable {
     await eachInSlices(signal, ids, (id) => {
       const known = this.#leases.get(id);
       if (known?.listedAt === askedAt) return;
-      if (!known && (this.#ended.get(id) ?? -Infinity) > askedAt - LAG_MS) return;
+      if (!known && this.#ended.has(id, askedAt)) return;
       const lease = known ?? this.#add(id, askedAt);
       if (!known) this.#schedule(lease);
       isChanged ||= !known || (isByEnd && before?.[listed.length] !== lease);
@@ -259,9 +257,7 @@ export class LeaseBook implements Disposable {
     });
     // Set last: a lease must still be in sight when it is removed, or nobody is told that it ran out.
     if (isByEnd) this.#byEnd = listed;
-    await eachInSlices(signal, this.#ended, ([id, at]) => {
-      if (at <= askedAt - LAG_MS) this.#ended.delete(id);
-    });
+    await this.#ended.prune(askedAt, signal);
     this.#untracked = untracked;
     if (isNewLeader && total > 0) this.#newLeaderAt = new Date().toISOString();
     if (term > this.#term) this.#term = term;
@@ -272,7 +268,7 @@ export class LeaseBook implements Disposable {
     const lease = new TrackedLease(id, heardAt);
     this.#leases.set(id, lease);
     this.#withoutTtl++;
-    this.#ended.delete(id);
+    this.#ended.delete(lease);
     return lease;
   }
 
