@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -65,6 +65,39 @@ describe('the etcdctl of a terminal', () => {
       encoding: 'utf8',
     });
     expect(stdout).toBe(`ETCDCTL_ENDPOINTS=${asked} <--user=me><snapshot><save><a,b>`);
+  });
+
+  /** Runs a script whose etcdctl runs it again, as `lock` can. Returns what the inner etcdctl gets. */
+  function nested(name: string, outer: string, inner: string, own = {}): string {
+    const etcdctl = join(folder, 'etcdctl');
+    const locks = `\n[ "$1" != lock ] || exec "$SCRIPT" ${inner}\n`;
+    writeFileSync(etcdctl, readFileSync(etcdctl, 'utf8').replace('\n', locks));
+    const given = { ...env, ...own, SCRIPT: join(folder, name) };
+    return spawnSync(given.SCRIPT, ['lock', outer], { env: given, encoding: 'utf8' }).stdout;
+  }
+
+  it.each(['--endpoints=b', '--user=me:x'])('inside a lock with %s still has the connection', (flag) => {
+    const ETCDCTL_PASSWORD = '" $(exit) `x` \\';
+    expect(nested('script', flag, 'get', { ETCDCTL_PASSWORD })).toBe(
+      `${all.replace('pw', () => ETCDCTL_PASSWORD)}<get>`,
+    );
+  });
+
+  it('inside a lock sends the password to no other endpoint', () => {
+    expect(nested('secret', '--user=me:x', '--endpoints=b')).toBe('ETCDCTL_WRITE_OUT=json <--endpoints=b>');
+  });
+
+  it.each([
+    ['me:x', false],
+    ['system:admin', true],
+  ])('with ETCDCTL_USER=%s has the password of system:admin: %s', (user, has) => {
+    const script = etcdctlScript(join(folder, 'etcdctl'), null, { env: { ETCDCTL_USER: 'system:admin' } });
+    const { stdout } = spawnSync('sh', ['-c', script], {
+      env: { ...env, ETCDCTL_USER: user },
+      encoding: 'utf8',
+    });
+    expect(stdout).toContain(`ETCDCTL_USER=${user}`);
+    expect(stdout.includes('ETCDCTL_PASSWORD')).toBe(has);
   });
 
   const [dial, command] = ['ETCDCTL_DIAL_TIMEOUT=15000ms ', '<--command-timeout=15000ms>'];

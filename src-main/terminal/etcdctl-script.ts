@@ -2,6 +2,7 @@ import { texts } from '../base/texts';
 import type { ConnectionShell } from '../connections/remote-shell';
 import type { LiveEndpoints } from './live-endpoints';
 
+export type ScriptOptions = Partial<Pick<ConnectionShell, 'timeoutMs' | 'signsInAt' | 'env'>>;
 type AskedFile = Pick<LiveEndpoints, 'file' | 'atStart'>;
 
 /**
@@ -37,6 +38,24 @@ const withValue = flags
   .flatMap(([long, short]) => (short ? [`--${long}`, `-${short}`] : `--${long}`));
 
 /**
+ * `lock` and `watch` run commands, which inherit etcdctl's environment. Without its endpoints, an etcdctl in such a command would
+ * ask 127.0.0.1:2379. `eval` sees only our names, never a value.
+ */
+const HIDING = `# A variable that is hidden from this call comes back in a call inside it.
+quorate_hide() {
+  for quorate_variable do
+    eval "[ -z \\"\\\${$quorate_variable-}\\" ] || export QUORATE_HIDDEN_$quorate_variable=\\"\\$$quorate_variable\\""
+    unset "$quorate_variable"
+  done
+}
+${flags.map(([long]) => restoring(variableOf(long))).join('')}`;
+
+function restoring(variable: string): string {
+  const hidden = `QUORATE_HIDDEN_${variable}`;
+  return `[ -z "\${${hidden}-}" ] || export ${variable}="\${${variable}-$${hidden}}"\n`;
+}
+
+/**
  * A POSIX script that runs `etcdctl` with the arguments it gets. etcdctl refuses a flag while its variable is set, and
  * in our terminal the variables of the connection are always set; so the script removes the variable of each flag
  * that is given, for this call alone. With another user the connection's password goes, too. With `live`, it asks the
@@ -47,12 +66,14 @@ const withValue = flags
 export function etcdctlScript(
   etcdctl: string,
   live: AskedFile | null,
-  { timeoutMs, signsInAt }: Pick<ConnectionShell, 'timeoutMs' | 'signsInAt'> = {},
+  { timeoutMs, signsInAt, env }: ScriptOptions = {},
 ): string {
-  const branches = flags.map(([long, short]) => `  ${patterns(long, short)}) unset ${variables(long)} ;;`);
+  const branches = flags.map(
+    ([long, short]) => `  ${patterns(long, short)}) quorate_hide ${variables(long)} ;;`,
+  );
   // What follows `--` belongs to a command that etcdctl starts, or is a key.
   return `#!/bin/sh
-${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}${signsInAt ? keepingPassword(etcdctl, signsInAt) : ''}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
+${HIDING}${ownPassword(env?.['ETCDCTL_USER'])}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}${signsInAt ? keepingPassword(etcdctl, signsInAt) : ''}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
 for quorate_word do
   case $quorate_word in
   --) break ;;
@@ -61,6 +82,14 @@ ${branches.join('\n')}
 done
 unset quorate_word
 ${live ? fromFile(live) : ''}${forSnapshot(etcdctl)}exec ${quote(etcdctl)} "$@"
+`;
+}
+
+/** etcdctl splits `name:password` only while there is no other password. */
+function ownPassword(user: string | undefined): string {
+  if (user === undefined) return '';
+  return `# Another user may bring a password.
+case \${ETCDCTL_USER-} in ${quote(user)}) ;; *:*) quorate_hide ETCDCTL_PASSWORD ;; esac
 `;
 }
 
@@ -97,7 +126,7 @@ quorate_keeps_password() (
 ${hasTls ? keepingTls(etcdctl) : ''})
 if [ -n "\${ETCDCTL_PASSWORD-}" ] && ! quorate_keeps_password "$@"; then
   echo ${quote(texts.passwordKept)} >&2
-  unset ETCDCTL_USER ETCDCTL_PASSWORD
+  quorate_hide ETCDCTL_USER ETCDCTL_PASSWORD
 fi
 `;
 }

@@ -2,7 +2,7 @@ import { access, constants, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { PRIVATE_FOLDER } from '../base/private';
 import type { ConnectionShell } from '../connections/remote-shell';
-import { etcdctlScript } from './etcdctl-script';
+import { etcdctlScript, type ScriptOptions } from './etcdctl-script';
 import type { LiveEndpoints } from './live-endpoints';
 
 /**
@@ -15,7 +15,7 @@ import type { LiveEndpoints } from './live-endpoints';
  */
 export async function linkPrograms(
   bin: string,
-  { etcdctl, ...shell }: Pick<ConnectionShell, 'etcdctl' | 'timeoutMs' | 'signsInAt'>,
+  { etcdctl, ...shell }: Pick<ConnectionShell, 'etcdctl'> & ScriptOptions,
   live: LiveEndpoints | null,
   platform: NodeJS.Platform = process.platform,
 ): Promise<string> {
