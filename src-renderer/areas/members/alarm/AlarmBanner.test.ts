@@ -273,3 +273,18 @@ test('an audience sees an alarm once, and only while it is raised', async () => 
   await flushPromises();
   expect(stage.text()).toBe('');
 });
+
+test.each<[string, (row: MemberRow) => MemberRow]>([
+  ['other endpoints', (row) => ({ ...row, endpoint: `${row.endpoint}0` })],
+  ['another cluster ID', (row) => ({ ...row, status: row.status && { ...row.status, clusterId: 'ff' } })],
+])('with %s, no step is done and no question is open', async (_, changed) => {
+  fakeEngine.members.compact.mockResolvedValue({ revision: '7' });
+  const wrapper = show(raised('NOSPACE'));
+  await compact(wrapper);
+  await wrapper.get('button').trigger('click');
+  expect(wrapper.html()).toContain('Done');
+  members.state = { ...members.state, rows: members.state.rows.map(changed) };
+  await wrapper.setProps({ state: members.state });
+  expect(wrapper.html()).not.toContain('Done');
+  expect(wrapper.getComponent(UiConfirm).props('open')).toBe(false);
+});

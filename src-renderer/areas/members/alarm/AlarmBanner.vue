@@ -21,8 +21,10 @@ import { useTakenSteps } from './taken-steps';
 const { state } = defineProps<{ state: MembersState | null }>();
 const connection = useConnection();
 const underWay = useUnderWay();
-/** A step belongs to the connection where it began. */
-const nameOf = (step: string) => `alarm ${JSON.stringify(connection.ref)} ${step}`;
+const steps = useTakenSteps();
+const { taken } = steps;
+/** A step belongs to the cluster where it began. */
+const nameOf = (step: string) => `alarm ${steps.subject} ${step}`;
 const busy = (step: string) => underWay.busy(nameOf(step));
 
 const kindOfConnection = computed(() => connection.ref?.kind ?? 'remote');
@@ -43,7 +45,6 @@ const voters = computed(() => members.value.filter(({ isLearner }) => !isLearner
 /** Includes the members that no endpoint leads to. One that never started has no name, and no database. */
 const started = computed(() => (state?.list ?? members.value).filter(({ name }) => name !== ''));
 const learners = computed(() => started.value.filter(({ isLearner }) => isLearner));
-const { taken } = useTakenSteps();
 
 /** The voters that do not answer, or that no endpoint leads to. */
 const unreached = computed(() =>
@@ -101,10 +102,10 @@ function step(id: string, action: (to: Target) => Promise<unknown>): void {
     });
 }
 const asksToCompact = ref(false);
-// The question is about the connection and the alarm that were shown.
-watch([() => connection.ref, () => noSpace.value.length > 0], () => (asksToCompact.value = false));
+// The question is about the cluster and the alarm that were shown.
+watch([() => steps.subject, () => noSpace.value.length > 0], () => (asksToCompact.value = false));
 const asksToDisarm = ref(false);
-watch([() => connection.ref, () => corrupt.value.length > 0], () => (asksToDisarm.value = false));
+watch([() => steps.subject, () => corrupt.value.length > 0], () => (asksToDisarm.value = false));
 const compact = () => step('compact', (to) => engine.members.compact(to));
 const defragment = (endpoint: string) =>
   step(`defragment ${endpoint}`, (to) => engine.members.defragment({ ...to, endpoint }));

@@ -5,8 +5,8 @@ import { alarmsOf } from '../../../members/alarms';
 import { useMembers } from '../../../members/members';
 
 /**
- * The steps that were taken since NOSPACE was raised. They stay while another area is shown. They go when another connection
- * is chosen, because the alarm could then end and come back unseen.
+ * The steps that were taken since NOSPACE was raised. They stay while another area is shown. They go when another cluster
+ * is shown, because the alarm could then end and come back unseen.
  */
 export const useTakenSteps = defineStore('members.takenSteps', () => {
   const [connection, members] = [useConnection(), useMembers()];
@@ -17,6 +17,13 @@ export const useTakenSteps = defineStore('members.takenSteps', () => {
       members.state?.rows.some(({ status, failure }) => status && !failure) === true &&
       alarmsOf(members.state).every(({ alarm }) => alarm.kind !== 'nospace'),
   );
-  watch([() => JSON.stringify(connection.ref), hasEnded], () => taken.clear());
-  return { taken };
+  /** The cluster that answered last. Its ID is not enough, because two plain etcds have the same one. */
+  const cluster = computed<readonly string[] | undefined>((last) => {
+    const rows = members.state?.rows ?? [];
+    const id = rows.find(({ status, failure }) => status && !failure)?.status?.clusterId;
+    return id === undefined ? last : [id, ...rows.map(({ endpoint }) => endpoint)];
+  });
+  const subject = computed(() => JSON.stringify([connection.ref, cluster.value]));
+  watch([subject, hasEnded], () => taken.clear());
+  return { taken, subject };
 });
