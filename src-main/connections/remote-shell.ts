@@ -128,7 +128,10 @@ export function following(
     const { clusters, formerClusters } = now;
     const outdated = outdatedNote(shell, before, now);
     const isSplit = spans(own, clusters) || (outdated !== null && spans(own, formerClusters));
-    return [...(isSplit ? [{ kind: 'differentClusters' } as const] : []), ...(outdated ? [outdated] : [])];
+    const notes: EtcdctlNote[] = isSplit ? [{ kind: 'differentClusters' }] : [];
+    if (outdated) notes.push(outdated);
+    else if (now.record.name !== before.name) notes.push({ kind: 'renamed', name: now.record.name });
+    return notes;
   });
   const endpoints = derived(liveNotes, (notes) =>
     notes.some(({ kind }) => kind === 'differentClusters') ? NOBODY : own,

@@ -78,6 +78,14 @@ describe('a connection', () => {
     expect((await remotes.shell(id, null)).liveNotes?.value).toEqual([]);
   });
 
+  it('tells a shell when it is renamed', async () => {
+    const remotes = open(null);
+    const id = await remotes.save(null, draft);
+    const { liveNotes } = await remotes.shell(id, null);
+    await remotes.save(id, { ...draft, name: 'keep' });
+    expect(liveNotes?.value).toEqual([{ kind: 'renamed', name: 'keep' }]);
+  });
+
   it('is tested with the slowest round trip that it says, before one was measured', () => {
     expect(open(null).credentialsOf(null, draft).roundTripMs).toBe(5000);
   });

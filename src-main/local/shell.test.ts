@@ -82,6 +82,14 @@ describe('the shell for a cluster of ours', () => {
     expect(liveNotes?.value).toEqual([]);
   });
 
+  it('has a note when its cluster is renamed', async () => {
+    const state = new LiveValue<ClustersState>({ clusters: [cluster('3.6.14')], unreadable: [] });
+    const shells = localShells(state, { resolve: () => Promise.resolve({ etcdctl: null }) });
+    const { liveNotes } = await shells({ kind: 'local', cluster: 'demo' }, null);
+    state.value = { clusters: [{ ...cluster('3.6.14'), name: 'keep' }], unreadable: [] };
+    expect(liveNotes?.value).toEqual([{ kind: 'renamed', name: 'keep' }]);
+  });
+
   it('is none for a member that is not there', () => {
     expect(() => localShell(cluster('3.6.14'), 'n9', null)).toThrow(
       expect.objectContaining({ code: 'NOT_FOUND' }),

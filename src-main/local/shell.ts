@@ -1,5 +1,6 @@
 import { colourNumber } from '@shared/connection-colour';
 import type { Cluster, ClustersState } from '@shared/contract/local';
+import type { EtcdctlNote } from '@shared/contract/terminal';
 import { Failure } from '../base/failure';
 import { derived, type Live } from '../base/live';
 import type { ConnectionShell } from '../connections/remote-shell';
@@ -29,11 +30,16 @@ export function localShells(
     return {
       ...shell,
       endpoints: derived(live, (now) => endpointsOf(now ? askedOf(now, member) : [])),
-      liveNotes: derived(live, (now) =>
-        now && now.etcdPath !== cluster.etcdPath ? [{ kind: 'etcdChanged', cluster: now.version }] : [],
-      ),
+      liveNotes: derived(live, (now) => changesOf(cluster, now ?? cluster)),
     };
   };
+}
+
+function changesOf(before: Cluster, now: Cluster): EtcdctlNote[] {
+  const notes: EtcdctlNote[] = [];
+  if (now.name !== before.name) notes.push({ kind: 'renamed', name: now.name });
+  if (now.etcdPath !== before.etcdPath) notes.push({ kind: 'etcdChanged', cluster: now.version });
+  return notes;
 }
 
 /**

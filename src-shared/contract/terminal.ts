@@ -30,6 +30,8 @@ export const etcdctlNote = v.variant('kind', [
   v.object({ kind: v.literal('otherMinor'), etcdctl: v.string(), cluster: v.string() }),
   /** Its local cluster has changed to this version of etcd since the terminal was opened. */
   v.object({ kind: v.literal('etcdChanged'), cluster: v.string() }),
+  /** Its cluster or connection has this name by now; the prompt keeps the old one. */
+  v.object({ kind: v.literal('renamed'), name: v.string() }),
   /** The connection sets another server name than its endpoints have, for which etcdctl has no option. */
   v.object({ kind: v.literal('serverName'), name: v.string() }),
   /** The connection has endpoints with and without TLS; etcdctl cannot mix them. */

@@ -26,6 +26,7 @@ export default {
       'This is etcdctl {etcdctl}, and the cluster runs etcd {cluster}: some commands differ. You can install the matching version in Settings.',
     etcdChanged:
       'The cluster changed to etcd {cluster} after this terminal was opened. Open a new terminal to get the matching etcdctl.',
+    renamed: 'This terminal belongs to “{name}”. Its prompt still shows the old name.',
     serverName:
       'etcdctl has no option for this connection’s server name, “{name}”, so it may reject the certificate.',
     onlyTls: 'etcdctl cannot mix endpoints with and without TLS, so it asks only the https ones.',
