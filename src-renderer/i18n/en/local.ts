@@ -1,6 +1,7 @@
-import faults from './local-faults';
-import recovery from './local-recovery';
-import trouble from './node-troubles';
+import faults from './local/faults';
+import members from './local/members';
+import recovery from './local/recovery';
+import trouble from './local/troubles';
 
 /** The clusters of this machine. Plural forms stand side by side with a bar between: one, then many. */
 export default {
@@ -195,55 +196,7 @@ export default {
     loseNow: 'Delete data',
   },
 
-  members: {
-    lead: 'Make it the leader',
-    leadHint: 'The leader hands over to it at once, without an election timeout',
-    promote: 'Promote to voting member',
-    promoteHint: 'As soon as it has caught up with the leader',
-    replaceNode: 'Replace…',
-    replaceHint: 'Deletes its data. It joins again and copies the data from the others',
-    removeNode: 'Remove from the cluster…',
-    moveNode: 'Change ports…',
-    needsOthers: 'To change the membership, another node must be running and have a leader',
-    most: 'A cluster has at most {n} nodes',
-    down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
-    whenAllUp: 'That assumes that all members are up, and one may be down now.',
-    unwell:
-      '{nodes} is not healthy: etcd takes in a new member only while all others are | {nodes} are not healthy: etcd takes in a new member only while all others are',
-    move: {
-      title: 'Change the ports of {node}',
-      restarts:
-        '{node} restarts, and the other nodes learn its new address. While another node is down, that can interrupt writes.',
-      port: 'Client port',
-      next: 'The peer port is {port}.',
-      invalid: 'Type a whole number from {min} to {max}.',
-      submit: 'Change ports',
-    },
-    add: {
-      title: 'Add a node to {name}',
-      text: 'It joins as a learner and copies the data first. The quorum stays as it is until then.',
-      role: 'Once it has caught up',
-      voter: 'It votes',
-      learner: 'It stays a learner',
-      learnerHint: 'It keeps receiving the data, and the quorum stays as it is.',
-      submit: 'Add node',
-    },
-    underWay: 'Wait until the current change of members has finished',
-    waits: 'etcd changes its members only once they have been connected for 5 seconds.',
-    replace: {
-      title: 'Replace {node}?',
-      text: 'The cluster removes {node}, and its data is deleted. Then it joins again as a new member and copies the data from the others.',
-      submit: 'Delete its data and replace it',
-    },
-    remove: {
-      title: 'Remove {node} from {name}?',
-      text: 'Its process ends, and its folder is deleted: its data, its log, and any old data that a recovery or restore has kept there. The other nodes continue without it.',
-      submit: 'Remove node and data',
-    },
-    catchingUp:
-      'It votes once it has caught up with the leader: {n} entry to go. | It votes once it has caught up with the leader: {n} entries to go.',
-    votesSoon: 'It votes as soon as it has caught up with the leader.',
-  },
+  members,
 
   /** The title of a failure. */
   failed: {
