@@ -54,6 +54,10 @@ export const trouble = v.picklist([
   'port-taken',
   'data-folder-in-use',
   'data-corrupt',
+  /** The system refuses access to its files. */
+  'data-refused',
+  /** etcd maps its whole quota into memory, and the system refuses that much. */
+  'memory-refused',
   /** Its data lacks what it had promised the leader to keep: an older copy was put in its place. */
   'data-older',
   /** The data folder of the running process was deleted or replaced. */

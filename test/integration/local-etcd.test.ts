@@ -60,6 +60,16 @@ describe('the etcd of a cluster', () => {
     expect(await etcdctl('put', 'a', '1')).toBe('OK\n');
   });
 
+  it('is not called damaged when its quota is too large for the system', async () => {
+    await clusters.stop(id);
+    await clusters.setTuning(id, { ...defaultTuning, quotaBytes: 2 ** 50 });
+    await clusters.start(id);
+    await allNodes(clusters, id, 'exited');
+    expect(nodeOf(clusters, id, 'n1').state).toMatchObject({ reason: { trouble: 'memory-refused' } });
+    await clusters.setTuning(id, defaultTuning);
+    expect(nodeOf(clusters, id, 'n1').state.kind).toBe('stopped');
+  });
+
   it('gets other flags while it is stopped, so that a wrong one can be removed', async () => {
     await fixture.etcdctl(clusterOf(clusters, id), 'put', 'kept', 'yes');
     await expect(setFlags([])).rejects.toMatchObject({ code: 'CLUSTER_RUNNING' });

@@ -283,7 +283,10 @@ export class LocalCluster implements Disposable {
     if (this.nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: this.name });
     checkTuning(tuning, this.nodes.length);
     await this.change({ tuning });
-    for (const node of this.nodes) node.forgetTrouble('flag-unknown');
+    for (const node of this.nodes) {
+      node.forgetTrouble('flag-unknown');
+      node.forgetTrouble('memory-refused');
+    }
   }
 
   /** Reads the version of the data again, unless a node runs. */

@@ -45,6 +45,32 @@ describe('the reason why a process ended', () => {
     expect(reasonOf([line]).trouble).toBe('flag-unknown');
   });
 
+  it.each([
+    ['open /n1/data/member/snap/db: permission denied', 'data-refused'],
+    ['open /n1/data/member/snap/db: read-only file system', 'data-refused'],
+    ['mmap too large', 'memory-refused'],
+    ['cannot allocate memory', 'memory-refused'],
+    ['open /n1/data/member/snap/db: too many open files', 'other'],
+    ['version mismatch', 'data-corrupt'],
+  ])('for a database that does not open with "%s" is %s', (error, trouble) => {
+    const msg = 'failed to open database';
+    const lines = [
+      JSON.stringify({ level: 'panic', msg, error }),
+      `panic: ${msg}`,
+      'go.etcd.io/etcd/server/v3/storage/backend.newBackend()',
+    ];
+    expect(reasonOf(lines)).toEqual({ trouble, detail: `${msg}: ${error}` });
+  });
+
+  it('is not a file when etcd refuses a user', () => {
+    const line = '{"level":"error","msg":"failed to apply","error":"auth: permission denied"}';
+    expect(reasonOf([line]).trouble).toBe('other');
+  });
+
+  it.each(['unknown level "x"', 'unrecognized level: "x"'])('is a setting for %s', (said) => {
+    expect(reasonOf([`panic: ${said}`]).trouble).toBe('flag-unknown');
+  });
+
   it('is the panic itself when nobody knows it', () => {
     expect(reasonOf(['{"level":"info","msg":"a"}', 'panic: boom', 'goroutine 1 [running]:'])).toEqual({
       trouble: 'other',

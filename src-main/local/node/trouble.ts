@@ -23,7 +23,7 @@ const SIGNS: readonly (readonly [Trouble, RegExp])[] = [
   ['data-folder-in-use', /flocked by another process|another etcd process is using|file already locked/i],
   [
     'flag-unknown',
-    /^flag provided but not defined|^invalid value .* for flag|^flag needs an argument|failed to verify flags|invalid auth options|error parsing CompactionRetention/,
+    /^flag provided but not defined|^invalid value .* for flag|^flag needs an argument|failed to verify flags|invalid auth options|error parsing CompactionRetention|^panic: (?:unknown|unrecognized) level/,
   ],
   ['already-bootstrapped', /has already been bootstrapped/],
   // A removed member serves for up to a second more, and panics if anybody asks for its status in that time.
@@ -36,10 +36,21 @@ const SIGNS: readonly (readonly [Trouble, RegExp])[] = [
   // A follower panics with the first, and a leader whose follower has more entries with the second.
   ['data-older', /tocommit\(\d+\) is out of range|^panic: need non-empty snapshot/],
   [
+    'data-refused',
+    /[/\\][^:]{1,255}: (?:permission denied|operation not permitted|read-only file system|access is denied)/i,
+  ],
+  ['memory-refused', /failed to open database: .{0,40}(?:mmap too large|cannot allocate memory)/],
+  [
     'data-corrupt',
     /invalid database|file size too small|crc mismatch|max entry size limit exceeded|checksum error|cannot use none as id|snapshot file doesn't exist|failed to (?:recover|read|open) .*(?:snapshot|WAL)|unexpected EOF|both meta pages are invalid|unexpected fault address/i,
   ],
 ];
+
+const ONLY_IN_ERRORS: ReadonlySet<Trouble> = new Set(['data-corrupt', 'data-refused']);
+
+/** Errors of the system, which say nothing about the data. */
+const OF_SYSTEM =
+  /too many open files|out of memory|cannot allocate memory|resource temporarily unavailable|no such device|function not implemented/;
 
 /** Stack frames of etcd while it reads its data folder, before it serves. */
 const READING_DATA =
@@ -53,14 +64,16 @@ export function reasonOf(lines: readonly string[]): Reason {
   });
   for (const [trouble, sign] of SIGNS) {
     const found = said.findLast(
-      ({ text, level }) => sign.test(text) && (trouble !== 'data-corrupt' || isBad(level)),
+      ({ text, level }) => sign.test(text) && (!ONLY_IN_ERRORS.has(trouble) || isBad(level)),
     );
     if (found) return { trouble, detail: found.text };
   }
   const panic = said.find(({ line }) => line.startsWith('panic: ') || line.startsWith('fatal error: '));
   if (panic) {
-    const reading = lines.some((line) => READING_DATA.test(line));
-    return { trouble: reading ? 'data-corrupt' : 'other', detail: panic.text };
+    // Go's own line lacks the error that etcd logged just before.
+    const { text: detail } = said.find(({ text }) => `panic: ${text}`.startsWith(`${panic.text}: `)) ?? panic;
+    const isOfData = lines.some((line) => READING_DATA.test(line)) && !OF_SYSTEM.test(detail);
+    return { trouble: isOfData ? 'data-corrupt' : 'other', detail };
   }
   return { trouble: 'other', detail: lastWords(lines) };
 }

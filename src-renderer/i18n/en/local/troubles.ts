@@ -14,6 +14,14 @@ export default {
     nextAlone:
       'Move the folder away, and put a backup of it in its place. If you have a snapshot, choose “Restore a snapshot…” in the cluster’s menu instead. Without either, create a new cluster.',
   },
+  'data-refused': {
+    what: 'The system does not let etcd use one of its files.',
+    next: 'Check that your user owns the files in its folder and can write to them, then start the node again.',
+  },
+  'memory-refused': {
+    what: 'The system does not give etcd enough memory. etcd reserves addresses for its whole quota.',
+    next: 'Lower the quota in the cluster’s menu: “Edit settings…”. Otherwise free some memory, or raise its limit.',
+  },
   'data-older': {
     what: 'Its data is older than what it had promised to the others: an older copy of its folder is in place.',
     next: 'Put the newer folder back if you have it. Otherwise choose “Replace…” in its menu: it joins again and copies the data from the others. If they cannot form a quorum, choose “Recover from one node…” in the cluster’s menu.',
