@@ -26,7 +26,7 @@ const WAITS_MS = [500, 1000, 2000, 5000] as const;
 const MAX_RANGES = 100;
 
 /** Failures that only a person can fix, besides denied access and wrong settings; asking again at once would give the same answer. */
-const refusals: ReadonlySet<string> = new Set(['TOO_MANY_GRANTS', 'DIFFERENT_CLUSTERS']);
+const refusals: ReadonlySet<string> = new Set(['TOO_MANY_GRANTS', 'DIFFERENT_CLUSTERS', 'NO_STREAM_LEFT']);
 
 /**
  * All keys of a cluster that the user may read, live: listed at one revision, then updated by a watch from the

@@ -87,6 +87,8 @@ export type StreamOptions = Pick<CallOptions, 'signal'>;
 export interface OpenOptions extends Pick<ChannelCallOptions, 'signal' | 'anonymous' | 'mostBytes'> {
   /** What the stream is about, for the text of a failure. */
   readonly subject?: Subject;
+  /** Whether it stays open. It then fails with NO_STREAM_LEFT rather than take the last stream that the server allows. */
+  readonly isLasting?: boolean;
 }
 
 const DEFAULT_DEADLINE_MS = 5000;
@@ -191,11 +193,14 @@ export class EtcdChannel implements Disposable {
   async stream<I extends DescMessage, O extends DescMessage>(
     method: DescMethodBiDiStreaming<I, O>,
     listener: StreamListener<MessageShape<O>, Failure>,
-    { signal, subject = {}, anonymous = false, mostBytes }: OpenOptions = {},
+    { signal, subject = {}, anonymous = false, mostBytes, isLasting }: OpenOptions = {},
   ): Promise<EtcdStream<I>> {
     this.#wire.admit(method, null);
     const token = await this.#token({ anonymous, ...(signal && { signal }) });
     if (this.#closed || signal?.aborted) throw new Failure('CANCELLED', { action: method.name });
+    const limit = this.#wire.mostStreams;
+    if (isLasting && this.#streams.size + 1 >= limit)
+      throw new Failure('NO_STREAM_LEFT', { endpoint: this.endpoint, limit });
     const call = this.#wire.stream(method, { token, needsLeader: true, mostBytes });
     const failed = { endpoint: this.endpoint, method: method.name, subject, user: this.user.name };
     return new EtcdStream(method.input, call, this.#streams, {

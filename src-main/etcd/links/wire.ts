@@ -124,6 +124,11 @@ export class Wire implements Disposable {
     return performance.now() - this.#receivedAt;
   }
 
+  /** How many calls the server allows at a time. Infinity when that is unknown, or 0, which counts as a connection that hangs. */
+  get mostStreams(): number {
+    return this.#sessions.get(this.#client)?.remoteSettings.maxConcurrentStreams || Infinity;
+  }
+
   /** Calls `listener` after the first period of `periodMs` in which next to no data has moved, for any call. */
   whenIdle(periodMs: number, listener: () => void): Disposable {
     return whenIdle(() => this.#movedBytes, periodMs, listener);

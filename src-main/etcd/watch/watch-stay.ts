@@ -109,7 +109,7 @@ export async function watchAt({
         },
         ended: end,
       },
-      { signal, subject: subjectOf(create(WatchCreateRequestSchema, request)) },
+      { signal, isLasting: true, subject: subjectOf(create(WatchCreateRequestSchema, request)) },
     );
     store.add(stream);
     const ask = () => stream.send({ requestUnion: { case: 'progressRequest', value: {} } });

@@ -351,5 +351,5 @@ export class WatchSession implements Disposable {
 
 /** Whether every other member would answer the same. */
 function isFinal({ code }: Failure): boolean {
-  return isAccessDenied(code) || code === 'DIFFERENT_CLUSTERS';
+  return isAccessDenied(code) || code === 'DIFFERENT_CLUSTERS' || code === 'NO_STREAM_LEFT';
 }

@@ -308,6 +308,10 @@ export default {
     what: 'The keys take up more than {limitMib} MiB, without their values. Quorate keeps no more than that.',
     next: 'Check that this is the server you want, or connect as a user who can read only some of the keys.',
   },
+  NO_STREAM_LEFT: {
+    what: '{endpoint} limits the calls at a time to {limit}, so this watch would block all reads and writes.',
+    next: 'Stop another watch, or raise etcd’s --max-concurrent-streams. The key tree needs a watch, too.',
+  },
   TOO_MANY_STREAMS: {
     what: 'This window follows {limit} things at once, the most that it can.',
     next: 'Close what you no longer need, or reload the window.',

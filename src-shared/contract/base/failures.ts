@@ -222,6 +222,8 @@ const single = {
   TOO_MANY_WATCHES: v.object({ limit: v.number() }),
   /** The watch has the maximum number of alerts. */
   TOO_MANY_ALERTS: v.object({ limit: v.number() }),
+  /** The server allows so few calls at a time that another watch would block all reads and writes. */
+  NO_STREAM_LEFT: v.object({ endpoint: v.string(), limit: v.number() }),
   /** The watch does not bring what an alert's rule asks about: see `blindSpot`. */
   ALERT_BLIND: v.object({ spot: v.picklist(['unwatched', 'cannotCompare', 'deletedUnknown']) }),
   /**

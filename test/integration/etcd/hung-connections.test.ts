@@ -1,5 +1,5 @@
 import type { ServerHttp2Session } from 'node:http2';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { status } from '../../../src-main/etcd/calls/maintenance';
@@ -82,6 +82,28 @@ it('a call goes on when the only endpoint misses one probe', async () => {
   onTestFinished(() => client.dispose());
   await put(client, { key, value: key });
   expect(server.calls.get('Put')).toBe(1);
+});
+
+it('watches leave a stream for reads and writes, and one that waits opens when another ends', async () => {
+  const cluster = await startCluster({ size: 1, flags: ['--max-concurrent-streams=2'] });
+  onTestFinished(() => cluster.dispose());
+  const client = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
+  onTestFinished(() => client.dispose());
+  function watched(): WatchSession {
+    const listener = { events: vi.fn(), gap: vi.fn(), uncertain: vi.fn(), wentBack: vi.fn() };
+    const watch = new WatchSession(client, { key }, listener, silentLog);
+    onTestFinished(() => watch.dispose());
+    return watch;
+  }
+  const first = watched();
+  await expect.poll(() => first.state.value.kind).toBe('open');
+  const second = watched();
+  await expect
+    .poll(() => second.state.value)
+    .toMatchObject({ kind: 'failed', failure: { code: 'NO_STREAM_LEFT' } });
+  await put(client, { key, value: key });
+  first.dispose();
+  await expect.poll(() => second.state.value.kind).toBe('open');
 });
 
 it.each([{ initialWindowSize: 0 }, { maxConcurrentStreams: 0 }])(
