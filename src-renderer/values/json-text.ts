@@ -35,6 +35,12 @@ const SMALL_F = 0x66;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
+/** Gives a formatted text the line ends of its source, and its final one. JSON has none inside its strings. */
+function withLineEnds(formatted: string, json: Uint8Array): string {
+  const text = json.at(-1) === LINE_END ? `${formatted}\n` : formatted;
+  return json[json.indexOf(LINE_END) - 1] === RETURN ? text.replaceAll('\n', '\r\n') : text;
+}
+
 /** What may come next; `first…` also accepts the end of what was just opened. */
 type Expected = 'value' | 'firstValue' | 'name' | 'firstName' | 'colon' | 'after';
 
@@ -66,7 +72,7 @@ export function formatJson(of: string | Uint8Array): FormattedJson {
     if (at === json.length) {
       if (closings.length > 0 || expected !== 'after') return wrong(at);
       out.take(at);
-      return { ok: true, text: decoder.decode(out.end()) };
+      return { ok: true, text: withLineEnds(decoder.decode(out.end()), json) };
     }
     const sign = json[at] ?? END;
     const first: boolean = expected === 'firstValue' || expected === 'firstName';

@@ -73,6 +73,12 @@ describe('a value that is shown', () => {
     );
   });
 
+  it.each(['\n', '\r\n'])('keeps the line end %j of its JSON', (end) => {
+    const text = ['{', '  "a": 1', '}', ''].join(end);
+    expect(showValue(utf8(text), 'json')).toEqual({ text, as: 'exact' });
+    expect(showValue(utf8(`{"a":1}${end}`), 'json')).toEqual({ text, as: 'formatted' });
+  });
+
   it('is said to be formatted when its blanks differ, and to be escaped when it is not UTF-8', () => {
     expect(showValue(utf8('{"a":1}'), 'json')).toEqual({ text: '{\n  "a": 1\n}', as: 'formatted' });
     expect(showValue(utf8('{\n  "a": 1\n}'), 'json').as).toBe('exact');
