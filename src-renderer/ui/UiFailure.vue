@@ -14,7 +14,16 @@ import UiDisclosure from './UiDisclosure.vue';
  * Says why something failed and what to do next, for anything thrown or a `FailureValue`. An unexpected error
  * shows its details. Slot `actions`: buttons beside "copy details" and the remedy, if one is known.
  */
-const { error, tone } = defineProps<{ error: unknown; tone?: 'warn' | 'danger' | undefined }>();
+const {
+  error,
+  tone,
+  when = null,
+} = defineProps<{
+  error: unknown;
+  tone?: 'warn' | 'danger' | undefined;
+  /** When it happened, for a failure that stays on screen after its cause has gone. */
+  when?: string | null;
+}>();
 const slots = useSlots();
 const text = computed(() => errorText(error));
 const details = computed(() => errorDetails(error));
@@ -28,7 +37,11 @@ async function copy(): Promise<void> {
 </script>
 
 <template>
-  <UiBanner :tone="tone ?? (remedy ? 'warn' : 'danger')" :title="text.what" :text="text.next">
+  <UiBanner
+    :tone="tone ?? (remedy ? 'warn' : 'danger')"
+    :title="when ? t('ui.failedWhen', { when, what: text.what }) : text.what"
+    :text="text.next"
+  >
     <UiDisclosure v-if="!expected" :label="t('ui.details')" class="mt-1" open>
       <pre
         class="max-h-40 overflow-auto rounded-sm border border-line bg-sunken p-2 font-mono text-xs whitespace-pre-wrap select-text"

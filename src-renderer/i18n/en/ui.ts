@@ -25,6 +25,7 @@ export default {
     grant: 'Granting a lease ended with an error',
     workload: 'Starting the workload ended with an error',
   },
+  failedWhen: '{when}: {what}',
   conflict: 'Your change to {name} was not made',
   conflictText: 'It conflicts with what the cluster holds now. Check that, then try again.',
   copyFailed: 'The system refused access to the clipboard',
