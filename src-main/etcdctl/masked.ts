@@ -5,8 +5,10 @@ import { bytesOf } from './quote';
 
 /** How much of a value is searched for secrets; a row shows far less. Bytes. */
 const SEARCHED = 4096;
-/** A Go string literal, as in the text of a transaction. */
-const LITERAL = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
+/** A Go string literal, as in the text of a transaction. A cut text may end inside its last one. */
+const LITERAL = /"([^"\\]*(?:\\.[^"\\]*)*)(?:"|\\?$)/g;
+/** What a cut leaves of an escape. */
+const CUT_ESCAPE = /\\x.?$/;
 
 /** The command as a screen may show it: a value with a secret in it is hidden whole. */
 export function masked({ args = [], stdin, ...rest }: EtcdctlCommand): EtcdctlCommand {
@@ -17,7 +19,9 @@ export function masked({ args = [], stdin, ...rest }: EtcdctlCommand): EtcdctlCo
   if (typeof stdin !== 'string') return { ...hidden, stdin: hide(stdin) };
   return {
     ...hidden,
-    stdin: stdin.replace(LITERAL, (word) => (hasSecret(unquoted(word), isCut) ? `"${MASK}"` : word)),
+    stdin: stdin.replace(LITERAL, (word, inside: string) =>
+      hasSecret(unquoted(inside), isCut) ? `"${MASK}"` : word,
+    ),
   };
 }
 
@@ -27,7 +31,9 @@ function hasSecret(word: string | Uint8Array, isCut: boolean): boolean {
   return maskStored(start, isCut || bytes.length > SEARCHED) !== start;
 }
 
-function unquoted(literal: string): string | Uint8Array {
-  const read = fromText(literal.slice(1, -1).replaceAll('\\"', '"'));
-  return read.ok ? read.bytes : literal;
+function unquoted(inside: string): string | Uint8Array {
+  const text = inside.replaceAll('\\"', '"');
+  const whole = fromText(text);
+  const read = whole.ok ? whole : fromText(text.replace(CUT_ESCAPE, ''));
+  return read.ok ? read.bytes : inside;
 }
