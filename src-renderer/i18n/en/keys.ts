@@ -165,7 +165,7 @@ export default {
     unsaved: 'Unsaved',
     renewed: 'Updated: changed at revision {revision}',
     save: 'Save',
-    lastSave: 'When you last tried to save',
+    lastSave: 'Last save attempt',
     discard: 'Discard',
     more: 'Actions for this key',
     reload: 'Reload',

@@ -195,6 +195,12 @@ defineExpose({ focus });
         @again="open.restore"
         @close="emit('removed')"
       />
+      <UiFailure
+        v-if="open.saveError.value"
+        class="shrink-0"
+        :error="open.saveError.value"
+        :when="t('keys.key.lastSave')"
+      />
       <ValueEditor
         v-if="view.now.value || draft"
         ref="editor"
@@ -223,12 +229,6 @@ defineExpose({ focus });
         <UiIconButton v-if="bytes" :icon="Copy" :label="t('keys.key.copyValue')" @click="copyValue(bytes)" />
       </ValueEditor>
       <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>
-      <UiFailure
-        v-if="open.saveError.value"
-        class="shrink-0"
-        :error="open.saveError.value"
-        :when="t('keys.key.lastSave')"
-      />
     </template>
     <template v-if="question && draft">
       <InvalidText v-if="'problem' in question" :problem="question.problem" @answer="question.answer" />
