@@ -19,7 +19,7 @@ export default {
     next: 'Check that your user owns the files in its folder and can write to them, then start the node again.',
   },
   'memory-refused': {
-    what: 'The system does not give etcd enough memory. etcd reserves addresses for its whole quota.',
+    what: 'etcd could not map its database into memory. It asks for as much as its quota.',
     next: 'Lower the quota in the cluster’s menu: “Edit settings…”. Otherwise free some memory, or raise its limit.',
   },
   'data-older': {
