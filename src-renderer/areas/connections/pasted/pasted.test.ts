@@ -394,3 +394,12 @@ it.each(['etcd://root:p@ss/x@a', 'http://root:12/x@a:2379', 'etcd://root:pw@a:23
     expect(readPasted(text)).toEqual({ connection: {}, notes: [{ kind: 'ambiguous' }] });
   },
 );
+
+it.each([
+  'root:pw@a:2379',
+  'etcdctl --endpoints=http://root:pw@a:2379 get x',
+  'etcdctl --endpoints root:pw@a:2379,root:pw@a:2379 get x',
+  'export ETCDCTL_ENDPOINTS=http://root:pw@a:2379',
+])('the password in %s does not stay in the endpoint', (text) => {
+  expect(said(text)).toEqual({ endpoints: ['http://a:2379'], user: 'root', password: 'pw' });
+});

@@ -2,7 +2,7 @@ import { MAX_ENDPOINTS } from '@shared/contract/connections';
 import { type InsideEndpoint, insideOf } from './containers';
 import type { Option, Origin } from './names';
 import { readShell, readYaml, Settings } from './settings';
-import { bareIpv4, userOfUrl } from './url';
+import { type AddressParts, bareIpv4, userOfUrl } from './url';
 import { looksLikeYaml } from './yaml';
 
 /** What a pasted text says about a connection; anything it does not mention is absent. */
@@ -56,7 +56,7 @@ const MOST_ENDPOINTS = 4 * MAX_ENDPOINTS;
  */
 export function readPasted(text: string, longest = LONGEST): Pasted | null {
   if (text.length > longest) return null;
-  for (const each of [text, asCommand(text)]) {
+  for (const each of [text, asCommand(text), BARE_LOGIN.test(text) ? `http://${text.trim()}` : null]) {
     if (each === null) continue;
     const yaml = new Settings();
     if (looksLikeYaml(each)) readYaml(each, yaml);
@@ -67,6 +67,9 @@ export function readPasted(text: string, longest = LONGEST): Pasted | null {
   }
   return null;
 }
+
+/** `user:password@host:port`, and nothing else. */
+const BARE_LOGIN = /^\s*[^\s:@/]+:(?!\/\/)\S*@[^\s@]+:\d+\s*$/;
 
 /** Flags alone, lines with root's prompt, and a call of curl, as a command of etcdctl; null for another text. */
 function asCommand(text: string): string | null {
@@ -134,16 +137,18 @@ function pastedOf(settings: Settings): Pasted | null {
   missing.push(...servers.flatMap((server) => server.missing));
   const said =
     servers.length > 0 ? servers : [{ place: '', addresses: value('endpoints') ?? ofUrl?.endpoints ?? '' }];
-  const endpoints = said
-    .flatMap(({ place, addresses }) =>
-      splitList(addresses).map((each) => ({ place, endpoint: schemed(secure)(each) })),
-    )
-    .slice(0, MOST_ENDPOINTS);
+  const listed = said
+    .flatMap(({ place, addresses }) => splitList(addresses).map((each) => ({ place, each })))
+    .slice(0, MOST_ENDPOINTS)
+    .map(({ place, each }) => ({ place, ...withoutLogin(schemed(secure)(each)) }));
+  const endpoints = listed.flatMap(({ place, endpoints: endpoint }) => (endpoint ? { place, endpoint } : []));
+  const addresses = [...(ofUrl ? [ofUrl] : []), ...listed];
+  const ofAddress = addresses.find((each) => each.user !== undefined);
   const inside = endpoints.map(({ place, endpoint }) => insideOf(endpoint, settings.containers, place));
   const reached = endpoints.map(({ endpoint }, at) => atPublished(endpoint, inside[at]));
   const srv = value('srv');
-  const login = user ?? ofUrl?.user;
-  const password = value('password') ?? (user ? ofUser : ofUrl?.password);
+  const login = user ?? ofAddress?.user;
+  const password = value('password') ?? (user ? ofUser : ofAddress?.password);
   return {
     connection: {
       ...(reached.length > 0 && { endpoints: [...new Set(reached)] }),
@@ -160,11 +165,16 @@ function pastedOf(settings: Settings): Pasted | null {
         ? [{ kind: 'unknown' as const, names: [...settings.unknown] }]
         : []),
       ...(isServer && certificate ? [{ kind: 'serverPair' as const }] : []),
-      ...(ofUrl?.isAmbiguous ? [{ kind: 'ambiguous' as const }] : []),
+      ...(addresses.some(({ isAmbiguous }) => isAmbiguous) ? [{ kind: 'ambiguous' as const }] : []),
       ...(srv !== undefined ? [{ kind: 'srv' as const, domain: srv }] : []),
       ...containerNotes(inside.filter((each) => each !== null)),
     ],
   };
+}
+
+/** A password must not be written into the field for endpoints. */
+function withoutLogin(endpoint: string): AddressParts {
+  return (endpoint.includes('@') ? userOfUrl(endpoint) : null) ?? { endpoints: endpoint };
 }
 
 function atPublished(endpoint: string, inside: InsideEndpoint | null | undefined): string {
