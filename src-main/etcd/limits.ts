@@ -61,3 +61,6 @@ export const COUNT_LIMIT: bigint = 2n ** 62n;
 
 /** How long a member that answers its probes may take to send one value; see `CallOptions`. */
 export const VALUE_DEADLINE = { deadlineMs: 60_000, stretches: true } as const;
+
+/** The limit for an answer with one value, when several such reads run at once or nobody asked for the value. A window shows 8 MiB. */
+export const VALUE_LIMIT = { mostBytes: 10 * 2 ** 20 } as const;

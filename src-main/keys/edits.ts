@@ -11,7 +11,7 @@ import {
 import { Failure, isFailure } from '../base/failure';
 import { kvCalls } from '../etcd/calls/kv-answers';
 import type { CallOptions } from '../etcd/links/channel';
-import { VALUE_DEADLINE } from '../etcd/limits';
+import { VALUE_DEADLINE, VALUE_LIMIT } from '../etcd/limits';
 import type { EtcdClient } from '../etcd/links/client';
 import type { ResponseHeader } from '../etcd/gen/header_pb';
 import type { RangeResponse, ResponseOp, TxnResponse } from '../etcd/gen/kv_pb';
@@ -70,7 +70,10 @@ export async function getAtMember(
   const request = { key: some(key), ...fromOwnStore() };
   const reads = await Promise.allSettled(
     client.endpoints.map(async (endpoint) => {
-      const { kvs, header } = await client.callAt(endpoint, kvCalls.range, request, options);
+      const { kvs, header } = await client.callAt(endpoint, kvCalls.range, request, {
+        ...VALUE_LIMIT,
+        ...options,
+      });
       return { kvs, header, endpoint, revision: header?.revision ?? 0n };
     }),
   );

@@ -57,3 +57,10 @@ it('values that inflate are decoded a few at a time, and other lists get their t
   expect(await Promise.race([long, short])).toHaveLength(1);
   expect(await long).toHaveLength(3);
 });
+
+it('a list does not hand a huge value to the thread', async () => {
+  const values = await openValues();
+  const pairs = [2, 17 * 2 ** 20, 2].map((length) => pairOf(Buffer.alloc(length)));
+  expect(await values.previews(connection, pairs)).toMatchObject(['previews', { steps: [] }, 'previews']);
+  expect(await values.fields(connection, pairs, ['.a'])).toEqual(['fields', [null], 'fields']);
+});

@@ -39,6 +39,8 @@ interface Reading<T> {
   readonly tooComplex: (subject: Subject) => T;
   /** The bytes that an answer of the thread holds, if they can be many. */
   readonly sizeOf?: (answer: T) => number;
+  /** A larger value counts as too complex: handing it to the thread would block the engine. */
+  readonly mostBytes?: number;
 }
 
 export interface ValuesOptions {
@@ -150,6 +152,7 @@ export class Values {
       plain: (value) => previewOf(value, [], objectInJson(value)),
       inThread: (batch) => this.#lists.run('previews', batch, signal),
       tooComplex: ({ value }) => ({ steps: [], fact: null, line: hexLine(asBuffer(value)) }),
+      mostBytes: MAX_DECODED,
     });
   }
 
@@ -164,6 +167,7 @@ export class Values {
       plain: fieldsAt(paths),
       inThread: (subjects) => this.#lists.run('fields', { subjects, paths }, signal),
       tooComplex: () => paths.map(() => null),
+      mostBytes: MAX_DECODED,
     });
   }
 
@@ -175,6 +179,8 @@ export class Values {
       const [value, message] = [asBuffer(pair.value), this.#messageOf(connection, pair.key)];
       const isPlain = !message && value.length <= SMALL && isUtf8(value) && isPlainText(value.toString());
       if (isPlain) results[at] = reading.plain(value);
+      else if (value.length > (reading.mostBytes ?? Infinity))
+        results[at] = reading.tooComplex({ message, value });
       else others.push({ at, message, value });
       if (breather.isDue) await breather.breathe();
     }

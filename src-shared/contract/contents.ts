@@ -49,7 +49,7 @@ const glancesAsked = v.object({
   withinMs: v.optional(count),
 });
 export type GlancesAsked = v.InferOutput<typeof glancesAsked>;
-/** null for a key that does not exist, `unchanged` for one that is as it is known, `slow` for one that took too long. */
+/** null for a key that does not exist, `unchanged` for one that is as it is known, `slow` for one that takes too long or is too large. */
 const glanced = v.nullable(v.union([keyGlance, v.picklist(['unchanged', 'slow'])]));
 export type Glanced = v.InferOutput<typeof glanced>;
 

@@ -1,7 +1,7 @@
 import type { Glanced, GlancedKey, GlancesAsked } from '@shared/contract/contents';
 import { range } from '../../etcd/calls/kv';
-import { readEach } from '../../etcd/calls/value-pages';
-import { VALUE_DEADLINE } from '../../etcd/limits';
+import { isOverLimit, readEach } from '../../etcd/calls/value-pages';
+import { VALUE_DEADLINE, VALUE_LIMIT } from '../../etcd/limits';
 import type { EtcdClient } from '../../etcd/links/client';
 import { linkedAbort } from '../../etcd/signals';
 import { type Decoding, glanceOf } from './cells';
@@ -9,17 +9,23 @@ import { type Decoding, glanceOf } from './cells';
 /** After this long, the rows that were read are returned, so that they can be shown. Milliseconds. */
 const TURN_MS = 1000;
 
+interface Read {
+  readonly result: Glanced;
+  readonly bytes: number;
+}
+const LEFT_OUT: Read = { result: 'slow', bytes: Infinity };
+
 /**
  * The preview and fields of each key, with its size, revision and lease; null for a key that does not exist. etcd sends no
  * value of a key that was not changed since it is known. Reads each key by a call of its own, because a transaction would
- * count as a write.
+ * count as a write. A value above `VALUE_LIMIT` is left out if there is a time limit; otherwise such values are read one at a time.
  */
 export function glance(
   client: EtcdClient,
   { keys, fields, withinMs }: GlancesAsked,
   decoding: Decoding,
 ): Promise<Glanced[]> {
-  const read = async ({ key, known }: GlancedKey): Promise<{ result: Glanced; bytes: number }> => {
+  const read = async ({ key, known }: GlancedKey, bounds?: typeof VALUE_LIMIT): Promise<Read> => {
     const minModRevision = known === null ? 0n : BigInt(known) + 1n;
     const abort = linkedAbort(decoding.signal);
     const limit = withinMs && setTimeout(() => abort.abort(), client.limitMs(withinMs));
@@ -28,18 +34,24 @@ export function glance(
       const { kvs, count } = await range(
         client,
         { key, minModRevision },
-        { signal: abort.signal, ...VALUE_DEADLINE },
+        { signal: abort.signal, ...VALUE_DEADLINE, ...bounds },
       );
       const [kv] = kvs;
       if (!kv) return { result: count > 0n ? 'unchanged' : null, bytes: 0 };
       return { result: await glanceOf(kv, fields, decoding), bytes: kv.value.length };
     } catch (error) {
       if (decoding.signal.aborted || !abort.signal.aborted) throw error;
-      return { result: 'slow', bytes: Infinity };
+      return LEFT_OUT;
     } finally {
       clearTimeout(limit);
       void abort.dispose();
     }
   };
-  return readEach(keys, read, client.limitMs(TURN_MS));
+  let large = Promise.resolve(LEFT_OUT);
+  const readAnySize = (key: GlancedKey) =>
+    read(key, VALUE_LIMIT).catch((error: unknown) => {
+      if (!isOverLimit(error)) throw error;
+      return withinMs ? LEFT_OUT : (large = large.then(() => read(key)));
+    });
+  return readEach(keys, readAnySize, client.limitMs(TURN_MS));
 }

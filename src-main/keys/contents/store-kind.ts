@@ -2,7 +2,9 @@ import { prefixEnd } from '@shared/bytes';
 import type { StoreKind } from '@shared/contract/contents';
 import { isRefusal } from '../../etcd/calls/grants';
 import { ALL_KEYS, range } from '../../etcd/calls/kv';
+import { isOverLimit } from '../../etcd/calls/value-pages';
 import { Maintenance } from '../../etcd/gen/maintenance_pb';
+import { VALUE_LIMIT } from '../../etcd/limits';
 import type { EtcdClient } from '../../etcd/links/client';
 import type { Access } from '../../etcd/links/credentials';
 import { hasV2Keys } from './v2-store';
@@ -30,9 +32,11 @@ export async function storeKind(
   let revision = 0n;
   for (const [prefix, start] of SIGNS) {
     const key = Buffer.from(prefix);
-    const answer = await range(client, { key, rangeEnd: prefixEnd(key), limit: 1n }, { signal }).catch(
-      orNull,
-    );
+    const answer = await range(
+      client,
+      { key, rangeEnd: prefixEnd(key), limit: 1n },
+      { signal, ...VALUE_LIMIT },
+    ).catch(orNull);
     if (start.test(String.fromCharCode(...(answer?.kvs[0]?.value.subarray(0, 32) ?? []))))
       return 'kubernetes';
     revision = answer?.header?.revision ?? revision;
@@ -55,6 +59,6 @@ async function isEmpty(client: EtcdClient, revision: bigint, signal: AbortSignal
 }
 
 function orNull(error: unknown): null {
-  if (isRefusal(error)) return null;
+  if (isRefusal(error) || isOverLimit(error)) return null;
   throw error;
 }

@@ -7,7 +7,8 @@ import { grantsOf, isRefusal } from '../../etcd/calls/grants';
 import { keysIn } from '../../base/memory/key-run';
 import { keyPages } from '../../etcd/calls/key-pages';
 import { ALL_KEYS, range } from '../../etcd/calls/kv';
-import { readEach } from '../../etcd/calls/value-pages';
+import { isOverLimit, readEach } from '../../etcd/calls/value-pages';
+import { VALUE_LIMIT } from '../../etcd/limits';
 import type { EtcdClient } from '../../etcd/links/client';
 import { type Convention, conventions } from './conventions';
 
@@ -48,7 +49,14 @@ async function check(
 ): Promise<{ result: FoundSite | null; bytes: number }> {
   const { name, patternOf, keysOnly = false } = convention;
   const readAt = (at: bigint) =>
-    range(client, { key: Buffer.from(key, 'latin1'), revision: at, keysOnly }, { signal });
+    range(
+      client,
+      { key: Buffer.from(key, 'latin1'), revision: at, keysOnly },
+      { signal, ...VALUE_LIMIT },
+    ).catch((error: unknown) => {
+      if (isOverLimit(error)) return { kvs: [] };
+      throw error;
+    });
   // At the listing's revision if etcd still has it, because the key of a lock may be gone a moment later.
   const { kvs } = await readAt(revision).catch((error: unknown) => {
     if (isFailure(error) && error.code === 'REVISION_COMPACTED') return readAt(0n);

@@ -4,14 +4,16 @@ import { encoded, LyingServer } from '../../support/etcd/lying-server';
 import { connection, serveKeys } from '../../support/keys/served-keys';
 
 const key = Buffer.from('large');
-const answer = encoded(RangeResponseSchema, {
-  header: { memberId: 1n, clusterId: 1n, revision: 5n },
-  kvs: [{ key, value: Buffer.alloc(40_000, 'a b'), createRevision: 2n, modRevision: 2n, version: 1n }],
-  count: 1n,
-});
+const answerOf = (bytes: number) =>
+  encoded(RangeResponseSchema, {
+    header: { memberId: 1n, clusterId: 1n, revision: 5n },
+    kvs: [{ key, value: Buffer.alloc(bytes, 'a b'), createRevision: 2n, modRevision: 2n, version: 1n }],
+    count: 1n,
+  });
 
 /** A server whose value takes so long to arrive. `underWay` counts the values that travel at the same time. */
-async function sending(ms: number) {
+async function sending(ms: number, bytes = 40_000) {
+  const answer = answerOf(bytes);
   const underWay = { now: 0, most: 0 };
   const server = await LyingServer.start([
     [
@@ -54,4 +56,18 @@ it('a preview that nobody asked for gives up, and begins no further value', asyn
   const { glance, underWay } = await sending(100_000);
   expect(await glance(8, 2000)).toEqual(['slow']);
   expect(underWay.most).toBe(1);
+});
+
+it('a huge value is read for a preview only when the user asks for it', async () => {
+  const bytes = 11 * 2 ** 20;
+  const { glance } = await sending(0, bytes);
+  expect(await glance(1, 60_000)).toEqual(['slow']);
+  expect(await glance(1)).toMatchObject([{ size: bytes }]);
+});
+
+it('a huge value says nothing about the kind of store', async () => {
+  const server = await LyingServer.start([[KV.method.range, (reply) => reply.announce(200 * 2 ** 20)]]);
+  const served = serveKeys([server.endpoint]);
+  onTestFinished(() => served.dispose().then(() => server.stop()));
+  expect(await served.keys.contents.store({ connection })).toBe('other');
 });

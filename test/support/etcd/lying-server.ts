@@ -48,7 +48,7 @@ export class LyingServer {
   readonly calls = new Map<string, number>();
   /** How many connections were opened. */
   connections = 0;
-  readonly #server = createServer();
+  readonly #server = createServer({ maxSessionMemory: 100 });
   readonly #sessions = new Set<ServerHttp2Session>();
 
   private constructor(lies: ReadonlyMap<string, Lie>, greet: (session: ServerHttp2Session) => void) {

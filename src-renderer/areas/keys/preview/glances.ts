@@ -19,7 +19,7 @@ export interface Glances {
   readonly known: Readonly<ShallowRef<ReadonlyMap<string, KeyGlance | null>>>;
   /** Why the latest read failed; null when it did not. */
   readonly error: Readonly<ShallowRef<unknown>>;
-  /** The keys that are left out, because a value took too long. Reactive. */
+  /** The keys that are left out, because a value took too long or is too large. Reactive. */
   readonly skipped: ReadonlySet<string>;
   /** Reads those, too, and from now on waits for every value. */
   readonly loadSkipped: () => void;

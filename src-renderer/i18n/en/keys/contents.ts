@@ -19,7 +19,7 @@ export default {
   },
   table: {
     kind: '{kind} ({apiVersion})',
-    skipped: 'Some values are not loaded, because one took too long.',
+    skipped: 'Some values are not loaded, because one took too long or is very large.',
     loadSkipped: 'Load them',
     sorting: 'Sorting: {read} of {of} read…',
     stop: 'Stop sorting',
