@@ -6,11 +6,12 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { registerCommands } from '../../../actions/commands';
 import type { useRemotes } from '../../../connection/remotes';
 import type { StorePart } from '../../../connection/store-part.fixture';
-import { sampleCluster, sampleRow, unreachable, up } from '../../../members/sample';
+import { sampleCluster, sampleMembers, sampleRow, unreachable, up } from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import type { Selection } from '../state/view';
 import KeyTreePanel from './KeyTreePanel.vue';
+import TreeFooter from './TreeFooter.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
@@ -88,6 +89,18 @@ it('says that the quorum is lost while the keys are still asked for', async () =
   members.value = { rows, leader: null, clusters: null, list: null, isProxied: false };
   await flushPromises();
   expect(wrapper.text()).toContain('knows of no leader');
+});
+
+it('is not live while no member answers, even before its watch has noticed', async () => {
+  members.value = sampleMembers();
+  const wrapper = show([up, up, up]);
+  if (status.value) status.value = { ...status.value, phase: { kind: 'live' }, revision: '2' };
+  await flushPromises();
+  const footer = wrapper.getComponent(TreeFooter);
+  expect(footer.props('stopped')).toBe(false);
+  members.value = sampleMembers([0, 1, 2].map((index) => sampleRow(index, unreachable)));
+  await flushPromises();
+  expect(footer.props('stopped')).toBe(true);
 });
 
 describe('a cluster without keys', () => {

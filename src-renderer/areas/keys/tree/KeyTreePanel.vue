@@ -4,6 +4,8 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed, onScopeDispose, useTemplateRef, watch } from 'vue';
 import { useLostQuorum } from '../../../members/lost-quorum';
+import { useMembers } from '../../../members/members';
+import { conditionOf } from '../../../members/remote-members';
 import { useStoppedCluster } from '../../../members/stopped';
 import StoppedCluster from '../../../members/StoppedCluster.vue';
 import { t } from '../../../i18n/text';
@@ -61,6 +63,12 @@ const broken = computed(() => {
   return error.value ?? tree.error.value ?? (isUnread ? lostQuorum.value : null);
 });
 const stopped = useStoppedCluster();
+const members = useMembers();
+/** The members are asked more often than the watch, so their silence is noticed first. */
+const isSilent = computed(() => {
+  const condition = conditionOf(members.state);
+  return status.value?.phase.kind === 'live' && condition.kind === 'dead' && !condition.signIn;
+});
 const searching = computed(() => {
   const now = tree.summary.value;
   return now !== null && now.searched < now.of ? now : null;
@@ -220,7 +228,7 @@ defineExpose({
       v-if="status"
       :status="status"
       :stale="stale"
-      :stopped="stopped !== null"
+      :stopped="stopped !== null || isSilent"
       :held="lostQuorum !== null"
     />
     <footer v-else class="shrink-0 border-t border-line px-3 py-1 text-xs text-ink-faint" role="status">

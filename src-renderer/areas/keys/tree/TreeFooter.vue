@@ -13,7 +13,7 @@ import { statusWords } from './status-text';
 const { status, stale, stopped, held } = defineProps<{
   status: KeysStatus;
   stale: boolean;
-  /** Whether the cluster is known to be stopped. */
+  /** Whether the cluster is known to be stopped, or no member answers. */
   stopped: boolean;
   /** Whether keys wait for a quorum. */
   held: boolean;
@@ -83,7 +83,7 @@ const relisted = computed(() => {
       <span
         v-if="!progress"
         class="size-1.5 shrink-0 rounded-full"
-        :class="status.phase.kind === 'live' && !stale ? 'bg-ok' : 'border border-warn'"
+        :class="status.phase.kind === 'live' && !stale && !stopped ? 'bg-ok' : 'border border-warn'"
         aria-hidden="true"
       ></span>
       <p
