@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { isDataGone } from '../../connection/running';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { useClusterActions } from './cluster-actions';
@@ -18,7 +19,12 @@ const ways = computed(() => {
   if (cluster.value.nodes.every(({ state }) => failsBySetup(state))) return [];
   const { kind } = tellStory(cluster.value, nodes.value, quorum.value, named.value);
   const isLost = kind === 'fallen' || (kind === 'no-leader' && quorum.value.kind !== 'held');
-  return isLost ? menu(cluster.value, ['recover', 'restore']).filter((item) => item.kind === 'item') : [];
+  const hasData = cluster.value.nodes.some(({ state }) => !isDataGone(state));
+  return isLost
+    ? menu(cluster.value, hasData ? ['recover', 'restore'] : ['restore']).filter(
+        (item) => item.kind === 'item',
+      )
+    : [];
 });
 </script>
 

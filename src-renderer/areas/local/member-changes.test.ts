@@ -203,6 +203,14 @@ it.each([
   below.unmount();
 });
 
+it('a recovery from one node is not suggested when no node has data', async () => {
+  const gone = { ...killed, isDataGone: true } as const;
+  await shown([gone, gone, gone]);
+  const below = mount(BelowStory);
+  expect(below.findAll('button').map((each) => each.text())).toEqual(['Restore a snapshot…']);
+  below.unmount();
+});
+
 it('a question about a node that another window removes does not come back for a new node of that name', async () => {
   const { id } = await shown([up, up, up]);
   useClusters().asking = { about: 'removeNode', cluster: id, node: 'n3' };

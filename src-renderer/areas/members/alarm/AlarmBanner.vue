@@ -186,7 +186,7 @@ function disarm(): void {
           :text="t('members.alarm.disarmStep')"
           :detail="t(`members.alarm.moreSpace.${kindOfConnection}`)"
         >
-          <UiButton size="sm" variant="primary" :busy="busy('disarm')" @click="disarm">
+          <UiButton size="sm" :busy="busy('disarm')" @click="disarm">
             {{ t('members.alarm.disarm') }}
           </UiButton>
         </AlarmStep>
