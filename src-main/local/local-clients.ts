@@ -1,4 +1,4 @@
-import type { ClustersState } from '@shared/contract/local';
+import { type Cluster, type ClustersState, strandedNodes } from '@shared/contract/local';
 import { Failure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import type { Live } from '../base/live';
@@ -37,14 +37,20 @@ export class LocalClients implements Disposable {
     const { lineage, state } = this.#observerOf(cluster);
     const credentials = openCredentials({ user: null, tls: null, lineage });
     const leaderLost = () => isLeaderLost(state.value);
-    const client = this.#store.add(new EtcdClient({ endpoints, credentials, leaderLost, log: this.#log }));
+    const cutOff = () => {
+      const found = this.#find(cluster);
+      return found ? runningUrls(strandedNodes(found, state.value.leader?.name ?? null)) : [];
+    };
+    const client = this.#store.add(
+      new EtcdClient({ endpoints, credentials, leaderLost, cutOff, log: this.#log }),
+    );
     this.#clients.set(cluster, client);
     return client;
   }
 
   /** How to reach all nodes of a cluster, also those that do not run now. NOT_FOUND. */
   access(cluster: string): Access {
-    const found = this.#state.value.clusters.find(({ id }) => id === cluster);
+    const found = this.#find(cluster);
     if (!found) throw new Failure('NOT_FOUND', { what: 'cluster', name: cluster });
     return { endpoints: found.nodes.map(({ clientUrl }) => clientUrl), user: null, tls: null };
   }
@@ -66,8 +72,12 @@ export class LocalClients implements Disposable {
     }
   }
 
+  #find(cluster: string): Cluster | undefined {
+    return this.#state.value.clusters.find(({ id }) => id === cluster);
+  }
+
   #endpointsOf(cluster: string): readonly string[] | null {
-    const found = this.#state.value.clusters.find(({ id }) => id === cluster);
+    const found = this.#find(cluster);
     return found ? runningUrls(found.nodes) : null;
   }
 }

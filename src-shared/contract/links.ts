@@ -138,3 +138,18 @@ export function groupsOf(
   }
   return groups.sort((a, b) => b.length - a.length);
 }
+
+/**
+ * The nodes through which no write can succeed: a cut, even in one direction, keeps them from the leader. While no leader
+ * reaches a majority, those that reach none themselves.
+ */
+export function strandedBy(
+  faults: readonly LinkFault[],
+  names: readonly string[],
+  leader: string | null,
+): string[] {
+  const reached = reachedBy(faults, names);
+  const hasMajority = (name: string) => (reached.get(name)?.length ?? 0) > names.length / 2;
+  const followers = leader !== null && hasMajority(leader) ? reached.get(leader) : undefined;
+  return names.filter((name) => !(followers?.includes(name) ?? hasMajority(name)));
+}

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
-import { lastingFault, linkFault } from './links';
+import { lastingFault, linkFault, strandedBy } from './links';
 import { DEFAULT_QUOTA } from './members';
 
 /** Nodes of a cluster, at most: etcd advises seven. */
@@ -418,3 +418,15 @@ export const local = {
   /** Shows the folder of the node, or of the cluster (`node` null), in the system's file manager, if the host can. */
   openFolder: procedure.input(v.object({ cluster: v.string(), node: v.nullable(v.string()) })).output(done),
 };
+
+/** The running nodes that cut links keep from the leader; see `strandedBy`. */
+export function strandedNodes({ faults, nodes }: Cluster, leader: string | null): ClusterNode[] {
+  if (faults.length === 0) return [];
+  const members = withoutRemoved(nodes);
+  const names = strandedBy(
+    faults.map(({ fault }) => fault),
+    members.map(({ name }) => name),
+    leader,
+  );
+  return members.filter(({ name, state }) => names.includes(name) && 'pid' in state);
+}

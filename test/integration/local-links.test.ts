@@ -1,4 +1,7 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../../src-main/base/log';
+import { put } from '../../src-main/etcd/calls/kv';
+import { LocalClients } from '../../src-main/local/local-clients';
 import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import {
@@ -30,6 +33,27 @@ describe('the links of a local cluster', () => {
     await allNodes(clusters, id, 'up');
     return { clusters, id, first: await leader(clusters, id) };
   }
+
+  it('do not lose a write to a follower whose messages are cut in one direction', async () => {
+    const { clusters, id, first } = await cluster(3);
+    const clients = new LocalClients(clusters.state, (each) => clusters.observer(each), silentLog);
+    onTestFinished(() => clients.dispose());
+    const client = clients.client(id);
+    const { name, clientUrl } = nodeOf(clusters, id, first === 'n1' ? 'n2' : 'n1');
+    await until('the client uses that follower', async () => {
+      const { endpoint } = await client.pick({ avoid: await client.pick() });
+      return endpoint === clientUrl;
+    });
+    await clusters.disturb(id, {
+      kind: 'link',
+      from: name,
+      to: first,
+      bothWays: false,
+      trouble: { kind: 'cut' },
+    });
+    const { header } = await put(client, { key: Buffer.from('a') });
+    expect(header?.revision).toBe(2n);
+  });
 
   it('are whole and direct when it is to keep running, and can be cut again when it is not', async () => {
     const { clusters, id, first } = await cluster(3);

@@ -28,7 +28,7 @@ import { type EndpointHealth, EndpointLink } from './endpoint-link';
 import { exchange, type ExchangeOptions } from './exchange';
 import { HeldWrites } from './held-writes';
 import { Lineage } from './lineage';
-import { firstWithLeader } from './race';
+import { bestWithLeader } from './race';
 import { Retries } from './retries';
 import { admit } from './wire';
 
@@ -39,6 +39,8 @@ export interface EtcdClientOptions {
   readonly credentials?: Credentials;
   /** Whether it is known now that nobody leads; a write is then held. Never, when omitted. */
   readonly leaderLost?: () => boolean;
+  /** The endpoints whose members are known to be out of the leader's reach. They are used only when no other member answers. */
+  readonly cutOff?: () => readonly string[];
   readonly log: Log;
   /** Milliseconds, monotonic; for tests. */
   readonly clock?: () => number;
@@ -65,6 +67,7 @@ export class EtcdClient implements Disposable {
   /** Which cluster the endpoints lead to, as told by all answers. */
   readonly lineage: Lineage;
   readonly #clock: () => number;
+  readonly #cutOff: () => readonly string[];
   readonly #health = new LiveValue<readonly EndpointHealth[]>([]);
   #endpoints: readonly string[] = [];
   #links: readonly EndpointLink[] = [];
@@ -81,7 +84,8 @@ export class EtcdClient implements Disposable {
 
   constructor(options: EtcdClientOptions) {
     const { endpoints, credentials, log, leaderLost = () => false } = options;
-    const { clock = () => performance.now() } = options;
+    const { clock = () => performance.now(), cutOff = () => [] } = options;
+    this.#cutOff = cutOff;
     this.#clock = clock;
     this.#credentials = credentials;
     this.lineage = credentials?.lineage ?? new Lineage();
@@ -298,14 +302,10 @@ export class EtcdClient implements Disposable {
     avoid,
   }: { freshMs?: number; avoid?: EndpointLink } = {}): Promise<EndpointLink> {
     this.#refuseDivided();
-    const current = this.#current;
-    if (current && current !== avoid && current.answeredWithin(freshMs)) return current;
-    const others = this.#links.filter((link) => link !== avoid);
-    const found = await firstWithLeader(others).catch((error: unknown) => {
-      // What is true of all others is not yet true of the one to be avoided.
-      if (others.length === this.#links.length) throw error;
-      return firstWithLeader(this.#links);
-    });
+    const [current, cutOff] = [this.#current, this.#cutOff()];
+    const isWhole = ({ endpoint }: EndpointLink) => !cutOff.includes(endpoint);
+    if (current && current !== avoid && isWhole(current) && current.answeredWithin(freshMs)) return current;
+    const found = await bestWithLeader(this.#links, avoid, isWhole);
     // The probe's own answer may have shown different clusters, which has closed the link.
     this.#refuseDivided();
     // The endpoints may have been replaced meanwhile.

@@ -2,12 +2,35 @@ import { Failure, isFailure, partsOf } from '../../base/failure';
 import type { EndpointLink } from './endpoint-link';
 
 /**
+ * As `firstWithLeader`, but `avoid` is asked only when the others fail. A member that is not `isWhole` may name a leader
+ * that its writes never reach, so it is asked only when no other member answers at all.
+ */
+export async function bestWithLeader(
+  links: readonly EndpointLink[],
+  avoid: EndpointLink | undefined,
+  isWhole: (link: EndpointLink) => boolean,
+): Promise<EndpointLink> {
+  const whole = links.filter(isWhole);
+  const others = whole.filter((link) => link !== avoid);
+  try {
+    return await firstWithLeader(others).catch((error: unknown) => {
+      // What is true of all others is not yet true of the one to be avoided.
+      if (others.length === whole.length) throw error;
+      return firstWithLeader(whole);
+    });
+  } catch (error) {
+    if (whole.length === links.length || (isFailure(error) && error.code === 'NO_LEADER')) throw error;
+    return firstWithLeader(links);
+  }
+}
+
+/**
  * The first endpoint to answer that it knows a leader. Asks all at once, so that a hung one costs nothing; the
  * findings update their health. One whose calls timed out has a handicap. A learner serves next to nothing and names its leader even when that is long gone, so it
  * counts only when no voter answers. Fails when all have failed: with NO_LEADER when at least one answers, else with
  * the failure of the only endpoint, the failure they all agree on, or NO_ENDPOINT.
  */
-export function firstWithLeader(links: readonly EndpointLink[]): Promise<EndpointLink> {
+function firstWithLeader(links: readonly EndpointLink[]): Promise<EndpointLink> {
   return new Promise((resolve, reject) => {
     const failures = new Map<EndpointLink, Failure>();
     const learners: EndpointLink[] = [];

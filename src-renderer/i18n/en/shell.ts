@@ -54,6 +54,11 @@ export default {
     unasked: '{n} member not asked | {n} members not asked',
     unaskedHint:
       'The cluster has more voting members than Quorate has endpoints for. Whether they are up is not known',
+    withoutVote: '{n} without a vote',
+    withoutVoteHint: 'Learners and nodes that are still joining do not count for the quorum',
+    cutOff: '{n} cut off',
+    cutOffHint:
+      'Cut links keep these nodes from the leader, or from a majority. Heal the links under Cluster.',
     leader: 'leader',
     stranger: 'leader unknown: {id}',
     strangerHint: 'The members name a leader by an ID that no member of this cluster is known to have',

@@ -191,3 +191,24 @@ test('a removed node that still answers does not count as up', () => {
   };
   expect(show(sampleMembers()).text()).toContain('2/2 up');
 });
+
+test('a follower whose messages do not reach the leader is cut off, although it still names the leader', () => {
+  const fault = { kind: 'link', from: 'n2', to: 'n1', bothWays: false, trouble: { kind: 'cut' } } as const;
+  const cutTo = (to: string) => ({
+    ...sampleCluster(),
+    faults: [{ id: '1', at: '', fault: { ...fault, to } }],
+  });
+  connection.cluster = cutTo('n1');
+  const bar = show(sampleMembers());
+  expect(bar.findAll('.text-warn').map((each) => each.text())).toEqual(['3/3 up', '1 cut off']);
+  connection.cluster = cutTo('n3');
+  expect(show(sampleMembers()).find('.text-ok').text()).toBe('3/3 up');
+});
+
+test('a learner counts as up, and as a node without a vote', () => {
+  connection.cluster = sampleCluster();
+  const learner = sampleRow(2, { status: sampleStatus(2, { isLearner: true }) });
+  const text = show(sampleMembers([sampleRow(0), sampleRow(1), learner])).text();
+  expect(text).toMatch(/3\/3 up.*1 without a vote/s);
+  expect(show(sampleMembers()).text()).not.toContain('without a vote');
+});

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { Crown } from '@lucide/vue';
+import { strandedNodes } from '@shared/contract/local';
 import { votersOf } from '@shared/contract/members';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
@@ -9,6 +10,7 @@ import { isSlowLink } from '../../members/figures';
 import { formatBytes, formatMs, formatNumber, formatQuota, formatUsed } from '../../words/format';
 import { useMembers } from '../../members/members';
 import { leaderNamed, viewNodes } from '../../members/nodes';
+import { isVoter } from '../../members/role';
 import { useConnection } from '../../connection/current';
 import { conditionOf } from '../../members/remote-members';
 import JobsStatus from '../../jobs/JobsStatus.vue';
@@ -41,6 +43,15 @@ const unasked = computed(() => {
   const unknown = asked.filter((memberId) => memberId === undefined).length;
   return voters.filter(({ memberId }) => !asked.includes(memberId)).length - unknown;
 });
+/** How many local nodes are kept from the leader by cut links. After a one-way cut, they still name it. */
+const cutOff = computed(() =>
+  connection.cluster ? strandedNodes(connection.cluster, summary.value?.leader ?? null).length : 0,
+);
+/** How many local nodes count here, but not for the quorum. */
+const withoutVote = computed(() => {
+  const nodes = connection.cluster ? viewNodes(connection.cluster, members.state) : [];
+  return nodes.filter((view) => !view.node.isRemoved && (view.node.joins !== null || !isVoter(view))).length;
+});
 /** etcd's names of the alarms that are raised; empty for none. */
 const alarms = computed(() => {
   const kinds = [...alarmsOf(members.state).map(({ alarm }) => alarm.kind), ...hiddenAlarmsOf(members.state)];
@@ -52,7 +63,7 @@ const alarms = computed(() => {
 const upTone = computed(() => {
   const { up, total, led } = summary.value ?? { up: 0, total: 0, led: false };
   if (alarms.value || members.divergence) return 'text-danger';
-  if (up === total && led) return 'text-ok';
+  if (up === total && led && cutOff.value === 0) return 'text-ok';
   return up > total / 2 ? 'text-warn' : 'text-danger';
 });
 const running = computed(() => connection.cluster?.nodes.some(({ state }) => 'pid' in state) ?? true);
@@ -103,6 +114,12 @@ const db = computed(() => {
       <template v-if="link !== 'lost' && running && !silence">
         <StatusFigure v-if="unasked > 0" :hint="t('shell.status.unaskedHint')">
           {{ t('shell.status.unasked', { n: formatNumber(unasked) }, unasked) }}
+        </StatusFigure>
+        <StatusFigure v-if="withoutVote > 0" :hint="t('shell.status.withoutVoteHint')">
+          {{ t('shell.status.withoutVote', { n: withoutVote }) }}
+        </StatusFigure>
+        <StatusFigure v-if="cutOff > 0" :hint="t('shell.status.cutOffHint')">
+          <b class="font-medium text-warn">{{ t('shell.status.cutOff', { n: cutOff }) }}</b>
         </StatusFigure>
         <StatusFigure v-if="alarms" :hint="t('shell.status.alarmHint')">
           <b class="font-medium text-danger">{{ t('shell.status.alarm', { alarms }) }}</b>
