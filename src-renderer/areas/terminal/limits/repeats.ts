@@ -28,14 +28,14 @@ const PALETTE = 256;
 /** How often up to 64 KiB of output may redraw the screen. A program can restore each colour of the palette, and then set its own. */
 const MOST_REDRAWS = 2 * PALETTE;
 
-/** Modes that change one of xterm's options: a cursor that blinks, and a line feed that also returns. */
-const OPTION_MODES = [
-  [{ prefix: '?' }, 12],
-  [{}, 20],
-] as const;
+/** Costly modes: a cursor that blinks and the other screen, and a line feed that also returns. */
+const COSTLY_MODES: readonly (readonly [{ prefix?: string }, readonly unknown[]])[] = [
+  [{ prefix: '?' }, [12, 47, 1047, 1049]],
+  [{}, [20]],
+];
 
 /**
- * Xterm draws the screen again for each colour, option and reset, and never yields within a sequence. So this leaves out each
+ * Xterm draws the screen again for each colour, costly mode, reset and alignment test, and never yields within a sequence. So this leaves out each
  * sequence with more colours than the palette has, and all of them once there have been too many. Call what it returns before each
  * part of the output, to start the count again.
  */
@@ -50,8 +50,11 @@ export function refuseEndlessRedraws(terminal: Terminal): () => void {
     });
   const isTooMany = () => left-- <= 0;
   terminal.parser.registerEscHandler({ final: 'c' }, isTooMany);
-  for (const [kind, mode] of OPTION_MODES)
+  terminal.parser.registerEscHandler({ intermediates: '#', final: '8' }, isTooMany);
+  for (const [kind, costly] of COSTLY_MODES)
     for (const final of ['h', 'l'])
-      terminal.parser.registerCsiHandler({ ...kind, final }, (modes) => modes.includes(mode) && isTooMany());
+      terminal.parser.registerCsiHandler({ ...kind, final }, (modes) =>
+        modes.some((mode) => costly.includes(mode) && isTooMany()),
+      );
   return () => (left = MOST_REDRAWS);
 }
