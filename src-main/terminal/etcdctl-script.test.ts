@@ -134,7 +134,7 @@ describe('the etcdctl of a terminal', () => {
     const given = { ...env, ETCDCTL_ENDPOINTS: 'https://a:1', ETCDCTL_INSECURE_TRANSPORT: 'false', ...own };
     const { stdout, stderr } = spawnSync(join(folder, 'secret'), args, { env: given, encoding: 'utf8' });
     expect(stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
-    expect(stderr).toMatch(passes ? /^$/ : /^Quorate sends the password only/);
+    expect(stderr).toMatch(passes ? /^$/ : /^Quorate left out the password/);
   });
 
   it.each([

@@ -49,7 +49,7 @@ export const en = {
   noEndpoint:
     'etcdctl has no endpoint to ask: no node runs, or the endpoints are different clusters. If it waits, press Ctrl+C.',
   passwordKept:
-    'Quorate sends the password only to the endpoints of this connection, and only over TLS if the connection uses it. Use --user to sign in elsewhere.',
+    'Quorate left out the password: an address is not one of this connection’s endpoints, or does not use its TLS. Use --user to sign in there.',
 
   crashed: {
     message: 'This window has crashed.',
