@@ -21,6 +21,14 @@ describe('extra flags for another etcd', () => {
     expect(changes).toEqual([{ from: '--enable-v2=false', to: null }]);
   });
 
+  it('lose a value that it refuses', () => {
+    const phases = ['not-yet', 'write-only', 'write-only-skip-check'].map(
+      (phase) => `--v2-deprecation=${phase}`,
+    );
+    expect(flagsFor(phases, '3.5.30').flags).toEqual(phases.slice(0, 2));
+    expect(flagsFor(phases, '3.6.16').flags).toEqual(phases.slice(1));
+  });
+
   it('go back to their former names in a downgrade, and lose what did not exist yet', () => {
     const newest = [
       '--corrupt-check-time=5s',

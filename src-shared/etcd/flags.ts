@@ -73,6 +73,8 @@ export interface FlagChange {
 }
 
 const GATES = 'feature-gates';
+/** etcd 3.5 and 3.6 each refuse one value of this flag that the other takes. */
+const V2_PHASE = 'v2-deprecation';
 
 /** Flags, each as `--name=value`, as an etcd `version` takes them, and what had to change for that. */
 export function flagsFor(
@@ -94,6 +96,7 @@ export function flagsFor(
 /** A flag for a version that may have dropped it. */
 function forNewer(text: string, version: string): string | null {
   const { name, value } = parts(text);
+  if (name === V2_PHASE && value === 'not-yet' && compareMinors(version, '3.6') >= 0) return null;
   const dropped = droppedFlags.get(name);
   if (!dropped || compareMinors(version, dropped.since) < 0) return text;
   const { now } = dropped;
@@ -107,7 +110,7 @@ function forOlder(text: string, version: string): string | null {
   const [gateName = '', isOn = null] = name === GATES ? (value ?? '').split('=') : [];
   if (compareMinors(version, '3.7') < 0 && GATES_SINCE_37.includes(gateName)) return null;
   if (compareMinors(version, '3.6') >= 0) return text;
-  if (SINCE_36.includes(name)) return null;
+  if (SINCE_36.includes(name) || (name === V2_PHASE && value === 'write-only-skip-check')) return null;
   if (NO_LONGER_EXPERIMENTAL.includes(name)) return written(`experimental-${name}`, value);
   if (name !== GATES) return text;
   const former = [...droppedFlags].find(([, { now }]) => now?.kind === 'gate' && now.gate === gateName);
