@@ -2,13 +2,14 @@
 import { computed } from 'vue';
 import { isDataGone } from '../../connection/running';
 import { t } from '../../i18n/text';
+import { isVoter } from '../../members/role';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { useClusterActions } from './cluster-actions';
 import FaultBar from './faults/FaultBar.vue';
 import { isApart } from './faults/words';
 import { useNodes } from './node/use-nodes';
 import { failsBySetup } from './obstacle';
-import { tellStory } from './story';
+import { isDownOnPurpose, tellStory } from './story';
 
 /** What lasts and has a way back: the faults of links, and a lost majority whose data may be gone. */
 const { cluster, nodes, quorum, named } = useNodes();
@@ -18,7 +19,9 @@ const ways = computed(() => {
   if (!cluster.value || isApart(cluster.value)) return [];
   if (cluster.value.nodes.every(({ state }) => failsBySetup(state))) return [];
   const { kind } = tellStory(cluster.value, nodes.value, quorum.value, named.value);
-  const isLost = kind === 'fallen' || (kind === 'no-leader' && quorum.value.kind !== 'held');
+  const resting = nodes.value.filter((view) => isVoter(view) && isDownOnPurpose(view.node.state));
+  const hasFallen = kind === 'fallen' && resting.length < quorum.value.needed;
+  const isLost = hasFallen || (kind === 'no-leader' && quorum.value.kind !== 'held');
   const hasData = cluster.value.nodes.some(({ state }) => !isDataGone(state));
   return isLost
     ? menu(cluster.value, hasData ? ['recover', 'restore'] : ['restore']).filter(

@@ -25,7 +25,7 @@ beforeEach(() => {
 });
 
 const stopped: NodeState = { kind: 'stopped' };
-const exited: NodeState = {
+const exited: Extract<NodeState, { kind: 'exited' }> = {
   kind: 'exited',
   how: 'itself',
   code: 2,
@@ -64,6 +64,13 @@ describe('a cluster whose etcd was changed', () => {
     const changed = (etcdChangedAt: string) => show([exited], { etcdBefore, etcdChangedAt }).text();
     expect(changed('2026-11-28T01:00:01.000Z')).toContain('to finish the change');
     expect(changed('2026-11-28T00:59:59.000Z')).toContain('does not run');
+  });
+
+  it('does not blame it for missing data or a taken port', () => {
+    const gone = show([stopped, stopped, { ...exited, isDataGone: true }]);
+    expect(gone.text()).toContain('choose “Replace…” on n3 to finish the change');
+    const taken = show([stopped, stopped, { ...exited, reason: { trouble: 'port-taken', detail: '' } }]);
+    expect(taken.text()).toContain('Start all nodes');
   });
 
   it('goes back with one button, and says why when that is refused', async () => {

@@ -1,14 +1,17 @@
 <script setup lang="ts">
 import { Undo2 } from '@lucide/vue';
+import { withoutRemoved } from '@shared/contract/local';
 import { awaitsDowngrade } from '@shared/contract/members';
 import { computed, shallowRef, watch } from 'vue';
-import { isRunning } from '../../connection/running';
+import { isDataGone, isRunning } from '../../connection/running';
+import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
+import { mayFailByVersion } from './obstacle';
 import { useClusters } from './state/clusters';
 
 /** The way back from an etcd that was selected for the shown cluster and has not run well with it. */
@@ -24,10 +27,13 @@ const named = computed(() => ({
 }));
 const title = computed(() => {
   const since = cluster.value?.etcdChangedAt ?? '';
-  const hasFailed = cluster.value?.nodes.some(
-    ({ state }) => 'at' in state && state.at >= since && !(state.kind === 'crashed' && state.byUs),
-  );
-  return hasFailed ? t('local.etcd.failed', named.value) : t('local.etcd.notYet', named.value);
+  const nodes = withoutRemoved(cluster.value?.nodes ?? []);
+  if (nodes.some(({ state }) => 'at' in state && state.at >= since && mayFailByVersion(state)))
+    return t('local.etcd.failed', named.value);
+  const lost = nodes.filter(({ state }) => isDataGone(state)).map(({ name }) => name);
+  return lost.length > 0 && lost.length < nodes.length / 2
+    ? t('local.etcd.replaceFirst', { ...named.value, nodes: formatList(lost) })
+    : t('local.etcd.notYet', named.value);
 });
 const members = useMembers();
 /** The last statuses may be those of the etcd before the change. */

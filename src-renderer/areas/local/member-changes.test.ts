@@ -211,6 +211,19 @@ it('a recovery from one node is not suggested when no node has data', async () =
   below.unmount();
 });
 
+it.each([
+  [1, false],
+  [2, true],
+])(
+  'a stopped cluster in which %i of 3 nodes have no data is offered a recovery: %s',
+  async (lost, isOffered) => {
+    await shown([0, 1, 2].map((at) => ({ kind: 'stopped', ...(at < lost && { isDataGone: true }) })));
+    const below = mount(BelowStory);
+    expect(below.text().includes('Recover from one node')).toBe(isOffered);
+    below.unmount();
+  },
+);
+
 it('a question about a node that another window removes does not come back for a new node of that name', async () => {
   const { id } = await shown([up, up, up]);
   useClusters().asking = { about: 'removeNode', cluster: id, node: 'n3' };

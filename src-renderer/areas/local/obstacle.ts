@@ -47,3 +47,21 @@ export function failsBySetup(state: NodeState): boolean {
   if (state.kind === 'failed') return OF_SETUP.has(state.failure.code);
   return state.kind === 'exited' && OF_SETUP.has(state.reason?.trouble);
 }
+
+/** Troubles that a node would have with any version of etcd. */
+const OF_ANY_VERSION: ReadonlySet<Trouble | undefined> = new Set<Trouble>([
+  'port-taken',
+  'data-folder-in-use',
+  'data-refused',
+  'data-older',
+  'disk-full',
+  'disk-failed',
+]);
+
+/** Whether a node's end may be the fault of its etcd. */
+export function mayFailByVersion(state: NodeState): boolean {
+  if (isDataGone(state)) return false;
+  if (state.kind === 'failed') return state.failure.code.startsWith('ETCD_');
+  if (state.kind === 'crashed') return !state.byUs;
+  return state.kind === 'exited' && !OF_ANY_VERSION.has(state.reason?.trouble);
+}

@@ -75,7 +75,8 @@ export function settled(story: Story, nodes: readonly NodeView[], told?: Story |
   return { ...story, change: { ...story.change, lost: null }, afterMs: null, isSettled: true };
 }
 
-function isDownOnPurpose(state: NodeState): boolean {
+/** Whether the user stopped or killed a node, and it still has its data. */
+export function isDownOnPurpose(state: NodeState): boolean {
   if (isDataGone(state)) return false;
   return state.kind === 'stopped' || (state.kind === 'crashed' && state.byUs);
 }

@@ -340,6 +340,7 @@ export default {
     flagTo: '{from} becomes {to}',
     flagGone: '{from} is removed: nothing replaces it',
     notYet: 'Start all nodes of {name} to finish the change to etcd {version}',
+    replaceFirst: 'Start {name} and choose “Replace…” on {nodes} to finish the change to etcd {version}',
     failed: '{name} does not run with etcd {version}',
     backText: 'The cluster last ran well with etcd {before}, which can still read its data.',
     downgrading:
