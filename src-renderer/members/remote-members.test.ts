@@ -103,5 +103,5 @@ it.each([
   const rows = [{ ...untold(0), hidden: { hasLeader } }, dead];
   const state = { ...sampleMembers(rows), leader: null };
   expect(conditionOf(state)).toMatchObject({ told: !hasLeader });
-  expect([viewRemoteMembers(state)[0]?.role, vacancyOf(rows), lostQuorum(state)?.code]).toEqual(shown);
+  expect([viewRemoteMembers(state)[0]?.role, vacancyOf(state), lostQuorum(state)?.code]).toEqual(shown);
 });

@@ -1,5 +1,6 @@
+import type { MemberRow } from '@shared/contract/members';
 import { expect, test } from 'vitest';
-import { sampleRow, sampleStatus, unreachable } from './sample';
+import { sampleMembers, sampleRow, sampleStatus, unreachable } from './sample';
 import { vacancyOf } from './vacancy';
 
 const refused = {
@@ -9,17 +10,18 @@ const refused = {
   },
 } as const;
 const leaderless = (index: number) => sampleRow(index, { status: sampleStatus(index, { leader: null }) });
+const vacancyAmong = (rows: MemberRow[]) => vacancyOf(sampleMembers(rows));
 
 test('nobody knows who leads when no member answers', () => {
-  expect(vacancyOf([])).toBe('unknown');
-  expect(vacancyOf([sampleRow(0, refused), sampleRow(1, { ...refused, status: null })])).toBe('unknown');
+  expect(vacancyAmong([])).toBe('unknown');
+  expect(vacancyAmong([sampleRow(0, refused), sampleRow(1, { ...refused, status: null })])).toBe('unknown');
 });
 
 test('there is no leader when those that answer know of none, or name one whose process is gone', () => {
-  expect(vacancyOf([leaderless(1), leaderless(2)])).toBe('none');
-  expect(vacancyOf([sampleRow(0, unreachable), sampleRow(1)])).toBe('none');
+  expect(vacancyAmong([leaderless(1), leaderless(2)])).toBe('none');
+  expect(vacancyAmong([sampleRow(0, unreachable), sampleRow(1)])).toBe('none');
 });
 
 test('a leader that its followers name and that does not answer is silent', () => {
-  expect(vacancyOf([sampleRow(0, refused), sampleRow(1), sampleRow(2)])).toBe('silent');
+  expect(vacancyAmong([sampleRow(0, refused), sampleRow(1), sampleRow(2)])).toBe('silent');
 });

@@ -1,15 +1,32 @@
-import { keepsStatus, mayHideLeader, type MemberRow } from '@shared/contract/members';
+import {
+  keepsStatus,
+  mayHideLeader,
+  type MemberRow,
+  type MembersState,
+  votersOf,
+} from '@shared/contract/members';
+import { quorumOf } from '@shared/etcd/quorum';
 
 /**
- * What is known where no member is known to lead. `none`: members that answer know of no leader. `silent`: they name one
- * that does not answer. `unknown`: no member tells.
+ * What is known where no member is known to lead. `none`: members that answer know of no leader. `noneKnown`: the same, but
+ * the others are enough to have one. `silent`: they name one that does not answer. `unknown`: no member tells.
  */
-export type Vacancy = 'none' | 'silent' | 'unknown';
+export type Vacancy = 'none' | 'noneKnown' | 'silent' | 'unknown';
 
 /** The same for the middle of the ring. `noQuorum`: too few members are up to elect a leader. */
 export type RingVacancy = Vacancy | 'noQuorum';
 
-export function vacancyOf(rows: readonly MemberRow[]): Vacancy {
+export function vacancyOf(state: MembersState | null): Vacancy {
+  const rows = state?.rows ?? [];
+  const vacancy = asTold(rows);
+  const voters = votersOf(state) ?? [];
+  const heard = rows.flatMap(({ status, failure }) => (failure === null && status ? status.memberId : []));
+  // What a local node does is known without its answer.
+  const unheard = voters.filter(({ node, memberId }) => node === null && !heard.includes(memberId));
+  return vacancy === 'none' && unheard.length >= quorumOf(voters.length) ? 'noneKnown' : vacancy;
+}
+
+function asTold(rows: readonly MemberRow[]): Vacancy {
   const told = rows.flatMap(({ status, failure }) =>
     // A member whose term cannot be true tells nothing.
     failure === null && status && status.raftTerm !== null ? [status.leader] : [],

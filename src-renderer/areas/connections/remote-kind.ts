@@ -76,7 +76,7 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
         : storyOf(members.state, leader.value),
       ringLabel: t('connections.remote.ring', { name }),
       linkTrouble: () => null,
-      vacancy: members.state && !members.state.leader ? vacancyOf(members.state.rows) : null,
+      vacancy: members.state && !members.state.leader ? vacancyOf(members.state) : null,
       elected: null,
       members: views.value,
       chosen: chosen.value,

@@ -33,7 +33,7 @@ export function useRemoteStory(): (
       return { icon: Vote, tone: 'text-warn', text };
     }
     const term = state?.leader?.term;
-    const vacancy = vacancyOf(state?.rows ?? []);
+    const vacancy = vacancyOf(state);
     const name = leader?.name ?? state?.leader?.name;
     return name !== undefined && term !== undefined
       ? {

@@ -46,7 +46,7 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
   );
   const vacancy = computed((): RingVacancy | null => {
     if (quorum.value.kind === 'lost') return 'noQuorum';
-    return named.value || !members.state ? null : vacancyOf(members.state.rows);
+    return named.value || !members.state ? null : vacancyOf(members.state);
   });
   /** The nodes run, and tell the rest only to users. */
   const refusal = computed(() => members.state?.rows.find(keepsStatus)?.failure ?? null);

@@ -174,6 +174,7 @@ export default {
     stranger: 'The members name {id} as their leader, and no member of this cluster is known by that ID',
     vacant: {
       none: 'The members that answer know of no leader',
+      noneKnown: 'The members that answer know of no leader, but the others may have one',
       silent: 'The members that answer still name a leader that does not answer',
       unknown: 'No member says who leads',
     },

@@ -78,6 +78,7 @@ export default {
     vacant: {
       noQuorum: 'no quorum',
       none: 'no leader',
+      noneKnown: 'no leader known',
       silent: 'leader silent',
       unknown: 'leader unknown',
     },

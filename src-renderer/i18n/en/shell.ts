@@ -62,9 +62,16 @@ export default {
     leader: 'leader',
     stranger: 'leader unknown: {id}',
     strangerHint: 'The members name a leader by an ID that no member of this cluster is known to have',
-    vacant: { none: 'no leader', silent: 'leader silent', unknown: 'leader unknown' },
+    vacant: {
+      none: 'no leader',
+      noneKnown: 'no leader known',
+      silent: 'leader silent',
+      unknown: 'leader unknown',
+    },
     vacantHint: {
       none: 'The members that answer know of no leader: writes wait or are refused',
+      noneKnown:
+        'The members that answer know of no leader. They may be cut off, and the others may have one.',
       silent: 'The members that answer still name a leader, which does not answer',
       unknown: 'No member says who leads',
     },

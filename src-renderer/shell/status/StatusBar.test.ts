@@ -212,3 +212,11 @@ test('a learner counts as up, and as a node without a vote', () => {
   expect(text).toMatch(/3\/3 up.*1 without a vote/s);
   expect(show(sampleMembers()).text()).not.toContain('without a vote');
 });
+
+test('a member without a leader does not speak for a majority that is not heard', () => {
+  const lost = (index: number) => sampleRow(index, { status: sampleStatus(index, { leader: null }) });
+  const list = sampleList('n1', 'n2', 'n3').map((member) => ({ ...member, node: null }));
+  const textOf = (rows: MemberRow[]) => show({ ...sampleMembers(rows), leader: null, list }).text();
+  expect(textOf([lost(2)])).toContain('no leader known');
+  expect(textOf([lost(1), lost(2)])).toMatch(/no leader(?! known)/);
+});

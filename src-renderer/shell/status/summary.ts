@@ -70,7 +70,7 @@ export function summarise({ total, quota }: Expected, members: MembersState | nu
     total,
     leader: leader?.name ?? null,
     stranger: members !== null && isStranger(members),
-    vacancy: vacancyOf(members?.rows ?? []),
+    vacancy: vacancyOf(members),
     told,
     led: !told || (leader !== null && answering.every(({ status }) => status.leader !== null)),
     term: leader?.term ?? largest(ofOne.flatMap(({ status }) => status.raftTerm ?? [])),
