@@ -41,6 +41,7 @@ describe('endpoints that were typed', () => {
     ['root:12 3:4@db1:2379', 'user', '•••@db1:2379'],
     ['root:pw@db1:2379', 'user', 'root:•••@db1:2379'],
     ['etcd://root:p/w@db1:2379/x', 'user', 'etcd://root:•••@db1:2379/x'],
+    ['http://db1:2379?password=pw', 'path', 'http://db1:2379?•••'],
     ['http://db1:2379/v3', 'path', 'http://db1:2379/v3'],
     ['http://db1', 'noPort', 'http://db1'],
     ['http://[::1]', 'noPort', 'http://[::1]'],

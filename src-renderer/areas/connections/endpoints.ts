@@ -42,7 +42,8 @@ export function readEndpoints(
   for (const each of typed) {
     const url = urlOf(each, bare);
     const key = endpoints.includes(url) ? 'twice' : problemOf(url);
-    if (key) return { problem: { key, endpoint: each } };
+    // A query may hold a password.
+    if (key) return { problem: { key, endpoint: each.replace(/([?#]).+/, '$1•••') } };
     endpoints.push(url);
   }
   return { endpoints };

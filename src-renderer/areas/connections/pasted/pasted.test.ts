@@ -403,3 +403,13 @@ it.each([
 ])('the password in %s does not stay in the endpoint', (text) => {
   expect(said(text)).toEqual({ endpoints: ['http://a:2379'], user: 'root', password: 'pw' });
 });
+
+it.each(['https://root:pw,x@a:2379', 'https://root:12 two@a:2379', 'root:p,w,x@a:2379', 'root:p@w,x@a:2379'])(
+  'no part of the password in %s becomes an endpoint',
+  (list) => {
+    expect(readPasted(`ETCDCTL_ENDPOINTS="${list}"`)).toEqual({
+      connection: {},
+      notes: [{ kind: 'ambiguous' }],
+    });
+  },
+);

@@ -138,9 +138,8 @@ function pastedOf(settings: Settings): Pasted | null {
   const said =
     servers.length > 0 ? servers : [{ place: '', addresses: value('endpoints') ?? ofUrl?.endpoints ?? '' }];
   const listed = said
-    .flatMap(({ place, addresses }) => splitList(addresses).map((each) => ({ place, each })))
-    .slice(0, MOST_ENDPOINTS)
-    .map(({ place, each }) => ({ place, ...withoutLogin(schemed(secure)(each)) }));
+    .flatMap(({ place, addresses }) => partsOfList(addresses, secure).map((parts) => ({ place, ...parts })))
+    .slice(0, MOST_ENDPOINTS);
   const endpoints = listed.flatMap(({ place, endpoints: endpoint }) => (endpoint ? { place, endpoint } : []));
   const addresses = [...(ofUrl ? [ofUrl] : []), ...listed];
   const ofAddress = addresses.find((each) => each.user !== undefined);
@@ -172,9 +171,15 @@ function pastedOf(settings: Settings): Pasted | null {
   };
 }
 
-/** A password must not be written into the field for endpoints. */
-function withoutLogin(endpoint: string): AddressParts {
-  return (endpoint.includes('@') ? userOfUrl(endpoint) : null) ?? { endpoints: endpoint };
+/** The addresses of a list, each apart from its login: a password must not be written into the field for endpoints. */
+function partsOfList(list: string, secure: boolean): readonly AddressParts[] {
+  const addresses = splitList(list).map(schemed(secure));
+  const upToLogin = addresses.slice(0, addresses.findLastIndex((each) => each.includes('@')) + 1);
+  const logins = upToLogin.map(userOfUrl);
+  // A comma or a space in a password makes its parts look like endpoints.
+  if (logins.length > 1 && logins.some((login) => login?.password === undefined))
+    return [{ endpoints: '', isAmbiguous: true }];
+  return addresses.map((endpoints, at) => logins[at] ?? { endpoints });
 }
 
 function atPublished(endpoint: string, inside: InsideEndpoint | null | undefined): string {
