@@ -38,8 +38,8 @@ export const MOST_TEXT_MIB = 16;
 /** Fields of one message, at most, besides the items of its lists, such as keys. */
 export const MOST_OTHER_FIELDS = 100;
 
-/** What all keys of a cluster that are kept may take up, without their values. Ten million of 45 bytes take a quarter. */
-export const MOST_KEYS_MIB = 2048;
+/** What all keys of a cluster that are kept may take up, without their values. Ten million of 45 bytes take half of it. */
+export const MOST_KEYS_MIB = 1024;
 
 /** What the keys in the permissions of a user's roles may take up. Ten thousand permissions of 100 bytes take a quarter. */
 export const MOST_GRANTS_KIB = 4096;
