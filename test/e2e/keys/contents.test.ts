@@ -59,9 +59,19 @@ it('the sample keyspaces overwrite nothing, and are recognised as a Kubernetes s
   await view.button('Got it').waitFor({ state: 'detached' });
 });
 
+it('a folder is counted again when its last key is deleted', async () => {
+  await etcdctl('put', '/emptied/a', '1');
+  await etcdctl('put', '/emptied/b', '1');
+  await view.goTo('prefix', '/emptied/');
+  await page.getByText('None had a lease').waitFor();
+  await expect.poll(() => view.rows(1)).toEqual(['a', 'b']);
+  await etcdctl('del', '--prefix', '/emptied/');
+  await page.getByText('No keys start with this any more.').waitFor();
+});
+
 it('a table has columns for JSON fields, is sorted by keyboard, and stays sorted', async () => {
   await view.goTo('prefix', '/service/shop/members/');
-  await page.getByText('3 have a lease').waitFor();
+  await page.getByText('3 had a lease').waitFor();
   await keyboard.fill(view.field, '.xlog_location\n');
   await keyboard.tabTo(view.title('Name'));
   await keyboard.press('ArrowRight');

@@ -134,7 +134,7 @@ it('Cilium: the whole key on hover and in a copy, leased keys counted, several d
   await view.click('Copy key');
   await expect.poll(() => copied.jsonValue()).toEqual([key]);
   await view.goTo('prefix', 'cilium/');
-  await seen(page, '3 have a lease');
+  await seen(page, '3 had a lease');
   await group('Another, or several…');
   await page.getByRole('textbox', { name: 'Delimiters' }).fill('/ ;');
   await view.click('Apply');

@@ -35,7 +35,7 @@ export default {
     tooMany: 'A table shows {n} fields at most. Remove one first.',
   },
   leased: {
-    count: 'None has a lease | One has a lease | {n} have a lease',
+    count: 'None had a lease | One had a lease | {n} had a lease',
     ask: 'Count leased keys',
     hint: 'Reads every value in this folder',
     stop: 'Counting… Stop',
