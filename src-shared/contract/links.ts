@@ -141,15 +141,16 @@ export function groupsOf(
 
 /**
  * The nodes through which no write can succeed: a cut, even in one direction, keeps them from the leader. While no leader
- * reaches a majority, those that reach none themselves.
+ * reaches a majority of the voters, those that reach none themselves.
  */
 export function strandedBy(
   faults: readonly LinkFault[],
-  names: readonly string[],
+  { names, voters }: { readonly names: readonly string[]; readonly voters: readonly string[] },
   leader: string | null,
 ): string[] {
   const reached = reachedBy(faults, names);
-  const hasMajority = (name: string) => (reached.get(name)?.length ?? 0) > names.length / 2;
+  const hasMajority = (name: string) =>
+    voters.filter((voter) => reached.get(name)?.includes(voter)).length > voters.length / 2;
   const followers = leader !== null && hasMajority(leader) ? reached.get(leader) : undefined;
   return names.filter((name) => !(followers?.includes(name) ?? hasMajority(name)));
 }

@@ -423,10 +423,12 @@ export const local = {
 export function strandedNodes({ faults, nodes }: Cluster, leader: string | null): ClusterNode[] {
   if (faults.length === 0) return [];
   const members = withoutRemoved(nodes);
-  const names = strandedBy(
+  const names = members.map(({ name }) => name);
+  const voters = members.flatMap(({ name, isLearner, joins }) => (isLearner || joins !== null ? [] : name));
+  const stranded = strandedBy(
     faults.map(({ fault }) => fault),
-    members.map(({ name }) => name),
+    { names, voters },
     leader,
   );
-  return members.filter(({ name, state }) => names.includes(name) && 'pid' in state);
+  return members.filter(({ name, state }) => stranded.includes(name) && 'pid' in state);
 }

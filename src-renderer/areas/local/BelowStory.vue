@@ -22,12 +22,11 @@ const ways = computed(() => {
   const resting = nodes.value.filter((view) => isVoter(view) && isDownOnPurpose(view.node.state));
   const hasFallen = kind === 'fallen' && resting.length < quorum.value.needed;
   const isLost = hasFallen || (kind === 'no-leader' && quorum.value.kind !== 'held');
+  if (!isLost) return [];
   const hasData = cluster.value.nodes.some(({ state }) => !isDataGone(state));
-  return isLost
-    ? menu(cluster.value, hasData ? ['recover', 'restore'] : ['restore']).filter(
-        (item) => item.kind === 'item',
-      )
-    : [];
+  return menu(cluster.value, hasData ? ['recover', 'restore'] : ['restore']).filter(
+    (item) => item.kind === 'item',
+  );
 });
 </script>
 

@@ -220,3 +220,14 @@ test('a member without a leader does not speak for a majority that is not heard'
   expect(textOf([lost(2)])).toContain('no leader known');
   expect(textOf([lost(1), lost(2)])).toMatch(/no leader(?! known)/);
 });
+
+test('the only voter is not cut off when it loses its learner', () => {
+  const cluster = sampleCluster([up, up], {
+    faults: [{ id: '1', at: '', fault: { kind: 'cut-off', node: 'n2' } }],
+  });
+  connection.cluster = {
+    ...cluster,
+    nodes: cluster.nodes.map((node) => ({ ...node, isLearner: node.name === 'n2' })),
+  };
+  expect(show(sampleMembers([sampleRow(0)])).text()).toContain('1 cut off');
+});

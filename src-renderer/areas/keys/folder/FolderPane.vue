@@ -56,6 +56,7 @@ watch(
   () => hasRows.value && counted.value?.count === 0,
   (isRefuted) => isRefuted && count(),
 );
+// The last key is gone.
 watch(hasRows, (isFilled) => !isFilled && counted.value?.count !== 0 && count());
 
 const name = toText(path);

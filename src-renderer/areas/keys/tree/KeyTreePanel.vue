@@ -64,7 +64,7 @@ const broken = computed(() => {
 });
 const stopped = useStoppedCluster();
 const members = useMembers();
-/** The members are asked more often than the watch, so their silence is noticed first. */
+/** No member answers, and the watch has not noticed that yet. */
 const isSilent = computed(() => {
   const condition = conditionOf(members.state);
   return status.value?.phase.kind === 'live' && condition.kind === 'dead' && !condition.signIn;
