@@ -31,6 +31,8 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['# The endpoints follow the cluster', 'a shell’s script'],
   ['# A snapshot comes from one member', 'a shell’s script'],
   ['# The password of the connection', 'a shell’s script'],
+  ['# A variable that is hidden', 'a shell’s script'],
+  ['# Another user may bring', 'a shell’s script'],
   ['# The link is slow', 'a shell’s script'],
   ['set -g quorate_name ', 'a shell’s start-up file'],
   ['CommandLine like ', 'a query of Windows'],
