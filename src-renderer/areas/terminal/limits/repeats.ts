@@ -28,7 +28,7 @@ const PALETTE = 256;
 /** How often up to 64 KiB of output may redraw the screen. A program can restore each colour of the palette, and then set its own. */
 const MOST_REDRAWS = 2 * PALETTE;
 
-/** Costly modes: a cursor that blinks and the other screen, and a line feed that also returns. */
+/** Modes that are costly to switch: a blinking cursor, the alternate screen, and newline mode. */
 const COSTLY_MODES: readonly (readonly [{ prefix?: string }, readonly unknown[]])[] = [
   [{ prefix: '?' }, [12, 47, 1047, 1049]],
   [{}, [20]],
