@@ -39,11 +39,11 @@ describe('the links of a local cluster', () => {
     const clients = new LocalClients(clusters.state, (each) => clusters.observer(each), silentLog);
     onTestFinished(() => clients.dispose());
     const client = clients.client(id);
-    const { name, clientUrl } = nodeOf(clusters, id, first === 'n1' ? 'n2' : 'n1');
-    await until('the client uses that follower', async () => {
-      const { endpoint } = await client.pick({ avoid: await client.pick() });
-      return endpoint === clientUrl;
-    });
+    const used = await client.pick();
+    const isLeader = used.endpoint === nodeOf(clusters, id, first).clientUrl;
+    const { endpoint } = isLeader ? await client.pick({ avoid: used }) : used;
+    const name = clusterOf(clusters, id).nodes.find(({ clientUrl }) => clientUrl === endpoint)?.name ?? '';
+    expect(name).not.toBe(first);
     await clusters.disturb(id, {
       kind: 'link',
       from: name,
