@@ -208,13 +208,13 @@ it('follows a value that resets the terminal again and again only so far', async
   expect(made[0]?.modes.bracketedPasteMode).toBe(false);
 });
 
-it('follows a value that fills the screen again and again only so far', async () => {
+it('limits how often a value may fill the screen', async () => {
   const fill = '\u001b#8';
   await screen.show(new TextEncoder().encode(`${fill.repeat(512)}x${fill}`), false);
   expect(made[0]?.buffer.active.getLine(0)?.translateToString(true, 0, 2)).toBe('xE');
 });
 
-it.each([47, 1047, 1049])('follows a value that switches screens with mode %i only so far', async (mode) => {
+it.each([47, 1047, 1049])('limits how often a value may switch screens with mode %i', async (mode) => {
   const [on, off] = [`\u001b[?${mode}h`, `\u001b[?${mode}l`];
   await screen.show(new TextEncoder().encode((on + off).repeat(256) + on), false);
   expect(made[0]?.buffer.active.type).toBe('normal');

@@ -309,7 +309,7 @@ export default {
     next: 'Check that this is the server you want, or connect as a user who can read only some of the keys.',
   },
   NO_STREAM_LEFT: {
-    what: '{endpoint} limits the calls at a time to {limit}, so this watch would block all reads and writes.',
+    what: '{endpoint} limits concurrent calls to {limit}, so this watch would block all reads and writes.',
     next: 'Stop another watch, or raise etcd’s --max-concurrent-streams. The key tree needs a watch, too.',
   },
   TOO_MANY_STREAMS: {
