@@ -2,6 +2,7 @@ import { MAX_ENDPOINTS } from '@shared/contract/connections';
 import { type InsideEndpoint, insideOf } from './containers';
 import type { Option, Origin } from './names';
 import { readShell, readYaml, Settings } from './settings';
+import type { Word } from './shell-words';
 import { type AddressParts, bareIpv4, userOfUrl } from './url';
 import { looksLikeYaml } from './yaml';
 
@@ -103,7 +104,7 @@ function pastedOf(settings: Settings): Pasted | null {
       const word = settings.of(origin).get(option);
       if (!word) continue;
       if (word.missing.length === 0) return word.text;
-      missing.push(...word.missing);
+      missing.push(...missingIn(word, option === 'user' || option === 'password'));
       return undefined;
     }
     return undefined;
@@ -115,7 +116,7 @@ function pastedOf(settings: Settings): Pasted | null {
   );
   const file = valueFrom(withFiles ? [withFiles] : []);
   const ofUrl = url ? userOfUrl(url.text) : null;
-  if (url) missing.push(...url.missing);
+  if (url) missing.push(...missingIn(url, false));
   const isServer = withFiles === 'server';
   const isPairAsked = !isServer || asksForCertificates(settings);
   const [user, ofUser] = splitLogin(value('user'));
@@ -169,6 +170,18 @@ function pastedOf(settings: Settings): Pasted | null {
       ...containerNotes(inside.filter((each) => each !== null)),
     ],
   };
+}
+
+/**
+ * The variables of a word that have no value, for showing. In the middle of a login, as in `root:pa$word`, a variable
+ * is probably the rest of a password, so it is not named.
+ */
+function missingIn({ text, missing }: Word, isLogin: boolean): readonly string[] {
+  const loginEnd = isLogin ? text.length : text.lastIndexOf('@');
+  return [...new Set(missing)].map((name) => {
+    const at = text.indexOf(name);
+    return at > 0 && at < loginEnd && !/[:/]/.test(text.charAt(at - 1)) ? '$…' : name;
+  });
 }
 
 /** The addresses of a list, each apart from its login: a password must not be written into the field for endpoints. */
