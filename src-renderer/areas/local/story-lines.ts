@@ -40,8 +40,12 @@ export function useStoryLines(): (
     switch (story.kind) {
       case 'asleep':
         return { icon: Moon, tone: 'text-ink-faint', text: t('local.story.asleep') };
-      case 'fallen':
-        return { icon: CircleAlert, tone: 'text-danger', text: t('local.story.fallen') };
+      case 'fallen': {
+        const text = story.withoutData
+          ? t('local.story.withoutData', { nodes: formatList(story.withoutData) })
+          : t('local.story.fallen');
+        return { icon: CircleAlert, tone: 'text-danger', text };
+      }
       case 'stopping':
         return { icon: Moon, tone: 'text-ink-faint', text: t('local.header.stopping') };
       case 'asking':

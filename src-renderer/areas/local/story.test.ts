@@ -309,6 +309,12 @@ describe('the story of a cluster', () => {
     expect(tell(sampleCluster([up, up, stopped], { busy: 'stopping' }), null)).toEqual({ kind: 'stopping' });
   });
 
+  it('names the nodes of a stopped cluster whose data is gone', () => {
+    const story = tell(sampleCluster([stopped, { kind: 'stopped', isDataGone: true }, stopped]), null);
+    const [line] = useStoryLines()(story, quorumState(3, 0));
+    expect(line?.text).toBe('No node is running, and the data of n2 is gone.');
+  });
+
   it('does not take the end of a removed node for a crash of the cluster', () => {
     const cluster = sampleCluster([stopped, stopped, { ...killed, byUs: false }]);
     const nodes = cluster.nodes.map((node) => ({ ...node, isRemoved: node.name === 'n3' }));

@@ -8,12 +8,12 @@ import { missingVoters, type Obstacle, obstacleOf } from './obstacle';
 
 /**
  * The cluster's latest event, for one sentence. `asleep`: the user stopped or killed all nodes; `fallen`: none is
- * running, and some failed by themselves or lost their data. `asking`: the nodes run, and what they answer is not known yet. `cause`: the loss that left too few nodes for a quorum, if it is known.
+ * running, and some failed by themselves or lost their data (`withoutData`, if that is all). `asking`: the nodes run, and what they answer is not known yet. `cause`: the loss that left too few nodes for a quorum, if it is known.
  * `afterMs`: from the loss to the election.
  */
 export type Story =
   | { readonly kind: 'asleep' }
-  | { readonly kind: 'fallen' }
+  | { readonly kind: 'fallen'; readonly withoutData?: readonly string[] }
   | { readonly kind: 'stopping' }
   | { readonly kind: 'asking' }
   | { readonly kind: 'waiting' }
@@ -35,11 +35,7 @@ export function tellStory(
   leader: Leader,
 ): Story {
   const change = cluster.leaderChange;
-  if (!isRunning(cluster)) {
-    return {
-      kind: withoutRemoved(cluster.nodes).every(({ state }) => isDownOnPurpose(state)) ? 'asleep' : 'fallen',
-    };
-  }
+  if (!isRunning(cluster)) return storyAtRest(cluster);
   if (cluster.busy === 'stopping') return { kind: 'stopping' };
   if (leader) {
     // The logs of our nodes may end earlier, such as on a full disk.
@@ -79,6 +75,14 @@ export function settled(story: Story, nodes: readonly NodeView[], told?: Story |
 export function isDownOnPurpose(state: NodeState): boolean {
   if (isDataGone(state)) return false;
   return state.kind === 'stopped' || (state.kind === 'crashed' && state.byUs);
+}
+
+function storyAtRest(cluster: Cluster): Story {
+  const troubled = withoutRemoved(cluster.nodes).filter(({ state }) => !isDownOnPurpose(state));
+  if (troubled.length === 0) return { kind: 'asleep' };
+  return troubled.every(({ state }) => isDataGone(state))
+    ? { kind: 'fallen', withoutData: troubled.map(({ name }) => name) }
+    : { kind: 'fallen' };
 }
 
 function durationOf({ lost, afterMs }: LeaderChange): number | null {

@@ -117,6 +117,7 @@ export default {
     asking: 'Asking the nodes…',
     waiting: 'Waiting for an election…',
     fallen: 'No node is running. Select one to see why.',
+    withoutData: 'No node is running, and the data of {nodes} is gone.',
     asleep: 'All nodes are stopped. Their data is kept.',
   },
 
