@@ -4,7 +4,7 @@
  */
 export const ANSWER_MIB = 256;
 
-/** The limit for all answers that are arriving from one endpoint. The responses that a connection's watches work on have the same limit. */
+/** The limit for all answers that are arriving; see `links/bounded-answers.ts`. The responses that a connection's watches work on have the same limit. */
 export const ANSWERS_MIB = 512;
 
 /**

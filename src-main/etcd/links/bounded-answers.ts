@@ -2,7 +2,7 @@ import { CompressionFilter } from '@grpc/grpc-js/build/src/compression-filter';
 import { Http2SubchannelCall } from '@grpc/grpc-js/build/src/subchannel-call';
 import type { StreamDecoder } from '@grpc/grpc-js/build/src/stream-decoder';
 import type { ClientHttp2Stream } from 'node:http2';
-import { ANSWERS_MIB } from '../limits';
+import { ANSWERS_MIB, SMALL_ANSWER_MIB } from '../limits';
 import { mostAnswerMib } from '../rpcs';
 
 const MIB = 2 ** 20;
@@ -46,33 +46,38 @@ function limitByRpc(): void {
   };
 }
 
-/** The calls that may be receiving an answer, by endpoint: a server can send a connection away and keep its calls open. */
-const receiving = new Map<string, Set<StreamDecoder>>();
+/** The calls that may be receiving an answer, with their endpoints: a server can send a connection away and keep its calls open. */
+const receiving = new Map<StreamDecoder, string>();
 
-/** Limits an answer by its RPC, by its call, and by the room that the other answers of its endpoint leave. */
+/** Limits an answer by its RPC, by its call, and by the room that other answers leave. */
 function limit(decoder: StreamDecoder, stream: ClientHttp2Stream): void {
   const { session, sentHeaders } = stream;
-  if (!session) return;
-  const endpoint = String(sentHeaders[':authority']);
-  const all = receiving.get(endpoint) ?? new Set();
-  if (all.has(decoder)) return;
-  receiving.set(endpoint, all.add(decoder));
-  stream.once('close', () => {
-    all.delete(decoder);
-    if (all.size === 0) receiving.delete(endpoint);
-  });
+  if (!session || receiving.has(decoder)) return;
+  receiving.set(decoder, String(sentHeaders[':authority']));
+  stream.once('close', () => receiving.delete(decoder));
   const most = Math.min(
     mostAnswerMib(String(sentHeaders[':path'])) * MIB,
     Number(sentHeaders[MOST_BYTES] ?? Infinity),
   );
   // gRPC reads it when the size of a message is known, which is 0 until then.
   Object.defineProperty(decoder, 'maxReadMessageLength', {
-    get: () => {
-      let left = ANSWERS_MIB * MIB;
-      for (const other of all) if (other !== decoder) left -= bytesExpected(other);
-      return Math.max(0, Math.min(most, left));
-    },
+    get: () => Math.min(most, roomFor(decoder)),
   });
+}
+
+/**
+ * Bytes. All endpoints share the room. A small answer only needs room among those of its own endpoint, so that a bad server
+ * cannot stop the other connections.
+ */
+function roomFor(decoder: StreamDecoder): number {
+  const own = receiving.get(decoder);
+  let [shared, ofEndpoint] = [ANSWERS_MIB * MIB, ANSWERS_MIB * MIB];
+  for (const [other, endpoint] of receiving) {
+    const bytes = other === decoder ? 0 : bytesExpected(other);
+    shared -= bytes;
+    if (endpoint === own) ofEndpoint -= bytes;
+  }
+  return Math.max(0, shared, Math.min(ofEndpoint, SMALL_ANSWER_MIB * MIB));
 }
 
 /** The size of the message that has not arrived whole yet. */

@@ -101,6 +101,35 @@ it('a server gets no more room by sending its connections away', async () => {
   await until('a watch is refused', () => JSON.stringify(failures).includes('too-large'));
 });
 
+it('several endpoints get no more room than one, and small answers still arrive', async () => {
+  const { range } = KV.method;
+  const value = new Uint8Array(5 * 2 ** 20);
+  const failures: unknown[] = [];
+  const clients: EtcdClient[] = [];
+  for (let count = 0; count < 3; count++) {
+    const server = await LyingServer.start([
+      [Watch.method.watch, (reply) => reply.announce(255 * 2 ** 20)],
+      [range, answering(encoded(range.output, { header: { revision: 6n }, kvs: [{ key, value }] }))],
+    ]);
+    const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+    const watch = new WatchSession(client, { key, startRevision: 6n }, listener, silentLog);
+    clients.push(client);
+    ends.push(
+      () => server.stop(),
+      () => client.dispose(),
+      () => watch.dispose(),
+    );
+    const { state } = watch;
+    state.onChange(() => {
+      if (state.value.kind === 'connecting' && state.value.failure) failures.push(state.value.failure);
+    });
+    await until('the watch has begun', () => server.calls.has('Watch'));
+  }
+  await until('a watch is refused', () => JSON.stringify(failures).includes('too-large'));
+  const reads = await Promise.allSettled(clients.map((client) => client.call(range, { key })));
+  expect(reads.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'fulfilled']);
+});
+
 it('a mirror lists again instead of taking many megabytes of one revision at once', async () => {
   const [{ range }, { watch }] = [KV.method, Watch.method];
   const header = { revision: 6n };
