@@ -20,6 +20,10 @@ describe('a value in a row', () => {
     ['same', 'same', 'same'],
     ['a,a', 'a,a,a', 'a,a[+,a+]'],
     ['abab', 'ab', '[-abab-][+ab+]'],
+    ['b\\x0a', 'b\\x0ac\\x0a', 'b\\x0a[+c\\x0a+]'],
+    ['\\x01', '\\x02', '[-\\x01-][+\\x02+]'],
+    [`a${'\\x00'.repeat(7)}`, 'b', `[-a${'\\x00'.repeat(5)}…-][+b+]`],
+    [`${'\\x00'.repeat(11)} 1`, `${'\\x00'.repeat(11)} 2`, `…${'\\x00'.repeat(4)} [-1-][+2+]`],
   ])('shows what changed from %j to %j in place', (before, after, expected) => {
     expect(shown(before, after)).toBe(expected);
   });

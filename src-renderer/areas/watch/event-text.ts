@@ -1,7 +1,6 @@
 import { toText } from '@shared/bytes';
 import type { CutBytes } from '@shared/contract/watch';
 import { MASK, maskStored } from '@shared/values/secrets';
-import { sharedStart } from '../../words/format';
 
 /** Bytes of a key or a value that a row draws: more never fits. */
 const DRAWN = 300;
@@ -48,47 +47,38 @@ export interface Piece {
  */
 export function inlineDiff(before: string, after: string): readonly Piece[] {
   if (before === after) return [{ kind: 'same', text: after }];
-  const start = wholeWords(before, after, sharedStart(before, after));
-  const end = sharedEnd(before.slice(start), after.slice(start));
-  const rest = wholeWords(backwards(before.slice(start)), backwards(after.slice(start)), end);
-  const head = after.slice(0, start);
+  const [old, now] = [before.match(WORD) ?? [], after.match(WORD) ?? []];
+  const start = sharedCount(old, now);
+  const end = sharedCount(old.slice(start).reverse(), now.slice(start).reverse());
+  const between = (words: readonly string[]) => words.slice(start, words.length - end).join('');
+  const [head, removed] = [now.slice(0, start).join(''), between(old)];
   const pieces: Piece[] = [
-    { kind: 'same', text: head.length > 2 * CONTEXT ? `…${head.slice(-CONTEXT)}` : head },
-    { kind: 'removed', text: shortened(before.slice(start, before.length - rest)) },
-    { kind: 'added', text: after.slice(start, after.length - rest) },
-    { kind: 'same', text: after.slice(after.length - rest) },
+    { kind: 'same', text: head.length > 2 * CONTEXT ? `…${lastOf(head, CONTEXT)}` : head },
+    { kind: 'removed', text: removed.length > REMOVED ? `${firstOf(removed, REMOVED)}…` : removed },
+    { kind: 'added', text: between(now) },
+    { kind: 'same', text: now.slice(now.length - end).join('') },
   ];
   return pieces.filter(({ text }) => text !== '');
 }
 
-function shortened(removed: string): string {
-  if (removed.length <= REMOVED) return removed;
-  const isSplit =
-    together.test(removed.slice(REMOVED - 1, REMOVED + 1)) && !/\w/.test(removed.charAt(REMOVED));
-  return `${removed.slice(0, isSplit ? REMOVED - 1 : REMOVED)}…`;
+/** An escape of `toText` counts as one character, and belongs to no word. */
+const CHARACTER = /\\x\w\w|\\\\|./gsu;
+const WORD = /\\x\w\w|\\\\|\w+|./gsu;
+
+function sharedCount(some: readonly string[], other: readonly string[]): number {
+  const differs = some.findIndex((word, at) => word !== other[at]);
+  return differs < 0 ? some.length : differs;
 }
 
-function sharedEnd(some: string, other: string): number {
-  let length = 0;
-  const most = Math.min(some.length, other.length);
-  while (length < most && some[some.length - 1 - length] === other[other.length - 1 - length]) length++;
-  return length;
-}
+const firstOf = (text: string, most: number) => fitting(text.match(CHARACTER) ?? [], most).join('');
 
-/**
- * Two UTF-16 units that must stay together, because they belong to one word or one character, in either
- * direction.
- */
-const together = /^(?:\w\w|[\ud800-\udbff][\udc00-\udfff]|[\udc00-\udfff][\ud800-\udbff])$/;
+const lastOf = (text: string, most: number) =>
+  fitting((text.match(CHARACTER) ?? []).reverse(), most)
+    .reverse()
+    .join('');
 
-/** Shortens a common start of two texts so that it does not end within a word or a character of either. */
-function wholeWords(some: string, other: string, shared: number): number {
-  const goesOn = (text: string, at: number) => together.test(text.slice(at - 1, at + 1));
-  let at = shared;
-  while (at > 0 && (goesOn(some, at) || goesOn(other, at))) at--;
-  return at;
-}
-
-function backwards(text: string): string {
-  return Array.from({ length: text.length }, (_, at) => text[text.length - 1 - at]).join('');
+/** The first characters that fit into `most` UTF-16 units. */
+function fitting(characters: readonly string[], most: number): string[] {
+  let left = most;
+  return characters.filter(({ length }) => (left -= length) >= 0);
 }
