@@ -50,6 +50,8 @@ export function useStoryLines(): (
         return { icon: Moon, tone: 'text-ink-faint', text: t('local.header.stopping') };
       case 'asking':
         return { icon: Hourglass, tone: 'text-ink-faint', text: t('local.story.asking') };
+      case 'silent':
+        return { icon: CircleAlert, tone: 'text-danger', text: t('local.story.silent', {}, story.count) };
       case 'leads':
         return {
           icon: Crown,
@@ -123,7 +125,7 @@ export function useStoryLines(): (
 
   // While nodes are down on purpose, there is no failure to count on or to mend; before they answer, none is known.
   return (story, quorum, isApart = false) => {
-    if (['asleep', 'fallen', 'stopping', 'asking'].includes(story.kind)) return [told(story)];
+    if (['asleep', 'fallen', 'stopping', 'asking', 'silent'].includes(story.kind)) return [told(story)];
     const isLeaderless = story.kind === 'no-leader' && quorum.kind === 'held';
     const obstacle = story.kind === 'no-leader' ? story.obstacle : undefined;
     const stands = isLeaderless ? leaderless(quorum) : standing(quorum, isApart, obstacle);

@@ -53,6 +53,16 @@ describe('the story of a cluster', () => {
     expect(line?.strong).toBe('1.34 s');
   });
 
+  it('does not claim that nobody leads while enough nodes for a quorum run and do not answer', () => {
+    const rows = [0, 1, 2].map((at) => sampleRow(at, unreachable));
+    const story = tell(sampleCluster([up, up, killed]), { ...leaderless, rows });
+    const lines = useStoryLines()(story, quorumState(3, 0));
+    expect(lines.map(({ text }) => text)).toEqual([
+      '2 nodes are running but do not answer. Check their logs.',
+    ]);
+    expect(tell(sampleCluster([up, killed, killed]), { ...leaderless, rows }).kind).toBe('no-leader');
+  });
+
   it('claims nothing of nodes that run until their answers are known', () => {
     const story = tell(sampleCluster([up, up, killed], { leaderChange: change }), null);
     expect(story).toEqual({ kind: 'asking' });

@@ -8,7 +8,8 @@ import { missingVoters, type Obstacle, obstacleOf } from './obstacle';
 
 /**
  * The cluster's latest event, for one sentence. `asleep`: the user stopped or killed all nodes; `fallen`: none is
- * running, and some failed by themselves or lost their data (`withoutData`, if that is all). `asking`: the nodes run, and what they answer is not known yet. `cause`: the loss that left too few nodes for a quorum, if it is known.
+ * running, and some failed by themselves or lost their data (`withoutData`, if that is all). `asking`: the nodes run, and what they answer is not known yet. `silent`: enough nodes for a quorum run
+ * and do not answer, so one of them may lead. `cause`: the loss that left too few nodes for a quorum, if it is known.
  * `afterMs`: from the loss to the election.
  */
 export type Story =
@@ -16,6 +17,7 @@ export type Story =
   | { readonly kind: 'fallen'; readonly withoutData?: readonly string[] }
   | { readonly kind: 'stopping' }
   | { readonly kind: 'asking' }
+  | { readonly kind: 'silent'; readonly count: number }
   | { readonly kind: 'waiting' }
   | { readonly kind: 'leads'; readonly leader: string; readonly term: string }
   | { readonly kind: 'no-leader'; readonly cause: Lost | null; readonly obstacle?: Obstacle }
@@ -49,6 +51,8 @@ export function tellStory(
   const canElect = isBusy || missingVoters(nodes, quorum) === 0;
   if (canElect && nodes.some(({ node }) => node.state.kind === 'starting')) return { kind: 'waiting' };
   const voters = nodes.filter(isVoter);
+  const silent = voters.filter(({ role, isCutOff }) => role === 'silent' && !isCutOff);
+  if (silent.length >= quorum.needed) return { kind: 'silent', count: silent.length };
   const causeFor = (leaders: readonly NodeView[]) => lossOfQuorum(cluster, voters, quorum.needed, leaders);
   if (quorum.kind !== 'held') {
     const obstacle = obstacleOf(cluster, nodes, quorum);

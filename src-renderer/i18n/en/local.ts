@@ -115,6 +115,8 @@ export default {
     noLeader: 'No leader: writes are refused',
     leads: '{leader} leads (term {term})',
     asking: 'Asking the nodes…',
+    silent:
+      'A node is running but does not answer. Check its log. | {n} nodes are running but do not answer. Check their logs.',
     waiting: 'Waiting for an election…',
     fallen: 'No node is running. Select one to see why.',
     withoutData: 'No node is running, and the data of {nodes} is gone.',
