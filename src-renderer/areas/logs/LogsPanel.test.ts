@@ -15,7 +15,8 @@ import LogsPanel from './LogsPanel.vue';
 const list = fakeList(fakeEngine.logs);
 fakeLive(fakeEngine.settings.watch);
 const { rows, asked } = list;
-const connection = reactive<StorePart<typeof useConnection, 'kind' | 'cluster'>>({
+const connection = reactive<StorePart<typeof useConnection, 'kind' | 'cluster' | 'ready'>>({
+  ready: true,
   kind: 'local',
   cluster: null,
 });
@@ -35,6 +36,7 @@ enableAutoUnmount(afterEach);
 beforeEach(() => {
   setActivePinia(createPinia());
   connection.cluster = sampleCluster([up, up], { id: 'c1' });
+  connection.ready = true;
   dock.logNode.value = null;
 });
 
@@ -60,6 +62,11 @@ describe('the log panel', () => {
     expect(asked()).toBeNull();
     await wrapper.get('button').trigger('click');
     expect(runCommand).toHaveBeenCalledWith('local.new');
+  });
+
+  it('does not say that there is no cluster before the clusters are known', () => {
+    Object.assign(connection, { cluster: null, ready: false });
+    expect(panel().text()).toBe('');
   });
 
   it('requests all nodes, or the one the dock names if the cluster has it', async () => {

@@ -81,7 +81,7 @@ function closeDetails(): void {
     :text="t('logs.empty.remoteText')"
   />
   <UiEmpty
-    v-else-if="cluster === null"
+    v-else-if="cluster === null && connection.ready"
     :icon="ScrollText"
     :title="t('logs.empty.noCluster')"
     :text="t('logs.empty.noClusterText')"
@@ -90,7 +90,7 @@ function closeDetails(): void {
       <UiButton @click="runCommand('local.new')">{{ t('logs.empty.create') }}</UiButton>
     </template>
   </UiEmpty>
-  <div v-else class="flex h-full min-h-0 flex-col">
+  <div v-else-if="cluster" class="flex h-full min-h-0 flex-col">
     <LogToolbar
       ref="toolbar"
       v-model:node="node"

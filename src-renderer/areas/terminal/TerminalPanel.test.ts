@@ -14,7 +14,8 @@ import TerminalPanel from './TerminalPanel.vue';
 const connection = { kind: 'local', cluster: 'c1' } as const;
 const copied = vi.hoisted(() => vi.fn(() => Promise.resolve(true)));
 const cluster = sampleCluster();
-const shown: StorePart<typeof useConnection, 'ref' | 'connections'> = {
+const shown: StorePart<typeof useConnection, 'ref' | 'connections' | 'ready'> = {
+  ready: true,
   ref: connection,
   connections: [{ kind: 'local', ref: connection, name: 'demo', colour: 'red', cluster }],
 };

@@ -236,7 +236,7 @@ watch(
     />
   </div>
   <UiEmpty
-    v-else-if="terminals.ready"
+    v-else-if="terminals.ready && connection.ready"
     :icon="SquareTerminal"
     :title="connection.ref ? t('terminal.empty.title') : t('terminal.empty.noConnection')"
     :text="t('terminal.empty.text')"

@@ -20,7 +20,7 @@ const connection = useConnection();
     :name="connection.name"
   />
   <UiEmpty
-    v-else
+    v-else-if="connection.ready"
     :icon="ChartGantt"
     :title="t('timeline.empty.noCluster')"
     :text="t('timeline.empty.noClusterText')"

@@ -26,7 +26,11 @@ const { state } = fakeLive(calls.state);
 const { rows, asked } = fakeList(calls.log);
 fakeLive(calls.alerts);
 fakeLive(fakeEngine.settings.watch);
-const shown = reactive<StorePart<typeof useConnection, 'ref' | 'cluster'>>({ ref: null, cluster: null });
+const shown = reactive<StorePart<typeof useConnection, 'ref' | 'cluster' | 'ready'>>({
+  ref: null,
+  cluster: null,
+  ready: true,
+});
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);

@@ -5,6 +5,7 @@ import { registerCommands } from '../../actions/commands';
 import StoppedCluster from '../../members/StoppedCluster.vue';
 import { useStoppedCluster } from '../../members/stopped';
 import { t } from '../../i18n/text';
+import { useConnection } from '../../connection/current';
 import FirstConnection from '../../members/FirstConnection.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
@@ -18,6 +19,7 @@ import WatchTabs from './WatchTabs.vue';
 import WatchTools from './WatchTools.vue';
 
 /** What changes in the connection, as it happens: any number of watches, one of them shown. */
+const connection = useConnection();
 const watches = useWatches();
 const alerts = useAlerts();
 const stopped = useStoppedCluster();
@@ -93,7 +95,7 @@ registerCommands(() => {
 
 <template>
   <UiEmpty
-    v-if="watches.connection === null"
+    v-if="watches.connection === null && connection.ready"
     :icon="Eye"
     :title="t('watch.empty.noConnection')"
     :text="t('watch.empty.noConnectionText')"
