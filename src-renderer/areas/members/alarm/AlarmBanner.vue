@@ -81,6 +81,9 @@ const space = computed(() => {
     ? t('members.alarm.inUse', { inUse: formatBytes(inUse) })
     : t('members.alarm.inUseOf', { inUse: formatUsed(inUse, quota.value), quota: formatQuota(quota.value) });
 });
+/** In the unit that `space` has for the same figure. */
+const sizeText = (bytes: number | null) =>
+  bytes === null || quota.value === null ? bytesText(bytes) : formatUsed(bytes, quota.value);
 /** Whether every database is at most half full before any step, as after the quota was raised. An alarm outlasts its cause. */
 const hasRoom = computed(() => {
   const isHalfEmpty = ({ memberId }: { readonly memberId: string }) =>
@@ -164,7 +167,7 @@ function disarm(): void {
           v-for="{ endpoint, name, dbSize, dbSizeInUse } in voters"
           :key="endpoint"
           :text="t('members.alarm.defragmentStep', { member: name })"
-          :detail="t('members.alarm.size', { size: bytesText(dbSize), inUse: bytesText(dbSizeInUse) })"
+          :detail="t('members.alarm.size', { size: sizeText(dbSize), inUse: sizeText(dbSizeInUse) })"
           :is-taken="taken.has(`defragment ${endpoint}`)"
         >
           <UiButton size="sm" :busy="busy(`defragment ${endpoint}`)" @click="defragment(endpoint)">
