@@ -108,7 +108,11 @@ const db = computed(() => {
       >
         {{ t(`shell.status.${silence}`) }}
       </StatusFigure>
-      <StatusFigure v-else :hint="t('shell.status.upHint')" :tone="running ? upTone : 'text-ink-muted'">
+      <StatusFigure
+        v-else-if="!members.state?.clusters"
+        :hint="t('shell.status.upHint')"
+        :tone="running ? upTone : 'text-ink-muted'"
+      >
         {{ t('shell.status.up', { up: summary.up, total: summary.total }) }}
       </StatusFigure>
       <template v-if="link !== 'lost' && running && !silence">
