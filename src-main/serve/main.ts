@@ -49,15 +49,23 @@ async function serve(options: ServeOptions): Promise<void> {
   }
 }
 
-/** What a shell reports of a program that a signal ended. SIGHUP comes when the terminal is closed. */
-const endCodes = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
+/** What a shell reports of a program that Ctrl+C ended. */
+const INTERRUPTED = 130;
+/** A signal that goes to several processes arrives twice within this time, because `npm start` passes it on. Milliseconds. */
+const ECHO_MS = 500;
 
-/** The first of these signals ends cleanly, and `stopping` says so; a second one ends at once. */
+/**
+ * The first of these signals ends cleanly, and `stopping` says so. Only a later Ctrl+C ends at once, because that leaves
+ * the nodes running. SIGHUP comes when the terminal is closed.
+ */
 function endOnSignals(store: DisposableStore, stopping: () => void): void {
-  let ending = false;
-  const end = (signal: keyof typeof endCodes) => {
-    if (ending) process.exit(endCodes[signal]);
-    ending = true;
+  let endingSince: number | null = null;
+  const end = (signal: NodeJS.Signals) => {
+    if (endingSince !== null) {
+      if (signal === 'SIGINT' && performance.now() - endingSince > ECHO_MS) process.exit(INTERRUPTED);
+      return;
+    }
+    endingSince = performance.now();
     stopping();
     store.dispose().then(
       () => process.exit(0),

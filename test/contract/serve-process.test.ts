@@ -125,6 +125,21 @@ it('a signal says at once, and once, which clusters stop and which keep running'
   await again.local.remove({ cluster, typedName: 'stays' });
 });
 
+it('a second signal does not cut the stop of a cluster short', async () => {
+  const running = host();
+  const client = await clientOver(pageSocket(await session(await running.address())));
+  await client.local.create({
+    name: 'twice',
+    size: 1,
+    etcdPath: null,
+    tuning: defaultTuning,
+    firstPort: null,
+  });
+  running.child.kill('SIGHUP');
+  running.child.kill('SIGTERM');
+  expect(await running.ended).toBe(0);
+});
+
 it('the folder of a host that was killed is taken over', async () => {
   const killed = host();
   await killed.address();
