@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { leaderOf } from './leader';
+import { isLeaderLost, leaderOf } from './leader';
 import { nextRow } from './row';
 import { answeredRow } from './rows.fixture';
 
@@ -74,9 +74,11 @@ describe('the leader', () => {
     expect(leaderOf([before, follower], noNames, notLost)?.memberId).toBe('b');
   });
 
-  it('is whom a learner names only where no voter can be asked, since a learner never misses its leader', () => {
+  it('is never whom a learner names, since a learner never misses its leader', () => {
     const learner = answeredRow({ memberId: 'd', isLearner: true });
-    expect(leaderOf([learner], noNames, notLost)?.memberId).toBe('a');
+    expect(leaderOf([learner], noNames, notLost)).toBeNull();
+    const state = { rows: [learner], leader: null, clusters: null, list: null, isProxied: false };
+    expect(isLeaderLost(state)).toBe(false);
     expect(leaderOf([answeredRow({ memberId: 'b', leader: null }), learner], noNames, notLost)).toBeNull();
     expect(leaderOf([silent(a), learner], noNames, notLost)).toBeNull();
   });

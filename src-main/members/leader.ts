@@ -1,4 +1,4 @@
-import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
+import { keepsStatus, knowsOnlyLearners, type MemberRow, type MembersState } from '@shared/contract/members';
 import { isNotRunning } from './row';
 
 export type Leader = MembersState['leader'];
@@ -18,14 +18,13 @@ export function leaderOf(
   isLost: (row: MemberRow) => boolean,
   byLog: Leader = null,
 ): Leader {
-  // A learner waits for its leader forever, so it names one that is long gone.
-  const anyVoter = rows.some(({ status }) => status?.isLearner === false);
   const isKnown = rows.some(({ status }) => status !== null && status.memberId === byLog?.memberId);
   let best: { memberId: string; term: string } | null = isKnown ? byLog : null;
   const named = new Set<string>();
   for (const { status, failure } of rows) {
     if (failure !== null || !status?.leader || status.raftTerm === null) continue;
-    if (anyVoter && status.isLearner) continue;
+    // A learner waits for its leader forever, so it may name one that is long gone.
+    if (status.isLearner) continue;
     named.add(status.leader);
     if (best === null || BigInt(status.raftTerm) > BigInt(best.term)) {
       best = { memberId: status.leader, term: status.raftTerm };
@@ -57,7 +56,7 @@ function nameOf(memberId: string, row: MemberRow | undefined, names: ReadonlyMap
  * that cannot be told.
  */
 export function isLeaderLost({ rows, leader, clusters }: MembersState): boolean {
-  if (leader !== null || clusters !== null || rows.some(keepsStatus)) return false;
+  if (leader !== null || clusters !== null || rows.some(keepsStatus) || knowsOnlyLearners(rows)) return false;
   // A member whose term cannot be true tells nothing about who leads.
   return rows.some(({ status, failure }) => failure === null && status !== null && status.raftTerm !== null);
 }

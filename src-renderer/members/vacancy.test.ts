@@ -25,3 +25,7 @@ test('there is no leader when those that answer know of none, or name one whose 
 test('a leader that its followers name and that does not answer is silent', () => {
   expect(vacancyAmong([sampleRow(0, refused), sampleRow(1), sampleRow(2)])).toBe('silent');
 });
+
+test('a learner alone does not tell who leads', () => {
+  expect(vacancyAmong([sampleRow(1, { status: sampleStatus(1, { isLearner: true }) })])).toBe('unknown');
+});

@@ -1,5 +1,6 @@
 import {
   keepsStatus,
+  knowsOnlyLearners,
   mayHideLeader,
   type MemberRow,
   type MembersState,
@@ -27,6 +28,7 @@ export function vacancyOf(state: MembersState | null): Vacancy {
 }
 
 function asTold(rows: readonly MemberRow[]): Vacancy {
+  if (knowsOnlyLearners(rows)) return 'unknown';
   const told = rows.flatMap(({ status, failure }) =>
     // A member whose term cannot be true tells nothing.
     failure === null && status && status.raftTerm !== null ? [status.leader] : [],

@@ -101,6 +101,12 @@ export function mayHideLeader(rows: readonly MemberRow[]): boolean {
   return told.length > 0 && (told.includes(true) || !told.includes(false));
 }
 
+/** Whether only learners have ever told their status. A learner names its last leader for ever, so nobody knows who leads. */
+export function knowsOnlyLearners(rows: readonly MemberRow[]): boolean {
+  const known = rows.flatMap(({ status }) => status ?? []);
+  return known.length > 0 && known.every(({ isLearner }) => isLearner);
+}
+
 /** An alarm that is raised: until it is disarmed, etcd refuses writes (`nospace`) or all requests (`corrupt`). */
 export const alarm = v.object({ memberId: hexId, kind: alarmKind });
 export type Alarm = v.InferOutput<typeof alarm>;

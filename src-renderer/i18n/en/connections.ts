@@ -176,7 +176,7 @@ export default {
       none: 'The members that answer know of no leader',
       noneKnown: 'The members that answer know of no leader, but the others may have one',
       silent: 'The members that answer still name a leader that does not answer',
-      unknown: 'No member says who leads',
+      unknown: 'No voting member says who leads',
     },
     clusters: {
       title: 'These endpoints lead to different clusters',

@@ -73,7 +73,7 @@ export default {
       noneKnown:
         'The members that answer know of no leader. They may be cut off, and the others may have one.',
       silent: 'The members that answer still name a leader, which does not answer',
-      unknown: 'No member says who leads',
+      unknown: 'No voting member says who leads',
     },
     alarm: 'alarm {alarms}',
     diverged: 'data differs',
