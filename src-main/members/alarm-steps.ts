@@ -40,6 +40,24 @@ export async function defragment(
   await client.callAt(endpoint, Maintenance.method.defragment, {}, { deadlineMs: LONG_MS, ...options });
 }
 
+/**
+ * The hash of one member's keys and their history, up to its latest revision. The member reads its whole database for it.
+ * Works during a CORRUPT alarm, which also keeps the revision from moving. Needs root; a learner refuses it.
+ */
+export async function hashOf(
+  client: EtcdClient,
+  endpoint: string,
+  options: CallOptions = {},
+): Promise<number> {
+  const { hash } = await client.callAt(
+    endpoint,
+    Maintenance.method.hashKV,
+    {},
+    { deadlineMs: LONG_MS, ...options },
+  );
+  return hash;
+}
+
 /** Ends an alarm. Through Raft. NO_SPACE is raised again at the next write when there is still too little space. */
 export async function disarm(
   client: EtcdClient,
@@ -61,6 +79,10 @@ export function compactCommand(revision: bigint): EtcdctlCommand {
 /** Of the connection's endpoints, etcdctl is to ask this one alone. */
 export function defragmentCommand(endpoint: string): EtcdctlCommand {
   return { words: ['defrag'], flags: [`--endpoints=${endpoint}`, '--command-timeout=10m'] };
+}
+
+export function hashCommand(endpoint: string): EtcdctlCommand {
+  return { words: ['endpoint', 'hashkv'], flags: [`--endpoints=${endpoint}`] };
 }
 
 /** etcdctl disarms all alarms at once. */

@@ -14,6 +14,8 @@ import {
   defragmentCommand,
   disarm,
   disarmCommand,
+  hashCommand,
+  hashOf,
   presentRevision,
 } from './alarm-steps';
 import type { MembersSource } from './source';
@@ -46,6 +48,11 @@ export function membersArea({ connections, commands }: Needs, os: Implementer['m
         defragment(connections.client(connection), endpoint, stepOptions(clusterId, signal)),
       ),
     ),
+    hash: os.hash.handler(async ({ input: { connection, clusterId, endpoint }, signal }) => ({
+      hash: await recorded(commands, { connection, area: 'members', command: hashCommand(endpoint) }, () =>
+        hashOf(connections.client(connection), endpoint, stepOptions(clusterId, signal)),
+      ),
+    })),
     disarm: os.disarm.handler(({ input: { connection, clusterId, alarm }, signal }) =>
       recorded(commands, { connection, area: 'members', command: disarmCommand }, () =>
         disarm(connections.client(connection), alarm, stepOptions(clusterId, signal)),

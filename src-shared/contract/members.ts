@@ -198,6 +198,10 @@ export const members = {
    * when the connection has no such endpoint.
    */
   defragment: procedure.input(v.object({ ...ofAlarm, endpoint: v.string() })).output(v.void()),
+  /** The hash of all keys that one member stores, with their history. NOT_FOUND as for `defragment`. */
+  hash: procedure
+    .input(v.object({ ...ofAlarm, endpoint: v.string() }))
+    .output(v.object({ hash: v.number() })),
   /** Ends an alarm. */
   disarm: procedure.input(v.object({ ...ofAlarm, alarm })).output(v.void()),
   /** Cancels those writes if they still wait: each fails with NOT_SENT. */

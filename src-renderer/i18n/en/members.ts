@@ -46,20 +46,30 @@ export default {
     disarm: 'Disarm alarms',
     disarmed: 'The alarms are disarmed',
     taken: 'Done',
-    corrupt:
-      'The data of {members} differs from that of other members (alarm CORRUPT) | The data of {members} differs (alarm CORRUPT)',
+    corrupt: 'The members disagree about the data (alarm CORRUPT, raised for {members})',
     corruptText:
-      'The cluster refuses requests, and no lease can end. Replace that member: remove it, delete its data folder, and add it again, so that it gets its data from a healthy one. Disarm the alarm only after that.',
+      'The cluster refuses requests, and no lease can end. If the leader’s data is wrong, etcd may name a healthy member, so compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
     corruptUnnamed: 'The members disagree about the data (alarm CORRUPT)',
     corruptUnnamedText:
-      'The cluster refuses requests, and etcd does not say whose data is wrong. Compare the members with etcdctl endpoint hashkv --cluster, then replace those that you do not trust, or restore a snapshot. Disarm the alarm only after that.',
+      'The cluster refuses requests, and etcd does not say whose data is wrong. Compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
+    hashes: {
+      compare: 'Compare data',
+      differs:
+        'The data of {others} differs from that of the majority ({majority}). Replace {others}: remove it, delete its data folder, and add it again. Then compare again. | The data of {others} differs from that of the majority ({majority}). Remove all of these first, then add them again with empty data folders. Then compare again.',
+      noMajority:
+        'No majority is known to have the same data ({groups}). Compare again when all voting members answer, or restore a snapshot that you trust.',
+      someAgree:
+        'Only {members} could be asked. Compare again when the other voting members answer at endpoints of this connection. | {members} have the same data, but the other voting members could not be asked. Compare again when they answer at endpoints of this connection.',
+      allAgree:
+        'All voting members have the same data now. Learners cannot be compared, so replace any that you doubt. Then disarm the alarm.',
+    },
     corruptAlone: 'etcd reports that the data of {members} is damaged (alarm CORRUPT)',
     corruptAloneText:
       'The cluster refuses requests, and no other member has a copy of its data. Keep its data folder, and restore a snapshot. Disarm the alarm only if you trust the data.',
     disarmTitle: 'Disarm the alarms of “{name}”?',
     disarmText: 'This does not repair anything. A member that has wrong data will serve it to clients again.',
     corruptLeft:
-      'That member is no longer among the voting members. The cluster refuses requests until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
+      'That member is no longer in the cluster, but it may have been a healthy one, so check that the others agree. The cluster refuses requests until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
     named: '{member}: {alarm}',
     hiddenText:
       'Connect to this cluster as root to see which member raised the alarm, and the steps that end it.',

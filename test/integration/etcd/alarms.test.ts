@@ -1,11 +1,19 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { alarmIn } from '@shared/contract/members';
 import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
-import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
+import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { compactTo, defragment, disarm, presentRevision } from '../../../src-main/members/alarm-steps';
+import {
+  compactTo,
+  defragment,
+  disarm,
+  hashOf,
+  presentRevision,
+} from '../../../src-main/members/alarm-steps';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { until } from '../../support/until';
 
@@ -59,3 +67,31 @@ describe.each(etcdFolders())('a full database of etcd $version', ({ folder }) =>
     expect((await getKey(client, key))?.value.length).toBe(MIB);
   });
 });
+
+it.each(etcdFolders())(
+  'hashes show which member of etcd $version is damaged, during the alarm',
+  async ({ folder }) => {
+    const cluster = store.add(await startCluster({ folder, size: 3 }));
+    const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
+    await put(client, { key, value: new TextEncoder().encode('the right value') });
+    await compactTo(client, await presentRevision(client));
+    const damaged = cluster.node('n1');
+    await cluster.etcdctl(['get', 'k'], [damaged.clientUrl]);
+    await damaged.kill('SIGTERM');
+    const file = join(damaged.dataFolder, 'member', 'snap', 'db');
+    await writeFile(
+      file,
+      (await readFile(file, 'latin1')).replaceAll('the right value', 'the wrong value'),
+      'latin1',
+    );
+    damaged.start();
+    await cluster.healthy();
+    const raise = { action: AlarmRequest_AlarmAction.ACTIVATE, memberID: 1n, alarm: AlarmType.CORRUPT };
+    await until('the alarm is raised', () => client.call(Maintenance.method.alarm, raise));
+    const [n1, n2, n3] = await until('all answer', () =>
+      Promise.all(cluster.endpoints.map((each) => hashOf(client, each))),
+    );
+    expect(n2).toBe(n3);
+    expect(n1).not.toBe(n2);
+  },
+);

@@ -34,12 +34,14 @@ function indexOf({ row, node: { state } }: NodeView): string | null {
   return isOlderCopy ? null : (row?.status?.raftIndex ?? null);
 }
 const alarms = computed(() => raisedAlarms(nodes.flatMap(({ row }) => row?.status ?? [])));
+/** etcd may name a healthy member, so the alarm casts doubt on all. */
+const isDisputed = computed(() => alarms.value.some(({ kind }) => kind === 'corrupt'));
 const isCorrupt = ({ row }: NodeView) =>
   alarms.value.some(({ kind, memberId }) => kind === 'corrupt' && memberId === row?.status?.memberId);
 /** Those that run come first: the data of the others may be gone. */
 const candidates = computed(() =>
   nodes
-    .filter((view) => !isDataGone(view.node.state) && !isDataDamaged(view.node.state) && !isCorrupt(view))
+    .filter((view) => !isDataGone(view.node.state) && !isDataDamaged(view.node.state))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
 /** With authentication on, the last counts of the nodes say nothing about which one is ahead. */
@@ -59,6 +61,7 @@ function furthest(views: readonly NodeView[]): NodeView | undefined {
  * highest count. Undefined when any choice would be a guess.
  */
 const best = computed(() => {
+  if (isDisputed.value) return undefined;
   const running = candidates.value.filter(({ node }) => isAlive(node));
   const hiding = running.filter(({ row }) => row && keepsStatus(row));
   if (hiding.length > 0) return only(hiding.filter(({ isCutOff }) => !isCutOff));
@@ -149,6 +152,7 @@ async function confirm(): Promise<void> {
     />
     <div v-else class="flex flex-col gap-3">
       <UiRadios v-model="survivor" :label="t('local.recovery.node.from')" :options="options" />
+      <p v-if="isDisputed" class="text-warn">{{ t('local.recovery.node.disputed') }}</p>
       <RecoverySteps
         v-if="survivor"
         :cluster="cluster"
@@ -168,7 +172,9 @@ async function confirm(): Promise<void> {
           {{ t('local.recovery.node.hasAuth') }}
         </p></RecoverySteps
       >
-      <p v-else-if="candidates.length > 0" class="text-warn">{{ t('local.recovery.node.choose') }}</p>
+      <p v-else-if="candidates.length > 0 && !isDisputed" class="text-warn">
+        {{ t('local.recovery.node.choose') }}
+      </p>
       <UnfinishedJobs :keys="{ kind: 'local', cluster: cluster.id }" />
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>

@@ -256,13 +256,14 @@ it('does not recover a cluster whose quorum came back while the dialog was open'
   expect(dialog.get('button:disabled').text()).toBe('Recover from n3');
 });
 
-it('does not suggest the node that a CORRUPT alarm names', () => {
+it('suggests no node during a CORRUPT alarm, which may name a healthy one', () => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([up, killed, killed]);
   const errors = [`memberID:${BigInt(`0x${sampleStatus(0).memberId}`)} alarm:CORRUPT `];
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { errors }) }));
   const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(rows), sampleTrail) };
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
-  expect(text).toContain('Recover from n2');
-  expect(text.match(/alarm CORRUPT/g)).toHaveLength(1);
+  expect(text).not.toMatch(/Recover from n\d/);
+  expect(text).toContain('the alarm may name a healthy one');
+  expect(text.match(/named by the CORRUPT alarm/g)).toHaveLength(1);
 });

@@ -181,7 +181,7 @@ test.each([1, 2])(
 
 test('data that differs is told as such, with the way to repair it', () => {
   const wrapper = show(raised('CORRUPT'));
-  expect(wrapper.get('[role="alert"]').text()).toContain('The data of n2 differs');
+  expect(wrapper.get('[role="alert"]').text()).toContain('alarm CORRUPT, raised for n2');
   expect(wrapper.findAll('li')).toEqual([]);
 });
 
@@ -195,7 +195,7 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
   fakeEngine.members.disarm.mockResolvedValue();
   fakeEngine.members.refresh.mockResolvedValue();
   fakeEngine.members.disarm.mockClear();
-  await wrapper.get('button').trigger('click');
+  await wrapper.get('button:last-child').trigger('click');
   expect(fakeEngine.members.disarm).not.toHaveBeenCalled();
   const question = wrapper.findAllComponents(UiConfirm).at(-1);
   expect(question?.props()).toMatchObject({ open: true });
@@ -203,6 +203,27 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
   await flushPromises();
   const alarm = { memberId: '0', kind: 'corrupt' };
   expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm });
+});
+
+test.each([
+  [[9, 1, 1], 'The data of n1 differs from that of the majority (n2, n3). Replace n1:'],
+  [[1, 2, 3], 'No majority is known to have the same data (n1 | n2 | n3)'],
+  [[1, 2], 'No majority is known to have the same data (n1 | n2)'],
+  [[1, 1], 'n1, n2 have the same data, but the other voting members could not be asked'],
+  [[1, 1, 1], 'All voting members have the same data now'],
+])('whose data is wrong follows from the hashes %j, not from the alarm', async (hashes, verdict) => {
+  const wrapper = show();
+  const rows = stateWith(raised('CORRUPT')).rows.slice(0, hashes.length);
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
+  expect(wrapper.text()).not.toContain('Replace');
+  fakeEngine.members.hash.mockImplementation(({ endpoint }) =>
+    Promise.resolve({ hash: hashes[rows.findIndex((row) => row.endpoint === endpoint)] ?? 0 }),
+  );
+  await wrapper.get('button').trigger('click');
+  await flushPromises();
+  expect(wrapper.text()).toContain(verdict);
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2') } });
+  expect(wrapper.text()).not.toContain(verdict);
 });
 
 test('after the quota was raised, only disarming is offered', async () => {
@@ -232,7 +253,7 @@ test('the steps for a full database do not disarm the alarm of data that differs
   expect(wrapper.get('li:last-child button').text()).toBe('Disarm alarms');
 });
 
-test('once the member that differed is replaced, only disarming is left', async () => {
+test('the banner says when the member that the alarm names has left', async () => {
   const wrapper = show();
   // The fourth member of a sample list has this ID.
   const errors = ['memberID:227 alarm:CORRUPT '];
@@ -241,8 +262,8 @@ test('once the member that differed is replaced, only disarming is left', async 
     await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList(...voters) } });
     return wrapper.text();
   };
-  expect(await among(['n1', 'n2', 'n3', 'not asked'])).toContain('Replace that member');
-  expect(await among(['n1', 'n2', 'n3'])).not.toContain('Replace that member');
+  expect(await among(['n1', 'n2', 'n3', 'not asked'])).not.toContain('no longer in the cluster');
+  expect(await among(['n1', 'n2', 'n3'])).toContain('no longer in the cluster');
 });
 
 test('a step that ends after the user has switched connections is not marked as done there', async () => {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { quotaOf } from '@shared/contract/local';
-import { type MembersState, NO_MEMBER } from '@shared/contract/members';
+import { type MembersState, NO_MEMBER, votersOf } from '@shared/contract/members';
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { useConnection } from '../../../connection/current';
@@ -15,6 +15,7 @@ import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatBytes, formatQuota, formatUsed, shortened } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
+import { verdictOf } from './hashes';
 import { useTakenSteps } from './taken-steps';
 
 /** The alarms of a cluster: which members raised them, what to do in which order, and what of that is done already. */
@@ -52,13 +53,11 @@ const unreached = computed(() =>
     ({ memberId, isLearner }) => !isLearner && members.value.every((each) => each.memberId !== memberId),
   ),
 );
-/** Whether all members whose data differs have left the cluster. */
+/** Whether all members that a CORRUPT alarm names have left the cluster. */
 const hasLeft = computed(() =>
   state?.list?.every(({ memberId }) => corrupt.value.every(({ alarm }) => alarm.memberId !== memberId)),
 );
 const isUnnamed = computed(() => corrupt.value.some(({ alarm }) => alarm.memberId === NO_MEMBER));
-/** Whether the damaged member is known to be out of the cluster. */
-const isRepaired = computed(() => hasLeft.value === true && !isUnnamed.value);
 const corruptWords = computed(() => {
   const named = { members: namesOf(corrupt.value) };
   if (isUnnamed.value)
@@ -66,7 +65,7 @@ const corruptWords = computed(() => {
   if (!hasLeft.value && state?.list?.length === 1)
     return { title: t('members.alarm.corruptAlone', named), text: t('members.alarm.corruptAloneText') };
   return {
-    title: t('members.alarm.corrupt', named, corrupt.value.length),
+    title: t('members.alarm.corrupt', named),
     text: t(hasLeft.value ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText'),
   };
 });
@@ -112,6 +111,30 @@ watch([() => steps.subject, () => corrupt.value.length > 0], () => (asksToDisarm
 const compact = () => step('compact', (to) => engine.members.compact(to));
 const defragment = (endpoint: string) =>
   step(`defragment ${endpoint}`, (to) => engine.members.defragment({ ...to, endpoint }));
+/** A proxy passes each call to any member, and without the list nobody knows what a majority is. */
+const canCompare = computed(
+  () => !state?.isProxied && (votersOf(state)?.length ?? 0) > 1 && voters.value.length > 0,
+);
+/** What a comparison is about. Its result goes when that changes. */
+const compared = computed(() =>
+  JSON.stringify([steps.subject, corrupt.value.length > 0, votersOf(state)?.map(({ memberId }) => memberId)]),
+);
+const verdict = ref<string | null>(null);
+watch(compared, () => (verdict.value = null));
+function compare(): void {
+  const [about, count] = [compared.value, votersOf(state)?.length ?? 0];
+  const asked = new Map(voters.value.map((each) => [each.memberId, each]));
+  verdict.value = null;
+  step('compare', async (to) => {
+    const hashes = await Promise.all(
+      [...asked.values()].map(async ({ name, endpoint }) => ({
+        name,
+        ...(await engine.members.hash({ ...to, endpoint })),
+      })),
+    );
+    if (about === compared.value) verdict.value = verdictOf(hashes, count);
+  });
+}
 function disarm(): void {
   const raised = alarms.value.map(({ alarm }) => alarm);
   step('disarm', async (to) => {
@@ -133,8 +156,12 @@ function disarm(): void {
   />
   <div v-if="alarms.length > 0" class="flex shrink-0 flex-col gap-2 px-3 pb-2">
     <UiBanner v-if="corrupt.length > 0" tone="danger" :title="corruptWords.title" :text="corruptWords.text">
+      <p v-if="verdict" class="mt-1.5 font-medium break-words">{{ verdict }}</p>
       <template #actions>
-        <UiButton size="sm" :busy="busy('disarm')" @click="isRepaired ? disarm() : (asksToDisarm = true)">{{
+        <UiButton v-if="canCompare" size="sm" variant="primary" :busy="busy('compare')" @click="compare">
+          {{ t('members.alarm.hashes.compare') }}
+        </UiButton>
+        <UiButton size="sm" :busy="busy('disarm')" @click="asksToDisarm = true">{{
           t('members.alarm.disarm')
         }}</UiButton>
       </template>

@@ -29,7 +29,9 @@ export default {
     removed: 'removed from the cluster; has none of the later writes',
     lastIndex: 'not running; had entries up to {index} at {at}',
     damaged: 'data damaged',
-    corrupt: 'its data differs from the others’ (alarm CORRUPT)',
+    corrupt: 'named by the CORRUPT alarm',
+    disputed:
+      'The nodes disagree about the data, and the alarm may name a healthy one. If you can, start them and choose “Compare data” first.',
     quorumBack: 'The cluster has a quorum again',
     quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',

@@ -1,0 +1,28 @@
+import { quorumOf } from '@shared/etcd/quorum';
+import { formatList } from '../../../i18n/list';
+import { t } from '../../../i18n/text';
+import { shortened } from '../../../words/format';
+
+/** The hash of a voter's data. */
+export interface MemberHash {
+  readonly name: string;
+  readonly hash: number;
+}
+
+const namesOf = (some: readonly MemberHash[]) => shortened(formatList(some.map(({ name }) => name)), 500);
+
+/** Says whose data differs from that of a majority of all `voters`, which may be more than those that were asked. */
+export function verdictOf(hashes: readonly MemberHash[], voters: number): string {
+  const groups = [...new Set(hashes.map(({ hash }) => hash))].map((one) =>
+    hashes.filter(({ hash }) => hash === one),
+  );
+  const majority = groups.find(({ length }) => length >= quorumOf(voters));
+  if (groups.length === 1) {
+    const key = hashes.length < voters ? 'someAgree' : 'allAgree';
+    return t(`members.alarm.hashes.${key}`, { members: namesOf(hashes) }, hashes.length);
+  }
+  if (!majority) return t('members.alarm.hashes.noMajority', { groups: groups.map(namesOf).join(' | ') });
+  const others = hashes.filter((each) => !majority.includes(each));
+  const named = { majority: namesOf(majority), others: namesOf(others) };
+  return t('members.alarm.hashes.differs', named, others.length);
+}
