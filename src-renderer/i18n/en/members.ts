@@ -54,8 +54,14 @@ export default {
       'The cluster refuses requests, and etcd does not say whose data is wrong. Compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
     hashes: {
       compare: 'Compare data',
-      differs:
-        'The data of {others} differs from that of the majority ({majority}). Replace {others}: remove it, delete its data folder, and add it again. Then compare again. | The data of {others} differs from that of the majority ({majority}). Remove all of these first, then add them again with empty data folders. Then compare again.',
+      differs: 'The data of {others} differs from that of the majority ({majority}).',
+      /** A new member copies the leader's data, so none with wrong data may lead meanwhile. */
+      replace: {
+        local:
+          'Choose “Replace…” in its menu, then compare again. | Remove all of them from the cluster first, and add new nodes. Then compare again.',
+        remote:
+          'Remove it, delete its data folder, and add it again. Then compare again. | Remove all of them first, and add them again with empty data folders. Then compare again.',
+      },
       noMajority:
         'No majority is known to have the same data ({groups}). Compare again when all voting members answer, or restore a snapshot that you trust.',
       someAgree:

@@ -206,7 +206,7 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
 });
 
 test.each([
-  [[9, 1, 1], 'The data of n1 differs from that of the majority (n2, n3). Replace n1:'],
+  [[9, 1, 1], 'The data of n1 differs from that of the majority (n2, n3). Choose “Replace…”'],
   [[1, 2, 3], 'No majority is known to have the same data (n1 | n2 | n3)'],
   [[1, 2], 'No majority is known to have the same data (n1 | n2)'],
   [[1, 1], 'n1, n2 have the same data, but the other voting members could not be asked'],

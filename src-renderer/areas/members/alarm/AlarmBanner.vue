@@ -132,7 +132,7 @@ function compare(): void {
         ...(await engine.members.hash({ ...to, endpoint })),
       })),
     );
-    if (about === compared.value) verdict.value = verdictOf(hashes, count);
+    if (about === compared.value) verdict.value = verdictOf(hashes, count, kindOfConnection.value);
   });
 }
 function disarm(): void {

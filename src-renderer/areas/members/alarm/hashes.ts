@@ -1,5 +1,6 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { quorumOf } from '@shared/etcd/quorum';
-import { formatList } from '../../../i18n/list';
+import { formatList, inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { shortened } from '../../../words/format';
 
@@ -12,7 +13,11 @@ export interface MemberHash {
 const namesOf = (some: readonly MemberHash[]) => shortened(formatList(some.map(({ name }) => name)), 500);
 
 /** Says whose data differs from that of a majority of all `voters`, which may be more than those that were asked. */
-export function verdictOf(hashes: readonly MemberHash[], voters: number): string {
+export function verdictOf(
+  hashes: readonly MemberHash[],
+  voters: number,
+  kind: ConnectionRef['kind'],
+): string {
   const groups = [...new Set(hashes.map(({ hash }) => hash))].map((one) =>
     hashes.filter(({ hash }) => hash === one),
   );
@@ -24,5 +29,8 @@ export function verdictOf(hashes: readonly MemberHash[], voters: number): string
   if (!majority) return t('members.alarm.hashes.noMajority', { groups: groups.map(namesOf).join(' | ') });
   const others = hashes.filter((each) => !majority.includes(each));
   const named = { majority: namesOf(majority), others: namesOf(others) };
-  return t('members.alarm.hashes.differs', named, others.length);
+  return inTurn([
+    t('members.alarm.hashes.differs', named),
+    t(`members.alarm.hashes.replace.${kind}`, {}, others.length),
+  ]);
 }
