@@ -42,6 +42,14 @@ describe('the status of a member', () => {
     });
   });
 
+  it('keeps its alarms when there are too many errors', () => {
+    const alarms = ['memberID:2 alarm:CORRUPT ', 'memberID:1 alarm:NOSPACE '];
+    const errors = [...Array<string>(20).fill('x'.repeat(200)), ...alarms.toReversed()];
+    const status = memberStatus(create(StatusResponseSchema, { ...answer, errors }));
+    expect(status.errors.slice(0, 2)).toEqual(alarms);
+    expect(status.errors.at(-1)).toBe('…');
+  });
+
   it.each(['3.4.23', '3.5.30', '2.3.8', '', 'unknown'])(
     'of version %j is too old for what 3.6 added',
     (version) => {

@@ -44,12 +44,12 @@ export function memberStatus(response: StatusResponse): MemberStatus {
 
 const shownVersion = (version: string) => shown(version, MOST_TOLD.version);
 
-/** The errors that fit, and an ellipsis in place of the rest. */
+/** The errors that fit, and an ellipsis in place of the rest. Alarms come first, so that other errors cannot hide them. */
 function firstErrors(errors: readonly string[]): string[] {
+  const rank = (text: string) => Number(text.includes('alarm:')) + Number(text.includes('alarm:CORRUPT'));
   let left: number = MOST_TOLD.errors;
   const kept: string[] = [];
-  for (const error of errors) {
-    const text = shown(error);
+  for (const text of errors.map((error) => shown(error)).sort((one, other) => rank(other) - rank(one))) {
     // JSON adds two quotes and a comma.
     left -= text.length + 3;
     if (left < 0) return [...kept, '…'];
