@@ -86,3 +86,8 @@ describe.each([true, false])('what a template draws, in several lines: %s', (inL
     expect(drawn(text, inLines)).toBe(text);
   });
 });
+
+it('a pile of accents is cut, so that it does not cover the lines above', () => {
+  const pile = (count: number) => '\u0301'.repeat(count);
+  expect(drawn(`a${pile(300)}b${pile(10)}`)).toBe(`a${pile(10)}…b${pile(10)}`);
+});

@@ -50,13 +50,16 @@ export function inAscii(text: string): string {
 
 /**
  * What a template or a sentence says: text made visible, in one line or in several, and any other value as it is. A text that
- * would be slow to draw ends early, with an ellipsis.
+ * would be slow to draw ends early, with an ellipsis, and so does a pile of accents.
  */
 export function shown(value: unknown, inLines = false): unknown {
   if (typeof value !== 'string') return value;
   const text = quickToDraw(value);
-  return inLines ? visibleText(text) : visibleLine(text);
+  return (inLines ? visibleText(text) : visibleLine(text)).replace(TALL, '$1…');
 }
+
+/** Accents pile up on their letter, across whatever is above it. No language needs more than ten. */
+const TALL = /(\p{M}{10})\p{M}+/gu;
 
 /**
  * Characters beyond ASCII that are drawn of one text; the longest key has fewer. A browser lays out the whole text, and takes more
