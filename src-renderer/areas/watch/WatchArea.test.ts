@@ -26,16 +26,12 @@ const { state } = fakeLive(calls.state);
 const { rows, asked } = fakeList(calls.log);
 fakeLive(calls.alerts);
 fakeLive(fakeEngine.settings.watch);
-const shown = reactive<StorePart<typeof useConnection, 'ref' | 'cluster' | 'ready'>>({
-  ref: null,
-  cluster: null,
-  ready: true,
-});
+const shown = reactive<StorePart<typeof useConnection, 'ref' | 'cluster'>>({ ref: null, cluster: null });
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/list', async () => (await import('../../rpc/fake-list.fixture')).listModule);
-vi.mock('../../connection/current', () => ({ useConnection: () => shown }));
+vi.mock('../../connection/current', () => ({ useConnection: () => Object.assign(shown, { ready: true }) }));
 
 /** Renders dialogs in place. */
 const plainDialog = {

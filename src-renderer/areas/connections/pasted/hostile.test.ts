@@ -44,3 +44,12 @@ it('an empty variable does not multiply what is missing in it', () => {
   );
   expect(missing.length).toBeLessThan(200_000);
 });
+
+it.each([
+  ['etcdctl --user root:pa$word get x', ['$…']],
+  ['etcdctl --user root --password pa$word get x', ['$…']],
+  ['etcdctl --endpoints http://root:pa$word@$HOST:2379 get x', ['$…', '$HOST']],
+  ['etcdctl --user $NAME:$PASSWORD get x', ['$NAME', '$PASSWORD']],
+])('a variable is not named when it may be the rest of a password: %s', (text, names) => {
+  expect(readPasted(text)?.notes).toEqual([{ kind: 'missing', names }]);
+});

@@ -112,15 +112,6 @@ describe('pasted variables', () => {
     expect(readPasted(text)).toEqual({ connection: { user: 'root' }, notes: [{ kind: 'missing', names }] });
   });
 
-  it.each([
-    ['etcdctl --user root:pa$word get x', ['$…']],
-    ['etcdctl --user root --password pa$word get x', ['$…']],
-    ['etcdctl --endpoints http://root:pa$word@$HOST:2379 get x', ['$…', '$HOST']],
-    ['etcdctl --user $NAME:$PASSWORD get x', ['$NAME', '$PASSWORD']],
-  ])('are not named when they may be the rest of a password: %s', (text, names) => {
-    expect(readPasted(text)?.notes).toEqual([{ kind: 'missing', names }]);
-  });
-
   it('in single quotes are text', () => {
     expect(said("etcdctl --user 'root:pa$word' get x")).toEqual({ user: 'root', password: 'pa$word' });
   });
