@@ -1,4 +1,5 @@
 import { type Alarm, alarmIn, type MembersState, NO_MEMBER, raisedAlarms } from '@shared/contract/members';
+import { formatList } from '../i18n/list';
 import { t } from '../i18n/text';
 import { shortened } from '../words/format';
 
@@ -31,6 +32,11 @@ function nameOf({ memberId, kind }: Alarm, { rows, list, isProxied }: MembersSta
     list?.find((member) => member.memberId === memberId);
   if (own) return own.name || memberId;
   return kind === 'nospace' && list ? t('members.alarm.former', { member: memberId }) : memberId;
+}
+
+/** Members in a sentence about an alarm. A server chooses their names, so they are cut. */
+export function namesOf(members: readonly { readonly name: string }[]): string {
+  return shortened(formatList(members.map(({ name }) => shortened(name, 60))), 300);
 }
 
 /** An error of a member's status. An alarm has its member's ID in hex, as everywhere else. */

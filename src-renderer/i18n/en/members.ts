@@ -44,7 +44,7 @@ export default {
       'Accept writes again. If there is still too little space, the next write raises the alarm again.',
     corruptFirst: 'Deal with the CORRUPT alarm above first. Disarming it ends both alarms.',
     disarm: 'Disarm alarms',
-    disarmed: 'The alarms are disarmed',
+    disarmed: '1 alarm is disarmed | {n} alarms are disarmed',
     taken: 'Done',
     corrupt: 'The members disagree about the data (alarm CORRUPT, raised for {members})',
     corruptText:

@@ -226,6 +226,16 @@ test.each([
   expect(wrapper.text()).not.toContain(verdict);
 });
 
+test('a long name does not fill the banner', async () => {
+  const wrapper = show();
+  const state = stateWith(raised('NOSPACE'), raised('CORRUPT'));
+  await wrapper.setProps({
+    state: { ...state, rows: state.rows.map((row) => ({ ...row, name: 'W'.repeat(500) })) },
+  });
+  expect(wrapper.text()).toContain('W…');
+  expect(wrapper.text()).not.toMatch(/W{61}/);
+});
+
 test('after the quota was raised, only disarming is offered', async () => {
   const wrapper = show();
   const roomy = { errors: [raised('NOSPACE')], dbSize: 9 * MB, dbSizeQuota: 100 * MB };

@@ -4,16 +4,15 @@ import { type MembersState, NO_MEMBER, votersOf } from '@shared/contract/members
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { useConnection } from '../../../connection/current';
-import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
-import { alarmsOf, hiddenAlarmsOf } from '../../../members/alarms';
+import { alarmsOf, hiddenAlarmsOf, namesOf } from '../../../members/alarms';
 import { bytesText } from '../../../members/figures';
 import { engine } from '../../../rpc/engine';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
-import { formatBytes, formatQuota, formatUsed, shortened } from '../../../words/format';
+import { formatBytes, formatQuota, formatUsed } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
 import { verdictOf } from './hashes';
 import { useTakenSteps } from './taken-steps';
@@ -32,8 +31,6 @@ const kindOfConnection = computed(() => connection.ref?.kind ?? 'remote');
 const alarms = computed(() => alarmsOf(state));
 const noSpace = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'nospace'));
 const corrupt = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'corrupt'));
-const namesOf = (some: readonly { readonly name: string }[]) =>
-  shortened(formatList(some.map(({ name }) => name)), 500);
 
 /** The members that answer, with the space that they have taken. */
 const members = computed(() =>
@@ -140,7 +137,7 @@ function disarm(): void {
   step('disarm', async (to) => {
     for (const alarm of raised) await engine.members.disarm({ ...to, alarm });
     await engine.members.refresh({ connection: to.connection });
-    showToast({ tone: 'ok', title: t('members.alarm.disarmed') });
+    showToast({ tone: 'ok', title: t('members.alarm.disarmed', {}, raised.length) });
   });
 }
 </script>
@@ -193,7 +190,7 @@ function disarm(): void {
         <AlarmStep
           v-for="{ endpoint, name, dbSize, dbSizeInUse } in voters"
           :key="endpoint"
-          :text="t('members.alarm.defragmentStep', { member: name })"
+          :text="t('members.alarm.defragmentStep', { member: namesOf([{ name }]) })"
           :detail="t('members.alarm.size', { size: sizeText(dbSize), inUse: sizeText(dbSizeInUse) })"
           :is-taken="taken.has(`defragment ${endpoint}`)"
         >

@@ -1,16 +1,14 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { quorumOf } from '@shared/etcd/quorum';
-import { formatList, inTurn } from '../../../i18n/list';
+import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
-import { shortened } from '../../../words/format';
+import { namesOf } from '../../../members/alarms';
 
 /** The hash of a voter's data. */
 export interface MemberHash {
   readonly name: string;
   readonly hash: number;
 }
-
-const namesOf = (some: readonly MemberHash[]) => shortened(formatList(some.map(({ name }) => name)), 500);
 
 /** Says whose data differs from that of a majority of all `voters`, which may be more than those that were asked. */
 export function verdictOf(
