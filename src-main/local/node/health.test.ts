@@ -67,16 +67,23 @@ describe('a node', () => {
     });
   });
 
-  it('that has had its time to start is unhealthy', () => {
+  it.each([
+    ['timed-out', 'no-leader'],
+    ['refused', 'no-answer'],
+  ] as const)('that has had its time to start is unhealthy; connection %s: %s', (kind, trouble) => {
+    const failure = {
+      code: 'ENDPOINT_UNREACHABLE',
+      data: { endpoint: row.endpoint, reason: { kind } },
+    } as const;
     const health = nextHealth(starting, {
-      row: silent,
+      row: { ...row, failure },
       lacksLeader: true,
       now,
       mayStart: false,
       dataGone: false,
       shutOut: null,
     });
-    expect(health).toMatchObject({ kind: 'unhealthy', reason: { trouble: 'no-leader' } });
+    expect(health).toMatchObject({ kind: 'unhealthy', reason: { trouble } });
   });
 
   it('that asks for a user is up, unless its log says that it knows no leader', () => {

@@ -50,8 +50,10 @@ function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | 
     return row.hidden?.alarm ? { trouble: `alarm-${row.hidden.alarm}`, detail: '' } : null;
   }
   if (!row?.status || row.failure) {
-    // Until there is a leader, a new member accepts connections but answers nothing.
-    const trouble = lacksLeader ? 'no-leader' : 'no-answer';
+    // Until there is a leader, a new member accepts connections but answers nothing. One that refuses them is not that far yet.
+    const isRefused =
+      row?.failure?.code === 'ENDPOINT_UNREACHABLE' && row.failure.data.reason.kind === 'refused';
+    const trouble = lacksLeader && !isRefused ? 'no-leader' : 'no-answer';
     return { trouble, detail: '' };
   }
   if (row.isUnlisted) return { trouble: 'removed-from-cluster', detail: '' };
