@@ -35,6 +35,14 @@ describe('the reason why a process ended', () => {
     expect(reasonOf([line]).trouble).toBe('other');
   });
 
+  it('is the version when etcd 3.6 finds v2 keys', () => {
+    const detail = 'detected disallowed v2 WAL for stage --v2-deprecation=write-only';
+    expect(reasonOf([`{"level":"panic","msg":"${detail}"}`])).toEqual({
+      trouble: 'version-mismatch',
+      detail,
+    });
+  });
+
   it('is older data when a leader finds a follower ahead of it', () => {
     expect(reasonOf(['panic: need non-empty snapshot', 'goroutine 1 [running]:']).trouble).toBe('data-older');
   });
