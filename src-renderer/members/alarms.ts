@@ -1,7 +1,7 @@
 import { type Alarm, alarmIn, type MembersState, NO_MEMBER, raisedAlarms } from '@shared/contract/members';
 import { formatList } from '../i18n/list';
 import { t } from '../i18n/text';
-import { shortened } from '../words/format';
+import { compareTexts, shortened } from '../words/format';
 
 /** An alarm, and the name of the member that raised it, or its ID where that is not known. */
 export interface NamedAlarm {
@@ -9,13 +9,15 @@ export interface NamedAlarm {
   readonly name: string;
 }
 
-/** The alarms that answering members report, each once. None while the endpoints lead to different clusters. */
+/** The alarms that answering members report, each once and by name. None while the endpoints lead to different clusters. */
 export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
   if (!state || state.clusters) return [];
   const statuses = state.rows.flatMap(({ status, failure, isUnlisted }) =>
     status && !failure && !isUnlisted ? status : [],
   );
-  return raisedAlarms(statuses).map((alarm) => ({ alarm, name: nameOf(alarm, state) }));
+  return raisedAlarms(statuses)
+    .map((alarm) => ({ alarm, name: nameOf(alarm, state) }))
+    .sort((one, other) => compareTexts(one.name, other.name));
 }
 
 /** The alarms that members report while they hide their status, each kind once. */
