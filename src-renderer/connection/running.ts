@@ -10,6 +10,11 @@ export function isDataGone(state: NodeState): boolean {
   return 'isDataGone' in state && state.isDataGone === true;
 }
 
+/** Whether the node still runs on a data folder that was deleted. etcd then ends at its next look at that folder. */
+export function isLosingData(state: NodeState): boolean {
+  return state.kind === 'unhealthy' && state.reason.trouble === 'data-gone';
+}
+
 /** Whether the node's last run ended because etcd could not read its data. */
 export function isDataDamaged(state: NodeState): boolean {
   return state.kind === 'exited' && state.reason?.trouble === 'data-corrupt';

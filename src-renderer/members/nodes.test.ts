@@ -34,6 +34,13 @@ describe('the nodes of a cluster', () => {
     expect(quorumOfNodes(nodes, null)).toMatchObject({ kind: 'held', spare: 1 });
   });
 
+  it('promise no spare node while one runs on deleted data', () => {
+    const reason = { trouble: 'data-gone', detail: '' } as const;
+    const losing: NodeState = { kind: 'unhealthy', pid: 1, since: '', reason, failure: null };
+    const nodes = viewNodes(sampleCluster([up, up, losing]), sampleMembers());
+    expect(quorumOfNodes(nodes, null)).toMatchObject({ kind: 'held', up: 3, spare: 0 });
+  });
+
   it('say how far a node that is gone is behind the leader', () => {
     const gone = sampleRow(2, { ...unreachable, status: sampleStatus(2, { raftIndex: '1168' }) });
     const nodes = viewNodes(

@@ -1,7 +1,7 @@
 import type { Cluster, ClusterNode, NodeState } from '@shared/contract/local';
 import { keepsStatus, type MemberRow, type MembersState, votersOf } from '@shared/contract/members';
 import { reachOf, worstTrouble } from '@shared/contract/links';
-import { isAlive, isDataGone } from '../connection/running';
+import { isAlive, isDataGone, isLosingData } from '../connection/running';
 import type { Named, TextsIn, Words } from '../i18n/text';
 import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import { quorumOf } from '@shared/etcd/quorum';
@@ -112,10 +112,12 @@ export function quorumOfNodes(
     ({ role, node }) => serves(role) || role === 'untold' || (role === 'candidate' && !isShutOut(node.state)),
   );
   // Nodes that do not reach each other cannot agree.
-  const { following: up, all } = reachOf(
+  const { following: up, all: linked } = reachOf(
     faults.map(({ fault }) => fault),
     could.map(({ name }) => name),
   );
+  // A node that is about to end cannot make up for another failure.
+  const all = linked - could.filter(({ node }) => isLosingData(node.state)).length;
   const listed = votersOf(members);
   // Nodes that are still to join are no members yet, also where nobody lists those.
   const voters = Math.max((listed ?? voting.filter(({ node }) => node.joins === null)).length, up);

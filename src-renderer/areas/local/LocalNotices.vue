@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import EtcdChanged from './EtcdChanged.vue';
 import StillLinked from './faults/StillLinked.vue';
+import LosingData from './node/LosingData.vue';
 import OpenToPages from './OpenToPages.vue';
 import RecoveryUndone from './recovery/RecoveryUndone.vue';
 import UnreadableClusters from './UnreadableClusters.vue';
@@ -9,6 +10,7 @@ import UnreadableClusters from './UnreadableClusters.vue';
 </script>
 
 <template>
+  <LosingData />
   <UnreadableClusters />
   <RecoveryUndone />
   <EtcdChanged />

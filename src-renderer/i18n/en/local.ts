@@ -87,6 +87,13 @@ export default {
     delete: 'Delete…',
   },
 
+  losingData: {
+    title: 'The data of {nodes} was deleted or replaced while etcd was running',
+    replace:
+      'etcd may exit within seconds. The other nodes have a copy, so choose “Replace…” in the node’s menu.',
+    save: 'etcd may exit within seconds, and too few nodes have a copy. Save a snapshot now: open a node’s terminal and type etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu.',
+  },
+
   story: {
     lost: {
       killed: '{node} was killed at {at}',

@@ -12,6 +12,7 @@ import { useMembers } from '../../members/members';
 import { leaderNamed, viewNodes } from '../../members/nodes';
 import { isVoter } from '../../members/role';
 import { useConnection } from '../../connection/current';
+import { isLosingData } from '../../connection/running';
 import { conditionOf } from '../../members/remote-members';
 import JobsStatus from '../../jobs/JobsStatus.vue';
 import { engineInfo, link, linkTrouble } from '../../rpc/engine';
@@ -58,11 +59,12 @@ const alarms = computed(() => {
   return formatList([...new Set(kinds)].map((kind) => kind.toUpperCase()));
 });
 /**
- * Green: every member that is asked answers and follows a leader. Red: half of them or fewer answer, an alarm is raised, or their data differs.
+ * Green: every member that is asked answers and follows a leader. Red: half of them or fewer answer, an alarm is raised, or their data differs or was deleted.
  */
 const upTone = computed(() => {
   const { up, total, led } = summary.value ?? { up: 0, total: 0, led: false };
-  if (alarms.value || members.divergence) return 'text-danger';
+  const isLosing = connection.cluster?.nodes.some(({ state }) => isLosingData(state));
+  if (alarms.value || members.divergence || isLosing) return 'text-danger';
   if (up === total && led && cutOff.value === 0) return 'text-ok';
   return up > total / 2 ? 'text-warn' : 'text-danger';
 });

@@ -63,6 +63,15 @@ describe('the account of a node', () => {
     expect(accountOf(killed, 3).tail).toEqual([]);
   });
 
+  it('says how to get deleted data back after etcd has ended over it', () => {
+    const other = { trouble: 'other', detail: 'failed to purge snap file' } as const;
+    const told = accountOf(
+      { kind: 'exited', how: 'itself', code: 1, at, reason: other, tail: [], isDataGone: true },
+      3,
+    );
+    expect(told).toMatchObject({ trouble: null, next: { key: 'local.detail.next.dataGone' } });
+  });
+
   it.each<Trouble>(['data-corrupt', 'data-gone'])(
     'names no other members of %s in a cluster of one',
     (kind) => {

@@ -28,7 +28,7 @@ export default {
   },
   'data-gone': {
     what: 'Its data folder, or a part of it, was deleted or replaced while it was running. Its data may be lost when it ends.',
-    next: 'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Replace…” in its menu: it joins again and copies the data from the others.',
+    next: 'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Replace…” in its menu. If the other nodes cannot form a quorum, choose “Restore a snapshot…” in the cluster’s menu instead.',
     nextAlone:
       'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu: once the node has ended, it may not start again without one.',
   },
@@ -61,7 +61,7 @@ export default {
     next: 'It cannot join again with this data. To bring it back, choose “Replace…” in its menu. If you have added it again with etcdctl, delete its data under “Damage its data…” and start it.',
   },
   'version-mismatch': {
-    what: 'Its version does not match the cluster’s.',
+    what: 'Its version of etcd does not fit the cluster or the data.',
     next: 'Stop the cluster, then choose the etcd that wrote its data in the cluster’s menu: “Change etcd…”.',
   },
   'downgrade-enabled': {

@@ -1,0 +1,24 @@
+import type { NodeState } from '@shared/contract/local';
+import { enableAutoUnmount, mount } from '@vue/test-utils';
+import { afterEach, expect, it, vi } from 'vitest';
+import { shallowRef } from 'vue';
+import { type NodeView, viewNodes } from '../../../members/nodes';
+import { sampleCluster, up } from '../../../members/sample';
+import LosingData from './LosingData.vue';
+
+const nodes = shallowRef<readonly NodeView[]>([]);
+vi.mock('./use-nodes', () => ({ useNodes: () => ({ nodes }) }));
+enableAutoUnmount(afterEach);
+
+const reason = { trouble: 'data-gone', detail: '' } as const;
+const losing: NodeState = { kind: 'unhealthy', pid: 1, since: '', reason, failure: null };
+
+it.each<[string, NodeState[], RegExp]>([
+  ['no node', [up, up, up], /^$/],
+  ['one of three', [up, losing, up], /of n2 was deleted.*“Replace…”/],
+  ['two of three', [losing, losing, up], /of n1, n2 was deleted.*Save a snapshot now/],
+  ['the only node', [losing], /Save a snapshot now/],
+])('the notice about deleted data gives advice that works for %s', (_, states, text) => {
+  nodes.value = viewNodes(sampleCluster(states), null);
+  expect(mount(LosingData).text()).toMatch(text);
+});
