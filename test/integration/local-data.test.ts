@@ -53,6 +53,15 @@ describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd)
     },
   );
 
+  it('that is deleted while it leads is replaced with that of the others', async () => {
+    const node = await leader(clusters, id);
+    await rm(dataOf(node), { recursive: true });
+    await nodeState(clusters, id, node, 'unhealthy');
+    await clusters.replaceNode(id, node);
+    await allNodes(clusters, id, 'up');
+    expect(await leader(clusters, id)).not.toBe(node);
+  });
+
   it('that is deleted while it runs does not end a node that is to keep running when the app closes', async () => {
     const node = await follower();
     await rm(dataOf(node), { recursive: true });

@@ -100,12 +100,14 @@ export class MemberCalls {
    */
   async ask<T>(but: LocalNode | null, work: (channel: EtcdChannel) => Promise<T>): Promise<T> {
     const leader = this.#cluster.observer().state.value.leader?.memberId;
+    const leads = (node: LocalNode) => leader !== undefined && this.row(node)?.status?.memberId === leader;
     const voters = this.#cluster.nodes.filter((node) => {
       const row = this.row(node);
-      if (node === but || !node.serves || !row) return false;
+      // A leader that runs on deleted data does not serve, but only it can hand over.
+      if (node === but || !row || !(node.serves || leads(node))) return false;
       return keepsStatus(row) || (row.status?.isLearner === false && !row.failure);
     });
-    const asked = voters.find((node) => this.row(node)?.status?.memberId === leader) ?? voters[0];
+    const asked = voters.find(leads) ?? voters[0];
     if (!asked) throw new Failure('NODE_NOT_JOINED', { node: but?.name ?? '' });
     const channel = new EtcdChannel(clientUrl(asked.record));
     try {
