@@ -32,3 +32,7 @@ test('a key with a slash and blanks can be read in its address', () => {
 test.each(['', '#', '#main', '#/nowhere', '#/keys/', 'keys'])('%j leads nowhere', (hash) => {
   expect(placeAt(hash, areas)).toBe(null);
 });
+
+test('a huge part of an address is left out', () => {
+  expect(placeAt(`#/keys?key=a&filter=${'b'.repeat(100_000)}`, areas)?.parts).toEqual({ key: 'a' });
+});
