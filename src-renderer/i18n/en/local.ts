@@ -91,7 +91,9 @@ export default {
     title: 'The data of {nodes} was deleted or replaced while etcd was running',
     replace:
       'etcd may exit within seconds. The other nodes have a copy, so choose “Replace…” in the node’s menu.',
-    save: 'etcd may exit within seconds, and too few nodes have a copy. Save a snapshot now: open a node’s terminal and type etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu.',
+    recover:
+      'etcd may exit within seconds, and too few nodes have a copy for a quorum. Stop the cluster, and choose “Recover from one node…” with a node that still has its data.',
+    save: 'etcd may exit within seconds, and no other node has a copy. Save a snapshot now: open a node’s terminal and type etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu.',
   },
 
   story: {

@@ -4,20 +4,23 @@ import { computed } from 'vue';
 import { isDataGone, isLosingData } from '../../../connection/running';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
+import type { NodeView } from '../../../members/nodes';
 import { isVoter } from '../../../members/role';
 import UiBanner from '../../../ui/UiBanner.vue';
 import { useNodes } from './use-nodes';
 
-/** Says that nodes run on deleted data, while a snapshot can still save it. */
+/** Says that nodes run on deleted data, and how to keep that data. */
 const { nodes } = useNodes();
 const losing = computed(() =>
   nodes.value.filter(({ node }) => isLosingData(node.state)).map(({ name }) => name),
 );
-/** A replacement first removes its member, which takes a quorum of the others. */
-const canReplace = computed(() => {
+const remedy = computed(() => {
+  const isIntact = ({ node }: NodeView) =>
+    !node.isRemoved && !isLosingData(node.state) && !isDataGone(node.state);
   const voters = nodes.value.filter(isVoter);
-  const intact = voters.filter(({ node }) => !isLosingData(node.state) && !isDataGone(node.state));
-  return intact.length >= quorumOf(voters.length - 1);
+  // A replacement first removes its member, which takes a quorum of the others.
+  if (voters.filter(isIntact).length >= quorumOf(voters.length - 1)) return 'replace';
+  return nodes.value.some(isIntact) ? 'recover' : 'save';
 });
 </script>
 
@@ -27,6 +30,6 @@ const canReplace = computed(() => {
     class="m-3 mb-0 shrink-0"
     tone="danger"
     :title="t('local.losingData.title', { nodes: formatList(losing) })"
-    :text="t(canReplace ? 'local.losingData.replace' : 'local.losingData.save')"
+    :text="t(`local.losingData.${remedy}`)"
   />
 </template>

@@ -28,7 +28,7 @@ export default {
   },
   'data-gone': {
     what: 'Its data folder, or a part of it, was deleted or replaced while it was running. Its data may be lost when it ends.',
-    next: 'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Replace…” in its menu. If the other nodes cannot form a quorum, choose “Restore a snapshot…” in the cluster’s menu instead.',
+    next: 'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Replace…” in its menu. If the other nodes cannot form a quorum, recover from one of them or restore the snapshot instead.',
     nextAlone:
       'If you need its data, save a snapshot before it ends: etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu: once the node has ended, it may not start again without one.',
   },
