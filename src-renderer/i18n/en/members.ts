@@ -49,6 +49,8 @@ export default {
     corrupt: 'The members disagree about the data (alarm CORRUPT, raised for {members})',
     corruptText:
       'The cluster refuses requests, and no lease can end. If the leader’s data is wrong, etcd may name a healthy member, so compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
+    corruptOneVoter:
+      'The cluster refuses requests. It has only one voting member, so there is no majority to compare with.',
     corruptUnnamed: 'The members disagree about the data (alarm CORRUPT)',
     corruptUnnamedText:
       'The cluster refuses requests, and etcd does not say whose data is wrong. Compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
@@ -62,10 +64,16 @@ export default {
         remote:
           'Remove it, delete its data folder, and add it again. Then compare again. | Remove all of them first, and add them again with empty data folders. Then compare again.',
       },
-      noMajority:
-        'No majority is known to have the same data ({groups}). Compare again when all voting members answer, or restore a snapshot that you trust.',
-      someAgree:
-        'Only {members} could be asked. Compare again when the other voting members answer at endpoints of this connection. | {members} have the same data, but the other voting members could not be asked. Compare again when they answer at endpoints of this connection.',
+      noMajority: 'No majority is known to have the same data ({groups}).',
+      someAgree: 'Only {members} could be compared. | {members} have the same data.',
+      again:
+        'The other voting members are behind or could not be asked. Compare again when they answer and have caught up.',
+      choose: {
+        local:
+          'Quorate cannot tell whose data is right. Restore a snapshot, or stop the cluster and choose “Recover from one node…” with the node that you trust. Then disarm the alarm.',
+        remote:
+          'Quorate cannot tell whose data is right. Keep all data folders. Restore a snapshot, or rebuild the cluster from the member that you trust.',
+      },
       allAgree:
         'All voting members have the same data now. Learners cannot be compared, so replace any that you doubt. Then disarm the alarm.',
     },

@@ -207,9 +207,9 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
 
 test.each([
   [[9, 1, 1], 'The data of n1 differs from that of the majority (n2, n3). Choose “Replace…”'],
-  [[1, 2, 3], 'No majority is known to have the same data (n1 | n2 | n3)'],
-  [[1, 2], 'No majority is known to have the same data (n1 | n2)'],
-  [[1, 1], 'n1, n2 have the same data, but the other voting members could not be asked'],
+  [[1, 2, 3], '(n1 | n2 | n3). Quorate cannot tell whose data is right'],
+  [[1, 2], 'No majority is known to have the same data (n1 | n2). The other voting members'],
+  [[1, 1], 'n1, n2 have the same data. The other voting members'],
   [[1, 1, 1], 'All voting members have the same data now'],
 ])('whose data is wrong follows from the hashes %j, not from the alarm', async (hashes, verdict) => {
   const wrapper = show();
@@ -224,6 +224,26 @@ test.each([
   expect(wrapper.text()).toContain(verdict);
   await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2') } });
   expect(wrapper.text()).not.toContain(verdict);
+});
+
+test('a member that is only behind is not compared', async () => {
+  const wrapper = show();
+  const errors = [raised('CORRUPT')];
+  const counts = [{}, { revision: '1' }, { revision: '1', raftAppliedIndex: '1' }];
+  const rows = counts.map((each, at) => sampleRow(at, { status: sampleStatus(at, { errors, ...each }) }));
+  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
+  fakeEngine.members.hash.mockResolvedValue({ hash: 1 });
+  await wrapper.get('button').trigger('click');
+  await flushPromises();
+  expect(wrapper.text()).toContain('n1, n2 have the same data. The other voting members are behind');
+});
+
+test('one voter and its learner are told to choose whom to trust', async () => {
+  const wrapper = show();
+  const list = sampleList('n1', 'n2').map((member, at) => ({ ...member, isLearner: at === 1 }));
+  await wrapper.setProps({ state: { ...stateWith(raised('CORRUPT')), list } });
+  expect(wrapper.text()).toContain('“Recover from one node…”');
+  expect(wrapper.text()).not.toContain('hashkv');
 });
 
 test('a long name does not fill the banner', async () => {

@@ -4,6 +4,7 @@ import { type MembersState, NO_MEMBER, votersOf } from '@shared/contract/members
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { useConnection } from '../../../connection/current';
+import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf, namesOf } from '../../../members/alarms';
 import { bytesText } from '../../../members/figures';
@@ -14,7 +15,7 @@ import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatBytes, formatQuota, formatUsed } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
-import { verdictOf } from './hashes';
+import { upToDate, verdictOf } from './hashes';
 import { useTakenSteps } from './taken-steps';
 
 /** The alarms of a cluster: which members raised them, what to do in which order, and what of that is done already. */
@@ -61,6 +62,13 @@ const corruptWords = computed(() => {
     return { title: t('members.alarm.corruptUnnamed'), text: t('members.alarm.corruptUnnamedText') };
   if (!hasLeft.value && state?.list?.length === 1)
     return { title: t('members.alarm.corruptAlone', named), text: t('members.alarm.corruptAloneText') };
+  if (!hasLeft.value && votersOf(state)?.length === 1) {
+    const choose = t(`members.alarm.hashes.choose.${kindOfConnection.value}`);
+    return {
+      title: t('members.alarm.corrupt', named),
+      text: inTurn([t('members.alarm.corruptOneVoter'), choose]),
+    };
+  }
   return {
     title: t('members.alarm.corrupt', named),
     text: t(hasLeft.value ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText'),
@@ -120,7 +128,7 @@ const verdict = ref<string | null>(null);
 watch(compared, () => (verdict.value = null));
 function compare(): void {
   const [about, count] = [compared.value, votersOf(state)?.length ?? 0];
-  const asked = new Map(voters.value.map((each) => [each.memberId, each]));
+  const asked = new Map(upToDate(voters.value).map((each) => [each.memberId, each]));
   verdict.value = null;
   step('compare', async (to) => {
     const hashes = await Promise.all(

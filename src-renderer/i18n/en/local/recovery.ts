@@ -31,7 +31,7 @@ export default {
     damaged: 'data damaged',
     corrupt: 'named by the CORRUPT alarm',
     disputed:
-      'The nodes disagree about the data, and the alarm may name a healthy one. If you can, start them and choose “Compare data” first.',
+      'The nodes disagree about the data, and the alarm may name a healthy one. Choose one that you trust. While the nodes run, “Compare data” shows which of them agree.',
     quorumBack: 'The cluster has a quorum again',
     quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',
