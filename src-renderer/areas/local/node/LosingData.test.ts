@@ -16,7 +16,11 @@ const losing: NodeState = { kind: 'unhealthy', pid: 1, since: '', reason, failur
 it.each<[string, NodeState[], RegExp]>([
   ['no node', [up, up, up], /^$/],
   ['one of three', [up, losing, up], /of n2 was deleted.*“Replace…”/],
-  ['two of three', [losing, losing, up], /of n1, n2 was deleted.*“Recover from one node…”/],
+  [
+    'two of three',
+    [losing, losing, up],
+    /of n1, n2 was deleted.*save a snapshot first.*“Recover from one node…”/,
+  ],
   ['the only node', [losing], /Save a snapshot now/],
 ])('the notice about deleted data gives advice that works for %s', (_, states, text) => {
   nodes.value = viewNodes(sampleCluster(states), null);
