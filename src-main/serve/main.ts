@@ -55,8 +55,8 @@ const INTERRUPTED = 130;
 const ECHO_MS = 500;
 
 /**
- * The first of these signals ends cleanly, and `stopping` says so. Only a later Ctrl+C ends at once, because that leaves
- * the nodes running. SIGHUP comes when the terminal is closed.
+ * The first of these signals ends cleanly, and `stopping` says so. Ending at once leaves the nodes running, so only
+ * a later Ctrl+C does that. SIGHUP comes when the terminal is closed.
  */
 function endOnSignals(store: DisposableStore, stopping: () => void): void {
   let endingSince: number | null = null;

@@ -10,7 +10,7 @@ export function isDataGone(state: NodeState): boolean {
   return 'isDataGone' in state && state.isDataGone === true;
 }
 
-/** Whether the node still runs on a data folder that was deleted. etcd then ends at its next look at that folder. */
+/** Whether the node still runs on a data folder that was deleted. etcd exits the next time it reads that folder. */
 export function isLosingData(state: NodeState): boolean {
   return state.kind === 'unhealthy' && state.reason.trouble === 'data-gone';
 }

@@ -50,7 +50,7 @@ function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | 
     return row.hidden?.alarm ? { trouble: `alarm-${row.hidden.alarm}`, detail: '' } : null;
   }
   if (!row?.status || row.failure) {
-    // Until there is a leader, a new member accepts connections but answers nothing. One that refuses them is not that far yet.
+    // Until there is a leader, a new member accepts connections but answers nothing. If it refuses them, it is still starting.
     const isRefused =
       row?.failure?.code === 'ENDPOINT_UNREACHABLE' && row.failure.data.reason.kind === 'refused';
     const trouble = lacksLeader && !isRefused ? 'no-leader' : 'no-answer';

@@ -58,7 +58,7 @@ export function accountOf(state: NodeState, size: number, joins: 'now' | 'later'
         key: `local.detail.what.exited.${how}`,
         named: { at: formatClock(at), code: String(code) },
       };
-      // etcd's last words about a deleted folder explain nothing.
+      // The missing data explains more than an unknown error does.
       return reason && !(state.isDataGone && reason.trouble === 'other')
         ? { ...plain, what: told, trouble: troubleOf(reason, size), tail }
         : { ...plain, what: told, next: state.isDataGone ? withoutData : next('exited'), tail };
