@@ -74,7 +74,7 @@ describe('the leader', () => {
     expect(leaderOf([before, follower], noNames, notLost)?.memberId).toBe('b');
   });
 
-  it('is never whom a learner names, since a learner never misses its leader', () => {
+  it('is not taken from a learner, which never notices that its leader is gone', () => {
     const learner = answeredRow({ memberId: 'd', isLearner: true });
     expect(leaderOf([learner], noNames, notLost)).toBeNull();
     const state = { rows: [learner], leader: null, clusters: null, list: null, isProxied: false };

@@ -125,7 +125,7 @@ it('a signal says at once, and once, which clusters stop and which keep running'
   await again.local.remove({ cluster, typedName: 'stays' });
 });
 
-it('a second signal does not cut the stop of a cluster short', async () => {
+it('a second signal does not interrupt the shutdown', async () => {
   const running = host();
   const client = await clientOver(pageSocket(await session(await running.address())));
   await client.local.create({

@@ -35,7 +35,7 @@ describe('the reason why a process ended', () => {
     expect(reasonOf([line]).trouble).toBe('other');
   });
 
-  it('is the version when etcd 3.6 finds v2 keys', () => {
+  it('is a version mismatch when etcd 3.6 finds v2 keys', () => {
     const detail = 'detected disallowed v2 WAL for stage --v2-deprecation=write-only';
     expect(reasonOf([`{"level":"panic","msg":"${detail}"}`])).toEqual({
       trouble: 'version-mismatch',

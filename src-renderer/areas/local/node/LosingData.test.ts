@@ -17,12 +17,12 @@ it.each<[string, NodeState[], RegExp]>([
   ['no node', [up, up, up], /^$/],
   ['one of three', [up, losing, up], /of n2 was deleted.*“Replace…”/],
   [
-    'two of three',
+    'a majority',
     [losing, losing, up],
     /of n1, n2 was deleted.*save a snapshot first.*“Recover from one node…”/,
   ],
   ['the only node', [losing], /Save a snapshot now/],
-])('the notice about deleted data gives advice that works for %s', (_, states, text) => {
+])('the notice says what to do when %s has lost its data', (_, states, text) => {
   nodes.value = viewNodes(sampleCluster(states), null);
   expect(mount(LosingData).text()).toMatch(text);
 });

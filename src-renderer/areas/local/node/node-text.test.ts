@@ -63,7 +63,7 @@ describe('the account of a node', () => {
     expect(accountOf(killed, 3).tail).toEqual([]);
   });
 
-  it('says how to get deleted data back after etcd has ended over it', () => {
+  it('says how to restore a node that exited because its data was deleted', () => {
     const other = { trouble: 'other', detail: 'failed to purge snap file' } as const;
     const told = accountOf(
       { kind: 'exited', how: 'itself', code: 1, at, reason: other, tail: [], isDataGone: true },

@@ -211,7 +211,7 @@ test.each([
   [[1, 2], 'No majority is known to have the same data (n1 | n2). The other voting members'],
   [[1, 1], 'n1, n2 have the same data. The other voting members'],
   [[1, 1, 1], 'All voting members have the same data now'],
-])('whose data is wrong follows from the hashes %j, not from the alarm', async (hashes, verdict) => {
+])('the hashes %j decide the verdict, not the alarm', async (hashes, verdict) => {
   const wrapper = show();
   const rows = stateWith(raised('CORRUPT')).rows.slice(0, hashes.length);
   await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
