@@ -89,6 +89,7 @@ export class Contents {
       work: async ({ signal, step, progress }) => {
         step('copying', {});
         progress({ done: 0, total: null, unit: 'keys' });
+        for (const { held } of new Set([source, target])) await held.holdJob('duplicateFolder', signal);
         const countOf = (prefix: Uint8Array, at = 0n) =>
           namingPermitted(source, { key: prefix, rangeEnd: prefixEnd(prefix) }, () =>
             countPrefix(source, { prefix, within: parts }, { signal, at }),

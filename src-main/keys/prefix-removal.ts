@@ -135,6 +135,7 @@ export async function removeInBatches(
     }
   }
 
+  await client.held.holdJob('removePrefix', signal);
   await checkCount(client, folder, confirmed, signal);
   for (const keys of rangesOf(folder)) await removeWithin(keys, BATCH);
   const { count: left } = await countPrefix(client, folder, { signal });

@@ -88,6 +88,10 @@ export class FakeLeases implements LeaseSource {
     return this.otherHistories.add(listener);
   }
 
+  holdJob() {
+    return Promise.resolve();
+  }
+
   present() {
     return { clusterId: 1n };
   }

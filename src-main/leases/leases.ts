@@ -228,7 +228,11 @@ export class Leases implements Disposable {
       kind: 'revokeLeases',
       about: {},
       connection,
-      work: (report) => revokeAll(marked.ids, (id) => revoke(id, report.signal), report),
+      work: async (report) => {
+        report.progress({ done: 0, total: marked.ids.length, unit: 'leases' });
+        await leases.source.holdJob(report.signal);
+        return revokeAll(marked.ids, (id) => revoke(id, report.signal), report);
+      },
     }).id;
   }
 

@@ -30,6 +30,8 @@ export interface LeaseSource {
   keepAlive(id: bigint, signal?: AbortSignal, meant?: Meant): Promise<number>;
   /** OTHER_CLUSTER when another cluster or history answers than the one that is meant. */
   revoke(id: bigint, signal?: AbortSignal, meant?: Meant): Promise<void>;
+  /** See `HeldWrites.holdJob`. */
+  holdJob(signal: AbortSignal): Promise<void>;
   /** See `Lineage.present`. */
   present(): Meant;
   /** Calls `listener` when `present` has become another cluster or history. */
@@ -52,6 +54,7 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
     grant: (lease, unsent) => grantLease(client(), lease, { unsent }),
     keepAlive: (id, signal, meant) => keepAliveOnce(client(), id, { ...meant, ...(signal && { signal }) }),
     revoke: (id, unsent, meant) => revokeLease(client(), id, { unsent, ...meant }),
+    holdJob: (signal) => client().held.holdJob('revokeLeases', signal),
     present: () => client().lineage.present,
     onOtherHistory: (listener) => client().lineage.onWentBack(listener),
     onReconnect: (listener) => client().onReconnect(listener),

@@ -251,4 +251,58 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     const { current } = await one.keys.get({ connection, key, revision: null });
     expect(current).toMatchObject({ value: text('newest'), version: '2' });
   });
+
+  describe('that a job works on', () => {
+    /** Holds a save in a new folder. Returns it, and the folder's count from before it. */
+    async function heldSave(folder: string) {
+      await put(one, text(`${folder}a`), 'old', { kind: 'none' });
+      const confirmed = await one.keys.countPrefix({ connection, prefix: text(folder) });
+      leaderLost = true;
+      const saved = put(one, text(`${folder}b`), 'new', { kind: 'none' });
+      await until('the save waits', () => etcd.held.state.value.length === 1);
+      return { saved, confirmed };
+    }
+    const untilJobWaits = () => until('the job waits', () => etcd.held.state.value.length === 2);
+    async function endOf({ job }: { job: string }) {
+      const state = latest<JobsState>(await one.jobs.watch({}, { signal }));
+      return until('the job ends', () => {
+        const status = state.value?.jobs.find(({ id }) => id === job)?.status;
+        return status?.state !== 'running' && status;
+      });
+    }
+    const copy = (from: string, to: string) =>
+      one.keys.contents.duplicate({
+        from: { connection, path: text(from) },
+        to: { connection, path: text(to) },
+      });
+
+    it('are copied only after an earlier save has gone out', async () => {
+      const { saved } = await heldSave('original/');
+      const job = await copy('original/', 'copy/');
+      await untilJobWaits();
+      leaderLost = false;
+      await saved;
+      expect(await endOf(job)).toMatchObject({ result: { copied: 2 } });
+    });
+
+    it('are deleted only after an earlier save has gone out', async () => {
+      const { saved, confirmed } = await heldSave('doomed/');
+      const folder = { connection, prefix: text('doomed/') };
+      leaderLost = false;
+      const job = await one.keys.removePrefixInBatches({ ...folder, confirmed, scope: 'all' });
+      await saved;
+      expect(await endOf(job)).toMatchObject({ result: { deleted: 2, count: 0 } });
+    });
+
+    it('stay as they are when the user cancels all waiting changes', async () => {
+      const { saved } = await heldSave('kept/');
+      const job = await copy('kept/', 'never/');
+      await untilJobWaits();
+      etcd.held.cancel();
+      leaderLost = false;
+      await expect(saved).rejects.toMatchObject({ code: 'NOT_SENT' });
+      expect(await endOf(job)).toMatchObject({ trouble: { failure: { code: 'NOT_SENT' } } });
+      expect(await one.keys.countPrefix({ connection, prefix: text('never/') })).toMatchObject({ count: 0 });
+    });
+  });
 });

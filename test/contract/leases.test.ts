@@ -3,9 +3,10 @@ import type { LeaseRow, LeasesQuery, LeasesStatus, LeaseState } from '@shared/co
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { toText } from '../../src-shared/bytes';
 import { silentLog } from '../../src-main/base/log';
+import { noteCall } from '../../src-main/base/senders';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
 import { EtcdClient } from '../../src-main/etcd/links/client';
-import { put } from '../../src-main/etcd/calls/kv';
+import { put, range } from '../../src-main/etcd/calls/kv';
 import { Jobs } from '../../src-main/jobs/jobs';
 import { Leases } from '../../src-main/leases/leases';
 import { leaseSource } from '../../src-main/leases/source';
@@ -42,12 +43,13 @@ describe.each(transports)('leases over %s', (_name, serve) => {
   let served: Served;
   let one: Client;
   let two: Client;
+  let leaderLost = false;
   const abort = new AbortController();
   const { signal } = abort;
 
   beforeAll(async () => {
     cluster = await startCluster({ size: 1 });
-    etcd = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
+    etcd = new EtcdClient({ endpoints: cluster.endpoints, leaderLost: () => leaderLost, log: silentLog });
     leases = new Leases({
       jobs: new Jobs({ log: silentLog }),
       source: () => leaseSource(() => etcd),
@@ -154,5 +156,24 @@ describe.each(transports)('leases over %s', (_name, serve) => {
     expect(await refusal(one.leases.keepAlive({ connection, id: 'dead' }))).toMatchObject({
       code: 'LEASE_NOT_FOUND',
     });
+  });
+
+  it('that are listed are revoked only after an earlier change has detached its key', async () => {
+    const [list, key] = ['list-to-revoke', text('detached')];
+    await one.leases.grant({ connection, ttl: 600, id: 'fa11' });
+    await put(etcd, { key, value: text('kept'), lease: 0xfa11n });
+    const rows = await openList(one, list, { search: 'fa11' });
+    await until('it is listed', async () => (await rows()).length === 1);
+    leases.mark(list);
+    leaderLost = true;
+    const call = new AbortController().signal;
+    const detached = put(etcd, { key, ignoreValue: true }, { signal: call });
+    noteCall(call, { sender: 'window', ended: Promise.allSettled([detached]) });
+    await until('the change waits', () => etcd.held.state.value.length === 1);
+    leaderLost = false;
+    leases.revokeMarked(list);
+    await detached;
+    await until('it is revoked', async () => (await rows()).length === 0);
+    expect((await range(etcd, { key })).kvs).toMatchObject([{ value: text('kept'), lease: 0n }]);
   });
 });

@@ -69,6 +69,18 @@ export class HeldWrites {
     }
   }
 
+  /**
+   * Holds a job until the writes that windows made before it have ended. Later writes do not wait for the job, which may take
+   * minutes. Fails as `hold` does.
+   */
+  async holdJob(action: string, signal: AbortSignal): Promise<void> {
+    if (this.#queue.size === 0) return;
+    const [call, earlier] = [Symbol(), Promise.all([...this.#queue].map(({ ended }) => ended))];
+    await this.hold(call, action, [signal], (held) => orCancelled(earlier, held, action)).finally(() =>
+      this.forget(call),
+    );
+  }
+
   forget(call: symbol): void {
     this.#calls.delete(call);
   }
