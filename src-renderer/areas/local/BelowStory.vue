@@ -28,6 +28,10 @@ const ways = computed(() => {
     (item) => item.kind === 'item',
   );
 });
+const lacksData = computed(() => {
+  const intact = nodes.value.filter((view) => isVoter(view) && !isDataGone(view.node.state));
+  return intact.length < nodes.value.filter(isVoter).length && intact.length < quorum.value.needed;
+});
 </script>
 
 <template>
@@ -37,7 +41,7 @@ const ways = computed(() => {
     class="flex shrink-0 flex-wrap items-center gap-2 px-3 pb-2 text-ink-muted"
     :aria-label="t('local.recovery.lost.label')"
   >
-    <span>{{ t('local.recovery.lost.text') }}</span>
+    <span>{{ t(lacksData ? 'local.recovery.lost.lacksData' : 'local.recovery.lost.text') }}</span>
     <UiButton
       v-for="way in ways"
       :key="way.id"

@@ -224,6 +224,15 @@ it.each([
   },
 );
 
+it('nodes that are known to have no data are not suggested for a start', async () => {
+  const gone = { ...killed, isDataGone: true } as const;
+  await shown([gone, gone, killed]);
+  const below = mount(BelowStory);
+  expect(below.text()).toContain('Too few voting nodes still have their data');
+  expect(below.text()).not.toContain('start them again');
+  below.unmount();
+});
+
 it('a question about a node that another window removes does not come back for a new node of that name', async () => {
   const { id } = await shown([up, up, up]);
   useClusters().asking = { about: 'removeNode', cluster: id, node: 'n3' };

@@ -122,8 +122,8 @@ export default {
     next: 'First choose “Promote to voting member” in a learner’s menu. If {node} is lost for good, choose “Recover from one node…” in the cluster’s menu.',
   },
   QUORUM_NEEDS_NODE: {
-    what: 'The cluster needs {node}: without it, only {left} of the {needed} voting members needed for a quorum would be up.',
-    next: 'First start or resume the nodes that are down, and heal the links. Or remove one of those nodes instead.',
+    what: 'The cluster needs {node}: without it, only {left} of the {needed} voting members needed for a quorum would be healthy.',
+    next: 'First start or resume the nodes that are down, and heal the links. Or remove one of those nodes instead. If their data was deleted, choose “Recover from one node…”.',
   },
   NODE_PORT_TAKEN: {
     what: 'Port {port} of node {node} is in use by another program.',

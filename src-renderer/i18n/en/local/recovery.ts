@@ -11,6 +11,7 @@ export default {
   lost: {
     label: 'Ways back',
     text: 'If the nodes still have their latest data, start them again. If not:',
+    lacksData: 'Too few voting nodes still have their data. To bring the cluster back:',
   },
 
   inPart: 'The data is back, but nodes are missing',
