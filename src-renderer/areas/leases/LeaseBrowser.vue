@@ -6,6 +6,7 @@ import type { LeaseRow } from '@shared/contract/leases';
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import StoppedCluster from '../../members/StoppedCluster.vue';
 import { useLostQuorum } from '../../members/lost-quorum';
+import { useLastingFailure } from '../../members/lasting-failure';
 import { useStoppedCluster } from '../../members/stopped';
 import { recogniseStore } from '../../connection/store-kind';
 import { t } from '../../i18n/text';
@@ -83,12 +84,13 @@ const refused = computed(() => {
   if (phase.value?.kind === 'failing') return phase.value.failure;
   return phase.value?.kind === 'loading' ? lostQuorum.value : null;
 });
+const lasting = useLastingFailure(() => (stale.value ? null : refused.value));
 /** Leaves out temporary trouble: the toolbar reports that as long as there are rows to show. */
 const trouble = computed(() => {
   if (refused.value === null) return null;
   const { code } = refused.value;
   const lasts = isAccessDenied(code) || code === 'TOO_OLD_FOR';
-  return lasts || length.value === 0 ? refused.value : null;
+  return lasts || length.value === 0 ? refused.value : lasting.value;
 });
 const isEmpty = computed(() => {
   if (length.value > 0 || version.value === 0 || leases.state?.phase.kind !== 'live') return false;

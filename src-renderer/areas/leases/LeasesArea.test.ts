@@ -173,13 +173,16 @@ describe('the list', () => {
     members.value = null;
   });
 
-  it('says when no member could be asked, and keeps counting down', () => {
+  it('says when no member could be asked, and keeps counting down', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
     const phase = { kind: 'failing', since: '2026-11-23T10:00:00.000Z', failure } as const;
     status.value = { ...noNews, phase, count: 2, keepAlives: [] };
     const view = area();
     expect(view.find('[role=toolbar]').text()).toContain('not up to date');
     expect(view.get('[role=toolbar] [role=img]').attributes('aria-label')).toContain('leases may have ended');
+    await vi.advanceTimersByTimeAsync(6000);
+    expect(view.text()).toContain('knows of no leader');
     expect(optionTexts(view)).toHaveLength(2);
   });
 

@@ -1,6 +1,6 @@
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia } from 'pinia';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
@@ -24,4 +24,18 @@ it('counts no rows before the engine has told how many there are', async () => {
   known.value = true;
   await flushPromises();
   expect(log.text()).toContain('0 rows');
+});
+
+it('says why a watch is interrupted once that lasts longer than a failover', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
+  const info = watchOf('a', { phase: { kind: 'resuming', since: '2026-11-23T10:00:00.000Z', failure } });
+  const log = mount(WatchLog, { props: { info }, global: { plugins: [createPinia()] } });
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(log.text()).not.toContain('knows of no leader');
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(log.text()).toContain('knows of no leader');
+  await log.setProps({ info: watchOf('a') });
+  expect(log.text()).not.toContain('knows of no leader');
 });

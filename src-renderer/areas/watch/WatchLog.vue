@@ -15,6 +15,7 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import ListView from '../../lists/ListView.vue';
+import { useLastingFailure } from '../../members/lasting-failure';
 import AlertsPane from './alerts/AlertsPane.vue';
 import { eventCell, useEventColumns } from './columns';
 import { useEventActions } from './event-actions';
@@ -47,6 +48,9 @@ const list = useList<WatchQuery, WatchRow>(
   () => watches.follows(info.id),
 );
 const { length, version, stale, error } = list;
+const interruption = useLastingFailure(() =>
+  info.phase.kind === 'resuming' && !stale.value ? info.phase.failure : null,
+);
 
 const active = ref<number | null>(null);
 /** Number of the change whose details are open; it stays while the log moves on. */
@@ -131,6 +135,7 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
       {{ t(`watch.blind.${blind}`) }}
     </p>
     <div v-if="error !== null" class="p-3"><UiFailure :error="error" /></div>
+    <div v-else-if="interruption" class="p-3"><UiFailure tone="warn" :error="interruption" /></div>
     <div class="flex min-h-0 flex-1">
       <div class="flex min-w-0 flex-1 flex-col">
         <div

@@ -2,7 +2,7 @@ import type { NodeState } from '@shared/contract/local';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { effectScope, shallowRef } from 'vue';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { registerCommands } from '../../../actions/commands';
 import type { useRemotes } from '../../../connection/remotes';
 import type { StorePart } from '../../../connection/store-part.fixture';
@@ -101,6 +101,18 @@ it('is not live while no member answers, even before its watch has noticed', asy
   members.value = sampleMembers([0, 1, 2].map((index) => sampleRow(index, unreachable)));
   await flushPromises();
   expect(footer.props('stopped')).toBe(true);
+});
+
+it('says why the tree is not live once that lasts longer than a failover', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const wrapper = show([up]);
+  const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
+  if (status.value) status.value = { ...status.value, phase: { kind: 'resuming', failure }, revision: '2' };
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(wrapper.text()).not.toContain('knows of no leader');
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(wrapper.text()).toContain('knows of no leader');
 });
 
 describe('a cluster without keys', () => {

@@ -5,6 +5,7 @@ import type { TreeRow } from '@shared/contract/keys';
 import { computed, onScopeDispose, useTemplateRef, watch } from 'vue';
 import { useLostQuorum } from '../../../members/lost-quorum';
 import { useMembers } from '../../../members/members';
+import { useLastingFailure } from '../../../members/lasting-failure';
 import { conditionOf } from '../../../members/remote-members';
 import { useStoppedCluster } from '../../../members/stopped';
 import StoppedCluster from '../../../members/StoppedCluster.vue';
@@ -63,6 +64,10 @@ const broken = computed(() => {
   return error.value ?? tree.error.value ?? (isUnread ? lostQuorum.value : null);
 });
 const stopped = useStoppedCluster();
+const interruption = useLastingFailure(() => {
+  const phase = status.value?.phase;
+  return phase?.kind === 'resuming' && !stale.value ? phase.failure : null;
+});
 const members = useMembers();
 /** No member answers, and the watch has not noticed that yet. */
 const isSilent = computed(() => {
@@ -176,6 +181,7 @@ defineExpose({
         </template>
       </UiFailure>
     </div>
+    <div v-else-if="interruption" class="shrink-0 p-2"><UiFailure tone="warn" :error="interruption" /></div>
     <div class="min-h-0 flex-1">
       <UiEmpty
         v-if="empty === 'noKeys'"
