@@ -1,3 +1,6 @@
+/** The latest time that a log or a recording may have: the year 2100. Microseconds since 1970. */
+export const LATEST = 4.1e15;
+
 let last = { text: '', iso: '', ms: NaN };
 
 /**

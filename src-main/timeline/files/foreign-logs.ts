@@ -1,6 +1,6 @@
 import { LONGEST_NAME } from '@shared/contract/moments';
 import { MOST_LANES } from '@shared/contract/timeline';
-import { microsOf } from '@shared/micros';
+import { LATEST, microsOf } from '@shared/micros';
 import { Failure } from '../../base/failure';
 import { fieldOf, type LogRecord } from '../../logs/record';
 import { memberIdIn, STARTING } from '../../raft/log-reader';
@@ -13,8 +13,6 @@ const MOST_LINES = 300_000;
 const MOST_FIELDS = 10 * MOST_LINES;
 /** Lines of other programs, at most. They are not kept, but each can take 10 µs. */
 const MOST_UNREAD = 1_000_000;
-/** The year 2100. Microseconds since 1970. */
-const LATEST = 4.1e15;
 
 /** The lines of one file with one prefix. */
 interface Stream {

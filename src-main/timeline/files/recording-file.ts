@@ -1,6 +1,7 @@
 import { rename, rm } from 'node:fs/promises';
 import { type ClientNews, clientSample, type Moment, moment, period } from '@shared/contract/moments';
 import { type LogLine, logLine, type RecordingHead, recordingHead } from '@shared/contract/timeline';
+import { LATEST } from '@shared/micros';
 import { parseJson } from '@shared/values/json';
 import * as v from 'valibot';
 import { Failure } from '../../base/failure';
@@ -110,6 +111,7 @@ export async function parseRecording(chunks: Chunks, path: string, signal?: Abor
     const alike: (typeof each)[] = items[kind];
     const last = alike.at(-1);
     if (last && 'at' in last && 'at' in each && each.at < last.at) throw new RangeError('order');
+    if (('at' in each ? each.at : Math.max(each.from, each.to)) > LATEST) throw new RangeError('time');
     if (alike.push(each) > MOST_ITEMS[kind]) throw new RangeError('count');
   };
   const refuseLong = () => {
@@ -136,7 +138,7 @@ function headOf(text: string, path: string): RecordingHead {
   const head = format.parse(text);
   if (head.kind === 'newer')
     throw new Failure('FILE_NEWER', { path, version: head.version, known: head.known });
-  if (head.kind === 'damaged' || head.content.to < head.content.from)
+  if (head.kind === 'damaged' || head.content.to < head.content.from || head.content.to > LATEST)
     throw new Failure('RECORDING_DAMAGED', { path, line: 1 });
   return head.content;
 }
