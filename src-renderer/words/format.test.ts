@@ -48,6 +48,8 @@ describe('figures', () => {
     [1340, '1.34 s'],
     [12_345, '12.3 s'],
     [125_400, '2 min 5 s'],
+    [3_599_900, '1 h 0 min'],
+    [180_300_000, '50 h 5 min'],
   ])('%d ms are shown as %s', (ms, text) => {
     expect(formatMs(ms)).toBe(text);
   });

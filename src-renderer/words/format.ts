@@ -16,6 +16,7 @@ const upTo = {
 };
 
 const short = new Intl.NumberFormat(locale, { notation: 'compact' });
+const days = new Intl.DateTimeFormat(locale, { month: 'short', day: 'numeric' });
 
 const SI = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 
@@ -64,13 +65,15 @@ export function formatShort(value: bigint): string {
   return (value < 10_000n ? figures : short).format(value);
 }
 
-/** A duration with at most three figures: `0.4 ms`, `12 ms`, `1.34 s`, `2 min 5 s`. */
+/** A duration with at most three figures: `0.4 ms`, `12 ms`, `1.34 s`, `2 min 5 s`, `3 h 20 min`. */
 export function formatMs(ms: number): string {
   if (ms < 10) return `${figure(ms, 1)} ms`;
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${figure(ms / 1000, ms < 10_000 ? 2 : 1)} s`;
   const seconds = Math.round(ms / 1000);
-  return `${formatNumber(Math.floor(seconds / 60))} min ${seconds % 60} s`;
+  if (seconds < 3600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+  const minutes = Math.round(seconds / 60);
+  return `${formatNumber(Math.floor(minutes / 60))} h ${minutes % 60} min`;
 }
 
 /** The same of microseconds, which it tells as they are below a millisecond: a vote takes less. */
@@ -89,6 +92,11 @@ export function formatClock(iso: string, tenths = false): string {
   const two = (value: number) => String(value).padStart(2, '0');
   const clock = `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
   return tenths ? `${clock}.${Math.floor(at.getMilliseconds() / 100)}` : clock;
+}
+
+/** Local date without its year, `Dec 24`. */
+export function formatDay(date: Date): string {
+  return days.format(date);
 }
 
 /** Local date and time of day, `Dec 24, 2026 15:11:16`. */

@@ -1,9 +1,10 @@
 <script setup lang="ts">
+import { isoOf } from '@shared/micros';
 import { computed, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import ListView from '../../lists/ListView.vue';
 import { copyAnnounced } from '../../words/announce';
-import { shortened } from '../../words/format';
+import { formatDateTime, shortened } from '../../words/format';
 import { momentCell, useMomentColumns } from './columns';
 import type { TimelineState } from './use-timeline';
 
@@ -41,6 +42,7 @@ const chosen = computed(() => (active.value === null ? undefined : list.peek(act
             v-for="column in wanted"
             :key="column"
             class="cell"
+            :title="column === 'time' ? formatDateTime(isoOf(row.at)) : undefined"
             :class="{
               'font-mono text-xs text-ink-faint': column === 'time' || column === 'line',
               'text-right text-xs text-ink-muted': column === 'after',

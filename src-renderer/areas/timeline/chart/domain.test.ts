@@ -40,7 +40,12 @@ describe('the marks of the axis', () => {
     ]);
     expect(marksOf({ from: start, to: start + 20 }, 4).map(({ text }) => text)[1]).toBe('14:03:07.000005');
     const day = { from: at('2026-12-21T00:00:00'), to: at('2026-12-21T23:59:00') };
-    expect(marksOf(day, 4).map(({ text }) => text)).toEqual(['00:00', '06:00', '12:00', '18:00']);
+    expect(marksOf(day, 4).map(({ text }) => text)).toEqual(['Dec 21', '06:00', '12:00', '18:00']);
+  });
+
+  it('name the days when several are shown', () => {
+    const days = { from: at('2026-12-21T09:00:00'), to: at('2026-12-24T09:00:00') };
+    expect(marksOf(days, 3).map(({ text }) => text)).toEqual(['Dec 22', 'Dec 23', 'Dec 24']);
   });
 
   it('are never more than there is room for', () => {

@@ -1,3 +1,5 @@
+import { formatDay } from '../../../words/format';
+
 /** The part of time that a picture shows, in microseconds since 1970. */
 export interface Domain {
   readonly from: number;
@@ -57,12 +59,12 @@ export function marksOf({ from, to }: Domain, most: number): readonly Mark[] {
   });
 }
 
-/** Local time of day, with as many digits as tell two marks apart. */
+/** Local time of day, with as many digits as tell two marks apart. From minutes on, midnight shows its date. */
 function clock(at: number, step: number): string {
   const date = new Date(Math.floor(at / MS));
   const two = (value: number) => String(value).padStart(2, '0');
   const minutes = `${two(date.getHours())}:${two(date.getMinutes())}`;
-  if (step >= MINUTE) return minutes;
+  if (step >= MINUTE) return minutes === '00:00' ? formatDay(date) : minutes;
   const seconds = `${minutes}:${two(date.getSeconds())}`;
   if (step >= SECOND) return seconds;
   const micros = String(((at % SECOND) + SECOND) % SECOND).padStart(6, '0');
