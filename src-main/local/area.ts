@@ -70,6 +70,7 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     failDisk: os.failDisk.handler(({ input }) => damage(input, 'failDisk')),
     useCopy: os.useCopy.handler(({ input }) => damage(input, 'useCopy')),
     recoverFrom: os.recoverFrom.handler(({ input }) => clusters.recoverFrom(input.cluster, input.node)),
+    databases: os.databases.handler(({ input }) => clusters.databases(input.cluster)),
     lookAtSnapshot: os.lookAtSnapshot.handler(({ input }) =>
       clusters.lookAtSnapshot(input.cluster, input.file),
     ),

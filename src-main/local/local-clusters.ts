@@ -6,6 +6,7 @@ import type {
   ClusterTuning,
   CreateCluster,
   LinkedFolder,
+  NodeDatabase,
   SnapshotFile,
 } from '@shared/contract/local';
 import { errorText, Failure, isFailure } from '../base/failure';
@@ -31,6 +32,7 @@ import { portsOf } from './record/ports-of';
 import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
 import { checkTuning, refuseSharedPort } from './record/tuning';
+import { databasesOf } from './recovery/databases';
 import { Supervisor } from './cluster/supervisor';
 import { etcdUsers, withLocatedEtcd } from './cluster/own-etcd';
 import { correctedRecord } from './cluster/outdated-record';
@@ -312,6 +314,11 @@ export class LocalClusters implements Disposable {
   async restore(cluster: string, file: string, fingerprint?: string): Promise<void> {
     this.#refuseWhenClosing();
     await this.#cluster(cluster).recovery.fromSnapshot(withHome(file), fingerprint);
+  }
+
+  /** See `databasesOf`. Throws NOT_FOUND. */
+  databases(cluster: string): Promise<NodeDatabase[]> {
+    return databasesOf(this.#cluster(cluster).nodes);
   }
 
   /** Disturbs the links of a cluster; returns the ID of the fault. Throws NOT_FOUND, LINKS_DIRECT. */

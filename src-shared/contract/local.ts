@@ -310,6 +310,19 @@ export const snapshotFile = v.object({
 });
 export type SnapshotFile = v.InferOutput<typeof snapshotFile>;
 
+/** The database in a data folder of a node, which a cluster can be restored from. */
+const nodeDatabase = v.object({
+  node: v.string(),
+  /** `data`, or the name of a folder that a restore or a recovery has kept. */
+  folder: v.string(),
+  file: v.string(),
+  /** The last Raft entry that it has saved; null when it does not say. */
+  index: v.nullable(v.string()),
+  /** ISO 8601. */
+  writtenAt: v.string(),
+});
+export type NodeDatabase = v.InferOutput<typeof nodeDatabase>;
+
 const ofCluster = v.object({ cluster: v.string() });
 const firstPort = v.pipe(v.number(), v.integer(), v.minValue(1024), v.maxValue(65_534));
 const ofNode = v.object({ cluster: v.string(), node: v.string() });
@@ -404,6 +417,8 @@ export const local = {
    * and the others join it without theirs, which is kept in a folder beside it. Returns once they are members.
    */
   recoverFrom: procedure.input(ofNode).output(done),
+  /** The databases of stopped nodes, then the ones that restores have kept, newest first. */
+  databases: procedure.input(ofCluster).output(v.array(nodeDatabase)),
   /** Reads a snapshot file, or the database `member/snap/db` of a data folder that no etcd has open. */
   lookAtSnapshot: procedure.input(ofSnapshot).output(snapshotFile),
   /**

@@ -190,6 +190,22 @@ it('a single node that lost its quorum to a member that never started is recover
   expect(await etcdctl('get', 'before', '--print-value-only')).toContain('kept');
 });
 
+it('a stopped node is restored from its own database', async () => {
+  const { page, view } = await singleNode();
+  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', await view.endpoints());
+  await etcdctl('put', 'before', 'kept');
+  await view.act('Stop', 'n1');
+  await view.story.getByText('Their data is kept').waitFor();
+  await view.choose('Restore a snapshot…');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox', { name: 'Or a node’s database' }).click();
+  await page.getByRole('option', { name: 'n1/data' }).click();
+  await dialog.getByText('1 key at revision 2').waitFor();
+  await dialog.getByRole('button', { name: 'Replace all keys' }).click();
+  await dialog.waitFor({ state: 'detached', timeout: RECOVERS_WITHIN_MS });
+  expect(await etcdctl('get', 'before', '--print-value-only')).toContain('kept');
+});
+
 it('a stopped node whose data was deleted does not say that its data is kept', async () => {
   const { page, view } = await singleNode();
   await view.act('Stop', 'n1');

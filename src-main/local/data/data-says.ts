@@ -62,6 +62,15 @@ export function minorIn(file: string): string | null {
   }
 }
 
+/** The last Raft entry that a database has saved; null when it does not say, or cannot be read. */
+export function appliedIndexIn(file: string): bigint | null {
+  try {
+    return readBolt(file, 'meta', 'consistent_index')?.readBigUInt64BE(0) ?? null;
+  } catch {
+    return null;
+  }
+}
+
 /** Whether a database has authentication on; false when it cannot be read. Nobody may write to it meanwhile. */
 export function hasAuthIn(file: string): boolean {
   try {

@@ -18,6 +18,11 @@ export function asideOf({ dataFolder }: LocalNode, since: string): string {
   return `${dataFolder}-${since}`;
 }
 
+/** Whether a folder of that name is one that `putAside` or `keepUndone` makes. */
+export function isAside(name: string): boolean {
+  return /^data-\d{14}(-undone)?$/.test(name);
+}
+
 /** Moves the data of a node aside. For a node without data that is an empty folder, so that `takeBack` knows of it. */
 export async function putAside(node: LocalNode, since: string): Promise<void> {
   const { dataFolder } = node;

@@ -8,7 +8,7 @@ import { useClusterActions } from './cluster-actions';
 import FaultBar from './faults/FaultBar.vue';
 import { isApart } from './faults/words';
 import { useNodes } from './node/use-nodes';
-import { failsBySetup } from './obstacle';
+import { failsBySetup, obstacleOf } from './obstacle';
 import { isDownOnPurpose, tellStory } from './story';
 
 /** What lasts and has a way back: the faults of links, and a lost majority whose data may be gone. */
@@ -28,10 +28,9 @@ const ways = computed(() => {
     (item) => item.kind === 'item',
   );
 });
-const lacksData = computed(() => {
-  const intact = nodes.value.filter((view) => isVoter(view) && !isDataGone(view.node.state));
-  return intact.length < nodes.value.filter(isVoter).length && intact.length < quorum.value.needed;
-});
+const lacksData = computed(
+  () => cluster.value !== null && obstacleOf(cluster.value, nodes.value, quorum.value)?.kind === 'data',
+);
 </script>
 
 <template>

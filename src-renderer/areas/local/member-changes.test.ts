@@ -228,7 +228,7 @@ it('nodes that are known to have no data are not suggested for a start', async (
   const gone = { ...killed, isDataGone: true } as const;
   await shown([gone, gone, killed]);
   const below = mount(BelowStory);
-  expect(below.text()).toContain('Too few voting nodes still have their data');
+  expect(below.text()).toContain('Too few voting nodes have usable data');
   expect(below.text()).not.toContain('start them again');
   below.unmount();
 });

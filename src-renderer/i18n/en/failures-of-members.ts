@@ -79,7 +79,7 @@ export default {
   },
   NODE_DATA_GONE: {
     what: 'The data of node {node} is gone: {path} is missing or empty. Quorate does not start a node without its data, because it could fail or begin an empty cluster.',
-    next: 'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Restore a snapshot…” in the cluster’s menu. Without a snapshot all keys are lost: delete the cluster, or duplicate it to get the same settings without data.',
+    next: 'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Restore a snapshot…” in the cluster’s menu, which also offers any database that is left on disk. If you have neither, the keys are lost: delete the cluster, or duplicate it to get the same settings without data.',
     nextFew:
       'Put the data back (is its disk mounted?), then start the node again. Without it, too few members have data for a quorum. If it is lost for good, choose “Recover from one node…” in the cluster’s menu.',
     nextQuorum:
@@ -103,7 +103,7 @@ export default {
   },
   RECOVERY_UNDONE: {
     what: '{node} did not come up with this data. All nodes are stopped, and each has its old data back.',
-    next: 'The log of {node} says why. Try the data of another node or another snapshot, or start the cluster as it was.',
+    next: 'The log of {node} says why. Try the data of another node or another snapshot, or start the cluster as it was. If a write-ahead log is damaged, “Restore a snapshot…” can use that node’s database without it.',
   },
   RECOVERED_ALONE: {
     what: '{node} now runs the new cluster, but the other nodes cannot join it while authentication is on.',

@@ -270,7 +270,8 @@ export default {
       killed: 'Start it: it replays its log and catches up with the others.',
       crashed: 'Start it: it replays its log and catches up with the others.',
       dataGone: 'While the others have a quorum, “Replace…” in its menu brings it back.',
-      dataGoneAlone: 'If you have a snapshot, choose “Restore a snapshot…” in the cluster’s menu.',
+      dataGoneAlone:
+        'Choose “Restore a snapshot…” in the cluster’s menu. It also offers any database that is left on disk.',
       exited: 'Start it again. If it does not stay up, check the last lines of its log.',
       paused: 'Resume it: it follows the leader and catches up.',
     },
@@ -374,7 +375,8 @@ export default {
   stopped: {
     title: '{name} is stopped',
     text: 'Its data is kept. Start it to read and change what it holds.',
-    dataGone: 'The data of all its nodes is missing. If you have a snapshot, restore it under Cluster.',
+    dataGone:
+      'The data of all its nodes is missing. Under Cluster, restore a snapshot or a database that is left on disk.',
   },
 
   command: {

@@ -14,6 +14,7 @@ import { formatBytes, formatNumber, formatQuota } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
 import { asBefore } from './as-before';
+import DatabaseChoice from './DatabaseChoice.vue';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Begins a cluster anew with the data of a snapshot file, and tells first what is in it and what is lost. */
@@ -66,6 +67,10 @@ async function look(): Promise<void> {
   found.value = await valueOf(clusters.lookAtSnapshot(cluster.id, path));
   if (path !== file.value) found.value = null;
 }
+function choose(database: string): void {
+  file.value = database;
+  void look();
+}
 async function confirm(): Promise<void> {
   if (!found.value) return;
   await valueOf(clusters.restore(cluster.id, file.value, found.value.fingerprint));
@@ -96,6 +101,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
         :hint="t('local.recovery.snapshot.fileHint')"
         placeholder="/backups/snapshot.db"
       />
+      <DatabaseChoice v-if="!isDone" :cluster="cluster" :file="file" :is-busy="isBusy" @choose="choose" />
       <template v-if="words && !isDone">
         <p class="font-medium">{{ words.holds }}</p>
         <p v-if="words.needs">{{ words.needs }}</p>

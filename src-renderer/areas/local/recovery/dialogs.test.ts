@@ -184,6 +184,7 @@ it('keeps telling what a restore loses while it runs', async () => {
     hasAlarm: true,
     isDowngrading: false,
   });
+  fakeEngine.local.databases.mockResolvedValue([]);
   fakeEngine.local.restore.mockReturnValue(new Promise(() => undefined));
   const props = { open: true, cluster: sampleCluster([killed]), revision: '777' };
   const dialog = mount(RestoreSnapshot, { props, global: { stubs: { UiDialog } } });

@@ -11,7 +11,7 @@ export default {
   lost: {
     label: 'Ways back',
     text: 'If the nodes still have their latest data, start them again. If not:',
-    lacksData: 'Too few voting nodes still have their data. To bring the cluster back:',
+    lacksData: 'Too few voting nodes have usable data. To bring the cluster back:',
   },
 
   inPart: 'The data is back, but nodes are missing',
@@ -50,6 +50,13 @@ export default {
     lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its very last writes may be missing, too.',
     submit: 'Recover from {node}',
     notNeeded: 'Not needed: the cluster has a quorum',
+  },
+
+  database: {
+    label: 'Or a node’s database',
+    choose: 'Choose…',
+    hint: 'It works without the write-ahead log, but may lack the last writes. A folder with a date has the data from before a restore or recovery.',
+    index: '{at}, index {index}',
   },
 
   snapshot: {

@@ -12,7 +12,7 @@ export default {
     what: 'Its data folder is damaged: etcd cannot read it.',
     next: 'Choose “Replace…” in its menu: it joins again and copies the data from the others. If they cannot form a quorum, choose “Recover from one node…” in the cluster’s menu.',
     nextAlone:
-      'Move the folder away, and put a backup of it in its place. If you have a snapshot, choose “Restore a snapshot…” in the cluster’s menu instead. Without either, create a new cluster.',
+      'Choose “Restore a snapshot…” in the cluster’s menu. It also offers the node’s database, which may still be intact. Or move the folder away, and put a backup of it in its place.',
   },
   'data-refused': {
     what: 'The system does not let etcd use one of its files.',

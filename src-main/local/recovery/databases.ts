@@ -1,0 +1,37 @@
+import { readdir, stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import type { NodeDatabase } from '@shared/contract/local';
+import { appliedIndexIn, databaseOf } from '../data/data-says';
+import type { LocalNode } from '../node/node';
+import { isAside } from './aside';
+
+/** How many kept folders of each node are listed. */
+const MOST_KEPT = 10;
+
+/**
+ * The databases that no node has open: those of stopped nodes, then the kept ones, newest first. Among folders of one name, the one
+ * with the most entries comes first. Reads a few pages of each, and leaves out what it cannot find.
+ */
+export async function databasesOf(nodes: readonly LocalNode[]): Promise<NodeDatabase[]> {
+  const all = (await Promise.all(nodes.map(ofNode))).flat();
+  return all.sort(
+    (a, b) =>
+      Number(isAside(a.folder)) - Number(isAside(b.folder)) ||
+      b.folder.localeCompare(a.folder) ||
+      Number(b.index) - Number(a.index),
+  );
+}
+
+async function ofNode(node: LocalNode): Promise<NodeDatabase[]> {
+  const names = await readdir(node.folder).catch(() => []);
+  const kept = names.filter(isAside).sort().slice(-MOST_KEPT);
+  const found: NodeDatabase[] = [];
+  for (const folder of node.lives ? kept : [basename(node.dataFolder), ...kept]) {
+    const file = databaseOf(join(node.folder, folder));
+    const stats = await stat(file).catch(() => null);
+    if (!stats?.isFile()) continue;
+    const index = appliedIndexIn(file)?.toString() ?? null;
+    found.push({ node: node.name, folder, file, index, writtenAt: stats.mtime.toISOString() });
+  }
+  return found;
+}
