@@ -41,6 +41,12 @@ describe('the nodes of a cluster', () => {
     expect(quorumOfNodes(nodes, null)).toMatchObject({ kind: 'held', up: 3, spare: 0 });
   });
 
+  it('do not compare the indexes of different clusters', () => {
+    const status = sampleStatus(2, { raftIndex: '1168', clusterId: 'abc' });
+    const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { ...unreachable, status })];
+    expect(viewNodes(sampleCluster([up, up, killed]), sampleMembers(rows))[2]?.behind).toBeNull();
+  });
+
   it('say how far a node that is gone is behind the leader', () => {
     const gone = sampleRow(2, { ...unreachable, status: sampleStatus(2, { raftIndex: '1168' }) });
     const nodes = viewNodes(

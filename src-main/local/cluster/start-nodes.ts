@@ -7,14 +7,14 @@ import type { LocalNode } from '../node/node';
 import { isNew } from '../node/without-data';
 import { erase } from '../data/folders';
 import { CERTIFICATE_FOLDER } from '../process/peer-tls';
-import { type NodeStart, nodeArguments, nodeEnvironment, peerUrl } from '../process/plan';
+import { type NodeStart, nodeArguments, nodeEnvironment } from '../process/plan';
 import { portHolder } from '../process/port-holder';
 import { takenPort } from '../process/ports';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord, ListensAt } from '../record/record';
 import { databaseOf, minorIn } from '../data/data-says';
 import { eraseBlankLog, missingData } from '../data/missing-data';
-import { clusterIdIn, peerUrlsIn } from '../data/whose-data';
+import { refuseDataOfOthers, refuseMixedData } from './foreign-data';
 import { joinedCluster } from './lost-data';
 import { refuseHeldData, refuseRunningCopy } from './refusals';
 
@@ -115,34 +115,19 @@ function orThrow(bugs: readonly unknown[], failures: Failure[]): Failure[] {
 
 /**
  * Throws NODE_PORT_TAKEN or NODE_DATA_IN_USE: etcd would report both, but later, and the second only after 10 s. Also throws
- * as `refuseRunningCopy` and `refuseDataOfOthers`.
+ * as `refuseRunningCopy`, `refuseDataOfOthers` and `refuseMixedData`.
  */
 async function checkNode(node: LocalNode, { all, record, reserved, table }: StartOptions): Promise<void> {
   await refuseHeldData([node], table);
   // A node without data cannot pass for a member of the copy.
   if (missingData(node.dataFolder) === null) await refuseRunningCopy(record(), all, table);
   refuseDataOfOthers(node, all);
+  refuseMixedData(node, all);
   const { clientPort, peerPort } = node.record;
   const taken = reserved && (await takenPort([clientPort, peerPort], { reserved }));
   if (!taken) return;
   const holder = taken.by === null ? portHolder(taken.port) : null;
   throw new Failure('NODE_PORT_TAKEN', { node: node.name, ...taken, pid: holder });
-}
-
-/**
- * Throws NODE_DATA_OF_OTHER or NODE_DATA_OF_OTHER_CLUSTER for data that was copied from another node, which etcd would run as that
- * member for a second time. An unknown peer URL alone proves nothing, because the node may have got other ports.
- */
-function refuseDataOfOthers(node: LocalNode, all: readonly LocalNode[]): void {
-  const { name, dataFolder: path } = node;
-  const peers = peerUrlsIn(path);
-  if (peers.length === 0 || peers.includes(peerUrl(node.record))) return;
-  const other = all.find(({ record }) => peers.includes(peerUrl(record)));
-  if (other) throw new Failure('NODE_DATA_OF_OTHER', { node: name, other: other.name, path });
-  const theirs = all.flatMap((each) => (each === node ? [] : (clusterIdIn(each.dataFolder) ?? [])));
-  const own = clusterIdIn(path);
-  if (own !== null && theirs.length > 0 && !theirs.includes(own))
-    throw new Failure('NODE_DATA_OF_OTHER_CLUSTER', { node: name, path });
 }
 
 function launchOf(record: ClusterRecord, node: LocalNode, start: Pick<NodeStart, 'joins' | 'alone'>) {

@@ -1,3 +1,4 @@
+import { withoutRemoved } from '@shared/contract/local';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { clientUrl, peerUrl } from '../process/plan';
 import type { LocalNode } from './node';
@@ -28,4 +29,9 @@ export function nodeOf(
 ): string | null {
   const hasStarted = member.name !== '';
   return nodes.find((node) => memberOf(node, [member]) && !(node.isRemoved && hasStarted))?.name ?? null;
+}
+
+/** The nodes that have a vote, as far as their records know. */
+export function votersOf(all: readonly LocalNode[]): readonly LocalNode[] {
+  return withoutRemoved(all).filter(({ record }) => !record.isLearner && !record.joins);
 }

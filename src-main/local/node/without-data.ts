@@ -1,6 +1,6 @@
-import { withoutRemoved } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
 import { isUnused, missingData, missingOpenData } from '../data/missing-data';
+import { votersOf } from './member-of';
 import type { LocalNode } from './node';
 
 /**
@@ -21,8 +21,8 @@ export function refuseWithoutData(node: LocalNode, all: readonly LocalNode[]): v
   const path = missingOf(node);
   if (path === null) return;
   const hasData = (each: LocalNode) => missingOf(each) === null;
-  const members = withoutRemoved(all);
-  const hasQuorum = members.filter(hasData).length > members.length / 2;
+  const voters = votersOf(all);
+  const hasQuorum = voters.filter(hasData).length > voters.length / 2;
   throw new Failure('NODE_DATA_GONE', {
     node: node.name,
     path,

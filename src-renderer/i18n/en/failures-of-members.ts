@@ -77,6 +77,10 @@ export default {
     what: 'The data of node {node} belongs to another cluster: {path}. Quorate does not start the node on it, because it would act as a member of that cluster.',
     next: 'Put the node’s own data back, then start it again. If you no longer have it, choose “Replace…” in its menu.',
   },
+  NODE_DATA_MIXED: {
+    what: '{node} and {other} have data of different clusters, for example from before and after a restore. They cannot work together, and either may have the newer keys.',
+    next: 'Stop the cluster, and choose “Recover from one node…” with the node whose keys you want. That keeps the old data of every node.',
+  },
   NODE_DATA_GONE: {
     what: 'The data of node {node} is gone: {path} is missing or empty. Quorate does not start a node without its data, because it could fail or begin an empty cluster.',
     next: 'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Restore a snapshot…” in the cluster’s menu, which also offers any database that is left on disk. If you have neither, the keys are lost: delete the cluster, or duplicate it to get the same settings without data.',
@@ -86,8 +90,8 @@ export default {
       'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Replace…” in the node’s menu: it joins the others again and gets their data.',
   },
   NODE_NOT_JOINED: {
-    what: 'No other voting member is up, so the membership of {node} cannot be changed.',
-    next: 'Start the other nodes first, then try again.',
+    what: 'No other voting member is up and knows a leader, so the membership of {node} cannot be changed.',
+    next: 'Start or resume the other nodes, then try again. If they cannot form a quorum, choose “Recover from one node…” in the cluster’s menu.',
   },
   NODE_STILL_MOVING: {
     what: 'The members do not know the new ports of {node} yet. If another node moved now, they might never find each other again.',

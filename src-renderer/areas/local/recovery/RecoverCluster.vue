@@ -36,6 +36,12 @@ function indexOf({ row, node: { state } }: NodeView): string | null {
 const alarms = computed(() => raisedAlarms(nodes.flatMap(({ row }) => row?.status ?? [])));
 /** etcd may name a healthy member, so the alarm casts doubt on all. */
 const isDisputed = computed(() => alarms.value.some(({ kind }) => kind === 'corrupt'));
+/** The indexes of different clusters cannot be compared. */
+const isMixed = computed(
+  () =>
+    new Set(nodes.flatMap(({ row }) => row?.status?.clusterId ?? [])).size > 1 ||
+    nodes.some(({ node: { state } }) => state.kind === 'failed' && state.failure.code === 'NODE_DATA_MIXED'),
+);
 const isCorrupt = ({ row }: NodeView) =>
   alarms.value.some(({ kind, memberId }) => kind === 'corrupt' && memberId === row?.status?.memberId);
 /** Those that run come first: the data of the others may be gone. */
@@ -61,7 +67,7 @@ function furthest(views: readonly NodeView[]): NodeView | undefined {
  * highest count. Undefined when any choice would be a guess.
  */
 const best = computed(() => {
-  if (isDisputed.value) return undefined;
+  if (isDisputed.value || isMixed.value) return undefined;
   const running = candidates.value.filter(({ node }) => isAlive(node));
   const hiding = running.filter(({ row }) => row && keepsStatus(row));
   if (hiding.length > 0) return only(hiding.filter(({ isCutOff }) => !isCutOff));
@@ -153,6 +159,7 @@ async function confirm(): Promise<void> {
     <div v-else class="flex flex-col gap-3">
       <UiRadios v-model="survivor" :label="t('local.recovery.node.from')" :options="options" />
       <p v-if="isDisputed" class="text-warn">{{ t('local.recovery.node.disputed') }}</p>
+      <p v-else-if="isMixed && !isBusy && !isDone" class="text-warn">{{ t('local.recovery.node.mixed') }}</p>
       <RecoverySteps
         v-if="survivor"
         :cluster="cluster"
@@ -172,7 +179,7 @@ async function confirm(): Promise<void> {
           {{ t('local.recovery.node.hasAuth') }}
         </p></RecoverySteps
       >
-      <p v-else-if="candidates.length > 0 && !isDisputed" class="text-warn">
+      <p v-else-if="candidates.length > 0 && !isDisputed && !isMixed" class="text-warn">
         {{ t('local.recovery.node.choose') }}
       </p>
       <UnfinishedJobs :keys="{ kind: 'local', cluster: cluster.id }" />

@@ -268,3 +268,13 @@ it('suggests no node during a CORRUPT alarm, which may name a healthy one', () =
   expect(text).toContain('the alarm may name a healthy one');
   expect(text.match(/named by the CORRUPT alarm/g)).toHaveLength(1);
 });
+
+it('suggests no node when they have data of different clusters', () => {
+  setActivePinia(createPinia());
+  const failure = { code: 'NODE_DATA_MIXED', data: { node: 'n3', other: 'n1' } } as const;
+  const cluster = sampleCluster([killed, killed, { kind: 'failed', at: killed.at, failure }]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('cannot be compared');
+  expect(text).not.toContain('Recover from n');
+});

@@ -1,0 +1,40 @@
+import { Failure } from '../../base/failure';
+import { clusterIdIn, peerUrlsIn } from '../data/whose-data';
+import type { LocalNode } from '../node/node';
+import { votersOf } from '../node/member-of';
+import { peerUrl } from '../process/plan';
+
+/**
+ * Throws NODE_DATA_OF_OTHER or NODE_DATA_OF_OTHER_CLUSTER for data that was copied from another node, which etcd would run as that
+ * member for a second time. An unknown peer URL alone proves nothing, because the node may have got other ports.
+ */
+export function refuseDataOfOthers(node: LocalNode, all: readonly LocalNode[]): void {
+  const { name, dataFolder: path } = node;
+  const peers = peerUrlsIn(path);
+  if (peers.length === 0 || peers.includes(peerUrl(node.record))) return;
+  const other = all.find(({ record }) => peers.includes(peerUrl(record)));
+  if (other) throw new Failure('NODE_DATA_OF_OTHER', { node: name, other: other.name, path });
+  const theirs = all.flatMap((each) => (each === node ? [] : (clusterIdIn(each.dataFolder) ?? [])));
+  const own = clusterIdIn(path);
+  if (own !== null && theirs.length > 0 && !theirs.includes(own))
+    throw new Failure('NODE_DATA_OF_OTHER_CLUSTER', { node: name, path });
+}
+
+/**
+ * Throws NODE_DATA_MIXED unless more voters have data of the node's cluster than of others. While voters run, only they count. A restore keeps
+ * the URLs and changes the cluster ID, so etcd would wait for ever with data from the wrong side of one.
+ */
+export function refuseMixedData(node: LocalNode, all: readonly LocalNode[]): void {
+  const own = clusterIdIn(node.dataFolder);
+  if (own === null) return;
+  const voters = votersOf(all);
+  const running = voters.filter(({ lives }) => lives);
+  const ids = (running.length > 0 ? running : voters).map(({ name, dataFolder }) => ({
+    name,
+    id: clusterIdIn(dataFolder),
+  }));
+  const others = ids.filter(({ id }) => id !== null && id !== own);
+  const [other] = others;
+  if (other && others.length >= ids.filter(({ id }) => id === own).length)
+    throw new Failure('NODE_DATA_MIXED', { node: node.name, other: other.name });
+}
