@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { isVoter } from '../../members/role';
+import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import { provideLocalRemedies, registerLocalCommands } from './commands';
 import ChangeEtcd from './create/ChangeEtcd.vue';
 import EditTuning from './create/EditTuning.vue';
@@ -50,6 +51,9 @@ const isOpen = (about: Question['about']) => ({
     if (!open) clusters.asking = null;
   },
 });
+function endLastCopy(): void {
+  if (clusters.asking?.about === 'lastCopy') clusters.asking.end();
+}
 </script>
 
 <template>
@@ -99,6 +103,13 @@ const isOpen = (about: Question['about']) => ({
     </template>
     <SplitCluster v-bind="isOpen('split')" :cluster="asked" :voters="voters" />
     <ClusterLinks v-bind="isOpen('links')" :cluster="asked" />
+    <UiConfirm
+      v-bind="isOpen('lastCopy')"
+      :title="t('local.lastCopy.title')"
+      :text="t('local.lastCopy.text')"
+      :submit="t('local.lastCopy.submit')"
+      @confirm="endLastCopy"
+    />
     <DeleteCluster v-bind="isOpen('remove')" :cluster="asked" />
   </template>
 </template>

@@ -25,6 +25,7 @@ import { engineInfo } from '../../rpc/engine';
 import { copyAnnounced } from '../../words/announce';
 import { linksHindrance } from './faults/hindrance';
 import { actionIcons } from './node/action-look';
+import { lastCopies } from './node/losing-data';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
 import { useClusters, type ClusterQuestion } from './state/clusters';
@@ -63,7 +64,7 @@ const hasNodesToJoin = ({ nodes }: Cluster) => nodes.some((node) => node.joins !
 /** The actions on a local cluster as a whole. */
 export function useClusterActions(): Actions<Cluster> {
   const clusters = useClusters();
-  const { leader, named, hasQuorum } = useNodes();
+  const { nodes, leader, named, hasQuorum } = useNodes();
   const node = useNodeActions();
 
   const asks = (
@@ -136,7 +137,11 @@ export function useClusterActions(): Actions<Cluster> {
       command: t('local.command.stop'),
       icon: Square,
       hindrance: (cluster) => (isRunning(cluster) ? null : t('local.header.notRunning')),
-      run: ({ id }) => void clusters.stop(id),
+      run: ({ id }) => {
+        const end = () => void clusters.stop(id);
+        if (lastCopies(nodes.value).length === 0) end();
+        else clusters.asking = { about: 'lastCopy', cluster: id, end };
+      },
     },
     asks('addNode', {
       section: 'members',

@@ -242,3 +242,32 @@ it('a question about a node that another window removes does not come back for a
   await becomes([up, up, up]);
   expect(useClusters().asking).toBeNull();
 });
+
+describe('nodes that run on deleted data', () => {
+  const losing = unhealthy('data-gone');
+  function confirm(): void {
+    const { asking } = useClusters();
+    if (asking?.about === 'lastCopy') asking.end();
+  }
+
+  it('are stopped only after a question', async () => {
+    fakeEngine.local.stop.mockResolvedValue();
+    const cluster = await shown([losing, losing, losing]);
+    useClusterActions().run('stop', cluster);
+    expect(fakeEngine.local.stop).not.toHaveBeenCalled();
+    confirm();
+    expect(fakeEngine.local.stop).toHaveBeenCalledOnce();
+  });
+
+  it.each([
+    ['only after a question', [losing, losing, up], 0],
+    ['at once when the others have a quorum', [losing, up, up], 1],
+  ])('are killed %s', async (_, states, unasked) => {
+    fakeEngine.local.killNode.mockResolvedValue();
+    const [first] = viewNodes(await shown(states), null);
+    if (first) useNodeActions().run('kill', first);
+    expect(fakeEngine.local.killNode).toHaveBeenCalledTimes(unasked);
+    confirm();
+    expect(fakeEngine.local.killNode).toHaveBeenCalledOnce();
+  });
+});

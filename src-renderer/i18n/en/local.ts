@@ -87,13 +87,18 @@ export default {
     delete: 'Delete…',
   },
 
+  lastCopy: {
+    title: 'End etcd and risk losing keys?',
+    text: 'Its files were deleted, so the running process may have the last copy of some keys. To save them first, open a node’s terminal and type etcdctl snapshot save FILE.',
+    submit: 'End it anyway',
+  },
   losingData: {
     title: 'The data of {nodes} was deleted or replaced while etcd was running',
     replace:
       'etcd may exit within seconds. The other nodes have a copy, so choose “Replace…” in the node’s menu.',
     recover:
       'etcd may exit within seconds, and too few nodes have a copy for a quorum. A copy may be behind, so save a snapshot first: open the leader’s terminal and type etcdctl snapshot save FILE. Then stop the cluster, and choose “Recover from one node…” with a node that still has its data.',
-    save: 'etcd may exit within seconds, and no other node has a copy. Save a snapshot now: open a node’s terminal and type etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu.',
+    save: 'etcd may exit within seconds, and no other node has a copy. Save a snapshot now, before you stop it or close Quorate: open a node’s terminal and type etcdctl snapshot save FILE. Then choose “Restore a snapshot…” in the cluster’s menu.',
   },
 
   story: {

@@ -28,6 +28,7 @@ import { actionIcons } from './action-look';
 import { linksHindrance } from '../faults/hindrance';
 import { troubleText } from '../../../words/faults';
 import { FLAP } from '../faults/words';
+import { lastCopies } from './losing-data';
 import { actionsFor } from './node-actions';
 import { useNodes } from './use-nodes';
 
@@ -42,7 +43,7 @@ export interface NodeActions extends Actions<NodeView> {
 export function useNodeActions(): NodeActions {
   const clusters = useClusters();
   const dock = useDock();
-  const { leader, named } = useNodes();
+  const { nodes, leader, named } = useNodes();
 
   const possible = ({ node }: NodeView) => actionsFor(node, engineInfo.value?.platform ?? 'linux');
   const canOpenFolders = () => engineInfo.value?.canOpenFolders ?? false;
@@ -51,7 +52,12 @@ export function useNodeActions(): NodeActions {
   function act(action: NodeAction, { node }: NodeView): void {
     if (!clusters.current) return;
     clusters.selectedNode = node.name;
-    void clusters.node(action, clusters.current.id, node.name);
+    const cluster = clusters.current.id;
+    const run = () => void clusters.node(action, cluster, node.name);
+    const endsLastCopy =
+      (action === 'stop' || action === 'kill') && lastCopies(nodes.value).includes(node.name);
+    if (endsLastCopy) clusters.asking = { about: 'lastCopy', cluster, end: run };
+    else run();
   }
 
   /** The ID of the fault that cuts a node off; null when none does. */

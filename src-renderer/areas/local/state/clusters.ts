@@ -32,7 +32,9 @@ export type NodeQuestion = 'nodeData' | 'moveNode' | 'replaceNode' | 'removeNode
 
 export type Question =
   | { readonly about: ClusterQuestion; readonly cluster: string }
-  | { readonly about: NodeQuestion; readonly cluster: string; readonly node: string };
+  | { readonly about: NodeQuestion; readonly cluster: string; readonly node: string }
+  /** Before `end` stops or kills nodes that run on deleted data. */
+  | { readonly about: 'lastCopy'; readonly cluster: string; readonly end: () => unknown };
 
 /** The local clusters, live, which one the window shows, and all actions on them. */
 export const useClusters = defineStore('clusters', () => {
