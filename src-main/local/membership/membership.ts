@@ -21,6 +21,7 @@ import { awayElsewhere, healthOf, portsElsewhere } from './elsewhere';
 import { AGAIN_MS, MemberCalls } from './member-calls';
 import type { MembersOf } from './members-of';
 import { Moves } from './moves';
+import { Proposal } from './proposal';
 import { saveCommit, saveIndex } from './save-index';
 
 /** Milliseconds. */
@@ -45,7 +46,7 @@ export class Membership {
     this.moves = new Moves(cluster, this.#members);
   }
 
-  /** Adds a node and starts it; returns its name. Leaves nothing behind when the members do not take it in. */
+  /** Adds a node and starts it; returns its name. Leaves nothing behind when the members refuse it; after JOIN_UNCONFIRMED it stays. */
   async add(votes: boolean): Promise<string> {
     const { nodes, refuseUnusableEtcd, reserved, insert, drop, start } = this.#cluster;
     if (nodes.length >= MOST_NODES)
@@ -75,7 +76,7 @@ export class Membership {
       try {
         await this.join(node);
       } catch (error) {
-        await drop(node);
+        if (!isFailure(error) || error.code !== 'JOIN_UNCONFIRMED') await drop(node);
         throw error;
       }
       await start(node);
@@ -85,16 +86,17 @@ export class Membership {
 
   /**
    * Makes sure that the members list a node that is to join them, at its present port. Throws NODE_NOT_JOINED while no voter serves,
-   * MEMBERS_NOT_CONNECTED, MEMBER_ELSEWHERE_AWAY, TOO_MANY_LEARNERS, MEMBERS_NEED_USER, DOWNGRADE_ENABLED.
+   * MEMBERS_NOT_CONNECTED, MEMBER_ELSEWHERE_AWAY, TOO_MANY_LEARNERS, MEMBERS_NEED_USER, DOWNGRADE_ENABLED, JOIN_UNCONFIRMED.
    */
   async join(node: LocalNode): Promise<void> {
     const url = peerUrl(node.record);
-    await this.#members.change(node, async (channel, member) => {
+    const proposal = new Proposal('JOIN_UNCONFIRMED', node.name);
+    const joined = this.#members.change(node, async (channel, member) => {
       const { rows } = this.#cluster.observer().state.value;
       await finishDowngrade(channel, rows, this.#cluster.did);
       if (member) return this.moves.tellPort(channel, member, url);
       refuseDowngrade(rows);
-      await addLearner(channel, url);
+      await proposal.attempt(addLearner(channel, url));
       retireCopies(this.#cluster.nodes);
       this.#cluster.did({
         words: ['member', 'add'],
@@ -105,10 +107,11 @@ export class Membership {
       await saveIndex(channel, this.#cluster);
       await saveCommit(channel);
     });
+    await joined.catch(proposal.fail);
   }
 
   /**
-   * Removes a node from the members, ends it, and deletes its data. Throws ONLY_VOTER, QUORUM_NEEDS_NODE, and as `join`; then
+   * Removes a node from the members, ends it, and deletes its data. Throws ONLY_VOTER, QUORUM_NEEDS_NODE, REMOVAL_UNCONFIRMED, and as `join`; then
    * nothing was deleted.
    */
   async remove(node: LocalNode): Promise<void> {
@@ -266,17 +269,19 @@ export class Membership {
       others.every((each) => this.roleOf(each) === 'learner')
     )
       throw new Failure('ONLY_VOTER', { node: node.name });
-    await this.#members.change(node, async (channel, member, members) => {
+    const proposal = new Proposal('REMOVAL_UNCONFIRMED', node.name);
+    const left = this.#members.change(node, async (channel, member, members) => {
       if (member) {
         await this.#refuseNeeded(node, members);
         await check?.(members, channel.endpoint);
         await this.#handOver(member);
-        await removeMember(channel, member.ID);
+        await proposal.attempt(removeMember(channel, member.ID));
         this.#cluster.did({ words: ['member', 'remove'], args: [hexId(member.ID)] });
       } else if (wasRemoved) await check?.(members, channel.endpoint);
       retireCopies(this.#cluster.nodes);
       await saveCommit(channel);
     });
+    await left.catch(proposal.fail);
     if (node.lives) await this.#cluster.stop(node);
   }
 

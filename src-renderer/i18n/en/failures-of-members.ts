@@ -93,6 +93,14 @@ export default {
     what: 'No other voting member is up and knows a leader, so the membership of {node} cannot be changed.',
     next: 'Start or resume the other nodes, then try again. If they cannot form a quorum, choose “Recover from one node…” in the cluster’s menu.',
   },
+  JOIN_UNCONFIRMED: {
+    what: 'The cluster did not confirm that it added {node}. It may still do so.',
+    next: 'When the cluster has a leader, start {node} to finish the join, or remove it.',
+  },
+  REMOVAL_UNCONFIRMED: {
+    what: 'The cluster did not confirm that it removed {node}. It may still do so. No data was deleted.',
+    next: 'When the cluster has a leader, try again. If {node} shows as removed and you want it back, choose “Replace…” in its menu.',
+  },
   NODE_STILL_MOVING: {
     what: 'The members do not know the new ports of {node} yet. If another node moved now, they might never find each other again.',
     next: 'Start the cluster, wait until {node} is up, and try again. If most nodes cannot start, end the programs that have their ports, or choose “Recover from one node…” and pick the node with the latest data.',
@@ -151,7 +159,7 @@ export default {
   },
   TOO_MANY_LEARNERS: {
     what: 'The cluster has as many learners as etcd allows: one, unless --max-learners says otherwise.',
-    next: 'Promote the learner or remove it, then try again.',
+    next: 'Promote the learner or remove it, then try again. If it is not one of the nodes, find its ID with “etcdctl member list” and run “etcdctl member remove ID”.',
   },
   LEARNER_BEHIND: {
     what: 'The learner has not caught up with the leader yet.',

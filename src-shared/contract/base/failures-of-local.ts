@@ -30,6 +30,9 @@ export const localFailures = {
   }),
   /** The node was added while the others ran, and has not joined them yet: a running member has to take it in. */
   NODE_NOT_JOINED: v.object({ node: v.string() }),
+  /** The members were asked to add the node, or to remove it, and did not answer. They may still do it. */
+  JOIN_UNCONFIRMED: v.object({ node: v.string() }),
+  REMOVAL_UNCONFIRMED: v.object({ node: v.string() }),
   /** The members do not know the node's new ports yet, so no other node may get new ones. */
   NODE_STILL_MOVING: v.object({ node: v.string() }),
   /** The cluster has authentication on, where only root may change its members; for its own clusters the app has no user. */

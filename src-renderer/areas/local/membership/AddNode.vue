@@ -2,6 +2,7 @@
 import type { Cluster } from '@shared/contract/local';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import { t } from '../../../i18n/text';
+import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -41,6 +42,8 @@ const options = computed(() => {
   ];
 });
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
+/** The node exists then, and a second try would add another. */
+const isDone = computed(() => failureOf(failed.value)?.code === 'JOIN_UNCONFIRMED');
 
 async function confirm(): Promise<void> {
   failed.value = null;
@@ -63,8 +66,8 @@ async function confirm(): Promise<void> {
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>
-      <UiDialogCancel :sent="isBusy" @leave="open = false" />
-      <UiButton variant="primary" type="submit" :form="form" :busy="isBusy">
+      <UiDialogCancel :sent="isBusy" :ended="isDone" @leave="open = false" />
+      <UiButton v-if="!isDone" variant="primary" type="submit" :form="form" :busy="isBusy">
         {{ t('local.members.add.submit') }}
       </UiButton>
     </template>

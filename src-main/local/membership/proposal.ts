@@ -1,0 +1,32 @@
+import { Failure, isFailure } from '../../base/failure';
+import { verdictOf } from '../../etcd/verdict';
+
+/**
+ * One change of the members, over all its attempts. A leader keeps a proposal that it could not commit, and commits it when the quorum
+ * returns. So after an attempt without an answer, a refusal of the next one does not mean that nothing changes.
+ */
+export class Proposal {
+  #isUnanswered = false;
+
+  constructor(
+    private readonly code: 'JOIN_UNCONFIRMED' | 'REMOVAL_UNCONFIRMED',
+    private readonly node: string,
+  ) {}
+
+  /** Waits for an attempt, and fails as it does. */
+  async attempt(call: Promise<unknown>): Promise<void> {
+    try {
+      await call;
+    } catch (error) {
+      if (isFailure(error) && verdictOf(error) === 'unclear') this.#isUnanswered = true;
+      throw error;
+    }
+  }
+
+  /** Throws what the user should hear when the change ends with `cause`. */
+  readonly fail = (cause: unknown): never => {
+    throw this.#isUnanswered && isFailure(cause)
+      ? new Failure(this.code, { node: this.node }, { cause })
+      : cause;
+  };
+}
