@@ -149,7 +149,7 @@ defineExpose({
   putSample,
   putKeyspaces: sample.putKeyspaces,
   tree: tree.name,
-  error: computed(() => (stopped.value ? null : broken.value)),
+  error: computed(() => (stopped.value ? null : (broken.value ?? interruption.value))),
 });
 </script>
 
@@ -181,7 +181,9 @@ defineExpose({
         </template>
       </UiFailure>
     </div>
-    <div v-else-if="interruption" class="shrink-0 p-2"><UiFailure tone="warn" :error="interruption" /></div>
+    <div v-else-if="interruption" class="max-h-1/2 shrink-0 overflow-y-auto p-2">
+      <UiFailure tone="warn" :error="interruption" />
+    </div>
     <div class="min-h-0 flex-1">
       <UiEmpty
         v-if="empty === 'noKeys'"
