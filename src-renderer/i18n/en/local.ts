@@ -274,7 +274,8 @@ export default {
       notJoined: 'Start it while the others are up: it gets its data from them.',
       killed: 'Start it: it replays its log and catches up with the others.',
       crashed: 'Start it: it replays its log and catches up with the others.',
-      dataGone: 'While the others have a quorum, “Replace…” in its menu brings it back.',
+      dataGone:
+        'While the others have a quorum, “Replace…” in its menu brings it back. Otherwise the cluster’s menu offers a recovery or a restore.',
       dataGoneAlone:
         'Choose “Restore a snapshot…” in the cluster’s menu. It also offers any database that is left on disk.',
       exited: 'Start it again. If it does not stay up, check the last lines of its log.',
