@@ -114,7 +114,7 @@ interface Rest extends KeyRange {
 }
 
 /**
- * As much as a stream brings. When it fails, pages go on from there: they try other members, and report a failure that lasts.
+ * As much as a stream brings. When it fails or is slow, pages go on from there: they try other members, and report a failure that lasts.
  * A short stream is not counted, because etcd walks all keys for that.
  */
 async function* streamed(

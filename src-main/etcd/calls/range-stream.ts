@@ -11,8 +11,8 @@ const rawStream = { ...KV.method.rangeStream, output: undecoded() };
 
 /**
  * Streams the keys of a range at a revision, without values, at the caller's pace; since etcd 3.7, TOO_OLD_FOR before. One
- * member answers, in parts of about 1.5 MiB. A broken stream is not resumed. CANCELLED when a part takes longer than
- * `deadlineMs`; REVISION_COMPACTED, also in the middle; throws Damaged.
+ * member answers, in parts that double up to about 1.5 MiB. So on a slow link it ends early, before a part would miss `deadlineMs`.
+ * A broken stream is not resumed. CANCELLED when a part does miss it; REVISION_COMPACTED, also in the middle; throws Damaged.
  */
 export async function* rangeStream(
   client: EtcdClient,
@@ -23,6 +23,7 @@ export async function* rangeStream(
   const timer = setTimeout(() => silence.abort(), deadlineMs);
   const options = { signal: silence.signal };
   let from = range.key;
+  let askedAt = performance.now();
   try {
     for await (const answer of client.receive(rawStream, { ...range, keysOnly: true }, options)) {
       // Its only field is a RangeResponse.
@@ -32,7 +33,10 @@ export async function* rangeStream(
       const page = rawPage({ ...answer, value: fields.view() }, from);
       if (!page.lastKey) return;
       from = nextKey(page.lastKey);
+      const isSlow = performance.now() - askedAt > deadlineMs / 3;
       yield page;
+      if (isSlow) return;
+      askedAt = performance.now();
       timer.refresh();
     }
   } finally {
