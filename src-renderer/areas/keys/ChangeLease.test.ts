@@ -2,6 +2,7 @@ import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
+import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import ChangeLease from './ChangeLease.vue';
 
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
@@ -16,10 +17,6 @@ const key = {
   modRevision: '2',
   version: '1',
   lease: '7b',
-};
-const plainDialog = {
-  props: ['open', 'title'],
-  template: '<div v-if="open" role="dialog" :aria-label="title"><slot /><slot name="footer" /></div>',
 };
 
 enableAutoUnmount(afterEach);

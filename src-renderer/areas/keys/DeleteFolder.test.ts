@@ -6,6 +6,7 @@ import { toasts } from '../../ui/overlays/toast';
 import type { Job, JobOf } from '@shared/contract/jobs';
 import { anySender, answerAlways, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import DeleteFolder from './DeleteFolder.vue';
 
 vi.mock('../../members/members', () => ({ useMembers: () => ({ state: null }) }));
@@ -20,12 +21,6 @@ const status = fakeLive(calls.status);
 
 const prefix = new TextEncoder().encode('/app/');
 const connection = { kind: 'local', cluster: 'c1' } as const;
-/** Renders dialogs in place. */
-const plainDialog = {
-  props: ['open', 'title'],
-  emits: ['update:open'],
-  template: '<div v-if="open" role="dialog" :aria-label="title"><slot /><slot name="footer" /></div>',
-};
 
 enableAutoUnmount(afterEach);
 answerAlways(fakeEngine.keys.isAt, () => Promise.resolve(true));

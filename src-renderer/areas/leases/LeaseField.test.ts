@@ -8,6 +8,7 @@ import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
+import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import GrantLease from './GrantLease.vue';
 import LeaseField from './LeaseField.vue';
 
@@ -22,12 +23,6 @@ vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fix
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/list', async () => (await import('../../rpc/fake-list.fixture')).listModule);
 vi.mock('../../connection/current', () => ({ useConnection: () => shown }));
-
-/** Renders dialogs in place. */
-const plainDialog = {
-  props: ['open', 'title'],
-  template: '<div v-if="open" role="dialog" :aria-label="title"><slot /><slot name="footer" /></div>',
-};
 
 enableAutoUnmount(afterEach);
 beforeEach(() => {

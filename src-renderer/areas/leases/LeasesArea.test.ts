@@ -13,6 +13,7 @@ import { fakeLive } from '../../rpc/fake-live.fixture';
 import { sampleCluster, sampleRow, unreachable } from '../../members/sample';
 import type { copyText } from '../../ui/clipboard';
 import type { showToast } from '../../ui/overlays/toast';
+import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import LeasesArea from './LeasesArea.vue';
 
 const toast = vi.hoisted(() => vi.fn<typeof showToast>());
@@ -25,6 +26,9 @@ const { rows, asked } = fakeList(calls);
 fakeLive(fakeEngine.settings.watch);
 fakeLive(fakeEngine.jobs.watch);
 const noNews = { unread: 0, newLeaderAt: null, ranOut: [] };
+const noLeader = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
+const failing = (failure: FailureValue) =>
+  ({ kind: 'failing', since: '2026-11-23T10:00:00.000Z', failure }) as const;
 const { rows: attached } = fakeList(calls.attached);
 const shown = reactive<StorePart<typeof useConnection, 'ref' | 'ready' | 'cluster'>>({
   ref: null,
@@ -39,13 +43,6 @@ vi.mock('../../rpc/list', async () => (await import('../../rpc/fake-list.fixture
 vi.mock('../../connection/current', () => ({ useConnection: () => shown }));
 vi.mock('../../ui/overlays/toast', () => ({ showToast: toast }));
 vi.mock('../../ui/clipboard', () => ({ copyText: copied }));
-
-/** Renders dialogs in place. */
-const plainDialog = {
-  props: ['open', 'title'],
-  emits: ['update:open'],
-  template: '<div v-if="open" role="dialog" :aria-label="title"><slot /><slot name="footer" /></div>',
-};
 
 enableAutoUnmount(afterEach);
 beforeEach(() => {
@@ -145,9 +142,7 @@ describe('the list', () => {
   });
 
   it('says that a local cluster is stopped, with a button that starts it', async () => {
-    const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
-    const phase = { kind: 'failing', since: '2026-11-23T10:00:00.000Z', failure } as const;
-    status.value = { ...noNews, phase, count: 0, keepAlives: [] };
+    status.value = { ...noNews, phase: failing(noLeader), count: 0, keepAlives: [] };
     rows.value = [];
     shown.cluster = sampleCluster([{ kind: 'stopped' }]);
     const view = area();
@@ -175,9 +170,7 @@ describe('the list', () => {
 
   it('says when no member could be asked, and keeps counting down', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
-    const phase = { kind: 'failing', since: '2026-11-23T10:00:00.000Z', failure } as const;
-    status.value = { ...noNews, phase, count: 2, keepAlives: [] };
+    status.value = { ...noNews, phase: failing(noLeader), count: 2, keepAlives: [] };
     const view = area();
     expect(view.find('[role=toolbar]').text()).toContain('not up to date');
     expect(view.get('[role=toolbar] [role=img]').attributes('aria-label')).toContain('leases may have ended');
@@ -187,9 +180,7 @@ describe('the list', () => {
   });
 
   it('does not say that a lease ends while no member can be asked', async () => {
-    const failure = { code: 'NO_LEADER', data: { endpoint: 'http://x' } } as const;
-    const phase = { kind: 'failing', since: '2026-11-23T10:00:00.000Z', failure } as const;
-    status.value = { ...noNews, phase, count: 2, keepAlives: [] };
+    status.value = { ...noNews, phase: failing(noLeader), count: 2, keepAlives: [] };
     const view = area();
     vi.advanceTimersByTime(43_200);
     await nextTick();

@@ -9,6 +9,7 @@ import type { StorePart } from '../../connection/store-part.fixture';
 import { sampleCluster } from '../../members/sample';
 import { useDock } from '../../navigation/dock';
 import { fakeInfo, sampleInfo } from '../../rpc/fake-engine.fixture';
+import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import TerminalPanel from './TerminalPanel.vue';
 
 const connection = { kind: 'local', cluster: 'c1' } as const;
@@ -44,13 +45,6 @@ vi.mock('../../connection/current', () => ({
 function terminal(id: string, exit: TerminalInfo['exit'] = null): TerminalInfo {
   return { id, number: 1, connection, member: null, shell: 'bash', etcdctl: null, notes: [], exit };
 }
-
-/** Renders dialogs in place. */
-const plainDialog = {
-  props: ['open', 'title'],
-  emits: ['update:open'],
-  template: '<div v-if="open" role="dialog" :aria-label="title"><slot /><slot name="footer" /></div>',
-};
 
 enableAutoUnmount(afterEach);
 beforeEach(() => {

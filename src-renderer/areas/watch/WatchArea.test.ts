@@ -14,6 +14,7 @@ import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { withoutFormats } from '../../values/decoded.fixture';
+import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import WatchArea from './WatchArea.vue';
 import EventLine from './EventLine.vue';
 import { useWatchFilter } from './filter/filter';
@@ -32,13 +33,6 @@ vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fix
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/list', async () => (await import('../../rpc/fake-list.fixture')).listModule);
 vi.mock('../../connection/current', () => ({ useConnection: () => Object.assign(shown, { ready: true }) }));
-
-/** Renders dialogs in place. */
-const plainDialog = {
-  props: ['open', 'title'],
-  emits: ['update:open'],
-  template: '<div v-if="open" role="dialog" :aria-label="title"><slot /><slot name="footer" /></div>',
-};
 
 enableAutoUnmount(afterEach);
 

@@ -9,6 +9,7 @@ import type { useMembers } from '../../members/members';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
+import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import StartWorkload from './StartWorkload.vue';
 import { useWorkload } from './store';
 
@@ -28,12 +29,6 @@ vi.mock('../../members/members', () => ({ useMembers: () => members }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../connection/current', () => ({ useConnection: () => shown }));
-
-/** Renders dialogs in place. */
-const plainDialog = {
-  props: ['open', 'title'],
-  template: '<div v-if="open" role="dialog" :aria-label="title"><slot /><slot name="footer" /></div>',
-};
 
 enableAutoUnmount(afterEach);
 beforeEach(() => {
