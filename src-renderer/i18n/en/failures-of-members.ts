@@ -135,7 +135,7 @@ export default {
   },
   QUORUM_NEEDS_NODE: {
     what: 'The cluster needs {node}: without it, only {left} of the {needed} voting members needed for a quorum would be healthy.',
-    next: 'First start or resume the nodes that are down, and heal the links. Or remove one of those nodes instead. If their data was deleted, choose “Recover from one node…”.',
+    next: 'First start or resume the nodes that are down, and heal the links. While the cluster has a leader, you can remove one of those nodes instead. If most are lost for good, stop the cluster and choose “Recover from one node…”.',
   },
   NODE_PORT_TAKEN: {
     what: 'Port {port} of node {node} is in use by another program.',
