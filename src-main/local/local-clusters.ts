@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import type { LinkFault } from '@shared/contract/links';
 import type {
@@ -351,7 +352,12 @@ export class LocalClusters implements Disposable {
     const located = await Promise.all(records.map((record) => withLocatedEtcd(record, locate)));
     const processes = await this.#processes();
     const around = { table: this.#table, changed: () => this.#publish() };
-    this.#unreadable = unreadable.map((each) => new UnreadableCluster(each, processes, around));
+    const gone = this.#unreadable.filter(
+      ({ folder, state }) => state.nodes.length > 0 && !existsSync(folder),
+    );
+    for (const each of gone) each.noteFolderGone();
+    const others = unreadable.filter(({ folder }) => !gone.some((each) => each.folder === folder));
+    this.#unreadable = [...others.map((each) => new UnreadableCluster(each, processes, around)), ...gone];
     this.#publish();
     for (const record of located) {
       const folder = this.#store.folderOf(record.id);

@@ -243,6 +243,8 @@ export const recordProblem = v.variant('kind', [
   /** It is the record of another cluster, with that ID. */
   v.object({ kind: v.literal('other-cluster'), cluster: v.string() }),
   v.object({ kind: v.literal('missing') }),
+  /** The whole folder was removed while its nodes ran. */
+  v.object({ kind: v.literal('gone') }),
   /** Its folder is a link to `target`, which cannot be opened; `detail` is the system's own text. */
   v.object({ kind: v.literal('link'), target: v.string(), detail: v.string() }),
   /** `detail` is the system's own text. */
@@ -256,6 +258,8 @@ export const unreadableState = v.object({
   problem: recordProblem,
   /** Its processes that run. */
   nodes: v.array(v.object({ name: v.string(), pid })),
+  /** Whether they outlive the app. */
+  keepRunning: v.exactOptional(v.literal(true)),
 });
 export type UnreadableState = v.InferOutput<typeof unreadableState>;
 

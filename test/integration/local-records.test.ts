@@ -110,6 +110,14 @@ describe('the record of a cluster', () => {
     await expect(clusters.stopUnreadable('elsewhere')).rejects.toMatchObject({ code: 'NOT_FOUND' });
   });
 
+  it('that is damaged still ends its nodes at the close after its folder was taken away', async () => {
+    const { clusters, folder } = await damagedAndRunning(true);
+    await rename(folder, join(fixture.folder, '.away'));
+    await clusters.reload();
+    await fixture.close();
+    expect(await fixture.processes()).toEqual([]);
+  });
+
   it('that was damaged brings its cluster back once it is repaired, with the nodes that still run', async () => {
     const { clusters, folder } = await damagedAndRunning(false);
     await expect(clusters.reload()).resolves.toBe(1);
@@ -191,7 +199,7 @@ describe('the record of a cluster', () => {
     const { clusters, folder } = await damagedAndRunning(true);
     await fixture.close();
     expect(await fixture.processes()).toHaveLength(3);
-    expect(clusters.state.value.unreadable.map((each) => each.folder)).toContain(folder);
+    expect(clusters.state.value.unreadable.find((each) => each.folder === folder)?.keepRunning).toBe(true);
     const again = await fixture.open();
     await again.stopUnreadable(folder);
   });

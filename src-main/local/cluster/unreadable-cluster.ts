@@ -14,7 +14,7 @@ export class UnreadableCluster {
   readonly nodes: readonly LocalNode[];
   /** What a supervisor asks of a cluster: nobody asks these members anything. */
   readonly watch = { observe: () => undefined };
-  readonly #record: UnreadableRecord;
+  #record: UnreadableRecord;
 
   /** Adopts its nodes among `processes`; calls `changed` when one of them ends or is being ended. */
   constructor(
@@ -43,9 +43,14 @@ export class UnreadableCluster {
   }
 
   get state(): UnreadableState {
-    const { folder, problem } = this.#record;
+    const { folder, problem, keepRunning } = this.#record;
     const nodes = this.nodes.flatMap(({ name, process }) => (process ? { name, pid: process.pid } : []));
-    return { folder, problem, nodes };
+    return { folder, problem, nodes, ...(keepRunning && nodes.length > 0 && { keepRunning }) };
+  }
+
+  /** No later start could find its nodes without their folder, so they end when the app closes. */
+  noteFolderGone(): void {
+    this.#record = { ...this.#record, problem: { kind: 'gone' }, keepRunning: false };
   }
 
   /** Ends its processes: SIGTERM, SIGKILL after 4 s. Throws NODE_NOT_ENDED when one survives. */

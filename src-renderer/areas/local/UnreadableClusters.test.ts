@@ -96,3 +96,13 @@ it('shows it above a remote cluster, too', () => {
   tell([{ folder, problem: { kind: 'missing' }, nodes: [] }]);
   expect(show().text()).toContain(folder);
 });
+
+it('does not say that nodes end at the close when they are set to keep running', () => {
+  tell([{ folder, problem: { kind: 'missing' }, nodes: [{ name: 'n1', pid: 100 }], keepRunning: true }]);
+  expect(show().text()).toContain('It keeps running when Quorate closes');
+});
+
+it('says how to keep the keys when the record cannot be repaired', () => {
+  tell([{ folder, problem: { kind: 'damaged', field: '', detail: 'Unexpected end' }, nodes: [] }]);
+  expect(show().text()).toMatch(/“Restore a snapshot…”.*member\/snap\/db/);
+});

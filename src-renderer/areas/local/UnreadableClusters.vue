@@ -15,6 +15,9 @@ const clusters = useClusters();
 const connection = useConnection();
 /** Also above a remote cluster: they have no entry of their own that the user could choose. */
 const unreadable = computed(() => clusters.state?.unreadable ?? []);
+const hasLostRecord = computed(() =>
+  unreadable.value.some(({ problem: { kind } }) => kind === 'damaged' || kind === 'missing'),
+);
 
 const named = (nodes: UnreadableState['nodes']) =>
   formatList(nodes.map(({ name, pid }) => t('local.unreadable.node', { name, pid: String(pid) })));
@@ -32,6 +35,8 @@ function sentence(problem: RecordProblem): string {
       return t('local.unreadable.otherCluster', { ...problem });
     case 'missing':
       return t('local.unreadable.missing');
+    case 'gone':
+      return t('local.unreadable.gone');
     case 'link':
       return t('local.unreadable.link', { ...problem });
     case 'unread':
@@ -48,17 +53,22 @@ function sentence(problem: RecordProblem): string {
       :text="t('local.unreadable.text')"
     >
       <ul class="mt-1 flex flex-col gap-1 break-words select-text">
-        <li v-for="{ folder, problem, nodes } in unreadable" :key="folder">
+        <li v-for="{ folder, problem, nodes, keepRunning } in unreadable" :key="folder">
           <span class="font-mono text-xs break-all">{{ folder }}</span>
           <p>{{ sentence(problem) }}</p>
           <div v-if="nodes.length > 0" class="mt-1 flex flex-wrap items-center gap-2">
-            <p>{{ t('local.unreadable.runs', { nodes: named(nodes) }, nodes.length) }}</p>
+            <p>
+              {{
+                t(`local.unreadable.${keepRunning ? 'kept' : 'runs'}`, { nodes: named(nodes) }, nodes.length)
+              }}
+            </p>
             <UiButton size="sm" :icon="Square" :busy="clusters.busy(`stop ${folder}`)" @click="stop(folder)">
               {{ t('local.unreadable.stop') }}
             </UiButton>
           </div>
         </li>
       </ul>
+      <p v-if="hasLostRecord" class="mt-1">{{ t('local.unreadable.rescue') }}</p>
       <template #actions>
         <UiButton size="sm" :icon="RotateCw" :busy="clusters.busy('reload')" @click="clusters.reload()">
           {{ t('local.unreadable.reload') }}

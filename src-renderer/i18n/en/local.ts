@@ -30,6 +30,10 @@ export default {
     link: 'This folder is a link to {target}, which cannot be opened: {detail}. Connect the disk that it is on or repair the link, then press Reload. Remove the link if you no longer need the cluster.',
     unread: 'cluster.json cannot be read: {detail}. Check its permissions, then press Reload.',
     runs: 'Still running: {nodes}. It ends when Quorate closes. | Still running: {nodes}. They end when Quorate closes.',
+    kept: 'Still running: {nodes}. It keeps running when Quorate closes. | Still running: {nodes}. They keep running when Quorate closes.',
+    gone: 'This folder is gone. Put it back or stop its nodes, then press Reload.',
+    rescue:
+      'The keys are not in cluster.json. To get them back without it, stop the old nodes and create a cluster with the same etcd. Then choose “Restore a snapshot…” with a node’s database, such as n1/data/member/snap/db in the old folder.',
     node: '{name} (process {pid})',
     stop: 'Stop',
     reload: 'Reload',
