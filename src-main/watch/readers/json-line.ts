@@ -15,7 +15,7 @@ const PIECE = 3 * 2 ** 15;
 export function* jsonLine({ chunk, index, marker }: Entry): Generator<string> {
   const at = new Date(chunk.at(index)).toISOString();
   if (marker) {
-    yield `${JSON.stringify({ at, marker }, withBytes)}\n`;
+    yield `${inert(JSON.stringify({ at, marker }, withBytes))}\n`;
     return;
   }
   const change = changeAt(chunk.what(index));
@@ -58,7 +58,15 @@ function withBytes(this: Readonly<Record<string, unknown>>, name: string, value:
 
 /** The bytes as the inside of a JSON string. */
 function escaped(bytes: Buffer, isText: boolean): string {
-  return isText ? JSON.stringify(bytes.toString()).slice(1, -1) : bytes.toString('base64');
+  return isText ? inert(JSON.stringify(bytes.toString()).slice(1, -1)) : bytes.toString('base64');
+}
+
+/** Also escapes the characters that JSON allows but a terminal acts on: C1 controls, and those that reorder text. */
+function inert(json: string): string {
+  return json.replace(
+    /[\p{Cc}\p{Bidi_Control}]/gu,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
 
 /** Where the character of UTF-8 begins that has its byte `at`. */
