@@ -4,6 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import type { DownloadReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { onDisk } from '../base/files/file-failure';
+import { shown } from '../base/large-parts';
 import { whenIdle } from '../base/pace/when-idle';
 import type { Environment } from '../base/programs/user-environment';
 import { DownloadError, get } from './http';
@@ -124,7 +125,7 @@ async function transfer<T>(
     if (status !== 200)
       throw new DownloadError({
         kind: 'status',
-        status: `${status} ${response.statusMessage ?? ''}`.trim(),
+        status: shown(`${status} ${response.statusMessage ?? ''}`.trim()),
       });
     const result = await use(response, (bytes) => (brought += bytes));
     // A body without a length ends with its connection, so it looks whole after we have closed that.
@@ -174,5 +175,5 @@ export function downloadReasonOf(error: unknown): DownloadReason {
   if (error instanceof DownloadError) return error.reason;
   const code = systemErrorCode(error) ?? '';
   // Node's error after failing at several addresses has a code but no text.
-  return REASONS[code] ?? { kind: 'said', detail: errorText(error) || code };
+  return REASONS[code] ?? { kind: 'said', detail: shown(errorText(error)) || code };
 }

@@ -167,6 +167,17 @@ it('a server that switches to another protocol fails the download, and leaves no
   await until('the connection is closed', () => isClosed);
 });
 
+it.each([
+  ['status', `500 ${'x'.repeat(15_000)}`],
+  ['url', `302 Found\r\nLocation: http://example.com/${'x'.repeat(15_000)}`],
+])('a very long %s is cut in the failure', async (field, head) => {
+  const server = await serve(createServer(({ socket }) => socket.end(`HTTP/1.1 ${head}\r\n\r\n`)));
+  await expect(downloadText(`http://${server}/x`, network(), signal)).rejects.toHaveProperty(
+    `data.reason.${field}`,
+    expect.stringMatching(/^.{500}…$/),
+  );
+});
+
 const CHUNKED = 'HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n';
 it.each([
   ['empty lines', '', '\r\n'],

@@ -6,6 +6,7 @@ import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
 import { refuseBusywork } from '../etcd/tls/renegotiation';
 import { serverNameOf } from '../etcd/tls/server-name';
+import { shown } from '../base/large-parts';
 import type { Environment } from '../base/programs/user-environment';
 import { proxyFor } from './proxy';
 import { isSafeBase } from './release';
@@ -47,7 +48,7 @@ export async function get(
     response.destroy();
     const next = new URL(location, at);
     if (next.protocol !== 'https:' && (at.protocol === 'https:' || !isSafeBase(next)))
-      throw new DownloadError({ kind: 'insecure-redirect', url: next.href });
+      throw new DownloadError({ kind: 'insecure-redirect', url: shown(next.href) });
     at = next;
   }
   throw new DownloadError({ kind: 'redirects', most: MAX_REDIRECTS });
