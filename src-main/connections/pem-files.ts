@@ -6,7 +6,7 @@ import { writeAtomically } from '../base/files/atomic-file';
 import { fileFailure } from '../base/files/file-failure';
 import { refuseForeign } from '../base/files/own-folder';
 import { readRegularSync } from '../base/files/regular-file';
-import { hazardIn } from '../etcd/tls/curves';
+import { hazardIn } from '../etcd/tls/hazards';
 import type { ConnectionRecord } from './records';
 
 /**

@@ -5,7 +5,7 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
-import { hazardIn } from './curves';
+import { hazardIn } from './hazards';
 import { commonNames } from './peer-names';
 import { checkKey, usableKeyIn } from './private-key';
 

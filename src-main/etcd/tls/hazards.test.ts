@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
 import { readCertificates } from './certificates';
-import { hazardIn } from './curves';
+import { hazardIn } from './hazards';
 
 const keyOf = (paramEncoding: 'named' | 'explicit') =>
   generateKeyPairSync('ec', { namedCurve: 'P-256', paramEncoding })
@@ -40,4 +40,13 @@ it('a file with an explicit curve is refused', () => {
   expect(() => readCertificates({ ca, certificate: null, key: null })).toThrow(
     expect.objectContaining({ data: { part: 'ca', path: ca, reason: { kind: 'explicit-curve' } } }),
   );
+});
+
+it.each([
+  ['56 kB with distribution points', 56_000, '0603551d1f', 'huge-certificate'],
+  ['4 kB with distribution points', 4000, '0603551d1f', null],
+  ['56 kB with only alternative names', 56_000, '0603551d11', null],
+])('judges a certificate of %s', (_, size, extension, hazard) => {
+  const body = Buffer.concat([Buffer.alloc(size), Buffer.from(extension, 'hex')]).toString('base64');
+  expect(hazardIn(`-----BEGIN CERTIFICATE-----\n${body}\n-----END CERTIFICATE-----`)).toBe(hazard);
 });
