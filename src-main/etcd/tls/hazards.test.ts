@@ -42,11 +42,8 @@ it('a file with an explicit curve is refused', () => {
   );
 });
 
-it.each([
-  ['56 kB with distribution points', 56_000, '0603551d1f', 'huge-certificate'],
-  ['4 kB with distribution points', 4000, '0603551d1f', null],
-  ['56 kB with only alternative names', 56_000, '0603551d11', null],
-])('judges a certificate of %s', (_, size, extension, hazard) => {
-  const body = Buffer.concat([Buffer.alloc(size), Buffer.from(extension, 'hex')]).toString('base64');
-  expect(hazardIn(`-----BEGIN CERTIFICATE-----\n${body}\n-----END CERTIFICATE-----`)).toBe(hazard);
+it('finds a relative distribution point in a small certificate after a good one', () => {
+  const body = Buffer.from('0603551d1f040830063004a002a100', 'hex').toString('base64');
+  const crafted = `-----BEGIN CERTIFICATE-----\n${body}\n-----END CERTIFICATE-----`;
+  expect(hazardIn(`${rootCertificates[0]}\n${crafted}`)).toBe('distribution-points');
 });

@@ -113,8 +113,8 @@ export default {
     partly: 'not every certificate in it can be read',
     'no-key': 'it is not an RSA (up to 8,192 bits), ECDSA or Ed25519 private key in PEM form',
     'no-certificate': 'it is not a certificate in PEM form',
-    'huge-certificate':
-      'it has a certificate above 12 kB with CRL distribution points, which could take minutes to read',
+    'distribution-points':
+      'it has a certificate with unusual CRL distribution points, which could take minutes to read; Quorate takes up to 32, each with a full name',
     'explicit-curve':
       'it is damaged, or has an elliptic curve with explicit parameters; etcd takes only named curves such as P-256',
     tls: 'TLS rejects it: {detail}',

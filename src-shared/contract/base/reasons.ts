@@ -180,7 +180,7 @@ export const pemReason = v.variant('kind', [
   v.object({ kind: v.literal('no-key') }),
   v.object({ kind: v.literal('no-certificate') }),
   v.object({ kind: v.literal('explicit-curve') }),
-  v.object({ kind: v.literal('huge-certificate') }),
+  v.object({ kind: v.literal('distribution-points') }),
   /** TLS refuses it, for what the TLS library says. */
   v.object({ kind: v.literal('tls'), detail: v.string() }),
   said,
