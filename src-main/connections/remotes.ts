@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import type { ConnectionDraft, ConnectionsState, PemPart } from '@shared/contract/connections';
+import type { ConnectionDraft, ConnectionsState, KeptPem } from '@shared/contract/connections';
 import { Failure } from '../base/failure';
 import type { Secrets } from '../base/host';
 import { KeptFile } from '../base/files/kept-file';
@@ -9,6 +9,7 @@ import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import type { EtcdClient } from '../etcd/links/client';
 import { type Access, type Credentials, openCredentials } from '../etcd/links/credentials';
+import { hazardIn } from '../etcd/tls/hazards';
 import type { ObservedMembers } from './observed-members';
 import { Passwords } from './passwords';
 import { partsOf, PemFiles } from './pem-files';
@@ -120,9 +121,11 @@ export class RemoteConnections implements Disposable {
   }
 
   /** Keeps a PEM file that was handed in: see the contract. */
-  keepPem(name: string, text: string): { parts: PemPart[]; path: string } {
+  keepPem(name: string, text: string): KeptPem {
     const parts = partsOf(text);
-    return { parts, path: parts.length > 0 ? this.#pemFiles.keep(name, text) : '' };
+    if (parts.length > 0) return { parts, path: this.#pemFiles.keep(name, text) };
+    const hazard = hazardIn(text);
+    return { parts, path: '', ...(hazard && { hazard }) };
   }
 
   /** The credentials of a draft. A password that the draft omits is the saved one of `id`. For `security` see `Identity`. */

@@ -131,6 +131,14 @@ export type ConnectionTest = v.InferOutput<typeof connectionTest>;
 /** What a PEM file is for. */
 export const pemPart = v.picklist(['ca', 'certificate', 'key']);
 export type PemPart = v.InferOutput<typeof pemPart>;
+
+const keptPem = v.object({
+  parts: v.array(pemPart),
+  path: v.string(),
+  /** Why a file without parts was not parsed. */
+  hazard: v.exactOptional(v.picklist(['explicit-curve', 'distribution-points', 'encrypted'])),
+});
+export type KeptPem = v.InferOutput<typeof keptPem>;
 /** The largest PEM file that is taken: a bundle of all public CAs has some 220 kB. Characters. */
 export const MAX_PEM = 500_000;
 
@@ -153,7 +161,7 @@ export const connections = {
   test: live(draftOf, connectionTest),
   /**
    * Takes a PEM file that the user dropped on the window, and says what it is for: `parts` is empty when it holds
-   * neither a certificate nor a key. Keeps a copy at `path` for connections to use; a copy that none uses is removed
+   * no usable certificate or key. Keeps a copy at `path` for connections to use; a copy that none uses is removed
    * at the next start.
    */
   keepPem: procedure
@@ -163,5 +171,5 @@ export const connections = {
         text: v.pipe(v.string(), v.maxLength(MAX_PEM)),
       }),
     )
-    .output(v.object({ parts: v.array(pemPart), path: v.string() })),
+    .output(keptPem),
 };

@@ -99,6 +99,7 @@ export default {
     nothing: 'What you dropped does not describe a connection.',
     unknown: '{name} does not describe a connection.',
     large: '{name} is too large for a description of a connection.',
+    refused: '{name} cannot be used: {reason}.',
     noPem: '{name} contains neither a certificate nor a private key.',
     kept: '{name} is used as {what}. Quorate keeps a copy in its data folder, so drop the file again when it is renewed.',
   },
