@@ -125,8 +125,9 @@ export class RunningJob<K extends JobKind> {
     } catch (error) {
       const endedAt = this.#now();
       const failure = error instanceof Failure ? error : null;
+      const isCancelled = this.#abort.signal.aborted || failure?.code === 'NOT_SENT';
       // A cancelled job says exactly how far it came, which a write without an answer leaves open.
-      if (this.#abort.signal.aborted && failure?.code !== 'OUTCOME_UNKNOWN') {
+      if (isCancelled && failure?.code !== 'OUTCOME_UNKNOWN') {
         this.log.info('a job was cancelled', { ...fields, reason: failure?.code ?? errorText(error) });
         return { state: 'cancelled', endedAt };
       }

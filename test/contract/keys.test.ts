@@ -301,7 +301,7 @@ describe.each(transports)('keys over %s', (_name, serve) => {
       etcd.held.cancel();
       leaderLost = false;
       await expect(saved).rejects.toMatchObject({ code: 'NOT_SENT' });
-      expect(await endOf(job)).toMatchObject({ trouble: { failure: { code: 'NOT_SENT' } } });
+      expect(await endOf(job)).toMatchObject({ state: 'cancelled' });
       expect(await one.keys.countPrefix({ connection, prefix: text('never/') })).toMatchObject({ count: 0 });
     });
   });

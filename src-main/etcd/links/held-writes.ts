@@ -6,7 +6,7 @@ import { linkedAbort, orCancelled } from '../signals';
 
 /** A write that was not sent yet, because the cluster has no leader. */
 export interface HeldWrite {
-  /** Stays the same when a member refuses the write and it waits again. */
+  /** Stays the same when a member refuses the write and it waits again. The calls of one job share it. */
   readonly id: string;
   /** See `WindowCall`. */
   readonly sender: string | null;
@@ -20,6 +20,8 @@ export class HeldWrites {
   readonly #state = new LiveValue<readonly HeldWrite[]>([]);
   /** The calls that wait or have waited, until they end. */
   readonly #calls = new Map<symbol, { readonly id: string; readonly cancel: AbortController }>();
+  readonly #waiting = new Map<symbol, HeldWrite>();
+  readonly #ids = new WeakMap<AbortSignal, string>();
   /** The calls of windows that had to wait and have not ended, the oldest first. */
   readonly #queue = new Set<WindowCall>();
 
@@ -51,11 +53,15 @@ export class HeldWrites {
     signals: readonly (AbortSignal | undefined)[],
     wait: (signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
-    const { id, cancel } = this.#calls.get(call) ?? { id: randomUUID(), cancel: new AbortController() };
+    const { id, cancel } = this.#calls.get(call) ?? {
+      id: this.#idFor(signals),
+      cancel: new AbortController(),
+    };
     this.#calls.set(call, { id, cancel });
     const abort = linkedAbort(cancel.signal, ...signals);
     const own = callOf(signals);
-    this.#state.value = [...this.#state.value, { id, sender: own?.sender ?? null }];
+    this.#waiting.set(call, { id, sender: own?.sender ?? null });
+    this.#publish();
     try {
       if (own) await orCancelled(this.#turnOf(own), abort.signal, action);
       const done = await wait(abort.signal);
@@ -65,7 +71,8 @@ export class HeldWrites {
       throw cancel.signal.aborted ? new Failure('NOT_SENT', { action }) : error;
     } finally {
       void abort.dispose();
-      this.#state.value = this.#state.value.filter((write) => write.id !== id);
+      this.#waiting.delete(call);
+      this.#publish();
     }
   }
 
@@ -83,6 +90,19 @@ export class HeldWrites {
 
   forget(call: symbol): void {
     this.#calls.delete(call);
+  }
+
+  /** Calls with the same signal belong to one action of the user. */
+  #idFor(signals: readonly (AbortSignal | undefined)[]): string {
+    const signal = signals.find(Boolean);
+    const id = (signal && this.#ids.get(signal)) ?? randomUUID();
+    if (signal) this.#ids.set(signal, id);
+    return id;
+  }
+
+  #publish(): void {
+    const byId = new Map([...this.#waiting.values()].map((write) => [write.id, write]));
+    this.#state.value = [...byId.values()];
   }
 
   /** Queues a call, unless it has its place. Resolves when all calls before it have ended. */
