@@ -4,15 +4,27 @@ import { shallowReactive } from 'vue';
 import { engine } from '../rpc/engine';
 import { nameOf } from './choice';
 
-const kinds = shallowReactive(new Map<string, StoreKind>());
+/** null for a store that was asked, and has never answered. */
+const kinds = shallowReactive(new Map<string, StoreKind | null>());
 
 /** What a connection's store was last recognised as. Reactive. */
 export function storeKindOf(connection: ConnectionRef): StoreKind {
   return kinds.get(nameOf(connection)) ?? 'other';
 }
 
+/** What a dialog warns of before it writes to a store; null for nothing. Reactive. */
+export function storeWarning(connection: ConnectionRef): 'kubernetes' | 'unchecked' | null {
+  const kind = kinds.get(nameOf(connection));
+  if (kind === null) return 'unchecked';
+  return kind === 'kubernetes' ? kind : null;
+}
+
+export function isRecognised(connection: ConnectionRef): boolean {
+  return Boolean(kinds.get(nameOf(connection)));
+}
+
 /** Looks at the store again. When the cluster does not answer, what is known stays. */
 export async function recogniseStore(connection: ConnectionRef): Promise<void> {
   const kind = await engine.keys.contents.store({ connection }).catch(() => null);
-  if (kind) kinds.set(nameOf(connection), kind);
+  if (kind || !isRecognised(connection)) kinds.set(nameOf(connection), kind);
 }

@@ -29,7 +29,7 @@ import TargetFields from './TargetFields.vue';
 const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue }>();
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
-const { connection: to, text, place, mistake, confirm } = useTarget({ connection, path: of.key });
+const { connection: to, text, place, mistake, isChecking, confirm } = useTarget({ connection, path: of.key });
 const { busy, error, attempt, conflicted, sender } = useAttempt({
   write: { does: 'copy', name: toText(of.key) },
 });
@@ -106,11 +106,14 @@ function writeOver(known: KeyValue | null): Promise<void> {
       </UiBanner>
       <UiBanner v-else-if="conflict" tone="warn" :title="t('contents.copyTo.gone')" />
       <UnfinishedJobs :keys="{ kind: 'key', key: text }" />
+      <p v-if="isChecking" class="text-xs text-ink-muted" role="status">
+        {{ t('contents.target.checking') }}
+      </p>
       <UiFailure v-if="error" :error="error" />
     </form>
     <ConfirmObject v-if="word !== null" :word="word" @answer="answer" />
     <template #footer>
-      <WriteCancel :sender="sender" :sent="busy" @leave="open = false" />
+      <WriteCancel :sender="sender" :sent="busy && !isChecking" @leave="open = false" />
       <UiButton variant="primary" type="submit" :form="form" :busy="busy">
         {{ t('contents.copyTo.submit') }}
       </UiButton>

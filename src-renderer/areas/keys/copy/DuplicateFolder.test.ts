@@ -16,7 +16,7 @@ fakeLive(fakeEngine.local.watch);
 fakeLive(fakeEngine.connections.watch);
 
 function dialog() {
-  const stubs = { UiDialog: { template: '<div><slot /></div>' }, TargetFields: true };
+  const stubs = { UiDialog: { template: '<div><slot /><slot name="footer" /></div>' }, TargetFields: true };
   return mount(DuplicateFolder, {
     props: { open: true, connection, prefix: bytes('/app/') },
     global: { plugins: [createPinia()], stubs },
@@ -82,4 +82,38 @@ it('warns when the target is being deleted', async () => {
   expect(wrapper.text()).not.toContain('A job is not complete');
   await wrapper.getComponent(TargetFields).setValue('/old/app/', 'text');
   expect(wrapper.text()).toContain('A job is not complete');
+});
+
+async function submitTo(cluster: string) {
+  fakeEngine.keys.contents.duplicate.mockResolvedValue({ job: 'j1' });
+  const wrapper = dialog();
+  await wrapper.getComponent(TargetFields).setValue({ kind: 'local', cluster }, 'connection');
+  await wrapper.get('form').trigger('submit');
+  return wrapper;
+}
+
+it('is not called started while its target is checked, and closing cancels it', async () => {
+  let answer = (): void => undefined;
+  fakeEngine.keys.contents.store.mockReturnValue(new Promise((resolve) => (answer = () => resolve('other'))));
+  const wrapper = await submitTo('slow');
+  expect(wrapper.text()).toContain('Checking the target');
+  expect(wrapper.text()).not.toContain('Already started');
+  wrapper.unmount();
+  answer();
+  await flushPromises();
+  expect(fakeEngine.keys.contents.duplicate).not.toHaveBeenCalled();
+});
+
+it('needs a second press when its target could not be checked', async () => {
+  let fail = (): void => undefined;
+  fakeEngine.keys.contents.store.mockReturnValue(
+    new Promise((_, reject) => (fail = () => reject(new Error('no leader')))),
+  );
+  const wrapper = await submitTo('leaderless');
+  fail();
+  await flushPromises();
+  expect(fakeEngine.keys.contents.duplicate).not.toHaveBeenCalled();
+  await wrapper.get('form').trigger('submit');
+  await flushPromises();
+  expect(fakeEngine.keys.contents.duplicate).toHaveBeenCalledOnce();
 });

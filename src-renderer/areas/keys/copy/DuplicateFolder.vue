@@ -26,7 +26,7 @@ const { connection, prefix } = defineProps<{ connection: ConnectionRef; prefix: 
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 const from = { connection, path: prefix };
-const { connection: to, text, place, mistake, confirm } = useTarget(from);
+const { connection: to, text, place, mistake, isChecking, confirm } = useTarget(from);
 const { busy, error, attempt } = useAttempt({ write: { does: 'copy', name: toText(prefix) } });
 const hint = computed(() => {
   const named = { from: toText(prefix), to: text.value };
@@ -100,11 +100,14 @@ watch(
         :mistake="mistake"
       />
       <UnfinishedJobs v-if="!busy" :keys="toText(prefix)" :target="text" />
+      <p v-if="isChecking" class="text-xs text-ink-muted" role="status">
+        {{ t('contents.target.checking') }}
+      </p>
       <UiFailure v-if="error" :error="error" />
     </form>
     <template #footer>
       <div ref="footer" class="flex flex-1 items-center justify-end gap-2">
-        <UiDialogCancel :sent="busy" :ended="started !== null" @leave="open = false" />
+        <UiDialogCancel :sent="busy && !isChecking" :ended="started !== null" @leave="open = false" />
         <UiButton v-if="!job" variant="primary" type="submit" :form="form" :busy="busy || started !== null">
           {{ t('contents.duplicate.submit') }}
         </UiButton>

@@ -1,9 +1,9 @@
 import { bytesEqual, fromText, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyPlace } from '@shared/contract/contents';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import { isSameConnection } from '../../../connection/choice';
-import { recogniseStore, storeKindOf } from '../../../connection/store-kind';
+import { recogniseStore, storeWarning } from '../../../connection/store-kind';
 import { t } from '../../../i18n/text';
 import { tooLong } from '../state/paths';
 
@@ -15,23 +15,30 @@ export function useTarget(from: KeyPlace) {
   const read = computed(() => readTarget(from, connection.value, text.value));
   let recognised = Promise.resolve();
   watch(connection, (now) => (recognised = recogniseStore(now)));
+  const isChecking = ref(false);
+  let isClosed = false;
+  onScopeDispose(() => (isClosed = true));
 
   return {
     connection,
     text,
+    /** Whether `confirm` waits for the target, which takes seconds in an outage. */
+    isChecking,
     /** Another object after each change of the input; null while that is wrong. */
     place: computed(() => (typeof read.value === 'string' ? null : read.value)),
     /** What is wrong with the input, once the user has tried to submit it. */
     mistake: computed(() => (tried.value && typeof read.value === 'string' ? read.value : null)),
-    /** The place to write to. null when the input is wrong, or when a warning has appeared that the user has not seen. */
+    /** The place to write to. null when the input is wrong, when the dialog was closed meanwhile, or when a warning has appeared that the user has not seen. */
     confirm: async (): Promise<KeyPlace | null> => {
       tried.value = true;
       const place = read.value;
       if (typeof place === 'string') return null;
-      const warns = () => storeKindOf(place.connection) === 'kubernetes';
-      const warned = warns();
+      const seen = storeWarning(place.connection);
+      isChecking.value = true;
       await recognised;
-      return warns() && !warned ? null : place;
+      isChecking.value = false;
+      const warning = storeWarning(place.connection);
+      return isClosed || (warning !== null && warning !== seen) ? null : place;
     },
   };
 }

@@ -6,6 +6,8 @@ export default {
       'Reading is safe. Writing its objects from here bypasses the API server’s checks and can break the cluster: prefer kubectl.',
     beforeWrite:
       'If Kubernetes owns these keys, this change bypasses the API server’s checks and can break the cluster.',
+    unchecked:
+      'Quorate could not check whether this is a Kubernetes store. Go on only if you know what the cluster holds.',
     beforeRevoke: 'Its leases hold events and the addresses of API servers. Revoking deletes them.',
     v2: 'This cluster has data in the old v2 store',
     v2Text:
@@ -49,6 +51,7 @@ export default {
   },
   target: {
     connection: 'To connection',
+    checking: 'Checking the target… The copy has not started yet.',
     same: 'This is the original. Type another name.',
   },
   duplicate: {
