@@ -89,7 +89,7 @@ export class Contents {
       work: async ({ signal, step, progress }) => {
         step('copying', {});
         progress({ done: 0, total: null, unit: 'keys' });
-        for (const { held } of new Set([source, target])) await held.holdJob('duplicateFolder', signal);
+        await source.held.holdJob('duplicateFolder', signal);
         const countOf = (prefix: Uint8Array, at = 0n) =>
           namingPermitted(source, { key: prefix, rangeEnd: prefixEnd(prefix) }, () =>
             countPrefix(source, { prefix, within: parts }, { signal, at }),
@@ -97,6 +97,8 @@ export class Contents {
         const all = await countOf(from.path);
         step('reading', { revision: all.revision });
         const total = all.count - (isInside ? (await countOf(to.path, BigInt(all.revision))).count : 0);
+        // The revision is fixed by now, so an outage of the target does not change what is copied.
+        if (target !== source) await target.held.holdJob('duplicateFolder', signal);
         const { copied, skipped, different } = await duplicate(
           this.#pagesOf(from, all, signal, parts),
           target,
