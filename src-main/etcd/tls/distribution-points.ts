@@ -1,7 +1,7 @@
 /** The identifier of CRL distribution points, 2.5.29.31, after its length. */
 const EXTENSION = Buffer.from('03551d1f', 'hex');
 const [BOOLEAN, OCTETS, SEQUENCE, FIRST_FIELD] = [0x01, 0x04, 0x30, 0xa0];
-/** Every byte that can follow the identifier of an extension in BER. Before any other, it stands there by chance. */
+/** Every byte that can follow the identifier of an extension in BER. If another one follows, the match is a coincidence. */
 const NEXT = new Set([BOOLEAN, OCTETS, 0x1f, 0x21, 0x24, 0x3f]);
 /** Real certificates have a few. */
 const MOST_POINTS = 32;

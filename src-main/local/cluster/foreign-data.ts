@@ -1,7 +1,7 @@
 import { Failure } from '../../base/failure';
 import { clusterIdIn, peerUrlsIn } from '../data/whose-data';
+import { votingNodes } from '../node/member-of';
 import type { LocalNode } from '../node/node';
-import { votersOf } from '../node/member-of';
 import { peerUrl } from '../process/plan';
 
 /**
@@ -27,7 +27,7 @@ export function refuseDataOfOthers(node: LocalNode, all: readonly LocalNode[]): 
 export function refuseMixedData(node: LocalNode, all: readonly LocalNode[]): void {
   const own = clusterIdIn(node.dataFolder);
   if (own === null) return;
-  const voters = votersOf(all);
+  const voters = votingNodes(all);
   const running = voters.filter(({ lives }) => lives);
   const ids = (running.length > 0 ? running : voters).map(({ name, dataFolder }) => ({
     name,

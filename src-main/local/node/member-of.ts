@@ -32,6 +32,6 @@ export function nodeOf(
 }
 
 /** The nodes that have a vote, as far as their records know. */
-export function votersOf(all: readonly LocalNode[]): readonly LocalNode[] {
+export function votingNodes(all: readonly LocalNode[]): readonly LocalNode[] {
   return withoutRemoved(all).filter(({ record }) => !record.isLearner && !record.joins);
 }

@@ -1,6 +1,6 @@
 import { Failure } from '../../base/failure';
 import { isUnused, missingData, missingOpenData } from '../data/missing-data';
-import { votersOf } from './member-of';
+import { votingNodes } from './member-of';
 import type { LocalNode } from './node';
 
 /**
@@ -21,7 +21,7 @@ export function refuseWithoutData(node: LocalNode, all: readonly LocalNode[]): v
   const path = missingOf(node);
   if (path === null) return;
   const hasData = (each: LocalNode) => missingOf(each) === null;
-  const voters = votersOf(all);
+  const voters = votingNodes(all);
   const hasQuorum = voters.filter(hasData).length > voters.length / 2;
   throw new Failure('NODE_DATA_GONE', {
     node: node.name,
