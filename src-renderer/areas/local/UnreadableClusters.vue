@@ -59,7 +59,11 @@ function sentence(problem: RecordProblem): string {
           <div v-if="nodes.length > 0" class="mt-1 flex flex-wrap items-center gap-2">
             <p>
               {{
-                t(`local.unreadable.${keepRunning ? 'kept' : 'runs'}`, { nodes: named(nodes) }, nodes.length)
+                t(
+                  keepRunning ? 'local.unreadable.kept' : 'local.unreadable.runs',
+                  { nodes: named(nodes) },
+                  nodes.length,
+                )
               }}
             </p>
             <UiButton size="sm" :icon="Square" :busy="clusters.busy(`stop ${folder}`)" @click="stop(folder)">
