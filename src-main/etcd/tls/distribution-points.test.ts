@@ -10,6 +10,7 @@ const list = (...points: Buffer[]) => octets(sequence(...points));
 it.each([
   ['full names', extension(list(full, full)), false],
   ['critical full names', extension(yes, list(full)), false],
+  ['a point with only an issuer', extension(list(sequence(tagged(2, implicit(6, Buffer.from('x')))))), false],
   ['bytes that only look like the identifier', extension(utf8('a')), false],
   ['a relative name after a full one', extension(list(full, relative)), true],
   [

@@ -1,13 +1,13 @@
 /** The identifier of CRL distribution points, 2.5.29.31, after its length. */
 const EXTENSION = Buffer.from('03551d1f', 'hex');
-const [BOOLEAN, OCTETS, SEQUENCE, FIRST_FIELD] = [0x01, 0x04, 0x30, 0xa0];
+const [BOOLEAN, OCTETS, SEQUENCE, FIRST_FIELD, ISSUER] = [0x01, 0x04, 0x30, 0xa0, 0xa2];
 /** Every byte that can follow the identifier of an extension in BER. If another one follows, the match is a coincidence. */
 const NEXT = new Set([BOOLEAN, OCTETS, 0x1f, 0x21, 0x24, 0x3f]);
 /** Real certificates have a few. */
 const MOST_POINTS = 32;
 
 /**
- * Whether bytes contain CRL distribution points other than a short list of full names in DER (RFC 5280, 4.2.1.13). A certificate
+ * Whether bytes contain CRL distribution points other than a short list of full names or issuers in DER (RFC 5280, 4.2.1.13). A certificate
  * of 56 kB whose points are relative to a long issuer took OpenSSL 9 s and 640 MB, and BoringSSL as much.
  */
 export function hasOddPoints(bytes: Buffer): boolean {
@@ -24,7 +24,8 @@ function areFullNames(extension: Buffer): boolean {
   for (let count = 0; points?.length !== 0; count++) {
     const point = first(SEQUENCE, points);
     const name = first(FIRST_FIELD, point?.content);
-    if (count === MOST_POINTS || !first(FIRST_FIELD, name?.content)) return false;
+    const known = name ? first(FIRST_FIELD, name.content) : first(ISSUER, point?.content);
+    if (count === MOST_POINTS || !known) return false;
     points = point?.rest;
   }
   return true;

@@ -114,7 +114,7 @@ export default {
     'no-key': 'it is not an RSA (up to 8,192 bits), ECDSA or Ed25519 private key in PEM form',
     'no-certificate': 'it is not a certificate in PEM form',
     'distribution-points':
-      'it has a certificate with unusual CRL distribution points, which could take minutes to read; Quorate takes up to 32, each with a full name',
+      'it has a certificate with unusual CRL distribution points, which could take minutes to read; Quorate takes up to 32, and none with a relative name',
     'explicit-curve':
       'it is damaged, or has an elliptic curve with explicit parameters; etcd takes only named curves such as P-256',
     tls: 'TLS rejects it: {detail}',
