@@ -34,8 +34,12 @@ it('says why a watch is interrupted once that lasts longer than a failover', asy
   const log = mount(WatchLog, { props: { info }, global: { plugins: [createPinia()] } });
   await vi.advanceTimersByTimeAsync(3000);
   expect(log.text()).not.toContain('knows of no leader');
+  // A server may accept each new watch, and then end it at once.
+  await log.setProps({ info: watchOf('a') });
+  await log.setProps({ info });
   await vi.advanceTimersByTimeAsync(3000);
   expect(log.text()).toContain('knows of no leader');
   await log.setProps({ info: watchOf('a') });
+  await vi.advanceTimersByTimeAsync(500);
   expect(log.text()).not.toContain('knows of no leader');
 });
