@@ -16,8 +16,20 @@ export function titleOf(job: Job): string {
   });
   const count = result['count'];
   const ending = isCutShort(status) ? 'cutShort' : status.state;
+  if ((ending === 'failed' || ending === 'cancelled') && hasCopiedNothing(job))
+    return t(`jobs.nothingCopied.${ending}`, named);
   const title = t(`jobs.kind.${kind}.${ending}`, named, typeof count === 'number' ? count : undefined);
   return inTurn([title, ...leftBehindBy(job)]);
+}
+
+/** A write without an answer may have copied keys that the progress does not count. After a restart, any failure may have been one. */
+function hasCopiedNothing({ kind, progress, status }: Job): boolean {
+  if (kind !== 'duplicateFolder' || progress?.done !== 0) return false;
+  if (status.state !== 'failed') return true;
+  return (
+    status.trouble.kind === 'failure' &&
+    !['OUTCOME_UNKNOWN', 'FAILED_EARLIER'].includes(status.trouble.failure.code)
+  );
 }
 
 /** What a finished copy did not bring to its target. */

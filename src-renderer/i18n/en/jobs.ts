@@ -28,6 +28,10 @@ export default {
   notKnown: 'This window is disconnected, so the job may have ended.',
   onlyPermitted: '{prefix} (in the permitted ranges only)',
   copiedPermitted: 'Only the permitted ranges of {prefix} were copied.',
+  nothingCopied: {
+    failed: 'Nothing was copied to {target}. Fix the cause, then duplicate the folder again.',
+    cancelled: 'Copying to {target} was cancelled. Nothing was copied.',
+  },
   differentValue: 'It has a different value: {key}. | At least one has a different value: {key}.',
   place: {
     in: 'In {name}',

@@ -12,6 +12,7 @@ enableAutoUnmount(afterEach);
 const bytes = (text: string) => new TextEncoder().encode(text);
 const connection = { kind: 'local', cluster: 'c1' } as const;
 const jobs = fakeLive(fakeEngine.jobs.watch);
+const held = fakeLive(fakeEngine.members.held);
 fakeLive(fakeEngine.local.watch);
 fakeLive(fakeEngine.connections.watch);
 
@@ -116,4 +117,25 @@ it('needs a second press when its target could not be checked', async () => {
   await wrapper.get('form').trigger('submit');
   await flushPromises();
   expect(fakeEngine.keys.contents.duplicate).toHaveBeenCalledOnce();
+});
+
+it('says when its job waits for a leader', async () => {
+  const target = { kind: 'local', cluster: 'electing' } as const;
+  const wrapper = await submitTo(target.cluster);
+  const job = {
+    id: 'j1',
+    connection: target,
+    startedAt: '2026-11-27T12:00:00.000Z',
+    progress: null,
+    step: null,
+  };
+  const status = { state: 'running', cancelling: false } as const;
+  jobs.state.value = {
+    jobs: [{ ...job, status, kind: 'duplicateFolder', about: { prefix: '/app/', target: '/app/' } }],
+  };
+  await flushPromises();
+  expect(wrapper.text()).not.toContain('Waiting for a leader');
+  held.state.value = [{ connection: target, writes: [{ id: 'w1', sender: null }] }];
+  await flushPromises();
+  expect(wrapper.text()).toContain('Waiting for a leader');
 });

@@ -10,6 +10,7 @@ import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import JobProgress from '../../../jobs/JobProgress.vue';
 import { useJobs } from '../../../jobs/jobs';
 import { troubleOf } from '../../../jobs/words';
+import { useHeldWrites } from '../../../members/held-writes';
 import { useAttempt } from '../../../actions/attempt';
 import { engine } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';
@@ -39,6 +40,11 @@ const hint = computed(() => {
 const jobs = useJobs();
 const started = ref<string | null>(null);
 const job = computed(() => jobs.find(started.value));
+const held = useHeldWrites();
+const isHeld = computed(
+  () =>
+    job.value?.status.state === 'running' && held.waiting.some(({ at }) => isSameConnection(at, to.value)),
+);
 
 function submit(within?: KeyRange[]): Promise<void> {
   return attempt(async () => {
@@ -86,6 +92,7 @@ watch(
           <UiButton size="sm" @click="started = null">{{ t('contents.duplicate.again') }}</UiButton>
         </template>
       </JobProgress>
+      <p v-if="isHeld" class="text-xs text-candidate" role="status">{{ t('shell.held.what') }}</p>
       <p v-if="job.status.state === 'running'" class="text-xs text-ink-faint">
         {{ t('contents.duplicate.background') }}
       </p>
