@@ -104,5 +104,5 @@ it('does not say that nodes end at the close when they are set to keep running',
 
 it('says how to keep the keys when the record cannot be repaired', () => {
   tell([{ folder, problem: { kind: 'damaged', field: '', detail: 'Unexpected end' }, nodes: [] }]);
-  expect(show().text()).toMatch(/“Restore a snapshot…”.*member\/snap\/db/);
+  expect(show().text()).toMatch(/“Restore a snapshot…”.*member\/snap\/db.*highest revision/);
 });

@@ -34,7 +34,7 @@ export default {
   },
   SCAN_COMPACTED: {
     what: 'The cluster compacted the revision that Quorate was reading.',
-    next: 'Try again. With a longer prefix there is less to read, so it ends sooner.',
+    next: 'Try again to read the current revision. If that takes too long as well, choose a longer prefix.',
   },
   TOO_MANY_BOOKMARKS: {
     what: 'A connection can have {limit} bookmarks and saved searches.',
@@ -143,7 +143,7 @@ export default {
     byCluster: 'Port {port} of node {node} also belongs to the cluster “{by}”.',
     next: 'End that program, or use “Change ports…” on the node. Then start it again.',
     nextCluster:
-      'Stop that cluster, then start the node again. To run both at once, use “Change ports…” on each node.',
+      'Stop that cluster, then start the node again. To run both at once, use “Change ports…” on each node of the cluster that is running.',
   },
   MEMBERS_NOT_CONNECTED: {
     what: 'etcd changes its members only while they have been connected to each other for 5 seconds.',

@@ -33,7 +33,7 @@ export default {
     kept: 'Still running: {nodes}. It keeps running when Quorate closes. | Still running: {nodes}. They keep running when Quorate closes.',
     gone: 'This folder is gone. Put it back or stop its nodes, then press Reload.',
     rescue:
-      'The keys are not in cluster.json. To get them back without it, stop the old nodes and create a cluster with the same etcd. Then choose “Restore a snapshot…” with a node’s database, such as n1/data/member/snap/db in the old folder.',
+      'The keys are not in cluster.json. To get them back without it, stop the old nodes and create a cluster with the same etcd. Then choose “Restore a snapshot…” and read data/member/snap/db of each old node. A node may be behind, so restore the file with the highest revision.',
     node: '{name} (process {pid})',
     stop: 'Stop',
     reload: 'Reload',
