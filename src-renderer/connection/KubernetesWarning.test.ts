@@ -7,7 +7,7 @@ vi.mock('../rpc/engine', async () => (await import('../rpc/fake-engine.fixture')
 enableAutoUnmount(afterEach);
 
 async function warning(): Promise<string> {
-  const shown = mount(KubernetesWarning, { props: { connection: { kind: 'local', cluster: 'unchecked' } } });
+  const shown = mount(KubernetesWarning, { props: { connection: { kind: 'remote', id: 'unchecked' } } });
   await flushPromises();
   return shown.text();
 }

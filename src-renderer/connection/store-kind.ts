@@ -15,7 +15,8 @@ export function storeKindOf(connection: ConnectionRef): StoreKind {
 /** What a dialog warns of before it writes to a store; null for nothing. Reactive. */
 export function storeWarning(connection: ConnectionRef): 'kubernetes' | 'unchecked' | null {
   const kind = kinds.get(nameOf(connection));
-  if (kind === null) return 'unchecked';
+  // A local cluster is the user's own, and is often without a leader on purpose.
+  if (kind === null && connection.kind === 'remote') return 'unchecked';
   return kind === 'kubernetes' ? kind : null;
 }
 

@@ -85,10 +85,10 @@ it('warns when the target is being deleted', async () => {
   expect(wrapper.text()).toContain('A job is not complete');
 });
 
-async function submitTo(cluster: string) {
+async function submitTo(id: string) {
   fakeEngine.keys.contents.duplicate.mockResolvedValue({ job: 'j1' });
   const wrapper = dialog();
-  await wrapper.getComponent(TargetFields).setValue({ kind: 'local', cluster }, 'connection');
+  await wrapper.getComponent(TargetFields).setValue({ kind: 'remote', id }, 'connection');
   await wrapper.get('form').trigger('submit');
   return wrapper;
 }
@@ -120,8 +120,8 @@ it('needs a second press when its target could not be checked', async () => {
 });
 
 it('says when its job waits for a leader', async () => {
-  const target = { kind: 'local', cluster: 'electing' } as const;
-  const wrapper = await submitTo(target.cluster);
+  const target = { kind: 'remote', id: 'electing' } as const;
+  const wrapper = await submitTo(target.id);
   const job = {
     id: 'j1',
     connection: target,
