@@ -16,7 +16,6 @@ const upTo = {
 };
 
 const short = new Intl.NumberFormat(locale, { notation: 'compact' });
-const days = new Intl.DateTimeFormat(locale, { month: 'short', day: 'numeric' });
 
 const SI = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 
@@ -96,7 +95,7 @@ export function formatClock(iso: string, tenths = false): string {
 
 /** Local date without its year, `Dec 24`. */
 export function formatDay(date: Date): string {
-  return days.format(date);
+  return date.toLocaleDateString(locale, { month: 'short', day: 'numeric' });
 }
 
 /** Local date and time of day, `Dec 24, 2026 15:11:16`. */
