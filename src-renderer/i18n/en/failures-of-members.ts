@@ -78,7 +78,7 @@ export default {
     next: 'Put the node’s own data back, then start it again. If you no longer have it, choose “Replace…” in its menu.',
   },
   NODE_DATA_MIXED: {
-    what: '{node} and {other} have data of different clusters, for example from before and after a restore. They cannot work together, and either may have the newer keys.',
+    what: '{node} and {other} have data from different clusters, for example from before and after a restore. They cannot work together, and either may have the newer keys.',
     next: 'Stop the cluster, and choose “Recover from one node…” with the node whose keys you want. That keeps the old data of every node.',
   },
   NODE_DATA_GONE: {

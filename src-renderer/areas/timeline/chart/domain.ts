@@ -59,7 +59,7 @@ export function marksOf({ from, to }: Domain, most: number): readonly Mark[] {
   });
 }
 
-/** Local time of day, with as many digits as tell two marks apart. From minutes on, midnight shows its date. */
+/** Local time of day, with as many digits as tell two marks apart. When marks are minutes or more apart, midnight shows the date. */
 function clock(at: number, step: number): string {
   const date = new Date(Math.floor(at / MS));
   const two = (value: number) => String(value).padStart(2, '0');

@@ -7,7 +7,7 @@ export default {
     beforeWrite:
       'If Kubernetes owns these keys, this change bypasses the API server’s checks and can break the cluster.',
     unchecked:
-      'Quorate could not check whether this is a Kubernetes store. Go on only if you know what the cluster holds.',
+      'Quorate could not check whether this is a Kubernetes store. Continue only if you know what the cluster holds.',
     beforeRevoke: 'Its leases hold events and the addresses of API servers. Revoking deletes them.',
     v2: 'This cluster has data in the old v2 store',
     v2Text:

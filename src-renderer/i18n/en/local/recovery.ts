@@ -34,7 +34,7 @@ export default {
     disputed:
       'The nodes disagree about the data, and the alarm may name a healthy one. Choose one that you trust. While the nodes run, “Compare data” shows which of them agree.',
     mixed:
-      'The nodes have data of different clusters, so their entries cannot be compared. Choose the one whose keys you want.',
+      'The nodes have data from different clusters, so their entries cannot be compared. Choose the one whose keys you want.',
     quorumBack: 'The cluster has a quorum again',
     quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',
