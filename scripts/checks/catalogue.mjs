@@ -23,10 +23,10 @@ import { vitest } from './vitest.mjs';
 export class CheckFailed extends Error {}
 
 /**
- * How many test files that mostly wait (for elections, leases and processes) run at a time. On two cores four
- * files at a time took 153 s and two took 275 s, for 148 s and 134 s of processor time.
+ * How many test files that mostly wait (for elections, leases and processes) run at a time. With four, two cores
+ * were idle about half of the time once the checkers had ended.
  */
-const WAITING = Math.min(8, 2 * availableParallelism());
+const WAITING = Math.min(8, 3 * availableParallelism());
 
 /**
  * All of CI's checks. Those without tests run two at a time, so the longest of them come first.
