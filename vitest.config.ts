@@ -29,7 +29,7 @@ const PAGE_ALONE = [
 /** Window tests of what Electron does in its own way. The others run in Electron only in the full matrix. */
 const HOST_MATTERS = [
   // Starting, closing, and the transport.
-  ...['desktop', 'life', 'cluster', 'newer-data', 'unsaved'],
+  ...['desktop/*', 'life', 'cluster', 'newer-data', 'unsaved'],
   // Keys, mouse buttons, menus and notifications.
   ...['places', 'interface-size', 'context-menus', 'dock/keyboard-dock', 'watch/tools'],
   // TLS, stored passwords, and downloads.
@@ -109,7 +109,7 @@ export default defineConfig({
             'test/support/app/report-screens.ts',
             ...(isDesktop ? ['test/support/app/own-display.ts'] : []),
           ],
-          exclude: isDesktop ? PAGE_ALONE : ['test/e2e/desktop.test.ts'],
+          exclude: isDesktop ? PAGE_ALONE : ['test/e2e/desktop/**'],
           ...DEADLINES,
           testTimeout: 240_000,
         },

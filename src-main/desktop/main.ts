@@ -2,12 +2,12 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Settings } from '@shared/contract/settings';
 import type { OpenDialogOptions } from 'electron';
-import { app, BrowserWindow, dialog, nativeTheme, powerMonitor, session, shell } from 'electron';
+import { app, BrowserWindow, dialog, nativeTheme, session, shell } from 'electron';
 import { version } from '../../package.json';
 import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
 import { fileFailure } from '../base/files/file-failure';
 import { PRIVATE_FOLDER } from '../base/private';
-import { errorText, Failure } from '../base/failure';
+import { Failure } from '../base/failure';
 import { DisposableStore } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import { fileLog } from '../base/files/file-log';
@@ -21,6 +21,7 @@ import { guardSession, openExternal, refuseDictionaries } from './guards';
 import { setApplicationMenu } from './menu';
 import { registerPageScheme, servePage } from './page-protocol';
 import { servePorts } from './ports';
+import { Quit } from './quit';
 import { systemSecrets } from './secrets';
 import { Windows } from './windows';
 
@@ -48,7 +49,7 @@ function claimInstance(): boolean {
 
 async function start(): Promise<void> {
   const store = new DisposableStore();
-  const ending = endBeforeQuit(store);
+  const quit = new Quit(store);
   app.on('session-created', refuseDictionaries);
   await app.whenReady();
   const folder = store.add(await openDataFolder(dataFolder, 'desktop'));
@@ -67,13 +68,13 @@ async function start(): Promise<void> {
       log,
     ),
   );
-  openWindows(log, ending);
-  await starting;
+  openWindows(log, quit);
+  quit.guard(await starting);
 }
 
-function openWindows(log: Log, { insisted }: Ending): void {
+function openWindows(log: Log, quit: Quit): void {
   const preload = join(__dirname, '..', 'preload', 'preload.js');
-  const windows = new Windows({ folder: windowFolder, preload, log, insist: insisted });
+  const windows = new Windows({ folder: windowFolder, preload, log, quit });
   setApplicationMenu({
     newWindow: () => windows.open(),
     openDataFolder: () => void shell.openPath(dataFolder),
@@ -113,52 +114,6 @@ function followTheme(settings: Live<Settings>, store: DisposableStore): void {
   const apply = () => (nativeTheme.themeSource = settings.value.theme);
   store.add(settings.onChange(apply));
   apply();
-}
-
-interface Ending {
-  /** Whether the app must end whatever a window would lose: a signal or the system ends it. */
-  readonly insisted: () => boolean;
-}
-
-/**
- * Disposes of everything before the app quits, however it is told to quit; above all of the clusters that are not
- * set to keep running. Windows are closed before that, because one with unsaved edits may stay, and the app with it.
- */
-function endBeforeQuit(store: DisposableStore): Ending {
-  let ended = false;
-  let insisted = false;
-  let quitting = false;
-  const insist = () => {
-    insisted = true;
-    app.quit();
-  };
-  app.on('before-quit', (event) => {
-    if (ended) return;
-    event.preventDefault();
-    if (store.disposed) return;
-    const windows = BrowserWindow.getAllWindows();
-    if (windows.length > 0 && !insisted) {
-      quitting = true;
-      for (const window of windows) window.close();
-      return;
-    }
-    void store
-      .dispose()
-      .catch((error: unknown) => process.stderr.write(`${errorText(error)}\n`))
-      .then(() => {
-        ended = true;
-        app.quit();
-      });
-  });
-  app.on('window-all-closed', () => {
-    if (process.platform !== 'darwin' || quitting) app.quit();
-  });
-  void app.whenReady().then(() => {
-    // Handlers that are added before Electron is ready never run.
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, insist);
-    powerMonitor.on('shutdown', insist);
-  });
-  return { insisted: () => insisted };
 }
 
 function giveUp(error: unknown): void {

@@ -1,13 +1,13 @@
 import { type BrowserWindow, dialog } from 'electron';
 import { texts } from '../base/texts';
 import { leaveWhenIdle } from './busy';
+import type { Quit } from './quit';
 
 /**
  * Asks before a window with unsaved edits is closed or reloaded. Its page refuses to go, which Electron by itself would obey
- * without a word. Does not block the engine while it asks. After `insist` holds, nothing is asked: the system or a signal ends
- * the app.
+ * without a word. Does not block the engine while it asks. Asks nothing when the system or a signal ends the app.
  */
-export function askAboutUnsaved(window: BrowserWindow, insist: () => boolean): void {
+export function askAboutUnsaved(window: BrowserWindow, quit: Quit): void {
   const { webContents } = window;
   let closing = false;
   let asking = false;
@@ -15,12 +15,15 @@ export function askAboutUnsaved(window: BrowserWindow, insist: () => boolean): v
 
   // Comes before the page is asked.
   window.on('close', (event) => {
-    if (closing || insist()) return;
+    if (closing || quit.isInsisted) return;
     event.preventDefault();
-    void leaveWhenIdle(window, (isIdle) => {
-      closing = true;
-      if (isIdle) window.close();
-      else window.destroy();
+    void quit.allows(window).then(async (isAllowed) => {
+      if (!isAllowed || window.isDestroyed()) return;
+      await leaveWhenIdle(window, (isIdle) => {
+        closing = true;
+        if (isIdle) window.close();
+        else window.destroy();
+      });
     });
   });
   // The edits may get saved while the user is asked. The page then goes without objecting, and the next one must ask again.
@@ -28,7 +31,7 @@ export function askAboutUnsaved(window: BrowserWindow, insist: () => boolean): v
   webContents.on('will-prevent-unload', (event) => {
     const wasClosing = closing;
     closing = false;
-    if (leaves || insist()) {
+    if (leaves || quit.isInsisted) {
       leaves = false;
       // Prevents that the page prevents it.
       event.preventDefault();
@@ -41,6 +44,7 @@ export function askAboutUnsaved(window: BrowserWindow, insist: () => boolean): v
     const options = { type: 'warning', message, detail, buttons, defaultId: 1, cancelId: 1 } as const;
     void dialog.showMessageBox(window, options).then(({ response }) => {
       asking = false;
+      if (response !== 0) quit.cancel();
       if (response !== 0 || window.isDestroyed()) return;
       leaves = true;
       // Chromium drops a second `close` that comes before the page's refusal of the first has settled.

@@ -6,6 +6,7 @@ import type { Log } from '../base/log';
 import { watchFailures } from './failures';
 import { guardContents } from './guards';
 import { PAGE_URL } from './page-protocol';
+import type { Quit } from './quit';
 import { askAboutUnsaved } from './unsaved';
 import {
   beside,
@@ -27,14 +28,13 @@ export class Windows {
   readonly #stateFile: string;
   readonly #preload: string;
   readonly #log: Log;
-  readonly #insist: () => boolean;
+  readonly #quit: Quit;
 
-  /** After `insist` holds, windows close without asking about unsaved edits. */
-  constructor(options: { folder: string; preload: string; log: Log; insist: () => boolean }) {
+  constructor(options: { folder: string; preload: string; log: Log; quit: Quit }) {
     this.#stateFile = join(options.folder, 'window.json');
     this.#preload = options.preload;
     this.#log = options.log;
-    this.#insist = options.insist;
+    this.#quit = options.quit;
   }
 
   /** Brings a window to the front; opens one if there is none. */
@@ -73,7 +73,7 @@ export class Windows {
     guardContents(window.webContents, this.#log);
     followBackButtons(window);
     watchFailures(window, this.#log);
-    askAboutUnsaved(window, this.#insist);
+    askAboutUnsaved(window, this.#quit);
     this.#keepState(window);
     followTheme(window);
     this.#showWhenReady(window, left);

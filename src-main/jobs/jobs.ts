@@ -70,6 +70,11 @@ export class Jobs implements Disposable {
     return this.#state;
   }
 
+  /** How many jobs would leave a part of their changes if they were cancelled now. */
+  get halfDone(): number {
+    return this.#state.value.jobs.filter(isHalfDone).length;
+  }
+
   /** Starts a job and returns at once. After `dispose`, the job is cancelled as it starts. */
   run<K extends JobKind>(start: JobStart<K>): JobHandle<K> {
     const { clock, log } = this.#options;

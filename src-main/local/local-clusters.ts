@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import type { LinkFault } from '@shared/contract/links';
 import type {
+  Cluster,
   ClustersState,
   ClusterTuning,
   CreateCluster,
@@ -10,6 +11,7 @@ import type {
   NodeDatabase,
   SnapshotFile,
 } from '@shared/contract/local';
+import { isRunning } from '@shared/local/running';
 import { errorText, Failure, isFailure } from '../base/failure';
 import { withHome } from '../base/files/typed-path';
 import type { Disposable } from '../base/lifecycle';
@@ -102,6 +104,12 @@ export class LocalClusters implements Disposable {
 
   get state(): Live<ClustersState> {
     return this.#state;
+  }
+
+  /** The running clusters that `close` stops. */
+  get ending(): readonly Cluster[] {
+    const all = [...this.#clusters.values()].filter(({ isKept }) => !isKept);
+    return all.map(({ state }) => state.value).filter(isRunning);
   }
 
   /** The observer of a cluster's members. Throws NOT_FOUND. */

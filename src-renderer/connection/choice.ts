@@ -1,6 +1,6 @@
 import type { Cluster } from '@shared/contract/local';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { isRunning } from './running';
+import { isRunning } from '@shared/local/running';
 
 /** The connections that exist; null means "not known yet". */
 export interface KnownConnections {

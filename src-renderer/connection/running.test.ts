@@ -1,5 +1,5 @@
+import { isRunning } from '@shared/local/running';
 import { describe, expect, it } from 'vitest';
-import { isRunning } from './running';
 import { killed, sampleCluster, up } from '../members/sample';
 
 describe('a cluster', () => {

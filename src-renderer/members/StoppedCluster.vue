@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { Play } from '@lucide/vue';
 import type { Cluster } from '@shared/contract/local';
+import { isDataGone } from '@shared/local/running';
 import { computed } from 'vue';
 import { runCommand } from '../actions/commands';
-import { isDataGone } from '../connection/running';
 import { t } from '../i18n/text';
 import UiButton from '../ui/buttons/UiButton.vue';
 import UiBanner from '../ui/UiBanner.vue';

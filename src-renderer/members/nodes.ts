@@ -1,10 +1,10 @@
 import type { Cluster, ClusterNode, NodeState } from '@shared/contract/local';
 import { keepsStatus, type MemberRow, type MembersState, votersOf } from '@shared/contract/members';
 import { reachOf, worstTrouble } from '@shared/contract/links';
-import { isAlive, isDataGone, isLosingData } from '../connection/running';
 import type { Named, TextsIn, Words } from '../i18n/text';
 import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import { quorumOf } from '@shared/etcd/quorum';
+import { isAlive, isDataGone, isLosingData } from '@shared/local/running';
 import { quorumState, type Quorum } from './quorum';
 import { isVoter, roleOf, rowOf, serves, type Leader, type NodeRole } from './role';
 

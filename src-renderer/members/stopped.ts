@@ -1,8 +1,8 @@
 import type { Cluster } from '@shared/contract/local';
+import { isRunning } from '@shared/local/running';
 import { computed, type ComputedRef } from 'vue';
 import { link } from '../rpc/engine';
 import { useConnection } from '../connection/current';
-import { isRunning } from '../connection/running';
 
 /**
  * The local cluster on show while it is known to be stopped, else null. It answers nothing then, and what its endpoints

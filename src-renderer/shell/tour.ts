@@ -1,7 +1,7 @@
 import { type Cluster, withoutRemoved } from '@shared/contract/local';
 import { keepsStatus, type MembersState } from '@shared/contract/members';
 import type { TourStep } from '@shared/contract/settings';
-import { isAlive, isRunning } from '../connection/running';
+import { isAlive, isRunning } from '@shared/local/running';
 
 /** What the tour goes by: the local cluster that is shown, what its members say, and the area that is open. */
 export interface Scene {

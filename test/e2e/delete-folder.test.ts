@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
-import { putOperation, txn } from '../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../src-main/etcd/links/client';
 import { countPrefix } from '../../src-main/keys/edits';
 import type { App } from '../support/app/app';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
+import { putNumbered } from '../support/etcd/put-all';
 import { ClusterView } from '../support/views/cluster-view';
 import { KeysView } from '../support/views/keys-view';
 
@@ -25,15 +25,9 @@ describe('the deletion of a large folder', () => {
     const cluster = new ClusterView(app.page);
     await cluster.createWithOneClick();
     await cluster.untilLed(3);
-    client = new EtcdClient({ endpoints: await cluster.endpoints(), log: silentLog });
-    for (let start = 0; start < MANY; start += 1000) {
-      const batches = Array.from({ length: 10 }, (_, batch) =>
-        Array.from({ length: 100 }, (_, at) =>
-          putOperation({ key: text(`large/${start + batch * 100 + at}`) }),
-        ),
-      );
-      await Promise.all(batches.map((success) => txn(client, { success })));
-    }
+    const endpoints = await cluster.endpoints();
+    client = new EtcdClient({ endpoints, log: silentLog });
+    await putNumbered(endpoints[0] ?? '', 'large/', MANY);
     keys = new KeysView(app.page);
     await keys.open();
   }, 60_000);

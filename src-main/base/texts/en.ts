@@ -79,6 +79,17 @@ export const en = {
     stay: 'Stay',
   },
 
+  quit: {
+    message: 'Quit Quorate now?',
+    jobs: (count: number) =>
+      `${count === 1 ? 'A job is' : `${count} jobs are`} still changing keys or leases. Quitting leaves that work half done.`,
+    lastCopies: (names: readonly string[]) =>
+      `Data files of ${clusters(names)} were deleted, so the running etcd may have the last copy of some keys. ` +
+      'To save them first, open a node’s terminal and type etcdctl snapshot save FILE.',
+    quit: 'Quit',
+    stay: 'Cancel',
+  },
+
   /** These texts are HTML. */
   notLoaded: {
     title: 'The window could not be loaded',

@@ -133,8 +133,7 @@ export class LocalCluster implements Disposable {
     this.#keepRunning = new KeepRunning({
       nodes: this.nodes,
       busy: this.#busy,
-      // Without its folder, the next app would not find its nodes.
-      isKept: () => this.#record.keepRunning && !isGone(around.folder),
+      isKept: () => this.isKept,
       restart: (node) => this.restartNode(node.name),
       refuseUnusableEtcd: () => this.#etcd.usable(),
       stop: (nodes) => this.#runner.stop(nodes).catch((error: unknown) => this.#notStopped(error)),
@@ -177,6 +176,11 @@ export class LocalCluster implements Disposable {
 
   get name(): string {
     return this.#record.name;
+  }
+
+  /** Whether its nodes outlive the app. Without its folder they do not, because the next app would not find them. */
+  get isKept(): boolean {
+    return this.#record.keepRunning && !isGone(this.#around.folder);
   }
 
   node(name: string): LocalNode {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
+import { isDataGone } from '@shared/local/running';
 import { computed } from 'vue';
-import { isDataGone } from '../../connection/running';
 import { t } from '../../i18n/text';
 import { isVoter } from '../../members/role';
 import UiButton from '../../ui/buttons/UiButton.vue';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
+import { isRunning } from '@shared/local/running';
 import { Play, Square } from '@lucide/vue';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
-import { isRunning } from '../../connection/running';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { pausedNodes, stoppedNodes, useClusterActions } from './cluster-actions';
 import { actionIcons } from './node/action-look';

@@ -2,8 +2,8 @@
 import { Undo2 } from '@lucide/vue';
 import { withoutRemoved } from '@shared/contract/local';
 import { awaitsDowngrade } from '@shared/contract/members';
+import { isDataGone, isRunning } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
-import { isDataGone, isRunning } from '../../connection/running';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';

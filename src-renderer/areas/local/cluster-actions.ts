@@ -16,16 +16,16 @@ import {
   Waypoints,
 } from '@lucide/vue';
 import { type Cluster, isServing, MOST_NODES, withoutRemoved } from '@shared/contract/local';
+import { isAlive, isRunning } from '@shared/local/running';
+import { lastCopies } from '@shared/local/losing-data';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { Action } from '../../actions/action';
 import { type Actions, useActions } from '../../actions/use-actions';
-import { isAlive, isRunning } from '../../connection/running';
 import { engineInfo } from '../../rpc/engine';
 import { copyAnnounced } from '../../words/announce';
 import { linksHindrance } from './faults/hindrance';
 import { actionIcons } from './node/action-look';
-import { lastCopies } from './node/losing-data';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
 import { useClusters, type ClusterQuestion } from './state/clusters';
@@ -64,7 +64,7 @@ const hasNodesToJoin = ({ nodes }: Cluster) => nodes.some((node) => node.joins !
 /** The actions on a local cluster as a whole. */
 export function useClusterActions(): Actions<Cluster> {
   const clusters = useClusters();
-  const { nodes, leader, named, hasQuorum } = useNodes();
+  const { leader, named, hasQuorum } = useNodes();
   const node = useNodeActions();
 
   const asks = (
@@ -137,9 +137,9 @@ export function useClusterActions(): Actions<Cluster> {
       command: t('local.command.stop'),
       icon: Square,
       hindrance: (cluster) => (isRunning(cluster) ? null : t('local.header.notRunning')),
-      run: ({ id }) => {
+      run: ({ id, nodes }) => {
         const end = () => void clusters.stop(id);
-        if (lastCopies(nodes.value).length === 0) end();
+        if (lastCopies(nodes).length === 0) end();
         else clusters.asking = { about: 'lastCopy', cluster: id, end };
       },
     },

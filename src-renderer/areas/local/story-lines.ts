@@ -1,6 +1,6 @@
 import { CircleAlert, Crown, Hourglass, Moon, ShieldAlert, ShieldCheck, ShieldX, Vote } from '@lucide/vue';
 import type { Cluster, LeaderChange } from '@shared/contract/local';
-import { isAlive, isRunning } from '../../connection/running';
+import { isAlive, isRunning } from '@shared/local/running';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { StoryLine } from '../../members/cluster-kind';

@@ -1,5 +1,5 @@
 import { type Cluster, type LeaderChange, type NodeState, withoutRemoved } from '@shared/contract/local';
-import { isDataGone, isRunning } from '../../connection/running';
+import { isDataGone, isRunning } from '@shared/local/running';
 import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';
 import { isVoter, type Leader, serves } from '../../members/role';

@@ -1,4 +1,4 @@
-import { isDataGone } from '../../connection/running';
+import { isDataGone } from '@shared/local/running';
 import { t } from '../../i18n/text';
 import { stateWord, type MemberView } from '../../members/nodes';
 import { serves } from '../../members/role';

@@ -1,9 +1,9 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { isRunning } from '@shared/local/running';
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../actions/under-way';
 import { useConnection } from '../../connection/current';
-import { isRunning } from '../../connection/running';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';

@@ -2,6 +2,7 @@
 import { Crown } from '@lucide/vue';
 import { strandedNodes } from '@shared/contract/local';
 import { votersOf } from '@shared/contract/members';
+import { isLosingData } from '@shared/local/running';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
@@ -12,7 +13,6 @@ import { useMembers } from '../../members/members';
 import { leaderNamed, viewNodes } from '../../members/nodes';
 import { isVoter } from '../../members/role';
 import { useConnection } from '../../connection/current';
-import { isLosingData } from '../../connection/running';
 import { conditionOf } from '../../members/remote-members';
 import JobsStatus from '../../jobs/JobsStatus.vue';
 import { engineInfo, link, linkTrouble } from '../../rpc/engine';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { Copy, HardDrive, History, Trash2 } from '@lucide/vue';
 import { type Cluster, type ClusterNode, withoutRemoved } from '@shared/contract/local';
+import { isAlive, isDataGone } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
-import { isAlive, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';

@@ -1,5 +1,5 @@
 import type { Cluster } from '@shared/contract/local';
-import { isRunning } from '../../../connection/running';
+import { isRunning } from '@shared/local/running';
 import { t } from '../../../i18n/text';
 import { stillLinked } from './still-linked';
 

@@ -1,10 +1,10 @@
 import type { LastingFault, LinkFault } from '@shared/contract/links';
 import type { Cluster } from '@shared/contract/local';
 import { groupsOf, worstTrouble } from '@shared/contract/links';
-import { isAlive } from '../../../connection/running';
 import { isVoter } from '../../../members/role';
 import type { LinkWords } from '../../../members/cluster-kind';
 import { quorumOf } from '@shared/etcd/quorum';
+import { isAlive } from '@shared/local/running';
 import { troubleText } from '../../../words/faults';
 
 /** How links flap unless the user says otherwise. Milliseconds. */

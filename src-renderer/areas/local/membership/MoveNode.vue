@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Cluster, ClusterNode } from '@shared/contract/local';
+import { isAlive } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
-import { isAlive } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';

@@ -1,13 +1,12 @@
-import type { NodeState } from '@shared/contract/local';
+import type { Cluster, NodeState } from '@shared/contract/local';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, expect, it, vi } from 'vitest';
 import { shallowRef } from 'vue';
-import { type NodeView, viewNodes } from '../../../members/nodes';
 import { sampleCluster, up } from '../../../members/sample';
 import LosingData from './LosingData.vue';
 
-const nodes = shallowRef<readonly NodeView[]>([]);
-vi.mock('./use-nodes', () => ({ useNodes: () => ({ nodes }) }));
+const cluster = shallowRef<Cluster | null>(null);
+vi.mock('./use-nodes', () => ({ useNodes: () => ({ cluster }) }));
 enableAutoUnmount(afterEach);
 
 const reason = { trouble: 'data-gone', detail: '' } as const;
@@ -23,6 +22,6 @@ it.each<[string, NodeState[], RegExp]>([
   ],
   ['the only node', [losing], /Save a snapshot now/],
 ])('the notice says what to do when %s has lost its data', (_, states, text) => {
-  nodes.value = viewNodes(sampleCluster(states), null);
+  cluster.value = sampleCluster(states);
   expect(mount(LosingData).text()).toMatch(text);
 });

@@ -1,13 +1,14 @@
 <script setup lang="ts">
+import { losingNodes, remedyOf } from '@shared/local/losing-data';
 import { computed } from 'vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiBanner from '../../../ui/UiBanner.vue';
-import { losingNodes, remedyOf } from './losing-data';
 import { useNodes } from './use-nodes';
 
 /** Says that nodes run on deleted data, and how to keep that data. */
-const { nodes } = useNodes();
+const { cluster } = useNodes();
+const nodes = computed(() => cluster.value?.nodes ?? []);
 const losing = computed(() => losingNodes(nodes.value));
 const remedy = computed(() => remedyOf(nodes.value));
 </script>

@@ -1,6 +1,6 @@
 import type { ClusterNode } from '@shared/contract/local';
+import { isAlive } from '@shared/local/running';
 import type { NodeAction } from '../state/actions';
-import { isAlive } from '../../../connection/running';
 
 /**
  * The actions possible on a node now, most wanted first. A busy node can still be killed, because a kill is

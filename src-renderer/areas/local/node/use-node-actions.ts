@@ -14,7 +14,8 @@ import {
 } from '@lucide/vue';
 import type { LinkFault } from '@shared/contract/links';
 import { isServing } from '@shared/contract/local';
-import { isAlive } from '../../../connection/running';
+import { isAlive } from '@shared/local/running';
+import { lastCopies } from '@shared/local/losing-data';
 import { t } from '../../../i18n/text';
 import type { Action } from '../../../actions/action';
 import { type Actions, useActions } from '../../../actions/use-actions';
@@ -28,7 +29,6 @@ import { actionIcons } from './action-look';
 import { linksHindrance } from '../faults/hindrance';
 import { troubleText } from '../../../words/faults';
 import { FLAP } from '../faults/words';
-import { lastCopies } from './losing-data';
 import { actionsFor } from './node-actions';
 import { useNodes } from './use-nodes';
 
@@ -43,7 +43,7 @@ export interface NodeActions extends Actions<NodeView> {
 export function useNodeActions(): NodeActions {
   const clusters = useClusters();
   const dock = useDock();
-  const { nodes, leader, named } = useNodes();
+  const { leader, named } = useNodes();
 
   const possible = ({ node }: NodeView) => actionsFor(node, engineInfo.value?.platform ?? 'linux');
   const canOpenFolders = () => engineInfo.value?.canOpenFolders ?? false;
@@ -55,7 +55,7 @@ export function useNodeActions(): NodeActions {
     const cluster = clusters.current.id;
     const run = () => void clusters.node(action, cluster, node.name);
     const endsLastCopy =
-      (action === 'stop' || action === 'kill') && lastCopies(nodes.value).includes(node.name);
+      (action === 'stop' || action === 'kill') && lastCopies(clusters.current.nodes).includes(node.name);
     if (endsLastCopy) clusters.asking = { about: 'lastCopy', cluster, end: run };
     else run();
   }

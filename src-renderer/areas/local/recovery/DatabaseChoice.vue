@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Cluster, NodeDatabase } from '@shared/contract/local';
+import { isAlive } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
-import { isAlive } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import UiField from '../../../ui/form/UiField.vue';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
 import { awaitsDowngrade, keepsStatus, raisedAlarms } from '@shared/contract/members';
+import { isAlive, isDataDamaged, isDataGone } from '@shared/local/running';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { isAlive, isDataDamaged, isDataGone } from '../../../connection/running';
 import { t } from '../../../i18n/text';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import type { NodeView } from '../../../members/nodes';

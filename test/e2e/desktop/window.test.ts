@@ -4,11 +4,11 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { electronSwitches, installedElectron } from '../../scripts/steps/electron.mjs';
-import { pause } from '../../src-main/base/live';
-import { DesktopApp } from '../support/app/desktop-app';
-import { TestHome } from '../support/app/home';
-import { until } from '../support/until';
+import { electronSwitches, installedElectron } from '../../../scripts/steps/electron.mjs';
+import { pause } from '../../../src-main/base/live';
+import { DesktopApp } from '../../support/app/desktop-app';
+import { TestHome } from '../../support/app/home';
+import { until } from '../../support/until';
 
 const run = promisify(execFile);
 

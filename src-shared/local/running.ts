@@ -1,4 +1,4 @@
-import type { Cluster, NodeState } from '@shared/contract/local';
+import type { Cluster, NodeState } from '../contract/local';
 
 /** Whether the node has a live process: starting, serving, unhealthy, paused or stopping. */
 export function isAlive(node: Cluster['nodes'][number]): boolean {

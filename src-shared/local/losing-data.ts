@@ -1,0 +1,24 @@
+import type { ClusterNode } from '../contract/local';
+import { quorumOf } from '../etcd/quorum';
+import { isDataGone, isLosingData } from './running';
+
+/** The names of the nodes that run on deleted data. */
+export function losingNodes(nodes: readonly ClusterNode[]): string[] {
+  return nodes.filter(({ state }) => isLosingData(state)).map(({ name }) => name);
+}
+
+/** What keeps the keys of those nodes. */
+export function remedyOf(nodes: readonly ClusterNode[]): 'replace' | 'recover' | 'save' {
+  const intact = nodes.filter(
+    ({ isRemoved, state }) => !isRemoved && !isLosingData(state) && !isDataGone(state),
+  );
+  const voters = nodes.filter(({ isLearner, isRemoved }) => !isLearner && !isRemoved);
+  // A replacement first removes its member, which takes a quorum of the others.
+  if (voters.filter((node) => intact.includes(node)).length >= quorumOf(voters.length - 1)) return 'replace';
+  return intact.length > 0 ? 'recover' : 'save';
+}
+
+/** The names of the nodes whose processes may hold the last copy of some writes. */
+export function lastCopies(nodes: readonly ClusterNode[]): string[] {
+  return remedyOf(nodes) === 'replace' ? [] : losingNodes(nodes);
+}

@@ -1,0 +1,74 @@
+import { rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { nodesIn } from '../../support/app/cluster-record';
+import { DesktopApp } from '../../support/app/desktop-app';
+import { TestHome } from '../../support/app/home';
+import { putNumbered } from '../../support/etcd/put-all';
+import { ClusterView } from '../../support/views/cluster-view';
+import { KeysView } from '../../support/views/keys-view';
+
+describe('quitting', () => {
+  let home: TestHome;
+  let app: DesktopApp;
+  let cluster: ClusterView;
+
+  beforeEach(async () => {
+    home = await TestHome.make();
+    app = await DesktopApp.launch(home.env());
+    home.closeAtEnd(app);
+    cluster = new ClusterView(app.page);
+    await cluster.createCustomised({ nodes: 1, quotaMiB: 100 });
+    await cluster.untilLed(1);
+  });
+  afterEach(() => home.dispose());
+
+  /** Gives each question its default answer. The result lists the questions so far. */
+  async function questions(): Promise<() => Promise<string[]>> {
+    const asked = await app.electron.evaluateHandle(({ dialog }) => {
+      const details: string[] = [];
+      dialog.showMessageBox = (...args: unknown[]) => {
+        const { detail, defaultId } = args.at(-1) as { detail: string; defaultId: number };
+        details.push(detail);
+        return Promise.resolve({ response: defaultId, checkboxChecked: false });
+      };
+      return details;
+    });
+    return () => asked.jsonValue();
+  }
+  const closeWindow = () =>
+    app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+
+  it('asks before it cuts a deletion short, and the deletion goes on by default', async () => {
+    const { page } = app;
+    const [endpoint = ''] = await cluster.endpoints();
+    await putNumbered(endpoint, 'large/', 60_000);
+    const keys = new KeysView(page);
+    await keys.open();
+    await keys.row('large/, folder, 60,000 keys').click();
+    await page.keyboard.press('Delete');
+    const dialog = page.getByRole('dialog', { name: 'Delete folder' });
+    await dialog.getByRole('textbox').fill('large/');
+    const asked = await questions();
+    await page.keyboard.press('Enter');
+    await dialog.getByText('Closing does not stop the deletion').waitFor();
+    await closeWindow();
+    await expect.poll(asked).toEqual([expect.stringContaining('A job is still changing keys')]);
+    await page.getByText('No keys yet').waitFor();
+  });
+
+  it('asks once before it ends the last copy of deleted data, but not for a window that is not the last', async () => {
+    for (const { log } of nodesIn(home)) await rm(join(dirname(log), 'data', 'member', 'snap', 'db'));
+    await app.page.getByText('Save a snapshot now').waitFor();
+    const asked = await questions();
+    await app.newWindow();
+    await closeWindow();
+    await expect.poll(() => app.electron.windows().length).toBe(1);
+    expect(await asked()).toEqual([]);
+    await app.newWindow();
+    await app.electron.evaluate(({ app: electron }) => electron.quit());
+    await expect.poll(() => app.electron.windows().length).toBe(1);
+    expect(await asked()).toEqual([expect.stringContaining('the cluster demo-1 were deleted')]);
+    expect(await app.close()).toBe(0);
+  });
+});
