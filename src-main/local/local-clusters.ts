@@ -31,6 +31,7 @@ import type { ProcessTable } from './process/process-table';
 import { systemProcesses } from './process/system-processes';
 import type { ClusterRecord } from './record/record';
 import type { DataFaults } from './membership/data-faults';
+import { TakenNames } from './record/names';
 import { portsOf } from './record/ports-of';
 import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
@@ -133,9 +134,7 @@ export class LocalClusters implements Disposable {
   async suggest(size: number, stem = 'demo'): Promise<{ name: string; firstPort: number | null }> {
     // Whoever asks is about to create a cluster.
     this.#links.warm();
-    const names = this.#takenNames(null);
-    let name = `${stem}-1`;
-    for (let number = 2; names.has(name); number++) name = `${stem}-${number}`;
+    const name = this.#takenNames().numbered(stem);
     const first = await findPorts(firstPort(), { count: 2 * size, reserved: this.#reserved() }).catch(
       () => null,
     );
@@ -211,7 +210,7 @@ export class LocalClusters implements Disposable {
   /** Throws NAME_TAKEN. */
   async rename(id: string, name: string): Promise<void> {
     const cluster = this.#cluster(id);
-    this.#refuseTakenName(name, id);
+    this.#takenNames(id).refuse(name);
     await cluster.change({ name });
   }
 
@@ -370,7 +369,11 @@ export class LocalClusters implements Disposable {
     for (const record of located) {
       const folder = this.#store.folderOf(record.id);
       const running = ownProcesses(folder, processes, this.#table);
-      this.#add(correctedRecord(record, folder, running)).adopt(processes);
+      // Another cluster may have got its name while its record was away.
+      const isTaken = new TakenNames(this.#clusters.values()).has(record.name);
+      const all = new TakenNames([...this.#clusters.values(), ...this.#unreadable, ...located]);
+      const name = isTaken ? all.numbered(record.name, 2) : record.name;
+      this.#add(correctedRecord({ ...record, name }, folder, running)).adopt(processes);
     }
     const living = [...this.#clusters.values()].filter(({ nodes }) => nodes.some(({ lives }) => lives));
     const answers = Promise.all(living.map(({ watch }) => watch.observer.refresh()));
@@ -400,7 +403,7 @@ export class LocalClusters implements Disposable {
 
   async #make(input: CreateCluster, etcd: ClusterRecord['etcd']): Promise<LocalCluster> {
     this.#refuseWhenClosing();
-    this.#refuseTakenName(input.name, null);
+    this.#takenNames().refuse(input.name);
     const record = await newCluster(input, etcd, this.#reserved());
     try {
       await this.#store.write(record);
@@ -481,15 +484,9 @@ export class LocalClusters implements Disposable {
   }
 
   /** Also those of unreadable clusters, which come back once they are repaired. */
-  #takenNames(but: string | null): ReadonlySet<string> {
+  #takenNames(but?: string): TakenNames {
     const others = [...this.#clusters.values()].filter(({ id }) => id !== but);
-    return new Set(
-      [...others, ...this.#unreadable].flatMap(({ name }) => (name === null ? [] : sameName(name))),
-    );
-  }
-
-  #refuseTakenName(name: string, but: string | null): void {
-    if (this.#takenNames(but).has(sameName(name))) throw new Failure('NAME_TAKEN', { name });
+    return new TakenNames([...others, ...this.#unreadable]);
   }
 
   /**
@@ -513,9 +510,4 @@ export class LocalClusters implements Disposable {
     if (!isDeepStrictEqual(users, this.#options.users.value)) this.#options.users.value = users;
     this.#state.value = { clusters, unreadable: this.#unreadable.map(({ state }) => state) };
   }
-}
-
-/** People do not tell names apart that differ only in case. */
-function sameName(name: string): string {
-  return name.trim().toLowerCase();
 }

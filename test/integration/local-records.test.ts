@@ -142,6 +142,22 @@ describe('the record of a cluster', () => {
     await expect(clusters.rename('b32aa0a8', 'demo-1')).rejects.toMatchObject(taken);
   });
 
+  it('that comes back after a new cluster got its name gets a number', async () => {
+    const before = await fixture.open();
+    const id = await before.create(plan(1));
+    await fixture.close();
+    const [folder, away] = [join(fixture.folder, id), join(fixture.folder, '.away')];
+    await rename(folder, away);
+    const clusters = await fixture.open();
+    await clusters.create(plan(1, { name: 'Local' }));
+    await rename(away, folder);
+    await clusters.reload();
+    expect(clusters.state.value.clusters.map(({ name }) => name)).toEqual(['Local', 'local-2']);
+    await fixture.close();
+    const again = await fixture.open();
+    expect(clusterOf(again, id).name).toBe('local-2');
+  });
+
   it('that is damaged keeps its ports from other clusters', async () => {
     const before = await fixture.open();
     const id = await before.create(plan(1));
