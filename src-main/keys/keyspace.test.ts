@@ -113,6 +113,17 @@ describe('the keys of a cluster', () => {
     expect(keyspace.keys.index.has(text('other'))).toBe(false);
   });
 
+  it('say why they do not load while each listing is overtaken by another history, and load once that ends', async () => {
+    const source = new FakeSource();
+    source.put(text('a'));
+    source.betweenPages = () => source.otherHistories.tell({ kind: 'other-history', from: 9n, to: 1n });
+    const keyspace = open(source);
+    await until(() => keyspace.status.value.phase.kind === 'failed');
+    expect(keyspace.status.value.phase).toMatchObject({ failure: { code: 'HISTORY_UNSTEADY' } });
+    source.betweenPages = () => undefined;
+    await until(() => isLive(keyspace));
+  });
+
   it('of many ranges come in pages only for the first range and the large ones', async () => {
     const source = new FakeSource();
     const names = Array.from({ length: 40 }, (_, at) => `${100 + at}/`);

@@ -22,6 +22,9 @@ type Scope = KeysStatus['scope'];
 /** Pauses between attempts to read the keys of an unreadable cluster, in milliseconds; shorter at first. */
 const WAITS_MS = [500, 1000, 2000, 5000] as const;
 
+/** A restore overtakes one listing, or two. More in a row are reported. */
+const MOST_OVERTAKEN = 2;
+
 /** Ranges that a user may read, at most; each takes a watch. */
 const MAX_RANGES = 100;
 
@@ -94,11 +97,14 @@ export class Keyspace implements Disposable {
   async #keepUp(signal: AbortSignal): Promise<void> {
     let scope: Scope = { kind: 'all' };
     let failures = 0;
+    let overtaken = 0;
     const backoff = new Backoff();
     while (!signal.aborted) {
       try {
         const ranges = scope.kind === 'all' ? [allKeys] : scope.ranges;
         const revision = await this.#list(scope, ranges, signal, failures > 0);
+        overtaken = revision === null ? overtaken + 1 : 0;
+        if (overtaken > MOST_OVERTAKEN) throw new Failure('HISTORY_UNSTEADY', {});
         // Nobody has followed the open keys since the failure, and their reads may have failed, too.
         if (revision !== null && failures > 0) this.#changes.tellUnknown(revision);
         // Keys that can be listed and not watched have failed as well.

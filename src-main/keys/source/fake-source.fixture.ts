@@ -6,7 +6,7 @@ import { toDisposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { endOf } from '../../etcd/ranges';
 import type { KeyPage } from '../../etcd/calls/key-pages';
-import type { KeyEvent, KeyListener, KeySource } from './source';
+import type { KeyEvent, KeyListener, KeySource, OtherHistory } from './source';
 
 interface Watcher {
   readonly range: KeyRange;
@@ -18,6 +18,7 @@ export class FakeSource implements KeySource {
   readonly #log: KeyEvent[] = [];
   readonly #watchers = new Set<Watcher>();
   readonly #reconnects = new Listeners();
+  readonly otherHistories = new Listeners<[OtherHistory]>();
   #compacted = 0n;
   /** Keys in a page. */
   pageSize = 7;
@@ -119,8 +120,8 @@ export class FakeSource implements KeySource {
     return this.#reconnects.add(listener);
   }
 
-  onOtherHistory() {
-    return toDisposable(() => undefined);
+  onOtherHistory(listener: (other: OtherHistory) => void) {
+    return this.otherHistories.add(listener);
   }
 
   checkHistory(): Promise<void> {

@@ -36,6 +36,10 @@ export default {
     what: 'The cluster compacted the revision that Quorate was reading.',
     next: 'Try again to read the current revision. If that takes too long as well, choose a longer prefix.',
   },
+  HISTORY_UNSTEADY: {
+    what: 'The keys cannot be listed, because the cluster’s history keeps changing while they are read.',
+    next: 'Check whether one address leads to several clusters, for example through a load balancer. Quorate keeps trying.',
+  },
   TOO_MANY_BOOKMARKS: {
     what: 'A connection can have {limit} bookmarks and saved searches.',
     next: 'Remove one that you no longer need.',

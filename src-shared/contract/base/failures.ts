@@ -261,6 +261,8 @@ const single = {
    * was changed.
    */
   WENT_BACK: v.object({ revision: v.string() }),
+  /** The cluster had another history after each of several listings in a row. */
+  HISTORY_UNSTEADY: v.object({}),
   /** A folder does not have the keys that the user confirmed, as after a restore. */
   COUNT_OUTDATED: v.object({}),
   /** The user took back a write that was held, before any of it was sent. `action` is the call's name, such as Put. */
