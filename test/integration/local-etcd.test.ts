@@ -1,12 +1,21 @@
-import { copyFile, rm } from 'node:fs/promises';
+import { copyFile, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
-import { compareMinors } from '../../src-shared/etcd/versions';
+import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
-import { etcdFolders } from '../support/etcd/etcd';
+import { type EtcdFolder, etcdFolders } from '../support/etcd/etcd';
 import { until } from '../support/until';
 import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../support/local-clusters';
+
+/** Each etcd that does not report the version of its data, with the next minor version. */
+const steps = etcdFolders().flatMap((from, at, all) => {
+  const to = all[at + 1];
+  const isStep = to && ['free', 'advised'].includes(updateOf(from.version, to.version).kind);
+  return isStep && compareMinors(from.version, '3.6') < 0
+    ? [[from.version, to.version, from, to] as const]
+    : [];
+});
 
 describe('the etcd of a cluster', () => {
   let fixture: LocalFixture;
@@ -36,6 +45,39 @@ describe('the etcd of a cluster', () => {
   }
 
   const setFlags = (extraFlags: string[]) => clusters.setTuning(id, { ...defaultTuning, extraFlags });
+
+  it.for(steps)(
+    'keeps data of %s at its version while only one node runs the %s that replaced it on disk',
+    async ([, , from, to]) => {
+      await clusters.remove(id, 'local');
+      const path = join(fixture.folder, '.etcd');
+      async function install({ folder, version }: EtcdFolder): Promise<void> {
+        await rm(path, { force: true });
+        await symlink(join(folder, 'etcd'), path);
+        fixture.versions.set(path, version);
+      }
+      await install(from);
+      id = await clusters.create(plan(3, { etcdPath: path }));
+      await allNodes(clusters, id, 'up');
+      await until('the data has its version', async () => {
+        const answer = await fetch(`${clusterOf(clusters, id).nodes[1]?.clientUrl ?? ''}/version`);
+        const { etcdcluster } = (await answer.json()) as { etcdcluster: string };
+        return compareMinors(etcdcluster, from.version) === 0;
+      });
+      await fixture.etcdctl(clusterOf(clusters, id), 'put', 'kept', 'yes');
+
+      await install(to);
+      await clusters.restartNode(id, 'n2');
+      await allNodes(clusters, id, 'up');
+      expect(clusterOf(clusters, id).dataVersion).toBe(from.version);
+
+      await install(from);
+      await clusters.stop(id);
+      await clusters.start(id);
+      await allNodes(clusters, id, 'up');
+      expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'kept')).toBe('kept\nyes\n');
+    },
+  );
 
   it('takes writes again after its quota was raised', async () => {
     // A node with an alarm does not count as up.

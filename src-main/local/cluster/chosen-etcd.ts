@@ -79,7 +79,7 @@ export class ChosenEtcd {
     const { note, record } = this.#cluster;
     const etcd = await this.usable();
     // The system may have put another version at the selected path.
-    note(withOther(record(), etcd));
+    note(withOther(record(), etcd, this.#written));
   }
 
   /** Records the data version that the serving members report. Returns whether the record changed. */
@@ -97,8 +97,8 @@ export class ChosenEtcd {
     this.lookAtData();
     const [{ nodes }, written] = [this.#cluster, this.#written];
     refuseFor(written, version);
-    if (written === null || compareMinors(version, written) <= 0 || nodes.some(({ lives }) => lives)) return;
-    for (const { dataFolder } of withoutRemoved(nodes)) {
+    if (written === null || compareMinors(version, written) <= 0) return;
+    for (const { dataFolder } of withoutRemoved(nodes).filter(({ lives }) => !lives)) {
       // See `saveIndex`. A single node that was restored may still list the snapshot's members.
       if (nodes.length > 1 && compareMinors(written, '3.5') < 0 && hasUnsavedMembers(databaseOf(dataFolder)))
         throw new Failure('ETCD_UPDATE_TOO_EARLY', { version, written });

@@ -57,6 +57,8 @@ describe('the version of the data', () => {
     // A killed etcd may have had the new version in its log alone.
     ['3.6', '3.6', '3.7.3'],
     [undefined, '3.6', '3.7.3'],
+    // But it has not skipped one.
+    ['3.5', '3.5', '3.5'],
   ])('of 3.7.3, which named %s and now names %s, is %s', (dataMinor, minor, version) => {
     const known = record('3.7.3', { dataVersion: '3.7.3', dataMinor });
     expect(writtenBy({ ...known, ...withData(known, says(minor)) }, says(minor))).toBe(version);
@@ -68,6 +70,8 @@ describe('the version of the data', () => {
 
   it.each<[string, string | undefined, string, string | null, string | undefined]>([
     ['3.5.30', '3.4.23', '3.5.30', null, '3.5.30'],
+    ['3.6.16', '3.5.30', '3.5.30', null, '3.5.30'],
+    ['3.5.30', '3.4.23', '3.4.23', null, '3.4.23'],
     ['3.6.16', '3.5.30', '3.6.16', null, '3.5.30'],
     ['3.6.16', '3.5.30', '3.6.16', '3.5.0', '3.5.30'],
     ['3.6.16', '3.5.30', '3.6.16', '3.6.0', '3.6.16'],

@@ -16,8 +16,14 @@ export function writtenBy({ etcd, dataVersion }: ClusterRecord, says: DataSays):
   if (says.kind === 'silent') return dataVersion ?? etcd.version;
   // With authentication on, members do not tell us of a downgrade.
   const isKnown = dataVersion !== undefined && says.kind !== 'downgraded';
-  if (isKnown && compareMinors(dataVersion, says.minor) >= 0) return dataVersion;
+  if (isKnown && mayHaveWritten(dataVersion, says.minor)) return dataVersion;
   return compareMinors(etcd.version, says.minor) === 0 ? etcd.version : says.minor;
+}
+
+/** A killed etcd may have had its version only in its log, but it moves data by one minor version at most. */
+function mayHaveWritten(version: string, minor: string): boolean {
+  const ahead = (minorOf(version)?.minor ?? 0) - (minorOf(minor)?.minor ?? 0);
+  return compareMinors(version, minor) >= 0 && ahead <= 1;
 }
 
 /** The fields of the record once the data was read. An older copy in its place, such as a backup, has its own version. */
@@ -45,8 +51,9 @@ export function servedVersion(
     .sort(compareMinors);
   const newest = storage.at(-1);
   if (newest === undefined) {
-    const tellsStorage = statuses.some(({ version }) => compareMinors(version, '3.6') >= 0);
-    return tellsStorage ? dataVersion : etcd.version;
+    // The nodes may still run what was at the etcd's path before, and the data stays with the oldest of them.
+    const haveMoved = statuses.every(({ version }) => compareMinors(version, etcd.version) === 0);
+    return haveMoved && compareMinors(etcd.version, '3.6') < 0 ? etcd.version : dataVersion;
   }
   if (compareMinors(newest, etcd.version) === 0) return etcd.version;
   // No other etcd is known to have had it: a new cluster has the lowest version for its first seconds.
@@ -103,11 +110,16 @@ function originalFlags(
   return isDeepStrictEqual(flagsFor(before, version).flags, now) ? before : now;
 }
 
-/** The fields of the record when another version stands at the path of its etcd: its flags are in that version's words. */
+/**
+ * The fields of the record when another version stands at the path of its etcd: its flags are in that version's words.
+ * `written` is what `writtenBy` said until then.
+ */
 export function withOther(
   { etcd: own, tuning }: ClusterRecord,
   etcd: ClusterRecord['etcd'],
-): Pick<ClusterRecord, 'etcd' | 'tuning'> {
-  if (etcd.version === own.version) return { etcd, tuning };
-  return { etcd, tuning: { ...tuning, extraFlags: [...flagsFor(tuning.extraFlags, etcd.version).flags] } };
+  written: string | null,
+): Partial<ClusterRecord> {
+  if (etcd.version === own.version) return { etcd };
+  const extraFlags = [...flagsFor(tuning.extraFlags, etcd.version).flags];
+  return { etcd, dataVersion: written ?? undefined, tuning: { ...tuning, extraFlags } };
 }
