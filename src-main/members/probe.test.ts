@@ -12,7 +12,7 @@ function probeOf(get: () => Promise<string>, owner: Partial<ProbeOwner> = {}): M
   return new MemberProbe('http://127.0.0.1:1', {
     clock: () => 0,
     channelOptions: { security: plainSecurity, tokens: { ...noTokens, at: () => ({ ...noTokens, get }) } },
-    isAlone: () => true,
+    endpoints: () => 1,
     isLocal: false,
     refreshMs: () => 1000,
     hurriedMs: () => null,
@@ -70,5 +70,14 @@ it('a remote member whose troubles never end is asked four times a second in the
   get.mockClear();
   await vi.advanceTimersByTimeAsync(10_000);
   expect(get).toHaveBeenCalledTimes(40);
+  probe.dispose();
+});
+
+it('thirty remote members in trouble share the fast calls of five', async () => {
+  const get = vi.fn(() => Promise.reject(new Failure('NO_LEADER', { endpoint: 'a' })));
+  const probe = probeOf(get, { clock: () => performance.now(), endpoints: () => 30 });
+  probe.update({ url: probe.url, name: 'n1', running: true });
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(30 * get.mock.calls.length).toBeLessThan(5.5 * (3000 / 25));
   probe.dispose();
 });

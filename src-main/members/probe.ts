@@ -12,7 +12,7 @@ import { showsLife } from '../etcd/verdict';
 import { status } from '../etcd/calls/maintenance';
 import { hiddenAlarmAt, listedAlarm } from './hidden-alarm';
 import type { Clock, LatestCall } from './pace';
-import { delayMs, FAST_CALLS, FAST_MS, Trouble } from './pace';
+import { delayMs, FAST_CALLS, FAST_ENDPOINTS, FAST_MS, Trouble } from './pace';
 import type { ObservedEndpoint, Outcome } from './row';
 import { emptyRow, isSettled, marked, named, nextRow } from './row';
 import { memberStatus } from './status';
@@ -26,8 +26,8 @@ export interface ProbeOwner {
   readonly channelOptions: EtcdChannelOptions;
   /** Whether the endpoint is a node of this machine, which plain HTTP reaches directly. */
   readonly isLocal: boolean;
-  /** Whether it is the only endpoint. */
-  isAlone(): boolean;
+  /** How many endpoints it polls. */
+  endpoints(): number;
   refreshMs(): number;
   /** How soon to ask again because of what is known of other members; null when there is no hurry. */
   hurriedMs(): number | null;
@@ -111,7 +111,8 @@ export class MemberProbe implements Disposable {
     if (!this.#channel || this.#asking) return;
     const fastMs = this.#trouble.isRecent ? FAST_MS : this.owner.hurriedMs();
     const now = this.owner.clock();
-    const delay = delayMs(this.#latest, now, fastMs, this.owner.refreshMs());
+    const shares = this.owner.isLocal ? 1 : Math.max(1, this.owner.endpoints() / FAST_ENDPOINTS);
+    const delay = delayMs(this.#latest, now, fastMs && fastMs * shares, this.owner.refreshMs());
     const poll = () => {
       if (fastMs !== null && !this.owner.isLocal)
         this.#restsUntil = this.owner.clock() + this.#fastCalls.spend();
@@ -223,7 +224,7 @@ export class MemberProbe implements Disposable {
         const hasWaited = clock() - askedAt >= STATUS_DEADLINE_MS;
         const silentMs = channelOptions.traffic?.silentMs(this.url) ?? Infinity;
         const isBusy =
-          silentMs < Math.max(STATUS_DEADLINE_MS / 2, channel.patience.gapMs(this.owner.isAlone()));
+          silentMs < Math.max(STATUS_DEADLINE_MS / 2, channel.patience.gapMs(this.owner.endpoints() === 1));
         if (isLocal || !hasWaited || !isBusy || showsLife(asFailure(error)) || clock() > until) throw error;
       }
     }
