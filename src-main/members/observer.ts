@@ -28,8 +28,8 @@ export interface MemberObserverOptions {
   readonly leaderByLog?: () => Leader;
   /** Whether the members are nodes of this app, whose `/health` tells alarms that they hide from a caller without a user. */
   readonly isLocal?: boolean;
-  /** Called with each member list. One from a member without a leader may lack the latest changes. */
-  readonly listed?: (members: readonly NamedMember[], hasLeader: boolean) => void;
+  /** Called with each member list, and the status of its sender. One from a member without a leader may lack the latest changes. */
+  readonly listed?: (members: readonly NamedMember[], by: MemberStatus) => void;
   /** The name of the local node that runs a member; null when none does. */
   readonly nodeOf?: (member: NamedMember) => string | null;
   /** For tests. */
@@ -145,7 +145,7 @@ export class MemberObserver implements Disposable {
       clock: this.#clock,
       channelOptions: { ...this.#options.credentials, lineage: this.lineage },
       isLocal: this.#options.isLocal ?? false,
-      isAlone: () => this.#endpoints.length === 1,
+      endpoints: () => this.#endpoints.length,
       refreshMs: this.#options.intervalMs,
       hurriedMs: () => this.#hurriedMs(),
       changed: () => this.#publish(),
@@ -187,7 +187,7 @@ export class MemberObserver implements Disposable {
     if (isBehind) return;
     const answered = [...this.#probes.values()].flatMap(({ row }) => row.status?.memberId ?? []);
     void this.#known.learn(channel, answered).then((members) => {
-      if (members) this.#options.listed?.(members, status.leader !== null);
+      if (members) this.#options.listed?.(members, status);
     });
   }
 

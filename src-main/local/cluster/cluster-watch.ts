@@ -39,7 +39,7 @@ export interface ClusterWatchOptions {
   /** Called with what the members that serve last answered, at each answer. */
   readonly served: (statuses: readonly MemberStatus[]) => void;
   /** See `MemberObserverOptions`. */
-  readonly listed: (members: readonly NamedMember[], hasLeader: boolean) => void;
+  readonly listed: (members: readonly NamedMember[], by: MemberStatus) => void;
 }
 
 /** Log lines that show that a member begins to serve, so its status is worth asking at once. 3.4 to 3.7. */

@@ -21,7 +21,7 @@ import { writerOf } from '../process/folder-holder';
 import type { ProcessEntry } from '../process/process-entry';
 import { startAll } from '../membership/join-in-turn';
 import { Membership } from '../membership/membership';
-import { noteListed } from '../membership/removed';
+import { noteListed, noteListedOnDisk } from '../membership/removed';
 import { Recovery } from '../recovery/recovery';
 import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
@@ -144,7 +144,7 @@ export class LocalCluster implements Disposable {
       shutOut: (node) => this.links.failureOf(node),
       changed: () => this.#publish(),
       served: (statuses) => this.#served(statuses),
-      listed: (members, hasLeader) => noteListed(this, members, hasLeader),
+      listed: (members, by) => noteListed(this, members, by),
     });
     this.#runner = new Runner(
       {
@@ -227,9 +227,10 @@ export class LocalCluster implements Disposable {
    * node could not be started.
    */
   async start(): Promise<void> {
-    await this.#busy.onCluster('starting', () =>
-      startAll(withoutRemoved(this.nodes), (nodes) => this.#runner.start(nodes)),
-    );
+    await this.#busy.onCluster('starting', () => {
+      noteListedOnDisk(this.nodes);
+      return startAll(withoutRemoved(this.nodes), (nodes) => this.#runner.start(nodes));
+    });
   }
 
   /** Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. Throws NODE_NOT_ENDED when one survives. */

@@ -1,5 +1,5 @@
 import { Failure } from '../../base/failure';
-import { clusterIdIn, peerUrlsIn } from '../data/whose-data';
+import { clusterIdIn, memberIdIn, peerUrlsIn } from '../data/whose-data';
 import { votingNodes } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { peerUrl } from '../process/plan';
@@ -18,6 +18,17 @@ export function refuseDataOfOthers(node: LocalNode, all: readonly LocalNode[]): 
   const own = clusterIdIn(path);
   if (own !== null && theirs.length > 0 && !theirs.includes(own))
     throw new Failure('NODE_DATA_OF_OTHER_CLUSTER', { node: name, path });
+}
+
+/**
+ * Throws NODE_DATA_MIXED when another node has the data of the same member, unless that member is this node. Restores with etcdutl's
+ * default flags give all nodes the same IDs, and each would then lead a cluster of its own.
+ */
+export function refuseTwin(node: LocalNode, all: readonly LocalNode[]): void {
+  const own = memberIdIn(node.dataFolder);
+  const twin = own && all.find((each) => each !== node && memberIdIn(each.dataFolder) === own);
+  if (twin && !peerUrlsIn(node.dataFolder).includes(peerUrl(node.record)))
+    throw new Failure('NODE_DATA_MIXED', { node: node.name, other: twin.name });
 }
 
 /**

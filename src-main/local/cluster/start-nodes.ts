@@ -14,7 +14,7 @@ import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord, ListensAt } from '../record/record';
 import { databaseOf, minorIn } from '../data/data-says';
 import { eraseBlankLog, missingData } from '../data/missing-data';
-import { refuseDataOfOthers, refuseMixedData } from './foreign-data';
+import { refuseDataOfOthers, refuseMixedData, refuseTwin } from './foreign-data';
 import { joinedCluster } from './lost-data';
 import { refuseHeldData, refuseRunningCopy } from './refusals';
 
@@ -115,13 +115,14 @@ function orThrow(bugs: readonly unknown[], failures: Failure[]): Failure[] {
 
 /**
  * Throws NODE_PORT_TAKEN or NODE_DATA_IN_USE: etcd would report both, but later, and the second only after 10 s. Also throws
- * as `refuseRunningCopy`, `refuseDataOfOthers` and `refuseMixedData`.
+ * as `refuseRunningCopy`, `refuseDataOfOthers`, `refuseTwin` and `refuseMixedData`.
  */
 async function checkNode(node: LocalNode, { all, record, reserved, table }: StartOptions): Promise<void> {
   await refuseHeldData([node], table);
   // A node without data cannot pass for a member of the copy.
   if (missingData(node.dataFolder) === null) await refuseRunningCopy(record(), all, table);
   refuseDataOfOthers(node, all);
+  refuseTwin(node, all);
   refuseMixedData(node, all);
   const { clientPort, peerPort } = node.record;
   const taken = reserved && (await takenPort([clientPort, peerPort], { reserved }));

@@ -34,8 +34,26 @@ function urlsOf(member: Buffer): string[] {
 
 /** The ID of the cluster whose data is in that folder, in hex; null when the data is missing or cannot be read. */
 export function clusterIdIn(dataFolder: string): string | null {
+  return readId(dataFolder, 'cluster');
+}
+
+/** The same for its member. */
+export function memberIdIn(dataFolder: string): string | null {
+  return readId(dataFolder, 'member');
+}
+
+/** Whether the data in that folder lists the member with this ID; false when it cannot be read. No process may have the folder open. */
+export function listsMember(dataFolder: string, id: string): boolean {
   try {
-    return idIn(logOf(dataFolder), 'cluster');
+    return readBolt(databaseOf(dataFolder), 'members', id) !== null;
+  } catch {
+    return false;
+  }
+}
+
+function readId(dataFolder: string, of: 'cluster' | 'member'): string | null {
+  try {
+    return idIn(logOf(dataFolder), of);
   } catch {
     return null;
   }

@@ -36,7 +36,10 @@ it.each([
       { name: 'n1', clientPort: 2379, peerPort: 2380, fate: { kind: 'stopped' }, logOffset: 0, ...record },
       { clusterFolder: '/nowhere', electionMs: () => 1000, table: systemProcesses(), events },
     );
-    noteListed({ nodes: [node], recovery: { isUnfinished } }, members, hasLeader);
+    noteListed({ nodes: [node], recovery: { isUnfinished } }, members, {
+      leader: hasLeader ? '1' : null,
+      clusterId: 'c1',
+    });
     expect(node.isRemoved).toBe(expected);
   },
 );

@@ -1,5 +1,7 @@
+import type { MemberStatus } from '@shared/contract/members';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { isUnused } from '../data/missing-data';
+import { clusterIdIn, listsMember, memberIdIn } from '../data/whose-data';
 import type { LocalNode } from '../node/node';
 import { saysRemoved } from '../node/node-fate';
 import { memberOf } from '../node/member-of';
@@ -10,11 +12,11 @@ interface Listed {
   readonly recovery: { readonly isUnfinished: boolean };
 }
 
-/** Learns from a member list which nodes were removed with etcdctl, and which were added again. */
+/** Learns from a member list which nodes were removed with etcdctl, and which were added again. `by` is the member that sent it. */
 export function noteListed(
   { nodes, recovery }: Listed,
   members: readonly NamedMember[],
-  hasLeader: boolean,
+  by: Pick<MemberStatus, 'leader' | 'clusterId'>,
 ): void {
   // The first node of a recovery lists only itself, and the old data may still be put back.
   if (recovery.isUnfinished) return;
@@ -24,6 +26,26 @@ export function noteListed(
     // The node can become that member only when its old data is gone.
     if (member?.name === '') node.noteRemoved(node.isRemoved && !isUnused(node.dataFolder));
     // A node can learn of its removal before the member that was asked does.
-    else if (hasLeader) node.noteRemoved(!member || saysRemoved(node.record.fate));
+    else if (by.leader !== null)
+      node.noteRemoved(saysRemoved(node.record.fate) || (!member && !isOfOther(node, by.clusterId)));
+  }
+}
+
+/** A cluster that was restored by hand never had a node with older data, which may well hold the newer keys. */
+function isOfOther({ dataFolder }: LocalNode, clusterId: string): boolean {
+  const own = clusterIdIn(dataFolder);
+  return own !== null && own !== clusterId;
+}
+
+/**
+ * Takes back the removal of nodes that the data of all others lists, as after that data was put back from a backup. The others might
+ * have no quorum without them, and could then never say so. Does nothing while a node runs.
+ */
+export function noteListedOnDisk(nodes: readonly LocalNode[]): void {
+  const others = nodes.filter(({ isRemoved }) => !isRemoved);
+  if (others.length === 0 || nodes.some(({ lives }) => lives)) return;
+  for (const node of nodes.filter(({ isRemoved }) => isRemoved)) {
+    const id = memberIdIn(node.dataFolder);
+    if (id !== null && others.every(({ dataFolder }) => listsMember(dataFolder, id))) node.noteRemoved(false);
   }
 }

@@ -1,9 +1,12 @@
-import { rename, rm } from 'node:fs/promises';
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { scenarioEtcds } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
+import { until } from '../../support/until';
 
 describe.each(scenarioEtcds())('the data that is left on disk, with etcd $version', (etcd) => {
   let fixture: LocalFixture;
@@ -65,6 +68,73 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     await clusters.recoverFrom(id, 'n3');
     await allNodes(clusters, id, 'up');
     expect(await value()).toBe('new');
+  });
+
+  /** Stops the cluster, and restores a snapshot from before the last write into these nodes by hand. */
+  async function restoreByHand(nodes: readonly string[], flagsOf: (node: string) => string[]): Promise<void> {
+    const file = join(fixture.folder, '.snapshot');
+    const n1 = { ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n1')] };
+    await fixture.etcdctl(n1, 'snapshot', 'save', file);
+    await etcdctl('put', 'key', 'new');
+    await fixture.etcdctl({ ...n1, nodes: [nodeOf(clusters, id, 'n2')] }, 'get', 'key');
+    await clusters.stop(id);
+    const tool = ['etcdutl', 'etcdctl'].map((name) => join(etcd.folder, name)).find(existsSync) ?? '';
+    for (const node of nodes) {
+      await rm(inNode(node, 'data'), { recursive: true });
+      const flags = [`--data-dir=${inNode(node, 'data')}`, ...flagsOf(node)];
+      execFileSync(tool, ['snapshot', 'restore', file, ...flags], { stdio: 'ignore' });
+    }
+  }
+
+  it('does not start after nodes were restored as the same member, and can be recovered', async () => {
+    await create(3);
+    await restoreByHand(['n1', 'n3'], () => []);
+    await expect(clusters.start(id)).rejects.toMatchObject({ code: 'NODE_DATA_MIXED' });
+    expect(clusterOf(clusters, id).nodes.map(({ state }) => state.kind)).toEqual([
+      'failed',
+      'failed',
+      'failed',
+    ]);
+    await clusters.recoverFrom(id, 'n2');
+    await allNodes(clusters, id, 'up');
+    expect(await value()).toBe('new');
+  });
+
+  it('is not called removed by a cluster that was restored without it', async () => {
+    await create(3);
+    const peer = (node: string) => `http://127.0.0.1:${nodeOf(clusters, id, node).peerPort}`;
+    await restoreByHand(['n1', 'n3'], (node) => [
+      `--name=${node}`,
+      `--initial-advertise-peer-urls=${peer(node)}`,
+      `--initial-cluster=n1=${peer('n1')},n3=${peer('n3')}`,
+    ]);
+    await expect(clusters.start(id)).rejects.toMatchObject({ code: 'NODE_DATA_MIXED', data: { node: 'n2' } });
+    await nodeState(clusters, id, 'n1', 'up');
+    await until('the members are listed', () => clusters.observer(id).state.value.list?.length === 2);
+    await clusters.observer(id).refresh();
+    expect(nodeOf(clusters, id, 'n2').isRemoved).toBe(false);
+  });
+
+  it('from before a removal brings the removed node back', async () => {
+    await create(2);
+    await clusters.stop(id);
+    for (const node of ['n1', 'n2'])
+      await cp(inNode(node, 'data'), inNode(node, 'backup'), { recursive: true });
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+    const n1 = { ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n1')] };
+    const n2 = clusters.observer(id).state.value.rows[1]?.status?.memberId ?? '';
+    // etcd refuses this until the members have been connected for 5 s.
+    await until('n2 is removed', () => fixture.etcdctl(n1, 'member', 'remove', n2).catch(() => null));
+    await until('that is known', () => nodeOf(clusters, id, 'n2').isRemoved);
+    await clusters.stop(id);
+    for (const node of ['n1', 'n2']) {
+      await rm(inNode(node, 'data'), { recursive: true });
+      await rename(inNode(node, 'backup'), inNode(node, 'data'));
+    }
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+    expect(await value()).toBe('old');
   });
 
   it('of a learner does not count towards a quorum', async () => {
