@@ -11,7 +11,7 @@ import { Failure } from '../base/failure';
 import { DisposableStore } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import { fileLog } from '../base/files/file-log';
-import type { Log } from '../base/log';
+import { type Log, withoutFloods } from '../base/log';
 import { readSite } from '../base/site';
 import { startTrouble } from '../base/start-trouble';
 import { logUnexpected } from '../base/unexpected';
@@ -53,7 +53,7 @@ async function start(): Promise<void> {
   app.on('session-created', refuseDictionaries);
   await app.whenReady();
   const folder = store.add(await openDataFolder(dataFolder, 'desktop'));
-  const log = fileLog(join(folder.path, 'log', 'engine.log'));
+  const log = withoutFloods(fileLog(join(folder.path, 'log', 'engine.log')));
   logUnexpected(log);
   servePage(await readSite(join(__dirname, '..', 'renderer')), log);
   guardSession(session.defaultSession);

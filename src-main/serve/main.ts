@@ -3,6 +3,7 @@ import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { DisposableStore } from '../base/lifecycle';
 import { fileLog } from '../base/files/file-log';
+import { withoutFloods } from '../base/log';
 import { readSite } from '../base/site';
 import { startTrouble } from '../base/start-trouble';
 import { texts } from '../base/texts';
@@ -25,7 +26,7 @@ async function serve(options: ServeOptions): Promise<void> {
   });
   try {
     const folder = store.add(await openDataFolder(dataFolderPath(), 'serve'));
-    const log = fileLog(join(folder.path, 'log', 'engine.log'));
+    const log = withoutFloods(fileLog(join(folder.path, 'log', 'engine.log')));
     logUnexpected(log);
     const site = await readSite(join(__dirname, '..', 'renderer'));
     const host = headlessHost(__dirname, options.terminal);

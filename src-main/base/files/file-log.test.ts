@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { withoutFloods } from '../log';
 import { fileLog } from './file-log';
 
 let folder: string;
@@ -31,4 +32,14 @@ it('a log that an earlier app left is part of it', () => {
 it('what others say is cut', () => {
   fileLog(file).warn('refused', { origin: 'o'.repeat(100_000) });
   expect(statSync(file).size).toBeLessThan(5000);
+});
+
+it('a message that keeps coming is counted, and does not push others out', () => {
+  let now = 0;
+  const log = withoutFloods(fileLog(file, 50_000), () => now);
+  log.warn('rare');
+  for (; now <= 3_600_000; now += 1000) log.info('retried');
+  const entries = readFileSync(file, 'utf8').trimEnd().split('\n');
+  expect(entries[0]).toContain('rare');
+  expect(entries.at(-1)).toMatch(/"leftOut":(58|59|60)\b/);
 });
