@@ -114,11 +114,14 @@ export type Moment = v.InferOutput<typeof moment>;
 /** How long a sample of a workload is. Microseconds. */
 export const SAMPLE = 100_000;
 
+/** Far more than a workload makes in a sample, and few enough that the sum of all samples is exact. */
+const operations = v.pipe(count, v.maxValue(1e9));
+
 /** What the clients of a workload saw from `at` on. A failure counts at the time when its operation was due. */
 export const clientSample = v.object({
   at: micros,
-  writes: count,
-  failed: count,
+  writes: operations,
+  failed: operations,
   /** Of the operations that were acknowledged; null for none. */
   latency: v.nullable(v.object({ p50: duration, p99: duration })),
 });
