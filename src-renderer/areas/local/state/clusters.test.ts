@@ -76,6 +76,19 @@ describe('the store of clusters', () => {
     for (const { id } of toasts.value) dismissToast(id);
   });
 
+  it.each([
+    ['asleep', 'The cluster could not be started'],
+    ['running', 'Not all nodes could be started'],
+  ])('says how far a failed start came when the cluster is %s afterwards', async (id, title) => {
+    calls.start.mockImplementation(() => {
+      told(asleep, running);
+      return Promise.reject(new Error('no port'));
+    });
+    await useClusters().start(id);
+    expect(toasts.value).toMatchObject([{ title }]);
+    for (const toast of toasts.value) dismissToast(toast.id);
+  });
+
   it('shows a new cluster as soon as it is told of it', async () => {
     told(running);
     calls.suggest.mockResolvedValue({ name: 'demo', firstPort: null });
