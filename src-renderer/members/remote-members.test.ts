@@ -78,6 +78,7 @@ describe('a connection', () => {
     expect(conditionOf(sampleMembers([gone, dead]))).toEqual({
       kind: 'dead',
       signIn: false,
+      answers: false,
       endpoints: [gone, dead].map(({ endpoint, failure }) => ({ endpoint, failure })),
     });
   });

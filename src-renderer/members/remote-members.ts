@@ -1,5 +1,5 @@
 import type { FailureValue } from '@shared/contract/base/failures';
-import { needsSignIn } from '@shared/contract/base/refusals';
+import { isMisconfigured, mayHaveCost, needsSignIn } from '@shared/contract/base/refusals';
 import { keepsStatus, mayHideLeader, type MemberRow, type MembersState } from '@shared/contract/members';
 import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import type { MemberView } from './nodes';
@@ -58,6 +58,8 @@ export type RemoteCondition =
       readonly kind: 'dead';
       /** Whether one of them wants another user or password, which only a person can give. */
       readonly signIn: boolean;
+      /** Whether one of them does answer, but with a refusal or with nonsense. */
+      readonly answers: boolean;
       readonly endpoints: readonly { readonly endpoint: string; readonly failure: FailureValue }[];
     }
   | {
@@ -79,7 +81,10 @@ export function conditionOf(state: MembersState | null): RemoteCondition {
   );
   if (rows.length > 0 && failed.length === rows.length) {
     const signIn = failed.some(({ failure }) => needsSignIn(failure.code));
-    return { kind: 'dead', signIn, endpoints: failed };
+    const answers = failed.some(
+      ({ failure: { code } }) => code === 'TOKEN_REFUSED' || isMisconfigured(code) || mayHaveCost(code),
+    );
+    return { kind: 'dead', signIn, answers, endpoints: failed };
   }
   const telling = rows.filter(({ status, failure }) => status !== null && failure === null).length;
   const up = telling + untold;

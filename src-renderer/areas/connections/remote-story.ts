@@ -25,7 +25,11 @@ export function useRemoteStory(): (
     if (condition.kind === 'dead')
       return condition.signIn
         ? { icon: UserRound, tone: 'text-warn', text: t('connections.remote.signInTitle') }
-        : { icon: CircleAlert, tone: 'text-danger', text: t('connections.remote.dead') };
+        : {
+            icon: CircleAlert,
+            tone: 'text-danger',
+            text: t(condition.answers ? 'connections.remote.unusable' : 'connections.remote.dead'),
+          };
     if (!condition.told)
       return { icon: CircleCheck, tone: 'text-ink-muted', text: t('connections.remote.untold') };
     if (state?.leader && isStranger(state)) {

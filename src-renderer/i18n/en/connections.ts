@@ -165,6 +165,7 @@ export default {
     connecting: 'Connecting to the endpoints…',
     unconnected: 'Not connected',
     dead: 'Unreachable: no endpoint answers',
+    unusable: 'No endpoint can be used',
     signIn: 'Sign in…',
     signInTitle: 'You need to sign in',
     signInText: 'Enter a user and a password that the cluster knows. Reason per endpoint:',

@@ -14,13 +14,15 @@ import { expectedOfRemote, summarise } from '../status/summary';
 export function useShownVersion(): ComputedRef<string> {
   const connection = useConnection();
   const members = useMembers();
-  const answered = () =>
-    new Set(
-      members.state?.rows.flatMap(({ status, isUnlisted, hidStatus }) =>
-        status && !isUnlisted && !hidStatus ? status.version : [],
-      ),
+  return computed(() => {
+    const { cluster } = connection;
+    const answered = (members.state?.rows ?? []).flatMap(({ status, failure, isUnlisted, hidStatus }) =>
+      // A local node that is down gets the cluster's etcd at its next start.
+      status && !isUnlisted && !hidStatus && !(cluster && failure) ? status.version : [],
     );
-  return computed(() => connection.cluster?.version ?? shortened(formatList([...answered()].sort()), 40));
+    if (answered.length === 0) return cluster?.version ?? '';
+    return shortened(formatList([...new Set(answered)].sort()), 40);
+  });
 }
 
 /** How a connection is, in a word or two; '' when it is not known: only the members of the shown one are polled. */
@@ -41,6 +43,7 @@ export function useConnectionState(): (each: Connection) => string {
       return t('shell.connection.partly', { up, total });
     }
     if (condition.kind !== 'dead') return '';
-    return condition.signIn ? t('shell.connection.signIn') : t('shell.connection.dead');
+    if (condition.signIn) return t('shell.connection.signIn');
+    return t(condition.answers ? 'shell.connection.unusable' : 'shell.connection.dead');
   };
 }

@@ -112,6 +112,12 @@ test('when no member answers the cluster is unreachable, and nobody knows who le
   expect(bar.text()).not.toMatch(/up|leader|term|rev/);
 });
 
+test('members that answer with a refusal are not called unreachable', () => {
+  const failure = { code: 'TOKEN_REFUSED' as const, data: { endpoint: 'http://a:1', user: 'ann' } };
+  const bar = show({ ...sampleMembers(rowsWith({ failure })), leader: null });
+  expect(bar.text()).toContain('cannot connect');
+});
+
 test('before a member has answered nothing is said of how many are up, or who leads', () => {
   const silent = { status: null, failure: null, roundTripMs: null };
   const unheard = { ...sampleMembers(rowsWith(silent)), leader: null };

@@ -2,7 +2,7 @@
 import { Crown } from '@lucide/vue';
 import { strandedNodes } from '@shared/contract/local';
 import { votersOf } from '@shared/contract/members';
-import { isLosingData } from '@shared/local/running';
+import { isAlive, isLosingData } from '@shared/local/running';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
@@ -68,7 +68,7 @@ const upTone = computed(() => {
   if (up === total && led && cutOff.value === 0) return 'text-ok';
   return up > total / 2 ? 'text-warn' : 'text-danger';
 });
-const running = computed(() => connection.cluster?.nodes.some(({ state }) => 'pid' in state) ?? true);
+const running = computed(() => connection.cluster?.nodes.some(isAlive) ?? true);
 const isAsking = computed(() =>
   (members.state?.rows ?? []).every(({ status, failure }) => status === null && failure === null),
 );
@@ -78,7 +78,8 @@ const silence = computed(() => {
   if (running.value && isAsking.value) return 'asking';
   const condition = connection.remote ? conditionOf(members.state) : null;
   if (condition?.kind !== 'dead') return null;
-  return condition.signIn ? 'signIn' : 'unreachable';
+  if (condition.signIn) return 'signIn';
+  return condition.answers ? 'unusable' : 'unreachable';
 });
 function leaderHint({ leader, stranger, vacancy }: Summary): string {
   if (stranger) return t('shell.status.strangerHint');
