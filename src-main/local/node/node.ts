@@ -210,16 +210,13 @@ export class LocalNode {
   joinAs(role: NodeRecord['joins'] | null): void {
     this.#record = { ...this.#record, joins: role ?? undefined };
     this.#noteData();
-    this.#events.recordChanged();
-    this.#events.changed();
+    this.#tell();
   }
 
   /** Notes whether it answers as a learner. */
   noteLearner(isLearner: boolean): void {
     if (isLearner === (this.#record.isLearner ?? false)) return;
-    this.#record = { ...this.#record, isLearner: isLearner || undefined };
-    this.#events.recordChanged();
-    this.#events.changed();
+    this.#tell({ isLearner: isLearner || undefined });
   }
 
   /** Its data is gone, so it joins the others as a new node. */
@@ -245,31 +242,25 @@ export class LocalNode {
       movedFrom: known === peerPort ? undefined : known,
     };
     if (lackedPort(this.#ended)) this.#keep({ kind: 'stopped' });
-    this.#events.recordChanged();
-    this.#events.changed();
+    this.#tell();
   }
 
   /** If it ended with this trouble, it counts as stopped, because the cause is gone. */
   forgetTrouble(trouble: Reason['trouble']): void {
     if (this.lives || this.#ended.kind !== 'exited' || this.#ended.reason?.trouble !== trouble) return;
     this.#keep({ kind: 'stopped' });
-    this.#events.recordChanged();
-    this.#events.changed();
+    this.#tell();
   }
 
   /** The members know its peer port. */
   notePlaced(): void {
     if (this.#record.movedFrom === undefined) return;
-    this.#record = { ...this.#record, movedFrom: undefined };
-    this.#events.recordChanged();
-    this.#events.changed();
+    this.#tell({ movedFrom: undefined });
   }
 
   /** There is a copy of its data from that moment; undefined for none that it could start with. */
   noteCopy(at: string | undefined): void {
-    this.#record = { ...this.#record, copiedAt: at };
-    this.#events.recordChanged();
-    this.#events.changed();
+    this.#tell({ copiedAt: at });
   }
 
   /** It could not be started. */
@@ -303,8 +294,7 @@ export class LocalNode {
     if (this.#record.joins || isRemoved === (this.#record.isRemoved ?? false)) return;
     this.#record = { ...this.#record, isRemoved: isRemoved || undefined };
     if (!isRemoved && saysRemoved(this.#record.fate)) this.#keep({ kind: 'stopped' });
-    this.#events.recordChanged();
-    this.#events.changed();
+    this.#tell();
   }
 
   /** Updates the state from a look at the process table. */
@@ -433,6 +423,13 @@ export class LocalNode {
     this.#keep(fate);
     this.#events.ended(fate);
     if (saysRemoved(fate)) this.noteRemoved(true);
+    this.#events.changed();
+  }
+
+  /** Changes the record, and has it saved and shown. */
+  #tell(change: Partial<NodeRecord> = {}): void {
+    this.#record = { ...this.#record, ...change };
+    this.#events.recordChanged();
     this.#events.changed();
   }
 
