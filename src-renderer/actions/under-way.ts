@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { type MaybeRefOrGetter, reactive, toValue } from 'vue';
+import { reactive } from 'vue';
 import { announceFailure } from '../words/announce';
 import type { Outcome } from '../rpc/outcome';
 
@@ -26,13 +26,9 @@ export const useUnderWay = defineStore('underWay', () => {
   }
 
   /** `act` for a button: a failure becomes a toast, with `failed` as its title. Returns whether it succeeded. */
-  async function run(
-    name: string,
-    action: () => Promise<unknown>,
-    failed?: MaybeRefOrGetter<string>,
-  ): Promise<boolean> {
+  async function run(name: string, action: () => Promise<unknown>, failed?: string): Promise<boolean> {
     const outcome = await act(name, action);
-    if (!outcome.ok && outcome.error !== null) announceFailure(outcome.error, toValue(failed));
+    if (!outcome.ok && outcome.error !== null) announceFailure(outcome.error, failed);
     return outcome.ok;
   }
 

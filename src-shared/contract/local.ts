@@ -105,8 +105,8 @@ export const nodeState = v.variant('kind', [
   v.object({ kind: v.literal('up'), pid, since: at }),
   /** The process lives, but its member does not serve as it should. `failure` says why a member does not answer. */
   v.object({ kind: v.literal('unhealthy'), pid, since: at, reason, failure: v.nullable(failureValue) }),
-  /** Stopped by SIGSTOP, which simulates a hung machine. */
-  v.object({ kind: v.literal('paused'), pid, since: at }),
+  /** Stopped by SIGSTOP, which simulates a hung machine. `isLosingData` stands for the trouble `data-gone`. */
+  v.object({ kind: v.literal('paused'), pid, since: at, isLosingData: v.optional(v.literal(true)) }),
   v.object({ kind: v.literal('stopping'), pid, since: at }),
   /** Ended. `code` is set for a process that ended by itself; `reason` is null when nothing indicates a problem. */
   v.object({

@@ -12,6 +12,7 @@ export function isDataGone(state: NodeState): boolean {
 
 /** Whether the node still runs on a data folder that was deleted. etcd exits the next time it reads that folder. */
 export function isLosingData(state: NodeState): boolean {
+  if (state.kind === 'paused') return state.isLosingData === true;
   return state.kind === 'unhealthy' && state.reason.trouble === 'data-gone';
 }
 

@@ -74,6 +74,23 @@ describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd)
     await clusters.stop(id);
   });
 
+  it('that is replaced while the app is closed and the node runs is missed, also during a pause', async () => {
+    await clusters.setKeepRunning(id, true);
+    await allNodes(clusters, id, 'up');
+    const [data, aside] = [dataOf('n1'), join(fixture.folder, '.aside')];
+    await fixture.close();
+    await rename(data, aside);
+    await cp(aside, data, { recursive: true });
+    clusters = await fixture.open();
+    try {
+      expect((await nodeState(clusters, id, 'n1', 'unhealthy')).reason.trouble).toBe('data-gone');
+      await clusters.pauseNode(id, 'n1');
+      expect(nodeOf(clusters, id, 'n1').state).toMatchObject({ kind: 'paused', isLosingData: true });
+    } finally {
+      await clusters.stop(id);
+    }
+  });
+
   it('that is older than what it had promised is called that', async () => {
     const node = await follower();
     await clusters.stopNode(id, node);

@@ -8,11 +8,19 @@ import { isUnused, missingData, missingOpenData } from '../data/missing-data';
  */
 export class DataPresence {
   readonly #folder: string;
-  #first: number | null = null;
-  #hasServed = false;
+  #first: number | null;
+  #hasServed: boolean;
 
-  constructor(dataFolder: string) {
+  /** `inode` is that of an earlier app, which saw the same process serve. */
+  constructor(dataFolder: string, inode: number | null = null) {
     this.#folder = dataFolder;
+    this.#first = inode;
+    this.#hasServed = inode !== null;
+  }
+
+  /** The inode of the folder `member` that the process uses; null until it was seen. */
+  get inode(): number | null {
+    return this.#first;
   }
 
   /** Looks now; about 0.1 ms. A process that `hasServed` has made its files; one that starts may not have them yet. */

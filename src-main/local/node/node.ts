@@ -158,6 +158,7 @@ export class LocalNode {
       hasPeerTls: typeof listensAt === 'number' || undefined,
       runs: undefined,
       pausedSince: undefined,
+      opened: undefined,
     };
     return log;
   }
@@ -285,8 +286,16 @@ export class LocalNode {
     if (health === this.#health) return;
     this.#health = health;
     if (this.serves) this.noteRemoved(false);
-    if (this.serves && this.#noteData()) this.#events.recordChanged();
+    if (this.serves) this.#noteServing(this.#process.pid);
     this.#events.changed();
+  }
+
+  /** Records that it has data, and which: the next app must notice when that was replaced meanwhile. */
+  #noteServing(pid: number): void {
+    const [isNew, { inode }] = [this.#noteData(), this.#data];
+    const isOther = inode !== null && this.#record.opened?.pid !== pid;
+    if (isOther) this.#record = { ...this.#record, opened: { pid, inode } };
+    if (isNew || isOther) this.#events.recordChanged();
   }
 
   /** Notes whether its member was removed outside Quorate. A node that is still to join has none. */
@@ -410,7 +419,8 @@ export class LocalNode {
     this.#stoppingSince = null;
     this.#health = { kind: 'starting', since: process.startedAt, reason: null, failure: null };
     this.#startUntil = performance.now() + START_MS + 2 * this.#electionMs();
-    this.#data = new DataPresence(this.dataFolder);
+    const { opened } = this.#record;
+    this.#data = new DataPresence(this.dataFolder, opened?.pid === process.pid ? opened.inode : null);
     void process.ended.then((end) => this.#processEnded(process, end));
     this.#events.changed();
   }
@@ -455,8 +465,10 @@ export class LocalNode {
     if (!process) return this.#ended;
     const { pid } = process;
     if (this.#stoppingSince !== null) return { kind: 'stopping', pid, since: this.#stoppingSince };
-    if (process.pausedSince !== null) return { kind: 'paused', pid, since: process.pausedSince };
     const { kind, since, reason, failure } = this.#health;
+    const isLosingData = reason?.trouble === 'data-gone';
+    if (process.pausedSince !== null)
+      return { kind: 'paused', pid, since: process.pausedSince, ...(isLosingData && { isLosingData }) };
     if (kind === 'unhealthy' && reason) return { kind, pid, since, reason, failure };
     return { kind: kind === 'up' ? 'up' : 'starting', pid, since: process.startedAt };
   }

@@ -11,6 +11,7 @@ enableAutoUnmount(afterEach);
 
 const reason = { trouble: 'data-gone', detail: '' } as const;
 const losing: NodeState = { kind: 'unhealthy', pid: 1, since: '', reason, failure: null };
+const paused: NodeState = { kind: 'paused', pid: 1, since: '', isLosingData: true };
 
 it.each<[string, NodeState[], RegExp]>([
   ['no node', [up, up, up], /^$/],
@@ -20,6 +21,7 @@ it.each<[string, NodeState[], RegExp]>([
     [losing, losing, up],
     /of n1, n2 was deleted.*save a snapshot first.*“Recover from one node…”/,
   ],
+  ['a majority, one of it paused,', [paused, losing, up], /of n1, n2 was deleted.*save a snapshot first/],
   ['the only node', [losing], /Save a snapshot now/],
 ])('the notice says what to do when %s has lost its data', (_, states, text) => {
   cluster.value = sampleCluster(states);

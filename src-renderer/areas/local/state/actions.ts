@@ -1,7 +1,6 @@
 import type { LinkFault } from '@shared/contract/links';
 import { defaultTuning } from '@shared/contract/local';
 import type { CreateCluster } from '@shared/contract/local';
-import type { MaybeRefOrGetter } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import type { Outcome } from '../../../rpc/outcome';
@@ -13,14 +12,8 @@ const OF_MEMBERS = ['addNode', 'removeNode', 'moveNode', 'replaceNode', 'recover
 interface Runner {
   readonly busy: (name: string) => boolean;
   readonly act: <T>(name: string, action: () => Promise<T>) => Promise<Outcome<T>>;
-  readonly run: (
-    name: string,
-    action: () => Promise<unknown>,
-    failed?: MaybeRefOrGetter<string>,
-  ) => Promise<boolean>;
+  readonly run: (name: string, action: () => Promise<unknown>, failed?: string) => Promise<boolean>;
   readonly select: (id: string) => void;
-  /** Whether a node of the cluster has a process. */
-  readonly runs: (cluster: string) => boolean;
   /** Resolves when the node serves, or after a while when it does not. */
   readonly serves: (cluster: string, node: string) => Promise<void>;
 }
@@ -44,7 +37,7 @@ const nodeCalls = {
  * The actions of the store. Those for dialogs return their outcome; those for buttons show a failure
  * themselves and return whether they succeeded.
  */
-export function actions({ busy, act, run, select, runs, serves }: Runner) {
+export function actions({ busy, act, run, select, serves }: Runner) {
   /** Creates a cluster and starts it; the window shows it as soon as it exists. */
   async function create(input: CreateCluster): Promise<Outcome<{ cluster: string }>> {
     const outcome = await act('create', () => engine.local.create(input));
@@ -66,11 +59,7 @@ export function actions({ busy, act, run, select, runs, serves }: Runner) {
         t('local.failed.create'),
       ),
     start: (cluster: string) =>
-      run(
-        `start ${cluster}`,
-        () => engine.local.start({ cluster }),
-        () => t(runs(cluster) ? 'local.failed.startRest' : 'local.failed.start'),
-      ),
+      run(`start ${cluster}`, () => engine.local.start({ cluster }), t('local.failed.start')),
     stop: (cluster: string) =>
       run(`stop ${cluster}`, () => engine.local.stop({ cluster }), t('local.failed.stop')),
     /** Reads the records again that could not be used, and says when some still cannot. */

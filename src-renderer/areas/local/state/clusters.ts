@@ -1,5 +1,4 @@
 import { isServing } from '@shared/contract/local';
-import { isRunning } from '@shared/local/running';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
@@ -94,7 +93,6 @@ export const useClusters = defineStore('clusters', () => {
     () => (selectedNode.value = null),
   );
 
-  const runs = (id: string) => feed.clusters.some((each) => each.id === id && isRunning(each));
   const isUp = (id: string, name: string) =>
     feed.clusters
       .find((each) => each.id === id)
@@ -131,6 +129,6 @@ export const useClusters = defineStore('clusters', () => {
     openCreate,
     asking,
     selectedNode,
-    ...actions({ busy, act: actForDialog, run, select, runs, serves }),
+    ...actions({ busy, act: actForDialog, run, select, serves }),
   };
 });
