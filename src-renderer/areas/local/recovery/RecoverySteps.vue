@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { type Cluster, isServing } from '@shared/contract/local';
+import { losingNodes } from '@shared/local/losing-data';
 import { computed } from 'vue';
+import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiProgress from '../../../ui/UiProgress.vue';
 
@@ -13,6 +15,7 @@ const { cluster, begins, lost, busy } = defineProps<{
   lost: string;
   busy: boolean;
 }>();
+const losing = computed(() => losingNodes(cluster.nodes));
 const up = computed(
   () => cluster.nodes.filter(({ state, joins }) => isServing(state) && joins === null).length,
 );
@@ -30,7 +33,10 @@ const progress = computed(() =>
     <li v-if="cluster.nodes.length > 1">{{ t('local.recovery.join') }}</li>
   </ol>
   <p>{{ t('local.recovery.also') }}</p>
-  <p>{{ t('local.recovery.safe') }}</p>
+  <p v-if="losing.length > 0" class="text-warn">
+    {{ t('local.recovery.unsafe', { nodes: formatList(losing) }) }}
+  </p>
+  <p v-else>{{ t('local.recovery.safe') }}</p>
   <div v-if="busy" class="flex flex-col gap-1 text-xs text-ink-muted">
     <p role="status">{{ progress }}</p>
     <UiProgress :value="up" :max="cluster.nodes.length" :label="progress" />

@@ -38,6 +38,15 @@ it('suggests a node that runs, and does not claim that the others still have the
   expect(text.match(/ha[sd] entries/g)).toEqual(['had entries', 'had entries', 'has entries']);
 });
 
+it('does not promise to keep data whose files were deleted', () => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([{ kind: 'paused', pid: 1, since: '', isLosingData: true }, killed, up]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('The files of n1 were deleted');
+  expect(text).not.toMatch(/old data is kept|gets its data back/);
+});
+
 it('warns of a node whose last entry is unknown', async () => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([killed, killed, up]);

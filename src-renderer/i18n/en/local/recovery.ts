@@ -2,9 +2,11 @@
 export default {
   stops:
     'All nodes stop. If you added a member with etcdctl, stop it yourself: it will not be in the new cluster, and would keep serving old data.',
-  join: 'The others join as new members and copy its data. Each node’s old data is kept beside its new data.',
+  join: 'The others join as new members and copy its data.',
   also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases, and drops changes that wait for a leader.',
-  safe: 'If the first node does not start, every node gets its data back.',
+  safe: 'Each node’s old data is kept beside its new data. If the first node does not start, every node gets its data back.',
+  unsafe:
+    'The files of {nodes} were deleted, so that data cannot be kept or put back. To save its keys first, open a node’s terminal and type etcdctl snapshot save FILE.',
   progress: '{up} of {n} nodes are members and up',
 
   /** Below the story, once a majority is lost. */
