@@ -3,6 +3,9 @@ import { reactive } from 'vue';
 import { announceFailure } from '../words/announce';
 import type { Outcome } from '../rpc/outcome';
 
+/** The title of a failure's toast, or a function that chooses it. */
+export type FailureTitle = string | ((error: unknown) => string);
+
 /**
  * The actions that are running in this window. Every action goes through `act`, which tracks it and returns
  * how it ended, or through `run`, which also shows a failure as a toast.
@@ -26,9 +29,10 @@ export const useUnderWay = defineStore('underWay', () => {
   }
 
   /** `act` for a button: a failure becomes a toast, with `failed` as its title. Returns whether it succeeded. */
-  async function run(name: string, action: () => Promise<unknown>, failed?: string): Promise<boolean> {
+  async function run(name: string, action: () => Promise<unknown>, failed?: FailureTitle): Promise<boolean> {
     const outcome = await act(name, action);
-    if (!outcome.ok && outcome.error !== null) announceFailure(outcome.error, failed);
+    if (!outcome.ok && outcome.error !== null)
+      announceFailure(outcome.error, typeof failed === 'function' ? failed(outcome.error) : failed);
     return outcome.ok;
   }
 

@@ -2,7 +2,7 @@ import type { NodeState, Trouble } from '@shared/contract/local';
 import { trouble } from '@shared/contract/local';
 import { describe, expect, it } from 'vitest';
 import { t } from '../../../i18n/text';
-import { accountOf } from './node-text';
+import { accountOf, asRemoved } from './node-text';
 import { killed, up } from '../../../members/sample';
 
 const at = '2026-11-23T15:11:16.060Z';
@@ -103,4 +103,12 @@ it('an alarm is told without etcd’s text, whose decimal member ID stands nowhe
     3,
   );
   expect(told).toMatchObject({ kind: 'alarm-nospace', detail: '' });
+});
+
+it('a removed node without data is not given the advice for a member', () => {
+  const failure = { code: 'NODE_DATA_GONE', data: { node: 'n3', path: '/data', others: 'few' } } as const;
+  expect(asRemoved(accountOf({ kind: 'failed', at, failure }, 3))).toMatchObject({
+    failure: null,
+    trouble: { kind: 'removed-from-cluster' },
+  });
 });

@@ -83,7 +83,9 @@ export function accountOf(state: NodeState, size: number, joins: 'now' | 'later'
 export function asRemoved(account: NodeAccount): NodeAccount {
   const trouble = 'removed-from-cluster';
   if (account.trouble?.kind === trouble) return account;
-  return { ...account, next: null, trouble: troubleOf({ trouble, detail: '' }, 0) };
+  // Its advice is for a member.
+  const failure = account.failure?.code === 'NODE_DATA_GONE' ? null : account.failure;
+  return { ...account, failure, next: null, trouble: troubleOf({ trouble, detail: '' }, 0) };
 }
 
 function troubleOf({ trouble, detail }: { trouble: Trouble; detail: string }, size: number) {

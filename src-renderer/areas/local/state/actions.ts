@@ -1,8 +1,10 @@
 import type { LinkFault } from '@shared/contract/links';
 import { defaultTuning } from '@shared/contract/local';
 import type { CreateCluster } from '@shared/contract/local';
+import type { FailureTitle } from '../../../actions/under-way';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
+import { failureOf } from '../../../rpc/failure';
 import type { Outcome } from '../../../rpc/outcome';
 import { showToast } from '../../../ui/overlays/toast';
 
@@ -12,7 +14,7 @@ const OF_MEMBERS = ['addNode', 'removeNode', 'moveNode', 'replaceNode', 'recover
 interface Runner {
   readonly busy: (name: string) => boolean;
   readonly act: <T>(name: string, action: () => Promise<T>) => Promise<Outcome<T>>;
-  readonly run: (name: string, action: () => Promise<unknown>, failed?: string) => Promise<boolean>;
+  readonly run: (name: string, action: () => Promise<unknown>, failed?: FailureTitle) => Promise<boolean>;
   readonly select: (id: string) => void;
   /** Resolves when the node serves, or after a while when it does not. */
   readonly serves: (cluster: string, node: string) => Promise<void>;
@@ -32,6 +34,12 @@ const nodeCalls = {
   resume: (ref) => engine.local.resumeNode(ref),
   restart: (ref) => engine.local.restartNode(ref),
 } satisfies Record<NodeAction, (ref: { cluster: string; node: string }) => Promise<void>>;
+
+/** When one node could not be started, the others may well run. */
+function notStarted(error: unknown): string {
+  const data = failureOf(error)?.data ?? {};
+  return 'node' in data ? t('local.failedOn.start', { node: String(data.node) }) : t('local.failed.start');
+}
 
 /**
  * The actions of the store. Those for dialogs return their outcome; those for buttons show a failure
@@ -58,8 +66,7 @@ export function actions({ busy, act, run, select, serves }: Runner) {
         },
         t('local.failed.create'),
       ),
-    start: (cluster: string) =>
-      run(`start ${cluster}`, () => engine.local.start({ cluster }), t('local.failed.start')),
+    start: (cluster: string) => run(`start ${cluster}`, () => engine.local.start({ cluster }), notStarted),
     stop: (cluster: string) =>
       run(`stop ${cluster}`, () => engine.local.stop({ cluster }), t('local.failed.stop')),
     /** Reads the records again that could not be used, and says when some still cannot. */

@@ -77,14 +77,11 @@ describe('the store of clusters', () => {
   });
 
   it.each([
-    ['asleep', 'The cluster could not be started'],
-    ['running', 'Not all nodes could be started'],
-  ])('says how far a failed start came when the cluster is %s afterwards', async (id, title) => {
-    calls.start.mockImplementation(() => {
-      told(asleep, running);
-      return Promise.reject(new Error('no port'));
-    });
-    await useClusters().start(id);
+    [{ code: 'ETCD_GONE', data: { version: '3.6.1', path: '/etcd' } }, 'The cluster could not be started'],
+    [{ code: 'NODE_DATA_MIXED', data: { node: 'n2', other: 'n1' } }, 'n2 could not be started'],
+  ])('says what a failed start concerns: %j', async (failure, title) => {
+    calls.start.mockRejectedValue(failure);
+    await useClusters().start('asleep');
     expect(toasts.value).toMatchObject([{ title }]);
     for (const toast of toasts.value) dismissToast(toast.id);
   });

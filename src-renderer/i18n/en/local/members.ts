@@ -8,7 +8,7 @@ export default {
   replaceHint: 'Deletes its data. It joins again and copies the data from the others',
   removeNode: 'Remove from the cluster…',
   moveNode: 'Change ports…',
-  needsOthers: 'To change the membership, another node must be running and have a leader',
+  needsOthers: 'To change the membership, another node must be healthy and have a leader',
   most: 'A cluster has at most {n} nodes',
   down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
   whenAllUp: 'That assumes that all members are up, and one may be down now.',
