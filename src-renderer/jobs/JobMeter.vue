@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { t } from '../i18n/text';
 import { link } from '../rpc/engine';
 import UiProgress from '../ui/UiProgress.vue';
+import JobWait from './JobWait.vue';
 import { amountText, leftText, rateText, shareOf, stepText, titleOf } from './words';
 
 /** How far a job has come: a bar, its step, the time left, how much is done and how fast. */
@@ -28,5 +29,6 @@ const figures = computed(() =>
       <span class="shrink-0" aria-live="off">{{ left }}</span>
     </p>
     <p v-if="figures" class="text-xs text-ink-faint" aria-live="off">{{ figures }}</p>
+    <JobWait v-if="job.connection" :connection="job.connection" />
   </div>
 </template>

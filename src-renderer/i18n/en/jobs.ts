@@ -25,6 +25,7 @@ export default {
   unfinished: 'A job is not complete | {n} jobs are not complete',
   unfinishedText: 'If you continue now, the result may be incomplete.',
   unfinishedLost: 'If you continue now, you may lose keys that have not been copied.',
+  noQuorum: 'Waiting for a leader: the cluster has no quorum.',
   notKnown: 'This window is disconnected, so the job may have ended.',
   onlyPermitted: '{prefix} (in the permitted ranges only)',
   copiedPermitted: 'Only the permitted ranges of {prefix} were copied.',
