@@ -20,10 +20,10 @@ it.each([LINK, LINK.replace(';;', ';id=1;')])('ends a link that is never closed:
   const terminal = new Terminal({ allowProposedApi: true, scrollback: 10_000 });
   limitLinks(terminal);
   const print = (text: string) => new Promise<void>((resolve) => terminal.write(text, resolve));
-  await print(`${LINK}older${link}${'\r\nx'.repeat(5000)}`);
-  expect(terminal.markers).toHaveLength(0);
+  await print(`${LINK}older${link}${'\r\nx'.repeat(300)}`);
+  expect(terminal.markers.map(({ line }) => line)).toEqual([0]);
   await print(`\r\n${link}newer`);
-  expect(terminal.markers).toHaveLength(1);
+  expect(terminal.markers).toHaveLength(2);
   terminal.dispose();
 });
 
@@ -51,3 +51,16 @@ it.each(['L', 'M', 'S', 'T'])(
     terminal.dispose();
   },
 );
+
+it('drops the links below a scroll region that keeps scrolling', async () => {
+  const terminal = new Terminal({ allowProposedApi: true, scrollback: 10_000 });
+  limitLinks(terminal);
+  const print = (text: string) => new Promise<void>((resolve) => terminal.write(text, resolve));
+  await print(
+    `\u001b[999;1H${`${LINK}x\u001b]8;;\u0007\r`.repeat(1990)}\u001b[1;3r\u001b[3;1H${'\n'.repeat(100)}`,
+  );
+  expect(terminal.markers).toHaveLength(1990);
+  await print('\n'.repeat(3000));
+  expect(terminal.markers).toHaveLength(0);
+  terminal.dispose();
+});
