@@ -36,3 +36,9 @@ test.each(['', '#', '#main', '#/nowhere', '#/keys/', 'keys'])('%j leads nowhere'
 test('a huge part of an address is left out', () => {
   expect(placeAt(`#/keys?key=a&filter=${'b'.repeat(100_000)}`, areas)?.parts).toEqual({ key: 'a' });
 });
+
+test('only the first parts of an address with thousands are read', () => {
+  const rest = Array.from({ length: 5000 }, (_, at) => `&${at}=1`).join('');
+  const parts = placeAt(`#/keys?key=a${rest}`, areas)?.parts ?? {};
+  expect([parts['key'], Object.keys(parts).length]).toEqual(['a', 32]);
+});

@@ -24,14 +24,18 @@ export function addressOf({ area, connection, parts }: Place): string {
 
 /** Any web page can open an address, and a huge part would block the window. The longest key has fewer characters. */
 const LONGEST_PART = 20_000;
+/** So would a huge number of parts. No area has as many as this. */
+const MOST_PARTS = 32;
 
-/** The place that an address leads to, among `areas`; null when it leads to none. Parts that are too long are left out. */
+/** The place that an address leads to, among `areas`; null when it leads to none. Parts that are too long or too many are left out. */
 export function placeAt(hash: string, areas: readonly AreaName[]): Place | null {
   const [, name, query = ''] = /^#\/([a-z]+)(?:\?(.*))?$/s.exec(hash) ?? [];
   const area = areas.find((each) => each === name);
   if (!area) return null;
   const { local, remote, ...parts } = Object.fromEntries(
-    [...new URLSearchParams(query)].filter(([, text]) => text.length <= LONGEST_PART),
+    [...new URLSearchParams(query.split('&', MOST_PARTS).join('&'))].filter(
+      ([, text]) => text.length <= LONGEST_PART,
+    ),
   );
   return { area, connection: connectionOf(local, remote), parts };
 }
