@@ -8,8 +8,12 @@ import { workloadCheck } from './workload';
 
 /** Microseconds since 1970. */
 export const micros = v.pipe(v.number(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER));
-/** Microseconds. */
-export const duration = v.pipe(v.number(), v.finite());
+/** Microseconds; at most what lies between two times. */
+export const duration = v.pipe(
+  v.number(),
+  v.minValue(-Number.MAX_SAFE_INTEGER),
+  v.maxValue(Number.MAX_SAFE_INTEGER),
+);
 export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const term = v.pipe(v.string(), v.digits(), v.maxLength(20));
 

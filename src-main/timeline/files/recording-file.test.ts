@@ -9,6 +9,16 @@ const split = (groups: readonly (readonly string[])[]) =>
     { at: 2, node: '', what: { kind: 'fault', isOver: false, fault: { kind: 'split', groups } }, line: null },
   ]);
 const sample = (failed: number) => JSON.stringify(['samples', { at: 1, writes: 1, failed, latency: null }]);
+const withClock = (ahead: number) =>
+  HEAD.replace(
+    '{"kind":"local"}',
+    JSON.stringify({
+      kind: 'logs',
+      clocks: [{ node: 'n1', ahead, error: 1, isCorrected: true }],
+      skipped: 0,
+      clusters: 1,
+    }),
+  );
 const END = '["end"]';
 const parse = (...lines: readonly string[]) => parseRecording([Buffer.from(lines.join('\n'))], 'file');
 
@@ -26,6 +36,7 @@ it.each([
   ['has a moment after the year 2100', [HEAD, moment(2 ** 53 - 1), END], 2],
   ['has an outage until after the year 2100', [HEAD, '["outages",{"from":1,"to":9e15}]', END], 2],
   ['ends after the year 2100', [HEAD.replace('"to":9', '"to":9e15'), END], 1],
+  ['has a clock that is ahead by longer than any time', [withClock(1.7e308), END], 1],
   ['has more failures than can be added up', [HEAD, sample(9e15), END], 2],
   ['has a fault of a name that no node has', [HEAD, split([['n1'], ['n'.repeat(101)]]), END], 2],
   ['has a fault of more nodes than a cluster has', [HEAD, split(Array<string[]>(100).fill(['n1'])), END], 2],
@@ -38,8 +49,8 @@ it('a file of a later format says so', async () => {
   await expect(parse('{"version":99,"recording":7}')).rejects.toMatchObject({ code: 'FILE_NEWER' });
 });
 
-it('a sample of a busy workload is read', async () => {
-  await expect(parse(HEAD, sample(100_000), END)).resolves.toBeDefined();
+it('a sample of a busy workload is read, and so is a clock that is behind', async () => {
+  await expect(parse(withClock(-1e9), sample(100_000), END)).resolves.toBeDefined();
 });
 
 it('a fault of the largest cluster is read', async () => {
