@@ -36,8 +36,8 @@ it('a proxy is asked for the whole address, with the name and password that its 
       response.end(`${request.url} ${request.headers.host} ${request.headers['proxy-authorization']}`);
     }),
   );
-  const through = network({ http_proxy: `http://me:p%40ss@${proxy}` });
-  const basic = Buffer.from('me:p@ss').toString('base64');
+  const through = network({ http_proxy: `http://me:p%40ss%@${proxy}` });
+  const basic = Buffer.from('me:p@ss%').toString('base64');
   expect(await downloadText('http://releases.invalid/v1/SHA256SUMS', through, signal)).toBe(
     `http://releases.invalid/v1/SHA256SUMS releases.invalid Basic ${basic}`,
   );

@@ -2,6 +2,7 @@ import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
 import type { Socket } from 'node:net';
+import { unescape } from 'node:querystring';
 import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
 import { refuseBusywork } from '../etcd/tls/renegotiation';
@@ -129,7 +130,8 @@ function tunnel(
 }
 
 function proxyOptions(proxy: URL, signal: AbortSignal, headers: Record<string, string>): RequestOptions {
-  const user = `${decodeURIComponent(proxy.username)}:${decodeURIComponent(proxy.password)}`;
+  // People leave a % in a password unescaped, which `decodeURIComponent` refuses.
+  const user = `${unescape(proxy.username)}:${unescape(proxy.password)}`;
   const authorization = { 'proxy-authorization': `Basic ${Buffer.from(user).toString('base64')}` };
   return {
     host: proxy.hostname.replace(/^\[|\]$/g, ''),
