@@ -1,8 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { lastCopies } from '@shared/local/losing-data';
 import { isRunning } from '@shared/local/running';
 import { type EngineRouter, openAreas } from './areas';
 import { errorText } from './base/failure';
+import type { Risk } from './base/host';
 import { type Disposable, DisposableStore } from './base/lifecycle';
 import type { Log } from './base/log';
 import { limitHeapGrowth } from './base/memory/heap';
@@ -19,19 +19,12 @@ export interface RunningClusters {
   readonly staying: readonly string[];
 }
 
-/** What would be left half done, or lost, if the engine ended now. */
-export interface AtRisk {
-  /** How many jobs are in the middle of changing a cluster. */
-  readonly jobs: number;
-  /** The names of the clusters that would stop, although their processes may have the last copy of deleted data. */
-  readonly lastCopies: readonly string[];
-}
-
 export interface Engine extends Disposable {
   readonly router: EngineRouter;
   /** What disposing of it stops, and what it leaves running. */
   running(): RunningClusters;
-  atRisk(): AtRisk;
+  /** What disposing of it would cost now. */
+  risks(): Promise<Risk[]>;
   /**
    * Stops the clusters that are not set to keep running, and disposes of everything else. Takes 5 s at most,
    * whatever happens.
@@ -63,12 +56,8 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
         const staying = state.value.clusters.filter((each) => isRunning(each) && !ending.includes(each));
         return { ending: ending.map(({ name }) => name), staying: staying.map(({ name }) => name) };
       },
-      atRisk: () => ({
-        jobs: ground.jobs.halfDone,
-        lastCopies: ground.clusters.ending
-          .filter(({ nodes }) => lastCopies(nodes).length > 0)
-          .map(({ name }) => name),
-      }),
+      risks: async () =>
+        (await Promise.all(areas.map(async (area) => area.risk?.()))).flatMap((risk) => risk ?? []),
       dispose: () => {
         // Jobs are cancelled before their clusters and clients go, which would make them fail.
         void ground.jobs.dispose();

@@ -26,3 +26,12 @@ export interface HostCapabilities {
   /** Finds the store; called once. null when no store protects secrets from someone who can read the disk. */
   readonly secrets: () => Promise<Secrets | null>;
 }
+
+/** What the end of the engine would leave half done, or lose. A host that can asks the user first. */
+export type Risk =
+  /** Jobs in the middle of changing a cluster. */
+  | { readonly kind: 'jobs'; readonly count: number }
+  /** Terminals in which a command runs. */
+  | { readonly kind: 'commands'; readonly count: number }
+  /** The names of clusters that would stop, although their processes may have the last copy of deleted data. */
+  | { readonly kind: 'lastCopies'; readonly names: readonly string[] };

@@ -10,7 +10,9 @@ import type { Engine } from '../engine';
  */
 export class Quit {
   readonly #store: DisposableStore;
-  #engine: Pick<Engine, 'atRisk'> | null = null;
+  #engine: Pick<Engine, 'risks'> | null = null;
+  /** The IDs of the windows that were allowed to close, and may still be there. */
+  readonly #leaving = new Set<number>();
   #isInsisted = false;
   #isUnderWay = false;
   #hasEnded = false;
@@ -24,7 +26,7 @@ export class Quit {
       this.#begin();
     });
     app.on('window-all-closed', () => {
-      if (process.platform !== 'darwin' || this.#isUnderWay) app.quit();
+      if (this.#endsWithWindows) app.quit();
     });
     const insist = () => {
       this.#isInsisted = true;
@@ -43,48 +45,40 @@ export class Quit {
   }
 
   /** From now on, the user is asked before a quit costs something of this engine. */
-  guard(engine: Pick<Engine, 'atRisk'>): void {
+  guard(engine: Pick<Engine, 'risks'>): void {
     this.#engine = engine;
   }
 
   /** The user keeps a window, so the app stays. */
   cancel(): void {
     this.#isUnderWay = false;
+    this.#leaving.clear();
   }
 
-  /** Whether a window may close. Asks when the app ends with it, and that cuts a job short or can lose keys. */
+  /** Whether a window may close. Asks when the app ends with it, and that cuts work short or can lose keys. */
   async allows(window: BrowserWindow): Promise<boolean> {
     if (this.#isAsking) return false;
-    const risks = this.#endsWith(window) ? this.#risks() : [];
-    if (risks.length === 0) return true;
-    const { message, quit, stay } = texts.quit;
-    const options = {
-      type: 'warning',
-      message,
-      detail: risks.join('\n\n'),
-      defaultId: 1,
-      cancelId: 1,
-    } as const;
+    this.#leaving.add(window.id);
+    const isLast = BrowserWindow.getAllWindows().every(({ id }) => this.#leaving.has(id));
+    if (!isLast || !this.#endsWithWindows) return true;
     this.#isAsking = true;
-    const { response } = await dialog
-      .showMessageBox(window, { ...options, buttons: [quit, stay] })
-      .finally(() => (this.#isAsking = false));
-    if (response !== 0) this.cancel();
-    return response === 0;
+    const isAllowed = await this.#ask(window).finally(() => (this.#isAsking = false));
+    if (!isAllowed) this.cancel();
+    return isAllowed;
   }
 
-  /** A quit closes all windows, and only the last of them asks. */
-  #endsWith(window: BrowserWindow): boolean {
-    const all = BrowserWindow.getAllWindows();
-    return this.#isUnderWay ? all.at(-1) === window : process.platform !== 'darwin' && all.length === 1;
+  /** On macOS an app stays without a window. */
+  get #endsWithWindows(): boolean {
+    return process.platform !== 'darwin' || this.#isUnderWay;
   }
 
-  #risks(): string[] {
-    const { jobs = 0, lastCopies = [] } = this.#engine?.atRisk() ?? {};
-    return [
-      ...(lastCopies.length > 0 ? [texts.quit.lastCopies(lastCopies)] : []),
-      ...(jobs > 0 ? [texts.quit.jobs(jobs)] : []),
-    ];
+  async #ask(window: BrowserWindow): Promise<boolean> {
+    const risks = (await this.#engine?.risks()) ?? [];
+    if (risks.length === 0 || window.isDestroyed()) return true;
+    const { message, risk, quit, stay } = texts.quit;
+    const detail = risks.map(risk).join('\n\n');
+    const options = { type: 'warning', message, detail, defaultId: 1, cancelId: 1 } as const;
+    return (await dialog.showMessageBox(window, { ...options, buttons: [quit, stay] })).response === 0;
   }
 
   #begin(): void {

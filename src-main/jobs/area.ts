@@ -20,6 +20,7 @@ export function jobsArea({ jobs }: { readonly jobs: Jobs }, os: Implementer['job
   return {
     router,
     retain: (isThere: Parameters<Jobs['retain']>[0]) => jobs.retain(isThere),
+    risk: () => (jobs.halfDone > 0 ? ({ kind: 'jobs', count: jobs.halfDone } as const) : null),
     dispose: () => jobs.dispose(),
   };
 }

@@ -1,7 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Happening, Moment } from '@shared/contract/moments';
+import { lastCopies } from '@shared/local/losing-data';
 import { Failure } from '../base/failure';
-import type { HostCapabilities } from '../base/host';
+import type { HostCapabilities, Risk } from '../base/host';
 import { forAudience } from '../rpc/audience';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
@@ -89,5 +90,9 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
       await host.openFolder(folder);
     }),
   };
-  return { router };
+  const risk = (): Risk | null => {
+    const names = clusters.ending.filter(({ nodes }) => lastCopies(nodes).length > 0).map(({ name }) => name);
+    return names.length > 0 ? { kind: 'lastCopies', names } : null;
+  };
+  return { router, risk };
 }

@@ -49,6 +49,10 @@ export async function terminalArea(
   });
   return {
     router: terminalRouter(os, terminals),
+    risk: async () => {
+      const count = await terminals.busy();
+      return count > 0 ? { kind: 'commands', count } : null;
+    },
     dispose: () => terminals.dispose(),
   } satisfies Area<unknown>;
 }

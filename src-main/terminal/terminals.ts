@@ -22,6 +22,7 @@ import { foreignVariables, shellEnvironment } from './environment';
 import { LiveEndpoints } from './live-endpoints';
 import { linkPrograms } from './programs';
 import type { PtyStart, Size, SpawnPty } from './pty';
+import { sessionOf } from './session';
 import { chooseShell, type Shell } from './shell';
 import { shellStart } from './shell-start';
 import { Terminal } from './terminal';
@@ -78,6 +79,15 @@ export class Terminals implements Disposable {
   /** How many have a running shell. */
   get running(): number {
     return this.#state.value.terminals.filter(({ exit }) => exit === null).length;
+  }
+
+  /** How many have a process beside their shell. Always 0 on Windows, and when the processes cannot be listed. */
+  async busy(): Promise<number> {
+    const running = [...this.#opened.values()].filter(({ terminal }) => terminal.exit.value === null);
+    const sessions = await Promise.all(
+      running.map(({ terminal }) => sessionOf(terminal.pid).catch(() => [])),
+    );
+    return sessions.filter(({ length }) => length > 1).length;
   }
 
   /** Opens a terminal and returns its ID. For errors see the contract. */

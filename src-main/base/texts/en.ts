@@ -1,4 +1,5 @@
 import type { FileAction } from '@shared/contract/base/reasons';
+import type { Risk } from '../host';
 import { drill } from './en-drill';
 
 /** What the system may refuse, as it stands after "may not". */
@@ -81,11 +82,19 @@ export const en = {
 
   quit: {
     message: 'Quit Quorate now?',
-    jobs: (count: number) =>
-      `${count === 1 ? 'A job is' : `${count} jobs are`} still changing keys or leases. Quitting leaves that work half done.`,
-    lastCopies: (names: readonly string[]) =>
-      `Data files of ${clusters(names)} were deleted, so the running etcd may have the last copy of some keys. ` +
-      'To save them first, open a node’s terminal and type etcdctl snapshot save FILE.',
+    risk: (risk: Risk): string => {
+      switch (risk.kind) {
+        case 'jobs':
+          return `${risk.count === 1 ? 'A job is' : `${risk.count} jobs are`} still changing keys or leases. Quitting leaves that work half done.`;
+        case 'commands':
+          return `${risk.count === 1 ? 'A terminal is' : `${risk.count} terminals are`} still running a command. Quitting ends it.`;
+        case 'lastCopies':
+          return (
+            `Data files of ${clusters(risk.names)} were deleted, so the running etcd may have the last copy of some keys. ` +
+            'To save them first, open a node’s terminal and type etcdctl snapshot save FILE.'
+          );
+      }
+    },
     quit: 'Quit',
     stay: 'Cancel',
   },

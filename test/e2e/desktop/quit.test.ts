@@ -7,6 +7,7 @@ import { TestHome } from '../../support/app/home';
 import { putNumbered } from '../../support/etcd/put-all';
 import { ClusterView } from '../../support/views/cluster-view';
 import { KeysView } from '../../support/views/keys-view';
+import { TerminalView } from '../../support/views/terminal-view';
 
 describe('quitting', () => {
   let home: TestHome;
@@ -55,6 +56,27 @@ describe('quitting', () => {
     await closeWindow();
     await expect.poll(asked).toEqual([expect.stringContaining('A job is still changing keys')]);
     await page.getByText('No keys yet').waitFor();
+  });
+
+  it('asks before it ends a command, also when all windows close at once, but not for an idle shell', async () => {
+    const terminal = new TerminalView(app.page);
+    await terminal.openPanel();
+    await terminal.readAloud();
+    await terminal.type("sh -c 'echo run$((1+1)); exec sleep 600'");
+    await terminal.shows('run2');
+    const asked = await questions();
+    await app.newWindow();
+    await app.electron.evaluate(({ BrowserWindow }) => {
+      for (const window of BrowserWindow.getAllWindows().sort((a, b) => b.id - a.id)) window.close();
+    });
+    await expect.poll(asked).toEqual([expect.stringContaining('A terminal is still running a command')]);
+    await terminal.input.focus();
+    await app.page.keyboard.press('Control+C');
+    await terminal.type('echo idle$((1+1))');
+    await terminal.shows('idle2');
+    const child = app.electron.process();
+    closeWindow().catch(() => undefined);
+    await expect.poll(() => child.exitCode).toBe(0);
   });
 
   it('asks once before it ends the last copy of deleted data, but not for a window that is not the last', async () => {
