@@ -87,7 +87,7 @@ export const en = {
         case 'jobs':
           return `${risk.count === 1 ? 'A job is' : `${risk.count} jobs are`} still changing keys or leases. Quitting leaves that work half done.`;
         case 'commands':
-          return `${risk.count === 1 ? 'A terminal is' : `${risk.count} terminals are`} still running a command. Quitting ends it.`;
+          return `${risk.count === 1 ? 'A terminal is' : `${risk.count} terminals are`} still running a command. Quitting ends every command.`;
         case 'lastCopies':
           return (
             `Data files of ${clusters(risk.names)} were deleted, so the running etcd may have the last copy of some keys. ` +

@@ -43,7 +43,7 @@ it('does not promise to keep data whose files were deleted', () => {
   const cluster = sampleCluster([{ kind: 'paused', pid: 1, since: '', isLosingData: true }, killed, up]);
   const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
-  expect(text).toContain('The files of n1 were deleted');
+  expect(text).toContain('The data of n1 was deleted');
   expect(text).not.toMatch(/old data is kept|gets its data back/);
 });
 

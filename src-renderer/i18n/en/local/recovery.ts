@@ -6,7 +6,7 @@ export default {
   also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases, and drops changes that wait for a leader.',
   safe: 'Each node’s old data is kept beside its new data. If the first node does not start, every node gets its data back.',
   unsafe:
-    'The files of {nodes} were deleted, so that data cannot be kept or put back. To save its keys first, open a node’s terminal and type etcdctl snapshot save FILE.',
+    'The data of {nodes} was deleted or replaced, so Quorate cannot keep it or put it back. To save the keys first, open a node’s terminal and type etcdctl snapshot save FILE.',
   progress: '{up} of {n} nodes are members and up',
 
   /** Below the story, once a majority is lost. */
