@@ -6,7 +6,7 @@ const NARROW = 8000;
 const SHORT = 4096;
 /** Sending this much counts as progress of a request. Probes and pings are smaller. Bytes. */
 const STEP = 8192;
-/** How long the buffers of a link may hold sent bytes, and how often progress is checked. Milliseconds. */
+/** How long the buffers of a link may hold sent bytes while the server is silent, and how often progress is checked. Milliseconds. */
 const [BUFFERED_MS, LOOK_MS] = [30_000, 250];
 
 /** The whole seconds that a request of so many bytes may take to arrive. Milliseconds. */
@@ -36,14 +36,17 @@ function follow(
   listener: (bytes: number) => void,
 ): void {
   const [startedAt, before] = [performance.now(), session.socket.bytesWritten];
-  let [left, until] = [-STEP, Infinity];
+  let [left, read, movedAt] = [-STEP, session.socket.bytesRead, startedAt];
   const timer = setInterval(() => {
     if (session.destroyed) return;
-    const [now, written] = [performance.now(), session.socket.bytesWritten - before];
-    if (written - left >= STEP) {
-      left = written;
-      until = Math.min(startedAt + (1000 * written) / NARROW, now + BUFFERED_MS);
-    }
+    const { bytesWritten, bytesRead } = session.socket;
+    const [now, written] = [performance.now(), bytesWritten - before];
+    const isSending = written - left >= STEP;
+    if (isSending) left = written;
+    // Over TLS, etcd lets a megabyte into the buffers at once. Only its window updates show that it arrives.
+    if (isSending || bytesRead > read) movedAt = now;
+    read = bytesRead;
+    const until = Math.min(startedAt + (1000 * left) / NARROW, movedAt + BUFFERED_MS);
     if (now < until) listener((NARROW * LOOK_MS) / 1000);
   }, LOOK_MS);
   const stop = () => clearInterval(timer);
