@@ -27,3 +27,7 @@ it('a link that has become slow has more time at once, and a fast answer ends th
   patience.heard(1);
   expect(patience.roundTripMs).toBe(1);
 });
+
+it('a ping outlasts the round trip that must work', () => {
+  expect([2000, 8000].map((ms) => new Patience(ms).pingMs)).toEqual([5000, 16_000]);
+});

@@ -8,6 +8,8 @@ const REMEMBERED = 8;
 const SLOWEST_MS = 3000;
 /** Round trips until a first answer: TCP, TLS (two in version 1.2), the settings of HTTP/2, and the call itself. */
 const TO_FIRST_ANSWER = 5;
+/** The least time that a ping gets. Milliseconds. */
+const PING_MS = 5000;
 /** An SSH tunnel hands over whole packets of 32 kB, which take 3.3 s at 10 kB a second. Milliseconds. */
 const TUNNEL_GAP_MS = 4500;
 /**
@@ -49,6 +51,11 @@ export class Patience {
   /** How long to wait for an answer that shows how slow the link has become. Milliseconds. */
   get measuringMs(): number {
     return TO_FIRST_ANSWER * Math.max(this.#assumedMs, SLOWEST_MS);
+  }
+
+  /** How long a ping may take before its connection is ended. Milliseconds. */
+  get pingMs(): number {
+    return Math.max(PING_MS, 2 * this.#assumedMs);
   }
 
   /** The limit for an answer, over a connection that may have to be made first; `fastMs` for a link without delay. */

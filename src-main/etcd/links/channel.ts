@@ -81,7 +81,7 @@ export interface ChannelCallOptions extends CallOptions {
   readonly anonymous?: boolean;
 }
 
-/** A stream has no deadline; a silent peer is noticed within 15 s. */
+/** A stream has no deadline; a silent peer is noticed within 15 s, or later on a very slow link. */
 export type StreamOptions = Pick<CallOptions, 'signal'>;
 
 export interface OpenOptions extends Pick<ChannelCallOptions, 'signal' | 'anonymous' | 'mostBytes'> {
@@ -144,6 +144,7 @@ export class EtcdChannel implements Disposable {
       readOnly,
       traffic,
       dialMs: this.patience.measuringMs,
+      pingMs: this.patience.pingMs,
     });
     this.#deadlineMs = deadlineMs;
     this.#security = security;

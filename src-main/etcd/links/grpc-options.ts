@@ -20,7 +20,6 @@ export const grpcOptions: ClientOptions = {
   // Detects a silent peer during long calls. Pings more often than every 5 s, or without a call, end in
   // GOAWAY.
   'grpc.keepalive_time_ms': 10_000,
-  'grpc.keepalive_timeout_ms': 5000,
   // etcd publishes no service config; this saves a TXT query for each host name.
   'grpc.service_config_disable_resolution': 1,
   'grpc.enable_channelz': 0,

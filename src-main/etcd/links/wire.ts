@@ -62,6 +62,8 @@ export interface WireOptions {
   readonly readOnly: boolean;
   /** How long a dial may take. Milliseconds. */
   readonly dialMs: number;
+  /** See `Patience.pingMs`. */
+  readonly pingMs: number;
   readonly traffic?: Traffic | undefined;
 }
 
@@ -274,12 +276,13 @@ export class Wire implements Disposable {
   }
 
   #open(): Client {
-    const { dialMs, route, security, traffic } = this.#options;
+    const { dialMs, pingMs, route, security, traffic } = this.#options;
     const way = wayTo(this.#dial, route);
     const tls = tlsTo(this.#dial, security);
     const options = {
       ...grpcOptions,
       [ENDPOINT]: this.#endpoint,
+      'grpc.keepalive_timeout_ms': pingMs,
       [DIAL_MS]: dialMs,
       [ON_DATA]: (bytes: number) => {
         this.#receivedAt = performance.now();

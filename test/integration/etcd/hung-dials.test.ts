@@ -33,7 +33,13 @@ it.each<[string, () => string, Route]>([
 ])('a dial that %s never answers is given up, and the next call dials again', async (_, endpoint, route) => {
   for (const name of ['no_proxy', 'no_grpc_proxy', 'grpc_proxy', 'https_proxy']) vi.stubEnv(name, '');
   vi.stubEnv('http_proxy', `http://${place()}`);
-  const wire = new Wire(endpoint(), { security: openSecurity(), route, readOnly: false, dialMs: 200 });
+  const wire = new Wire(endpoint(), {
+    security: openSecurity(),
+    route,
+    readOnly: false,
+    dialMs: 200,
+    pingMs: 5000,
+  });
   const call = () =>
     new Promise<string>((resolve) => {
       const fields = { token: null, needsLeader: false, deadlineMs: 1000, stretches: false };
