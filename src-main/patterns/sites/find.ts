@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { toText } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { type FoundSite, LONGEST_PREFIX } from '@shared/contract/patterns';
@@ -10,10 +11,13 @@ import { ALL_KEYS, range } from '../../etcd/calls/kv';
 import { isOverLimit, readEach } from '../../etcd/calls/value-pages';
 import { VALUE_LIMIT } from '../../etcd/limits';
 import type { EtcdClient } from '../../etcd/links/client';
+import { linkedAbort } from '../../etcd/signals';
 import { type Convention, conventions } from './conventions';
 
 const MOST_KEYS = 1_000_000;
 const MOST_RANGES = 100;
+/** Ranges that are read at once: each takes several round trips. */
+const AT_ONCE = 8;
 /** Prefixes that are checked for each convention. */
 const MOST_PREFIXES = 100;
 /** Escaping makes a byte four characters at most. */
@@ -85,11 +89,22 @@ async function scan(client: EtcdClient, ranges: readonly KeyRange[], signal: Abo
       return;
     }
   };
-  for (const each of ranges.slice(0, MOST_RANGES)) {
-    for await (const page of keyPages(client, each, null, signal)) {
-      await eachInSlices(signal, keysIn(page.runs()), (key) => take(key, page.revision));
-      if (seen > MOST_KEYS) return { samples, isWhole: false };
+  const rest = ranges.slice(0, MOST_RANGES).values();
+  const reading = linkedAbort(signal);
+  setMaxListeners(0, reading.signal);
+  async function readRest(): Promise<void> {
+    for (const each of rest) {
+      for await (const page of keyPages(client, each, null, reading.signal)) {
+        await eachInSlices(reading.signal, keysIn(page.runs()), (key) => take(key, page.revision));
+        if (seen > MOST_KEYS) return;
+      }
     }
   }
-  return { samples, isWhole };
+  try {
+    await Promise.all(Array.from({ length: AT_ONCE }, readRest));
+  } finally {
+    reading.abort();
+    await reading.dispose();
+  }
+  return { samples, isWhole: isWhole && seen <= MOST_KEYS };
 }
