@@ -49,3 +49,20 @@ it.each([
   rmSync(join(member(), part), { recursive: true });
   expect([data.isGone(true), data.isGone(false), isDeleted(folder)]).toEqual([true, true, counts]);
 });
+
+it('a log that was replaced in its folder is gone, also for the next app; a new database or a new file of the log is not', () => {
+  makeData();
+  const replace = (...path: string[]) => {
+    renameSync(join(member(), ...path), join(folder, `old-${path.join('-')}`));
+    writeFileSync(join(member(), ...path), '');
+  };
+  const data = new DataPresence(folder);
+  expect(data.isGone(true)).toBe(false);
+  replace('snap', 'db');
+  writeFileSync(join(member(), 'wal', '1.wal'), '');
+  rmSync(join(member(), 'wal', '0.wal'));
+  expect(data.isGone(true)).toBe(false);
+  replace('wal', '1.wal');
+  const next = new DataPresence(folder, data.inodes);
+  expect([data.isGone(true), data.isGone(true), next.isGone(false)]).toEqual([true, true, true]);
+});

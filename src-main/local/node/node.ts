@@ -283,19 +283,20 @@ export class LocalNode {
       now: new Date(),
       mayStart: performance.now() < this.#startUntil,
     });
+    this.#noteOpened(this.#process.pid);
     if (health === this.#health) return;
     this.#health = health;
     if (this.serves) this.noteRemoved(false);
-    if (this.serves) this.#noteServing(this.#process.pid);
+    if (this.serves && this.#noteData()) this.#events.recordChanged();
     this.#events.changed();
   }
 
-  /** Records that it has data, and which: the next app must notice when that was replaced meanwhile. */
-  #noteServing(pid: number): void {
-    const [isNew, { inode }] = [this.#noteData(), this.#data];
-    const isOther = inode !== null && this.#record.opened?.pid !== pid;
-    if (isOther) this.#record = { ...this.#record, opened: { pid, inode } };
-    if (isNew || isOther) this.#events.recordChanged();
+  /** The next app must notice when the files of this process were replaced meanwhile. */
+  #noteOpened(pid: number): void {
+    const [{ inodes }, { opened }] = [this.#data, this.#record];
+    if (!inodes?.log || (opened?.pid === pid && opened.log?.name === inodes.log.name)) return;
+    this.#record = { ...this.#record, opened: { ...inodes, pid } };
+    this.#events.recordChanged();
   }
 
   /** Notes whether its member was removed outside Quorate. A node that is still to join has none. */
@@ -420,7 +421,7 @@ export class LocalNode {
     this.#health = { kind: 'starting', since: process.startedAt, reason: null, failure: null };
     this.#startUntil = performance.now() + START_MS + 2 * this.#electionMs();
     const { opened } = this.#record;
-    this.#data = new DataPresence(this.dataFolder, opened?.pid === process.pid ? opened.inode : null);
+    this.#data = new DataPresence(this.dataFolder, opened?.pid === process.pid ? opened : null);
     void process.ended.then((end) => this.#processEnded(process, end));
     this.#events.changed();
   }

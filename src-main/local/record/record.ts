@@ -51,8 +51,14 @@ const nodeRecord = v.object({
   logOffset: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
   /** When its process was paused; missing while it is not. */
   pausedSince: v.optional(at),
-  /** The inode of the folder `member` that this process served with. */
-  opened: v.optional(v.object({ pid: v.number(), inode: v.number() })),
+  /** The files that this process served with; see `DataPresence`. */
+  opened: v.optional(
+    v.object({
+      pid: v.number(),
+      member: v.number(),
+      log: v.optional(v.object({ name: v.string(), inode: v.number() })),
+    }),
+  ),
   /** Set once its etcd has made data: it is not started without. Missing until then, and in older records. */
   hasData: v.optional(v.literal(true)),
   /**
