@@ -153,6 +153,22 @@ describe('local clusters', () => {
     await next.setKeepRunning(id, false);
   });
 
+  it('get their signals also when their etcd is the child of a script', async () => {
+    const script = join(fixture.folder, '.etcd-script');
+    await writeFile(script, `#!/bin/sh\n"${fixture.binary}" "$@"\nexit $?\n`, { mode: 0o755 });
+    const clusters = await fixture.open(script);
+    const id = await clusters.create(plan(1));
+    const states = async () => (await fixture.processes()).map(({ state }) => state);
+    for (const end of [() => clusters.killNode(id, 'n1'), () => clusters.stop(id)]) {
+      await clusters.start(id);
+      await allNodes(clusters, id, 'up');
+      await clusters.pauseNode(id, 'n1');
+      await expect.poll(states).toEqual(['paused', 'paused']);
+      await end();
+      await expect.poll(states).toEqual([]);
+    }
+  });
+
   it('are paused and resumed, by us and by others', async () => {
     const clusters = await fixture.open();
     const id = await clusters.create(plan(1));

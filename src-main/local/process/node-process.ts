@@ -83,9 +83,10 @@ export class NodeProcess {
     const command = { kind: 'arguments', all: plan.arguments } as const;
     const startedAt = new Date().toISOString();
     const own = new NodeProcess({ pid, startedAt, child, command }, plan.identity, table);
-    child.once('exit', (code, signal) =>
-      own.#finish(signal === null ? { kind: 'exited', code: code ?? 0 } : { kind: 'signalled', signal }),
-    );
+    child.once('exit', (code, signal) => {
+      own.#killRest();
+      own.#finish(signal === null ? { kind: 'exited', code: code ?? 0 } : { kind: 'signalled', signal });
+    });
     return own;
   }
 
@@ -125,13 +126,9 @@ export class NodeProcess {
     // Windows has no signals. Our handle on the child identifies it, and a look costs half a second.
     if (this.#child && process.platform === 'win32') return this.#child.kill(signal);
     if (!(await this.#isStillOurs())) return false;
-    try {
-      process.kill(this.pid, signal);
-      return true;
-    } catch (error) {
-      if (systemErrorCode(error) === 'ESRCH') return false;
-      throw error;
-    }
+    // A script may run etcd as its child, in the process group that we made for it.
+    const mayBeScript = process.platform !== 'win32' && (this.#child !== null || this.#runs !== null);
+    return (mayBeScript && send(-this.pid, signal)) || send(this.pid, signal);
   }
 
   /**
@@ -155,6 +152,7 @@ export class NodeProcess {
     if (entry && this.#is(entry)) return this.#take(entry);
     // Our child's end is reported by its event, with the exit code.
     if (this.#child) return false;
+    if (!entry || (entry.state === 'ended' && entry.startTime === this.#startTime)) this.#killRest();
     this.#finish({ kind: 'unseen' });
     return true;
   }
@@ -187,9 +185,30 @@ export class NodeProcess {
     return true;
   }
 
+  /** Ends what a script that has just ended leaves behind. No other group can get its ID while one of these lives. */
+  #killRest(): void {
+    if (this.#runs === null || process.platform === 'win32') return;
+    try {
+      send(-this.pid, 'SIGKILL');
+    } catch {
+      // What runs as another user stays, and the next start names it.
+    }
+  }
+
   #finish(end: ProcessEnd): void {
     if (this.#end !== null) return;
     this.#end = end;
     this.#setEnded(end);
+  }
+}
+
+/** Returns whether there was such a process, or such a group for a negative `pid`. */
+function send(pid: number, signal: NodeJS.Signals): boolean {
+  try {
+    process.kill(pid, signal);
+    return true;
+  } catch (error) {
+    if (systemErrorCode(error) === 'ESRCH') return false;
+    throw error;
   }
 }
