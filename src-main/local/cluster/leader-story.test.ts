@@ -34,6 +34,14 @@ describe('the story of a leader', () => {
     return story;
   }
 
+  it('takes no time of an election from a node that learned of it after its restart', () => {
+    const story = begun();
+    story.lose({ node: 'n1', how: 'killed', at: `${at(5)}Z` });
+    story.nodeStarts('n1');
+    then(story, 17, 'n1', 'raft.node: a1 elected leader b2 at term 3');
+    expect([story.leader()?.name, story.change()]).toEqual(['n2', null]);
+  });
+
   it('begins with the first election, at the earliest time that a log has, in whatever order they come', () => {
     expect(begun().change()).toEqual({
       leader: 'n1',

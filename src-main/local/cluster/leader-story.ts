@@ -20,6 +20,8 @@ interface Logged {
 interface Election extends Logged {
   readonly leader: string;
   readonly term: string;
+  /** Whether a node logged it as it happened. One that starts later logs the same line when it learns who leads. */
+  readonly isWitnessed: boolean;
 }
 
 /** A leader's own log says that it no longer leads. */
@@ -61,6 +63,8 @@ export class LeaderStory {
   readonly #names = new Map<string, string>();
   /** By node. A node is missing here when its log, as far as it was read, does not say. */
   readonly #knowsLeader = new Map<string, boolean>();
+  /** The nodes whose present process has known a leader. */
+  readonly #settled = new Set<string>();
 
   constructor(clocks = systemClocks) {
     this.#clocks = clocks;
@@ -75,11 +79,13 @@ export class LeaderStory {
     this.#stepDowns = [];
     this.#forced.clear();
     this.#knowsLeader.clear();
+    this.#settled.clear();
   }
 
   /** A node has a new process, which has not said yet that it takes part. */
   nodeStarts(node: string): void {
     this.#knowsLeader.delete(node);
+    this.#settled.delete(node);
   }
 
   /** A node was lost; how and when is known. */
@@ -106,9 +112,15 @@ export class LeaderStory {
     const event = raftEvent(message);
     if (!event || at === null || Date.parse(at) < this.#earliest()) return false;
     this.#names.set(event.own, node);
-    if (event.kind === 'follows') return this.#follow(node, { leader: event.peer, term: event.term, at });
+    if (event.kind === 'follows')
+      return this.#follow(node, {
+        leader: event.peer,
+        term: event.term,
+        at,
+        isWitnessed: this.#settled.has(node),
+      });
     if (event.kind === 'became' && event.role === 'leader')
-      return this.#follow(node, { leader: event.own, term: event.term, at });
+      return this.#follow(node, { leader: event.own, term: event.term, at, isWitnessed: true });
     if (event.kind === 'lost' && event.peer === event.own) {
       const stepDown = { leader: event.own, at, tick: this.#clocks.steady() };
       this.#stepDowns = [...this.#stepDowns, stepDown].slice(-KEPT);
@@ -123,6 +135,7 @@ export class LeaderStory {
   /** A node knows who leads. */
   #follow(node: string, election: Omit<Election, 'tick'>): true {
     this.#knowsLeader.set(node, true);
+    this.#settled.add(node);
     this.#elect({ ...election, tick: this.#clocks.steady() });
     return true;
   }
@@ -142,11 +155,11 @@ export class LeaderStory {
     return { memberId: latest.leader, name, term: latest.term };
   }
 
-  /** Null before the first election, and while the leader's name is unknown. */
+  /** Null before the first election, and while the leader's name or the time of its election is unknown. */
   change(): LeaderChange | null {
     const [latest, before] = this.#elections;
     const leader = latest ? this.#names.get(latest.leader) : undefined;
-    if (!latest || leader === undefined) return null;
+    if (!latest?.isWitnessed || leader === undefined) return null;
     const change = {
       leader,
       term: latest.term,
@@ -160,8 +173,9 @@ export class LeaderStory {
 
   #elect(election: Election): void {
     const same = this.#elections.find(({ term }) => term === election.term);
-    if (same && same.at <= election.at) return;
-    this.#elections = [...this.#elections.filter((each) => each !== same), election]
+    const first = same && same.at <= election.at ? same : election;
+    const isWitnessed = election.isWitnessed || same?.isWitnessed === true;
+    this.#elections = [...this.#elections.filter((each) => each !== same), { ...first, isWitnessed }]
       .sort((a, b) => compareTerms(b.term, a.term))
       .slice(0, KEPT);
   }
