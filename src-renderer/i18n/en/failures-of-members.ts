@@ -74,8 +74,8 @@ export default {
     next: 'Stop that copy first. Both have the same IDs, so their nodes would join each other and damage the data.',
   },
   NODE_DATA_OF_OTHER: {
-    what: 'The data of node {node} is a copy of the data of {other}: {path}. Quorate does not start a node on it: two nodes that are the same member would damage the cluster.',
-    next: 'Put the node’s own data back, then start it again. If you no longer have it, delete this folder and start the node: Quorate then says how to replace it.',
+    what: 'Node {node} has the data of {other} in its folder: {path}. Quorate does not start it: two nodes that are the same member would damage the cluster.',
+    next: 'Put each node’s own data back, then start it again. If the data of {node} is lost, move this folder away and start the node: Quorate then says how to replace it.',
   },
   NODE_DATA_OF_OTHER_CLUSTER: {
     what: 'The data of node {node} belongs to another cluster: {path}. Quorate does not start the node on it, because it would act as a member of that cluster.',
