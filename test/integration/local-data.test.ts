@@ -91,6 +91,12 @@ describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd)
     }
   });
 
+  it('that is deleted while the cluster is stopped is missed without a start', async () => {
+    await clusters.stop(id);
+    await rm(dataOf('n1'), { recursive: true });
+    await expect.poll(() => nodeOf(clusters, id, 'n1').state).toEqual({ kind: 'stopped', isDataGone: true });
+  });
+
   it('that is older than what it had promised is called that', async () => {
     const node = await follower();
     await clusters.stopNode(id, node);

@@ -300,6 +300,10 @@ export class LocalCluster implements Disposable {
     this.#publish();
   }
 
+  lookAtFolders(): void {
+    if (this.#busy.cluster === null && this.nodes.some(({ lives }) => !lives)) this.#publish();
+  }
+
   async startNode(name: string): Promise<void> {
     await this.#onNode(name, 'starting', (node) => this.#runner.start([node]));
   }

@@ -9,7 +9,12 @@ import type { ProcessTable } from '../process/process-table';
 interface Supervised {
   readonly nodes: readonly LocalNode[];
   readonly watch: { observe(): void };
+  /** Looks at the folders of the nodes that do not run. */
+  lookAtFolders?(): void;
 }
+
+/** Nothing tells when the data of a stopped node is deleted, so its folder is looked at this often. Milliseconds. */
+const FOLDERS_EVERY_MS = 2000;
 
 /**
  * Polls the processes of all living nodes, as often as the system's table allows. This finds what the system does
@@ -22,6 +27,7 @@ export class Supervisor implements Disposable {
   readonly #log: Log;
   readonly #end = new AbortController();
   readonly #loop: Promise<void>;
+  #foldersAt = 0;
 
   constructor(table: ProcessTable, clusters: () => Iterable<Supervised>, log: Log) {
     this.#table = table;
@@ -60,6 +66,9 @@ export class Supervisor implements Disposable {
       for (const { node, process } of living) node.seen(process, found.get(process.pid));
     }
     for (const cluster of clusters) cluster.watch.observe();
+    if (performance.now() - this.#foldersAt < FOLDERS_EVERY_MS) return;
+    this.#foldersAt = performance.now();
+    for (const cluster of clusters) cluster.lookAtFolders?.();
   }
 }
 
