@@ -127,8 +127,14 @@ export class NodeProcess {
     if (this.#child && process.platform === 'win32') return this.#child.kill(signal);
     if (!(await this.#isStillOurs())) return false;
     // A script may run etcd as its child, in the process group that we made for it.
-    const mayBeScript = process.platform !== 'win32' && (this.#child !== null || this.#runs !== null);
-    return (mayBeScript && send(-this.pid, signal)) || send(this.pid, signal);
+    if ((this.#child !== null || this.#runs !== null) && signalGroup(this.pid, signal)) return true;
+    try {
+      process.kill(this.pid, signal);
+      return true;
+    } catch (error) {
+      if (systemErrorCode(error) === 'ESRCH') return false;
+      throw error;
+    }
   }
 
   /**
@@ -187,12 +193,7 @@ export class NodeProcess {
 
   /** Ends what a script that has just ended leaves behind. No other group can get its ID while one of these lives. */
   #killRest(): void {
-    if (this.#runs === null || process.platform === 'win32') return;
-    try {
-      send(-this.pid, 'SIGKILL');
-    } catch {
-      // What runs as another user stays, and the next start names it.
-    }
+    if (this.#runs !== null) signalGroup(this.pid, 'SIGKILL');
   }
 
   #finish(end: ProcessEnd): void {
@@ -202,13 +203,11 @@ export class NodeProcess {
   }
 }
 
-/** Returns whether there was such a process, or such a group for a negative `pid`. */
-function send(pid: number, signal: NodeJS.Signals): boolean {
+/** Returns whether the signal was sent. It is not when the group is gone, or belongs to another user. Windows has no groups. */
+function signalGroup(leader: number, signal: NodeJS.Signals): boolean {
   try {
-    process.kill(pid, signal);
-    return true;
-  } catch (error) {
-    if (systemErrorCode(error) === 'ESRCH') return false;
-    throw error;
+    return process.platform !== 'win32' && process.kill(-leader, signal);
+  } catch {
+    return false;
   }
 }
