@@ -27,7 +27,7 @@ export interface HostCapabilities {
   readonly secrets: () => Promise<Secrets | null>;
 }
 
-/** What the end of the engine would leave half done, or lose. A host that can asks the user first. */
+/** What the end of the engine would leave half done, or lose. The desktop host asks the user first. */
 export type Risk =
   /** Jobs in the middle of changing a cluster. */
   | { readonly kind: 'jobs'; readonly count: number }

@@ -17,7 +17,7 @@ const [REPEATS, REPEAT_EVERY_MS] = [100, 60_000];
 
 /**
  * Leaves out a message that keeps coming, such as that of a retry, so that it does not push all others out of a bounded log.
- * Its next entry has the number of those as `leftOut`. `clock` is monotonic, in milliseconds.
+ * Its next entry says in `leftOut` how often it was left out. `clock` is monotonic, in milliseconds.
  */
 export function withoutFloods(log: Log, clock = () => performance.now()): Log {
   const messages = new Map<string, { readonly allowance: Allowance; restsUntil: number; leftOut: number }>();

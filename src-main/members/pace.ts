@@ -10,7 +10,7 @@ export const FAST_MS = 25;
  */
 export const BESIDE_LOG_MS = 100;
 
-/** So many remote endpoints are asked at that pace. More of them share it: thirty that refuse each call took a whole core. */
+/** Up to this many remote endpoints get `FAST_MS` each. More endpoints share those calls: thirty that refuse each call took a whole core. */
 export const FAST_ENDPOINTS = 5;
 
 /** How long a trouble justifies fast polling; after that it is there to stay. */

@@ -13,7 +13,7 @@ interface Supervised {
   lookAtFolders?(): void;
 }
 
-/** Nothing tells when the data of a stopped node is deleted, so its folder is looked at this often. Milliseconds. */
+/** How often it checks that the data of stopped nodes is still there. Milliseconds. */
 const FOLDERS_EVERY_MS = 2000;
 
 /**

@@ -31,7 +31,7 @@ export function noteListed(
   }
 }
 
-/** A cluster that was restored by hand never had a node with older data, which may well hold the newer keys. */
+/** Whether the node's data is from another cluster, as after a restore by hand. Such a node was not removed, and may have the newer keys. */
 function isOfOther({ dataFolder }: LocalNode, clusterId: string): boolean {
   const own = clusterIdIn(dataFolder);
   return own !== null && own !== clusterId;
