@@ -170,23 +170,10 @@ describe('the etcd of a cluster', () => {
     await clusters.setEtcd(id, newer);
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
-    // Since 3.6 the data names its version. The copy only claims to be newer, so the way back stays open.
-    if (compareMinors(fixture.etcd.version, '3.6') >= 0) {
-      await clusters.stop(id);
-      expect(clusterOf(clusters, id).dataVersion).toBe(fixture.etcd.version);
-      await clusters.setEtcd(id, fixture.binary);
-      return;
-    }
-    await until(
-      () => `the data is its own: ${JSON.stringify(clusterOf(clusters, id))}`,
-      () => clusterOf(clusters, id).dataVersion === newerBy(1),
-    );
-    await fixture.close();
-    clusters = await fixture.open();
-    await expect(clusters.setEtcd(id, fixture.binary)).rejects.toMatchObject({
-      code: 'ETCD_DOWNGRADE',
-      data: { version: fixture.etcd.version, written: newerBy(1) },
-    });
+    // The members report their real version. The copy only claims to be newer, so the way back stays open.
+    await clusters.stop(id);
+    expect(clusterOf(clusters, id).dataVersion).toBe(fixture.etcd.version);
+    await clusters.setEtcd(id, fixture.binary);
   });
 
   it('that is gone is replaced by another', async () => {
