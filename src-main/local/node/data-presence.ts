@@ -42,6 +42,11 @@ export class DataPresence {
     }
   }
 
+  /** The process serves, so its log is there now. The app may close before the next look. */
+  noteServing(): void {
+    if (!this.#hasServed) this.isGone(true);
+  }
+
   #isReplaced(): boolean {
     const [known, member] = [this.#inodes, this.#inodeOf()];
     if (member === undefined || (known && known.member !== member)) return known !== null;

@@ -283,6 +283,7 @@ export class LocalNode {
       now: new Date(),
       mayStart: performance.now() < this.#startUntil,
     });
+    if (health.kind === 'up') this.#data.noteServing();
     this.#noteOpened(this.#process.pid);
     if (health === this.#health) return;
     this.#health = health;
