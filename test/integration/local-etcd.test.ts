@@ -76,6 +76,18 @@ describe('the etcd of a cluster', () => {
       await clusters.start(id);
       await allNodes(clusters, id, 'up');
       expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'kept')).toBe('kept\nyes\n');
+
+      // Once all nodes have run it, the way back is closed, also for the next app.
+      await clusters.stop(id);
+      await install(to);
+      await clusters.start(id);
+      await until('the data has moved', () => clusterOf(clusters, id).dataVersion === to.version);
+      await fixture.close();
+      clusters = await fixture.open();
+      await expect(clusters.setEtcd(id, join(from.folder, 'etcd'))).rejects.toMatchObject({
+        code: 'ETCD_DOWNGRADE',
+        data: { written: to.version },
+      });
     },
   );
 
