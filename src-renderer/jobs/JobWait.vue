@@ -5,7 +5,7 @@ import { useConnection } from '../connection/current';
 import { t } from '../i18n/text';
 import { useLostQuorum } from '../members/lost-quorum';
 
-/** Says that a job stands still because its cluster has no quorum. That is known only of the connection that is shown. */
+/** Says that a job is stalled because its cluster has no quorum. Only the shown connection's quorum is known. */
 const { connection } = defineProps<{ connection: ConnectionRef }>();
 const shown = useConnection();
 const lostQuorum = useLostQuorum();

@@ -24,7 +24,7 @@ export function addressOf({ area, connection, parts }: Place): string {
 
 /** Any web page can open an address, and a huge part would block the window. The longest key has fewer characters. */
 const LONGEST_PART = 20_000;
-/** So would a huge number of parts. No area has as many as this. */
+/** Thousands of parts would block it, too. No area needs this many. */
 const MOST_PARTS = 32;
 
 /** The place that an address leads to, among `areas`; null when it leads to none. Parts that are too long or too many are left out. */

@@ -74,7 +74,7 @@ describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd)
     await clusters.stop(id);
   });
 
-  it('that is replaced while the app is closed and the node runs is missed, also during a pause', async () => {
+  it('that is replaced while the app is closed and the node runs is noticed, also during a pause', async () => {
     await clusters.setKeepRunning(id, true);
     await allNodes(clusters, id, 'up');
     const [data, aside] = [dataOf('n1'), join(fixture.folder, '.aside')];
@@ -91,7 +91,7 @@ describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd)
     }
   });
 
-  it('that is deleted while the cluster is stopped is missed without a start', async () => {
+  it('that is deleted while the cluster is stopped is noticed without a start', async () => {
     await clusters.stop(id);
     await rm(dataOf('n1'), { recursive: true });
     await expect.poll(() => nodeOf(clusters, id, 'n1').state).toEqual({ kind: 'stopped', isDataGone: true });

@@ -34,7 +34,7 @@ describe('the story of a leader', () => {
     return story;
   }
 
-  it('takes no time of an election from a node that learned of it after its restart', () => {
+  it('does not date an election by a node that learned of it after a restart', () => {
     const story = begun();
     story.lose({ node: 'n1', how: 'killed', at: `${at(5)}Z` });
     story.nodeStarts('n1');

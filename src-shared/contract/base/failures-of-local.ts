@@ -17,7 +17,7 @@ export const localFailures = {
   NODE_DATA_OF_OTHER: v.object({ node: v.string(), other: v.string(), path: v.string() }),
   /** The node's data folder has the data of a member of another cluster. */
   NODE_DATA_OF_OTHER_CLUSTER: v.object({ node: v.string(), path: v.string() }),
-  /** The data of the two nodes belongs to different clusters, as it does before and after a restore, or after a restore for each. */
+  /** The data of the two nodes belongs to different clusters, for example after each was restored on its own. */
   NODE_DATA_MIXED: v.object({ node: v.string(), other: v.string() }),
   /**
    * The node has run before, and its data is gone: the folder `path` is not there. `others` says how

@@ -261,7 +261,7 @@ const single = {
    * was changed.
    */
   WENT_BACK: v.object({ revision: v.string() }),
-  /** The cluster had another history after each of several listings in a row. */
+  /** The cluster's history changed during several listings in a row. */
   HISTORY_UNSTEADY: v.object({}),
   /** A folder does not have the keys that the user confirmed, as after a restore. */
   COUNT_OUTDATED: v.object({}),

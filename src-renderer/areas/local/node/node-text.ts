@@ -83,7 +83,7 @@ export function accountOf(state: NodeState, size: number, joins: 'now' | 'later'
 export function asRemoved(account: NodeAccount): NodeAccount {
   const trouble = 'removed-from-cluster';
   if (account.trouble?.kind === trouble) return account;
-  // Its advice is for a member.
+  // That failure's advice applies only to members.
   const failure = account.failure?.code === 'NODE_DATA_GONE' ? null : account.failure;
   return { ...account, failure, next: null, trouble: troubleOf({ trouble, detail: '' }, 0) };
 }
