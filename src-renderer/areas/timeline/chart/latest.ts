@@ -1,9 +1,11 @@
 import { onScopeDispose, shallowRef, type ShallowRef, watch } from 'vue';
+import { failureOf, LinkLost } from '../../../rpc/failure';
 import { keepEqual } from '../../../rpc/keep-equal';
+import { announceFailure } from '../../../words/announce';
 
 /**
  * The engine's answer to a question that keeps changing; null while there is no question. While the engine answers, the answer
- * before is shown; of what is asked meanwhile, only the latest is sent.
+ * before is shown; of what is asked meanwhile, only the latest is sent. Of several failures in a row, the first is announced.
  */
 export function useLatest<Q, A>(
   question: () => Q | null,
@@ -11,6 +13,7 @@ export function useLatest<Q, A>(
 ): Readonly<ShallowRef<A | null>> {
   const answer = shallowRef<A | null>(null);
   let isAsking = false;
+  let isFailing = false;
   let isOver = false;
   onScopeDispose(() => (isOver = true));
 
@@ -21,8 +24,13 @@ export function useLatest<Q, A>(
     isAsking = true;
     try {
       answer.value = keepEqual(answer.value, await ask(now));
-    } catch {
-      // The list is closed or the link broke. Its stream says so, and its next version asks again.
+      isFailing = false;
+    } catch (error) {
+      // When the list is closed or the link broke, its stream says so, and its next version asks again.
+      if (!(error instanceof LinkLost) && failureOf(error)?.code !== 'NOT_FOUND') {
+        if (!isFailing) announceFailure(error);
+        isFailing = true;
+      }
     } finally {
       isAsking = false;
     }
