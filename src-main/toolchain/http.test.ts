@@ -93,6 +93,23 @@ it('a download that only drips has stalled', async () => {
   ).rejects.toMatchObject(stalled);
 });
 
+it.each(['http://me:pa/ss@proxy.invalid', 'me:12#34@proxy.invalid', 'http://[proxy'])(
+  'the proxy address %s is refused, and not repeated',
+  async (proxy) => {
+    await expect(
+      downloadText('https://releases.invalid/x', network({ https_proxy: proxy }), signal),
+    ).rejects.toHaveProperty('data.reason', { kind: 'proxy-address' });
+  },
+);
+
+it('a mirror gets its password with a bare %, directly and through a proxy', async () => {
+  const host = await serve(createServer(({ headers }, response) => response.end(headers.authorization)));
+  const basic = `Basic ${Buffer.from('me:100%').toString('base64')}`;
+  expect(await downloadText(`http://me:100%@${host}/x`, network(), signal)).toBe(basic);
+  const through = network({ http_proxy: host });
+  expect(await downloadText('http://me:100%@releases.invalid/x', through, signal)).toBe(basic);
+});
+
 it('a proxy of another kind is refused with a word about it', async () => {
   const through = network({ https_proxy: 'socks5://proxy.invalid:1080' });
   await expect(downloadText('https://releases.invalid/x', through, signal)).rejects.toMatchObject({

@@ -63,22 +63,21 @@ async function getOnce(
 ): Promise<IncomingMessage> {
   if (url.protocol !== 'https:' && url.protocol !== 'http:')
     throw new DownloadError({ kind: 'scheme', scheme: url.protocol });
+  const bare = new URL(url.origin + url.pathname + url.search);
+  // In a tunnel Node assumes the default port 80, and would send a wrong host.
+  const headers = { ...HEADERS, host: url.host, ...loginHeader('authorization', url) };
   const proxy = proxyFor(url, environment);
   if (proxy === null) {
     const send = url.protocol === 'https:' ? requestSecure : requestPlain;
-    return answer(send(url, { headers: HEADERS, agent: false, signal }), read);
+    return answer(send(bare, { headers, agent: false, signal }), read);
   }
   const via = proxyUrl(proxy);
   if (url.protocol === 'http:')
-    return answer(
-      requestPlain({ ...proxyOptions(via, signal, { ...HEADERS, host: url.host }), path: url.href }),
-      read,
-    );
+    return answer(requestPlain({ ...proxyOptions(via, signal, headers), path: bare.href }), read);
   const socket = await tunnel(via, url, signal, read);
   return answer(
-    requestSecure(url, {
-      // Without an agent Node assumes the default port 80, and would send a wrong host.
-      headers: { ...HEADERS, host: url.host },
+    requestSecure(bare, {
+      headers,
       signal,
       createConnection: () =>
         connectSecure({ socket, host: url.hostname, servername: serverNameOf(url.hostname) }),
@@ -88,6 +87,9 @@ async function getOnce(
 }
 
 function proxyUrl(proxy: string): URL {
+  // An unescaped / ? or # ends the host early, so a part of the password could be taken for a port.
+  if (!URL.canParse(proxy) || /\/\/.*[/?#].*@/.test(proxy))
+    throw new DownloadError({ kind: 'proxy-address' });
   const url = new URL(proxy);
   if (url.protocol !== 'http:')
     throw new DownloadError({ kind: 'proxy-scheme', scheme: url.protocol, proxy: url.host });
@@ -130,16 +132,20 @@ function tunnel(
 }
 
 function proxyOptions(proxy: URL, signal: AbortSignal, headers: Record<string, string>): RequestOptions {
-  // People leave a % in a password unescaped, which `decodeURIComponent` refuses.
-  const user = `${unescape(proxy.username)}:${unescape(proxy.password)}`;
-  const authorization = { 'proxy-authorization': `Basic ${Buffer.from(user).toString('base64')}` };
   return {
     host: proxy.hostname.replace(/^\[|\]$/g, ''),
     port: proxy.port || '80',
     agent: false,
-    headers: { ...headers, ...(proxy.username === '' ? {} : authorization) },
+    headers: { ...headers, ...loginHeader('proxy-authorization', proxy) },
     signal,
   };
+}
+
+/** The header with the user and password of an address, if it has any. */
+function loginHeader(name: string, { username, password }: URL): Record<string, string> {
+  // People leave a % in a password unescaped, which `decodeURIComponent` refuses.
+  const login = `${unescape(username)}:${unescape(password)}`;
+  return login === ':' ? {} : { [name]: `Basic ${Buffer.from(login).toString('base64')}` };
 }
 
 function answer(request: ClientRequest, read: (bytes: number) => void): Promise<IncomingMessage> {

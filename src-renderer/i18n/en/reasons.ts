@@ -56,6 +56,8 @@ export default {
     'insecure-redirect': 'the server redirects to an insecure address, {url}',
     redirects: 'more than {most} redirects',
     scheme: '{scheme} is not a scheme for downloads',
+    'proxy-address':
+      'the proxy’s address is not valid (in a password, write / as %2F, ? as %3F and # as %23)',
     'proxy-scheme': '{scheme} proxies are not supported ({proxy})',
     'proxy-status': 'the proxy {proxy} answered {status}',
     proxySilent: 'the proxy {proxy} did not answer',

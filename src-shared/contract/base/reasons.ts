@@ -95,6 +95,7 @@ export const downloadReason = v.variant('kind', [
   v.object({ kind: v.literal('insecure') }),
   v.object({ kind: v.literal('redirects'), most: v.number() }),
   v.object({ kind: v.literal('scheme'), scheme: v.string() }),
+  v.object({ kind: v.literal('proxy-address') }),
   v.object({ kind: v.literal('proxy-scheme'), scheme: v.string(), proxy: v.string() }),
   v.object({ kind: v.literal('proxy-status'), proxy: v.string(), status: v.nullable(v.number()) }),
   said,
