@@ -1,7 +1,9 @@
 import {
   appendFileSync,
+  closeSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   renameSync,
   rmSync,
   truncateSync,
@@ -100,6 +102,18 @@ describe('a node log', () => {
     appendFileSync(`${file}.1`, json('three'));
     writeFileSync(file, json('four'));
     await untilMessages(log, ['one', 'two', 'three', 'four']);
+  });
+
+  it('goes on with a deleted file that its writer still has open', async () => {
+    const descriptor = openSync(file, 'a');
+    store.defer(() => closeSync(descriptor));
+    const log = follow();
+    await log.flush();
+    rmSync(file);
+    await log.flush();
+    writeFileSync(descriptor, json('later'));
+    await log.flush();
+    expect(messages(log)).toEqual(['later']);
   });
 
   it('goes on when its folder is deleted and made again', async () => {

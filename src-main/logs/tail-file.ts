@@ -21,8 +21,9 @@ interface TailReader {
 
 /**
  * Reads what is appended to a file, starting `startBytes` before its end. Follows the name, not the file: after a
- * rotation it reads the rest of the old file first, then the new one from its start. It reads a truncated file
- * from its start. It cannot notice a truncation if the file has since grown beyond the last position read.
+ * rotation it reads the rest of the old file first, then the new one from its start. Until there is a new one it
+ * stays with the old file, even a deleted one, because its writer does too. It reads a truncated file from its start.
+ * It cannot notice a truncation if the file has since grown beyond the last position read.
  */
 export class TailFile {
   readonly #path: string;
@@ -76,6 +77,7 @@ export class TailFile {
       }
       // Check once more: the file may have grown between the last read and the rename.
       if (own.size > this.#position) return true;
+      if (!now) return false;
       await this.close();
       reader.cutOff();
     }
