@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { BinaryReason } from '@shared/contract/base/reasons';
 import { shown } from '../large-parts';
+import { signalGroup } from './process-group';
 
 export interface RunOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -76,7 +77,7 @@ export const runProgram: RunProgram = (file, args, options) =>
     let ended: BinaryReason | null = null;
     const end = (why: BinaryReason) => {
       ended ??= why;
-      killGroup(child);
+      if (child.pid !== undefined && !signalGroup(child.pid, 'SIGKILL')) child.kill('SIGKILL');
       // A process that left the group may still hold the pipes.
       child.stdout?.destroy();
       child.stderr?.destroy();
@@ -120,14 +121,4 @@ function collect(stream: Readable | null): () => string {
     if (text.length < MAX_CHARACTERS) text += chunk;
   });
   return () => text;
-}
-
-function killGroup(child: ChildProcess): void {
-  if (child.pid === undefined) return;
-  try {
-    if (ownGroup) process.kill(-child.pid, 'SIGKILL');
-    else child.kill('SIGKILL');
-  } catch {
-    // It just ended.
-  }
 }

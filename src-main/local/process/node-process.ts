@@ -1,6 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { stdioApart } from '../../base/programs/inherited';
+import { signalGroup } from '../../base/programs/process-group';
 import { systemErrorCode } from '../../base/failure';
 import type { Command, NodeIdentity, ProcessEntry } from './process-entry';
 import { isNodeProcess, letsPagesIn, otherProgram } from './process-entry';
@@ -200,14 +201,5 @@ export class NodeProcess {
     if (this.#end !== null) return;
     this.#end = end;
     this.#setEnded(end);
-  }
-}
-
-/** Returns whether the signal was sent. It is not when the group is gone, or belongs to another user. Windows has no groups. */
-function signalGroup(leader: number, signal: NodeJS.Signals): boolean {
-  try {
-    return process.platform !== 'win32' && process.kill(-leader, signal);
-  } catch {
-    return false;
   }
 }
