@@ -11,6 +11,7 @@ import type { WatchAnswer } from './watch-response';
 export class WatchOrder {
   readonly #lineage: Lineage;
   #last = 1n;
+  #lastWhole = 1n;
   #reached = 0n;
   #isCreated = false;
 
@@ -18,8 +19,13 @@ export class WatchOrder {
     this.#lineage = lineage;
   }
 
+  /** Whether the next response has events of a revision that has not arrived whole yet. */
+  advances({ events }: WatchAnswer): boolean {
+    return (events?.last ?? 0n) > this.#lastWhole;
+  }
+
   /** Whether the next response can be true. */
-  allows({ revision, events, created, canceled, compactRevision }: WatchAnswer): boolean {
+  allows({ revision, events, fragment, created, canceled, compactRevision }: WatchAnswer): boolean {
     const { newest } = this.#lineage;
     if (created && !canceled && this.#isCreated) return false;
     this.#isCreated ||= created;
@@ -30,6 +36,7 @@ export class WatchOrder {
     const { first, last, isOrdered } = events;
     if (!isOrdered || first < this.#last || last > revision) return false;
     this.#last = last;
+    if (!fragment) this.#lastWhole = last;
     return true;
   }
 }

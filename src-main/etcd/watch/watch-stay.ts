@@ -20,7 +20,7 @@ import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
 
 /**
- * How many responses without events are read at once, and the pause before each further one, in milliseconds. etcd sends few of
+ * How many responses without new events are read at once, and the pause before each further one, in milliseconds. etcd sends few of
  * them, but an endless flood would take a whole core.
  */
 const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
@@ -80,7 +80,7 @@ export async function watchAt({
         return;
       }
       const response = yield* read(bytes);
-      restMs = response instanceof Damaged || response.events ? 0 : idle.spend();
+      restMs = response instanceof Damaged || order.advances(response) ? 0 : idle.spend();
       if (response instanceof Damaged) stream.fail(response);
       else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response))
         giveUp(unreadable(link));

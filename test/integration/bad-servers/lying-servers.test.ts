@@ -209,12 +209,15 @@ describe('a server that lies', () => {
     return watch;
   };
 
-  it('with a flood of watch responses without events is read slowly', async () => {
+  it.each([
+    ['without events', []],
+    ['that repeat one event', [{ kv: { key: Uint8Array.of(97), modRevision: 2n } }]],
+  ])('with a flood of watch responses %s is read slowly', async (_, events) => {
     const header = { revision: 5n, clusterId: 1n, memberId: 1n };
     const flood: Lie = (reply) => {
       reply.send(encoded(WatchResponseSchema, { header, created: true }));
-      const progress = encoded(WatchResponseSchema, { header });
-      for (let sent = 0; sent < 10_000; sent++) reply.send(progress);
+      const same = encoded(WatchResponseSchema, { header, events });
+      for (let sent = 0; sent < 10_000; sent++) reply.send(same);
     };
     const read = vi.spyOn(Lineage.prototype, 'accepts');
     ends.push(() => read.mockRestore());
