@@ -117,8 +117,11 @@ async function onePage(
   signal: AbortSignal,
 ) {
   try {
-    // A page of one key cannot be made smaller.
-    const bounds = request.limit === 1n ? { stretches: true } : { mostBytes: MOST_OVER * room };
+    // A page of one key cannot be made smaller. A small page that still arrives is faster to finish than to ask for again.
+    const bounds =
+      request.limit === 1n
+        ? { stretches: true }
+        : { stretches: room <= FIRST_SIZE.room, mostBytes: MOST_OVER * room };
     return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS, ...bounds });
   } catch (error) {
     if (isFailure(error) && error.code === 'REVISION_COMPACTED')

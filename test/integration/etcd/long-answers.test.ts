@@ -1,4 +1,4 @@
-import { describe, it, type TestContext } from 'vitest';
+import { describe, it, type TestContext, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
@@ -7,6 +7,7 @@ import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { readKeys } from '../../../src-main/etcd/watch/mirror';
 import { getAtMember } from '../../../src-main/keys/edits';
+import { scan } from '../../../src-main/keys/source/scan';
 import { startCluster } from '../../support/etcd/etcd';
 import { LyingServer } from '../../support/etcd/lying-server';
 import { TcpProxy } from '../../support/tcp-proxy';
@@ -41,6 +42,15 @@ describe.concurrent('past its deadline', () => {
   it('a read at one member goes on while its answer arrives', async (test) => {
     const { current } = await getAtMember(await narrowClient(test), key);
     test.expect(current?.value).toHaveLength(BYTES);
+  });
+
+  it('a scan does not ask again for a small page that is still arriving', async (test) => {
+    // At this rate the value takes 32 s, and a page has 30 s.
+    const client = await narrowClient(test, BYTES / 32);
+    const read = vi.spyOn(client, 'call');
+    const { value: page } = await scan(client, [{ key, rangeEnd: Buffer.from('a0') }], test).next();
+    test.expect(page?.kvs[0]?.value).toHaveLength(BYTES);
+    test.expect(read).toHaveBeenCalledOnce();
   });
 
   it('a write goes on while the old value arrives', async (test) => {
