@@ -23,8 +23,9 @@ export default {
     compactStep: 'Discard the history of all keys. Their current values stay.',
     compact: 'Compact',
     moreSpace: {
-      local: 'Then delete keys, or stop the cluster and raise its quota in “Edit settings…”.',
-      remote: 'Then delete keys, or restart the members with a larger quota.',
+      local:
+        'Then delete keys and repeat these steps, or stop the cluster and raise its quota in “Edit settings…”.',
+      remote: 'Then delete keys and repeat these steps, or restart the members with a larger quota.',
     },
     compactTitle: 'Compact “{name}”?',
     compactText:

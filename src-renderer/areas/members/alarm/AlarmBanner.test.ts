@@ -72,7 +72,7 @@ test('a full database names the member, and each step is one button that says wh
   const wrapper = show(raised('NOSPACE'));
   expect(wrapper.get('[role="alert"]').text()).toContain('The database of n2 has reached its quota');
   expect(wrapper.text()).toContain('8.0 MB of');
-  expect(wrapper.text()).toContain('Then delete keys, or');
+  expect(wrapper.text()).toContain('Then delete keys and repeat these steps, or');
   const buttons = wrapper.findAll('button');
   expect(buttons.map((each) => each.text())).toEqual([
     'Compact',
@@ -338,4 +338,29 @@ test.each<[string, (row: MemberRow) => MemberRow]>([
   await wrapper.setProps({ state: members.state });
   expect(wrapper.html()).not.toContain('Done');
   expect(wrapper.getComponent(UiConfirm).props('open')).toBe(false);
+});
+
+test('a step is open again when it can free more: all after a deletion, and a defragmentation after a compaction', async () => {
+  const wrapper = show(raised('NOSPACE'));
+  const done = () => wrapper.findAll('li').flatMap((step, at) => (step.text().includes('Done') ? at : []));
+  const tell = (revision: string) => {
+    const rows = members.state.rows.map((row) => ({
+      ...row,
+      status: row.status && { ...row.status, revision },
+    }));
+    members.state = { ...members.state, rows };
+    return flushPromises();
+  };
+  fakeEngine.members.compact.mockResolvedValue({ revision: '9900' });
+  fakeEngine.members.defragment.mockResolvedValue();
+  await tell('9900');
+  await wrapper.findAll('li')[1]?.get('button').trigger('click');
+  await flushPromises();
+  expect(done()).toEqual([1]);
+  await compact(wrapper);
+  await tell('9899');
+  await tell('9900');
+  expect(done()).toEqual([0]);
+  await tell('9901');
+  expect(done()).toEqual([]);
 });

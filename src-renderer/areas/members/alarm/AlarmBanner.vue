@@ -105,7 +105,10 @@ function step(id: string, action: (to: Target) => Promise<unknown>): void {
   void underWay
     .run(name, () => action(to))
     .then((done) => {
-      if (done && name === nameOf(id)) taken.add(id);
+      if (!done || name !== nameOf(id)) return;
+      // A defragmentation releases only what was compacted before it.
+      if (id === 'compact') taken.clear();
+      taken.add(id);
     });
 }
 const asksToCompact = ref(false);

@@ -6,7 +6,7 @@ import { useMembers } from '../../../members/members';
 
 /**
  * The steps that were taken since NOSPACE was raised. They stay while another area is shown. They go when another cluster
- * is shown, because the alarm could then end and come back unseen.
+ * is shown, because the alarm could then end and come back unseen. They also go after a deletion, whose space only a new compaction frees.
  */
 export const useTakenSteps = defineStore('members.takenSteps', () => {
   const [connection, members] = [useConnection(), useMembers()];
@@ -24,6 +24,13 @@ export const useTakenSteps = defineStore('members.takenSteps', () => {
     return id === undefined ? last : [id, ...rows.map(({ endpoint }) => endpoint)];
   });
   const subject = computed(() => JSON.stringify([connection.ref, cluster.value]));
-  watch([subject, hasEnded], () => taken.clear());
+  /** The highest revision of that cluster so far. During the alarm only deletions raise it. */
+  const reached = computed<{ readonly of: string; readonly revision: bigint }>((last) => ({
+    of: subject.value,
+    revision: (members.state?.rows ?? [])
+      .map(({ status }) => BigInt(status?.revision ?? 0))
+      .reduce((most, each) => (each > most ? each : most), last?.of === subject.value ? last.revision : 0n),
+  }));
+  watch([subject, hasEnded, () => reached.value.revision], () => taken.clear());
   return { taken, subject };
 });
