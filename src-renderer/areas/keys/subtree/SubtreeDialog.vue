@@ -29,7 +29,7 @@ const { connection, prefix, delimiters } = defineProps<{
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const delimiter = textIn(endingOf(prefix, delimiters) ?? new Uint8Array(0)) || '/';
-const { base, text, review, notice, isEdited, isSaving, restart, startReview, save } = useSubtreeEdit(
+const { base, text, review, notice, isEdited, isSaving, restart, resume, startReview, save } = useSubtreeEdit(
   connection,
   prefix,
   delimiter,
@@ -38,6 +38,7 @@ const { busy, error, attempt, conflicted, sender } = useAttempt({
   write: { does: 'edit', name: toText(prefix) },
 });
 if (!isEdited.value) void attempt(restart);
+else if (!isSaving.value) void resume();
 // A save from before the dialog was reopened ends the edit, and the keys must then be read again.
 if (isSaving.value) watch(isEdited, () => attempt(restart), { once: true });
 watch(useTemplateRef<{ readonly focus: () => void }>('editor'), (editor) => editor?.focus());

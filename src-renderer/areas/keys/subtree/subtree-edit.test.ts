@@ -157,3 +157,20 @@ it('an edit from before a restore is reviewed against the new cluster, and can t
   expect(await save()).toBe('saved');
   expect(writeSubtree.mock.lastCall?.[0].clusterId).toBe('b2');
 });
+
+it.each([
+  ['changed', { a: 'theirs', b: 'theirs' }, 'Keys have changed since you began this edit.'],
+  ['unchanged', { a: 'old', b: 'old' }, ''],
+])(
+  'a kept edit is reviewed against the %s keys that are there when it is opened again',
+  async (_, now, notice) => {
+    readSubtree.mockResolvedValueOnce(folder({ a: 'old', b: 'old' })).mockResolvedValueOnce(folder(now));
+    await reviewed('a: mine\nb: old\n');
+    const edit = useSubtreeEdit({ kind: 'local', cluster: 'c' }, bytes('f/'), '/');
+    await edit.resume();
+    edit.startReview();
+    expect(edit.review.value?.base.texts).toEqual(new Map(Object.entries(now)));
+    expect(edit.review.value?.changes).toEqual(new Map([['a', 'mine']]));
+    expect(edit.notice.value?.split(' Your')[0] ?? '').toBe(notice);
+  },
+);

@@ -1,6 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { isOtherCluster } from '../../../rpc/failure';
@@ -26,6 +27,12 @@ function subtreeOf(all: readonly KeyValue[], prefix: Uint8Array, delimiter: stri
   const yaml = toYaml(texts, delimiter);
   // Quoting joins the lines of a value, so the document can have too many invisible characters in one place although no value has.
   return textIn(utf8(yaml)) === null ? null : { keys, texts, yaml };
+}
+
+function isSame(one: Subtree, other: Subtree): boolean {
+  const marks = ({ keys }: Subtree) =>
+    [...keys.values()].map(({ clusterId, modRevision }) => [clusterId, modRevision]).join();
+  return one.yaml === other.yaml && marks(one) === marks(other);
 }
 
 function reviewOf(base: Subtree, after: Texts, delimiter: string) {
@@ -91,6 +98,17 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
     },
   });
 
+  /** The keys as they were when a kept edit was opened again, and the base that they are newer than. */
+  let newer: { readonly keys: Subtree; readonly than: Subtree | null } | null = null;
+
+  /** Reads the keys of a kept edit again, for its next review. If that fails, the guards of the save still hold. */
+  async function resume(): Promise<void> {
+    const than = base.value;
+    const all = await engine.keys.readSubtree({ connection, prefix }).catch(() => null);
+    const keys = all && subtreeOf(all, prefix, delimiter);
+    if (keys && than && !isSame(keys, than)) newer = { keys, than };
+  }
+
   async function read(): Promise<Subtree | null> {
     const all = await engine.keys.readSubtree({ connection, prefix });
     const now = all && subtreeOf(all, prefix, delimiter);
@@ -107,7 +125,9 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
       notice.value = t(`subtree.mistake.${after.why}`, { ...after });
       return;
     }
-    show(reviewOf(base.value, after, delimiter), null);
+    if (newer?.than === base.value)
+      showAgainst(newer.keys, { base: base.value, after }, t('subtree.changed'));
+    else show(reviewOf(base.value, after, delimiter), null);
   }
 
   /** Opens a review, unless it is too large for one transaction. Each guarded list counts as a change. */
@@ -137,16 +157,20 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
   }
 
   async function rebase(reviewed: Review): Promise<void> {
-    const { keys, texts } = reviewed.base;
     const now = await read();
-    if (now) {
-      const next = reviewOf(now, rebased(texts, reviewed.after, now.texts, delimiter), delimiter);
-      text.value = next.yaml;
-      const n = [...next.changes].filter(
-        ([path, value]) => value !== null && keys.get(path)?.lease && !now.keys.has(path),
-      ).length;
-      show(next, n > 0 ? t('subtree.conflictLeased', { n }, n) : t('subtree.conflict'));
-    }
+    if (now) showAgainst(now, reviewed, t('subtree.conflict'));
+  }
+
+  /** Moves an edit to newer keys, and opens its review. `why` is the first sentence of the notice. */
+  function showAgainst(now: Subtree, edit: Pick<Review, 'base' | 'after'>, why: string): void {
+    const { keys, texts } = edit.base;
+    const next = reviewOf(now, rebased(texts, edit.after, now.texts, delimiter), delimiter);
+    base.value = now;
+    text.value = next.yaml;
+    const n = [...next.changes].filter(
+      ([path, value]) => value !== null && keys.get(path)?.lease && !now.keys.has(path),
+    ).length;
+    show(next, inTurn([why, n > 0 ? t('subtree.leasedGone', { n }, n) : t('subtree.compared')]));
   }
 
   /** Drops the edit, and starts with what the cluster has. */
@@ -157,5 +181,5 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
   }
 
   const [isEdited, isSaving] = [computed(() => drafts.has(id)), computed(() => saves.has(id))];
-  return { base, text, review, notice, isEdited, isSaving, restart, startReview, save };
+  return { base, text, review, notice, isEdited, isSaving, restart, resume, startReview, save };
 }

@@ -20,10 +20,11 @@ export default {
   },
   tooMany: 'This changes {n} keys, and one transaction takes {limit}. Save it in smaller steps.',
   counts: '{created} to create, {changed} to change, {deleted} to delete, in one transaction.',
-  conflict:
-    'Nothing was saved, because keys changed meanwhile. Your edit is now compared with what they hold.',
-  conflictLeased:
-    'Nothing was saved, because keys changed meanwhile. A leased key is gone, and saving creates it again without a lease. | Nothing was saved, because keys changed meanwhile. {n} leased keys are gone, and saving creates them again without a lease.',
+  conflict: 'Nothing was saved, because keys changed meanwhile.',
+  changed: 'Keys have changed since you began this edit.',
+  compared: 'Your edit is now compared with what they hold.',
+  leasedGone:
+    'A leased key is gone, and saving creates it again without a lease. | {n} leased keys are gone, and saving creates them again without a lease.',
   leased: '{keys} has a lease | {keys} have leases',
   leasedText:
     'Whatever you save in a leased key is deleted when the lease ends. A lease does not follow a value that you rename or move in a list.',
