@@ -10,7 +10,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { formatBytes, formatNumber, formatQuota } from '../../../words/format';
+import { formatNumber, formatQuota, formatUsed } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
 import { asBefore } from './as-before';
@@ -56,7 +56,10 @@ const words = computed(() => {
     isTooLarge:
       size < quota
         ? null
-        : t('local.recovery.snapshot.isTooLarge', { size: formatBytes(size), quota: formatQuota(quota) }),
+        : t('local.recovery.snapshot.isTooLarge', {
+            size: formatUsed(size, quota),
+            quota: formatQuota(quota),
+          }),
     goesBack: raises ? null : t('local.recovery.snapshot.goesBack', named),
   };
 });
