@@ -1,6 +1,6 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { isMisconfigured, mayHaveCost, needsSignIn } from '@shared/contract/base/refusals';
-import { keepsStatus, mayHideLeader, type MemberRow, type MembersState } from '@shared/contract/members';
+import { keepsStatus, mayHideLeader, type MemberRow, type MembersState, votersOf } from '@shared/contract/members';
 import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import type { MemberView } from './nodes';
 import { remoteRoleOf, serves } from './role';
@@ -102,4 +102,13 @@ export function isOutOfReach({
   readonly error: unknown;
 }): boolean {
   return error !== null || (state?.clusters ?? null) !== null || conditionOf(state).kind === 'dead';
+}
+
+/** How many voting members certainly have no endpoint in the connection. */
+export function unaskedVoters(state: MembersState | null): number {
+  const asked = state?.rows.map(({ status }) => status?.memberId) ?? [];
+  // An endpoint that never answered may lead to any voter.
+  const unknown = asked.filter((memberId) => memberId === undefined).length;
+  const others = (votersOf(state) ?? []).filter(({ memberId }) => !asked.includes(memberId));
+  return Math.max(0, others.length - unknown);
 }

@@ -7,7 +7,7 @@ import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import type { ClusterParts } from '../../members/cluster-kind';
 import type { useMembers } from '../../members/members';
-import { memberIds, sampleMembers, sampleRow, sampleStatus } from '../../members/sample';
+import { memberIds, sampleList, sampleMembers, sampleRow, sampleStatus } from '../../members/sample';
 import { remoteKind } from './remote-kind';
 
 const shown: StorePart<typeof useConnection, 'remote' | 'readOnly'> = {
@@ -34,8 +34,7 @@ beforeEach(() => {
   members.error = null;
 });
 
-/** The headline, and what the middle of the ring says about the leader. */
-function saidOf(state: MembersState): readonly [string | undefined, ClusterParts['vacancy'] | undefined] {
+function partsOf(state: MembersState): ClusterParts | null {
   members.state = state;
   let parts: ClusterParts | null = null as ClusterParts | null;
   const view = defineComponent({
@@ -45,8 +44,19 @@ function saidOf(state: MembersState): readonly [string | undefined, ClusterParts
     },
   });
   mount(view).unmount();
+  return parts;
+}
+
+/** The headline, and what the middle of the ring says about the leader. */
+function saidOf(state: MembersState): readonly [string | undefined, ClusterParts['vacancy'] | undefined] {
+  const parts = partsOf(state);
   return [parts?.story[0]?.text, parts?.vacancy];
 }
+
+it('one endpoint of a larger cluster does not look like a cluster of one', () => {
+  const state = { ...sampleMembers([sampleRow(0)]), list: sampleList('n1', 'n2', 'n3') };
+  expect(partsOf(state)?.story[1]?.text).toBe('1 of 1 endpoint answers, and 2 more members are not shown');
+});
 
 it('headline and ring agree on who leads where no endpoint is the leader’s', () => {
   const followers = [sampleRow(1), sampleRow(2)];

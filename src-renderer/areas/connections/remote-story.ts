@@ -2,7 +2,7 @@ import { CircleAlert, CircleCheck, Crown, LoaderCircle, UserRound, Vote } from '
 import type { MembersState } from '@shared/contract/members';
 import { t } from '../../i18n/text';
 import type { StoryLine } from '../../members/cluster-kind';
-import { conditionOf, type RemoteMember } from '../../members/remote-members';
+import { conditionOf, type RemoteMember, unaskedVoters } from '../../members/remote-members';
 import { isStranger } from '../../members/stranger';
 import { vacancyOf } from '../../members/vacancy';
 import { formatNumber, shortened } from '../../words/format';
@@ -57,7 +57,9 @@ export function useRemoteStory(): (
     const condition = conditionOf(state);
     if (condition.kind !== 'open') return [told(state, leader)];
     const { up, total } = condition;
-    const text = t('connections.remote.up', { up, n: total }, total);
+    const answering = t('connections.remote.up', { up, n: total }, total);
+    const n = unaskedVoters(state);
+    const text = n > 0 ? t('connections.remote.unasked', { answering, n: formatNumber(n) }, n) : answering;
     return [told(state, leader), { icon: null, tone: 'text-ink-muted', text }];
   };
 }

@@ -13,7 +13,7 @@ import { useMembers } from '../../members/members';
 import { leaderNamed, viewNodes } from '../../members/nodes';
 import { isVoter } from '../../members/role';
 import { useConnection } from '../../connection/current';
-import { conditionOf } from '../../members/remote-members';
+import { conditionOf, unaskedVoters } from '../../members/remote-members';
 import JobsStatus from '../../jobs/JobsStatus.vue';
 import { engineInfo, link, linkTrouble } from '../../rpc/engine';
 import StatusFigure from './StatusFigure.vue';
@@ -36,14 +36,11 @@ const summary = computed(() => {
   return summarise(expectedOfRemote(members.state), members.state);
 });
 /** How many voting members are not nodes of the local cluster, or have no endpoint in the connection. */
-const unasked = computed(() => {
-  const voters = votersOf(members.state) ?? [];
-  if (connection.cluster) return voters.filter(({ node }) => node === null).length;
-  const asked = members.state?.rows.map(({ status }) => status?.memberId) ?? [];
-  // An endpoint that never answered may lead to any voter.
-  const unknown = asked.filter((memberId) => memberId === undefined).length;
-  return voters.filter(({ memberId }) => !asked.includes(memberId)).length - unknown;
-});
+const unasked = computed(() =>
+  connection.cluster
+    ? (votersOf(members.state) ?? []).filter(({ node }) => node === null).length
+    : unaskedVoters(members.state),
+);
 /** How many local nodes are kept from the leader by cut links. After a one-way cut, they still name it. */
 const cutOff = computed(() =>
   connection.cluster ? strandedNodes(connection.cluster, summary.value?.leader ?? null).length : 0,
