@@ -26,6 +26,8 @@ export class DownloadError extends Error {
 
 /** GitHub redirects once, mirrors a few times. */
 const MAX_REDIRECTS = 5;
+/** What is downloaded gets run, so NODE_TLS_REJECT_UNAUTHORIZED must not switch off the check. */
+const VERIFIED = { rejectUnauthorized: true };
 const HEADERS = { 'user-agent': 'quorate', accept: '*/*', 'accept-encoding': 'identity' };
 
 /**
@@ -69,7 +71,7 @@ async function getOnce(
   const proxy = proxyFor(url, environment);
   if (proxy === null) {
     const send = url.protocol === 'https:' ? requestSecure : requestPlain;
-    return answer(send(bare, { headers, agent: false, signal }), read);
+    return answer(send(bare, { ...VERIFIED, headers, agent: false, signal }), read);
   }
   const via = proxyUrl(proxy);
   if (url.protocol === 'http:')
@@ -80,7 +82,7 @@ async function getOnce(
       headers,
       signal,
       createConnection: () =>
-        connectSecure({ socket, host: url.hostname, servername: serverNameOf(url.hostname) }),
+        connectSecure({ ...VERIFIED, socket, host: url.hostname, servername: serverNameOf(url.hostname) }),
     }),
     read,
   );

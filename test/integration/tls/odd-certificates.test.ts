@@ -10,6 +10,7 @@ import { getKey } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { systemTls, type TlsSettings } from '../../../src-main/etcd/tls/security';
+import { downloadText } from '../../../src-main/toolchain/download';
 import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
 import { der } from '../../support/etcd/der';
 
@@ -48,6 +49,16 @@ describe('a key usage that Node cannot print does not end the process', () => {
 
   it('in the user’s own certificate', () => {
     expect(clientOf('https://127.0.0.1:1', odd()).certificateUser).toBe('etcd');
+  });
+});
+
+it('a download checks the certificate although NODE_TLS_REJECT_UNAUTHORIZED is 0', async () => {
+  const url = await webServerWith(ca.issue('mirror', { name: 'mirror', hosts: ['127.0.0.1'] }));
+  vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const network = { environment: {}, stallMs: 10_000 };
+  await expect(downloadText(url, network, new AbortController().signal)).rejects.toMatchObject({
+    data: { reason: { kind: 'untrusted' } },
   });
 });
 
