@@ -19,6 +19,7 @@ import { limitLinks } from './limits/links';
 import type { OutputSink } from './output';
 import { refuseEndlessRedraws, refuseEndlessRepeats } from './limits/repeats';
 import { searchByRows } from './limits/search-by-rows';
+import { limitWords } from './limits/words';
 
 export interface ScreenSize {
   readonly columns: number;
@@ -202,6 +203,7 @@ export class Screen implements OutputSink {
 
   #open(): void {
     this.#terminal.open(this.#element);
+    limitWords(this.#terminal);
     this.#terminal.textarea?.setAttribute('aria-label', this.#text.label);
   }
 
