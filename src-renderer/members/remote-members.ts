@@ -1,6 +1,12 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { isMisconfigured, mayHaveCost, needsSignIn } from '@shared/contract/base/refusals';
-import { keepsStatus, mayHideLeader, type MemberRow, type MembersState, votersOf } from '@shared/contract/members';
+import {
+  keepsStatus,
+  mayHideLeader,
+  type MemberRow,
+  type MembersState,
+  votersOf,
+} from '@shared/contract/members';
 import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import type { MemberView } from './nodes';
 import { remoteRoleOf, serves } from './role';

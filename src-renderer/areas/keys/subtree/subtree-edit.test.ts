@@ -174,3 +174,11 @@ it.each([
     expect(edit.notice.value?.split(' Your')[0] ?? '').toBe(notice);
   },
 );
+
+it('a refused save is reported when the folder has become too large for YAML', async () => {
+  readSubtree.mockResolvedValueOnce(folder({ a: 'old' })).mockResolvedValueOnce(null);
+  writeSubtree.mockResolvedValue({ saved: false });
+  const edit = await reviewed('a: mine\n');
+  if (edit.review.value) await edit.save(edit.review.value, { context: {} });
+  expect(edit.notice.value).toMatch(/^Nothing was saved.* Choose a smaller one\.$/);
+});

@@ -159,6 +159,7 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
   async function rebase(reviewed: Review): Promise<void> {
     const now = await read();
     if (now) showAgainst(now, reviewed, t('subtree.conflict'));
+    else notice.value = inTurn([t('subtree.conflict'), notice.value ?? '']);
   }
 
   /** Moves an edit to newer keys, and opens its review. `why` is the first sentence of the notice. */
