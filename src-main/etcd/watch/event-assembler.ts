@@ -79,8 +79,8 @@ export class EventAssembler {
   }
 
   /**
-   * The member says that it sent everything up to `revision`. Before 3.4.25 and 3.5.8 it could say so while events
-   * were still under way (etcd issue 15220), so this counts only when it says so again with no events in between.
+   * The member says that it sent everything up to `revision`. Behind a load balancer, an older member than the known one
+   * may say so too early (see `promisesEarly`). So this counts only when it says so again with no events in between.
    */
   progress(revision: bigint): void {
     if (this.#held.length > 0) return;

@@ -38,3 +38,23 @@ it('a watch that falls further behind is not live when it reaches an old revisio
   lag.heard(10n);
   expect(tell).toHaveBeenLastCalledWith(null);
 });
+
+it('a promise that is not sure counts only while no events follow or surround it', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const [lineage, ask, tell] = [new Lineage(), vi.fn(), vi.fn()];
+  const confirm = () => Promise.resolve();
+  const lag = new Lag({ lineage, patience: new Patience(0), covered: () => 5n, ask, confirm, tell });
+  onTestFinished(() => lag.dispose());
+
+  lineage.reached(9n);
+  lag.heard(9n, false);
+  vi.advanceTimersByTime(5000);
+  expect(tell).not.toHaveBeenCalled();
+  lag.heardEvents(5n);
+  lag.heard(9n, false);
+  vi.advanceTimersByTime(1000);
+  expect(tell.mock.calls).toEqual([[9n]]);
+  lag.heard(9n, false);
+  expect(tell).toHaveBeenLastCalledWith(null);
+});

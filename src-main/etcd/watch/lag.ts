@@ -40,6 +40,7 @@ export class Lag implements Disposable {
   #confirming = new AbortController();
   /** What the member says it has sent, which counts here even where it is not certain. */
   #promised = 0n;
+  #eventsAt = -Infinity;
 
   constructor(options: LagOptions) {
     this.#options = options;
@@ -49,9 +50,20 @@ export class Lag implements Disposable {
     this.#look();
   }
 
-  /** The member sent something; `promised` is the revision up to which it says that it has sent everything, or 0. */
-  heard(promised: bigint): void {
-    if (promised > this.#promised) this.#promised = promised;
+  /** The member sent events, from that revision on. They disprove a promise that it had sent them already. */
+  heardEvents(first: bigint): void {
+    this.#eventsAt = performance.now();
+    if (first <= this.#promised) this.#promised = 0n;
+    this.heard(0n);
+  }
+
+  /**
+   * The member says that it has sent everything up to `promised`, or 0. A promise that is not sure does not count right after events,
+   * because more of them may follow.
+   */
+  heard(promised: bigint, isSure = true): void {
+    const counts = isSure || performance.now() - this.#eventsAt >= GRACE_MS;
+    if (counts && promised > this.#promised) this.#promised = promised;
     if (this.#target === 0n || this.#isThere(this.#target)) this.#arrived();
   }
 

@@ -37,7 +37,7 @@ const response = fc.record({
   header: fc.option(fc.record({ clusterId: uint64, revision: int64, raftTerm: uint64 }), {
     nil: undefined,
   }),
-  watchId: int64,
+  watchId: fc.oneof(int64, fc.constant(-1n)),
   created: fc.boolean(),
   canceled: fc.boolean(),
   compactRevision: int64,
@@ -142,6 +142,7 @@ function toldBy({ header, events, ...message }: WatchResponse) {
   const from = revisions.findLastIndex((revision) => revision !== last) + 1;
   return {
     ...{ created, canceled, compactRevision, cancelReason, fragment },
+    isRequested: message.watchId === -1n,
     revision: header?.revision ?? 0n,
     clusterId: header?.clusterId ?? 0n,
     events: events.map(plain),

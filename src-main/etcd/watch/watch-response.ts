@@ -18,6 +18,8 @@ export interface WatchAnswer {
   readonly revision: bigint;
   /** The cluster in the header; 0 when it has none. */
   readonly clusterId: bigint;
+  /** Whether it answers a progress request, and so belongs to no single watch. */
+  readonly isRequested: boolean;
   readonly created: boolean;
   readonly canceled: boolean;
   readonly compactRevision: bigint;
@@ -28,6 +30,7 @@ export interface WatchAnswer {
   readonly events: EventRun | null;
 }
 
+const NO_WATCH = -1n;
 const text = new TextDecoder();
 /** More than is shown of a reason. Decoding all of 200 MB would block the event loop for seconds. */
 const REASON_BYTES = 2048;
@@ -37,6 +40,7 @@ export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
   let revision = 0n;
   let clusterId = 0n;
   let compactRevision = 0n;
+  let isRequested = false;
   let created = false;
   let canceled = false;
   let fragment = false;
@@ -49,6 +53,9 @@ export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
     switch (fields.no) {
       case 1:
         ({ revision, clusterId } = decodedHeader(fields.view()));
+        break;
+      case 2:
+        isRequested = fields.int64 === NO_WATCH;
         break;
       case 3:
         created = fields.flag;
@@ -71,5 +78,15 @@ export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
         yield;
     }
   }
-  return { revision, clusterId, created, canceled, compactRevision, cancelReason, fragment, events };
+  return {
+    revision,
+    clusterId,
+    isRequested,
+    created,
+    canceled,
+    compactRevision,
+    cancelReason,
+    fragment,
+    events,
+  };
 }

@@ -1,5 +1,5 @@
 import { bytesEqual } from '@shared/bytes';
-import type { Failure } from '../../base/failure';
+import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
@@ -7,6 +7,7 @@ import type { EndpointLink } from '../links/endpoint-link';
 import { verdictOf } from '../verdict';
 import { fromOwnStore, range } from '../calls/kv';
 import { kvCalls } from '../calls/kv-answers';
+import { losesDeletions } from './known-bugs';
 
 /** The start of a watch at a member. */
 export interface WatchStart {
@@ -82,14 +83,20 @@ export async function checkHistory(client: EtcdClient, signal: AbortSignal): Pro
   await client.readAtOne('Range', check, signal);
 }
 
-/**
- * Whether etcd `version` loses a deletion that was made at the revision of a compaction, when a watch starts at that
- * revision (etcd 18089, 19179). Mended in 3.4.36, 3.5.18 and 3.6.0.
- */
-export function losesDeletions(version: string): boolean {
-  const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => parseInt(part, 10));
-  if (major !== 3) return major < 3;
-  return minor < 4 || (minor === 4 && patch < 36) || (minor === 5 && patch < 18);
+/** Whether the member is known to still have `revision`, or has not reached it. Reads one key, which needs no leader. Never fails. */
+export function stillHas(
+  link: EndpointLink,
+  key: Uint8Array,
+  revision: bigint,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const options = { signal, deadlineMs: link.patience.answerMs(LANDMARK_MS), stretches: true };
+  return link.channel
+    .unary(kvCalls.range, { key, revision, keysOnly: true, ...fromOwnStore() }, options)
+    .then(
+      () => true,
+      (error: unknown) => isFailure(error) && error.code === 'REVISION_FUTURE',
+    );
 }
 
 /** Whether the key cannot be read at a revision any more; 0 for the present. */

@@ -13,17 +13,24 @@ import type { EndpointLink } from '../links/endpoint-link';
 import type { Lineage } from '../links/lineage';
 import type { EtcdStream } from '../links/stream';
 import { subjectOf } from '../subject';
+import { hidesCompactions, promisesEarly } from './known-bugs';
 import { Lag } from './lag';
 import { Silence, type Stalls } from './silence';
 import { UnfinishedRevision } from './unfinished-revision';
 import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
+import { stillHas } from './watch-start';
 
 /**
  * How many responses without new events are read at once, and the pause before each further one, in milliseconds. etcd sends few of
  * them, but an endless flood would take a whole core.
  */
 const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
+/**
+ * A member that `hidesCompactions` skips events only behind a full queue of 128 responses. So after each run of this many, a read
+ * proves that the next revision is not compacted. If it is, the watch starts again, and etcd then reports the compaction.
+ */
+const SAFE_RUN = 100;
 
 export interface Stay {
   readonly link: EndpointLink;
@@ -48,7 +55,7 @@ export interface Stay {
 }
 
 /**
- * Watches at one member until `take` or `signal` ends it (returns null), or until it cannot continue there
+ * Watches at one member until `take` or `signal` ends it, or it must start again (returns null), or until it cannot continue there
  * (returns the reason). `hasleader` makes a member that loses its leader say so; a hanging member is noticed by
  * its silence. Takes a response in slices, and to its end: only `signal` stops that.
  */
@@ -71,6 +78,7 @@ export async function watchAt({
   const unfinished = store.add(new UnfinishedRevision(stay.lineage));
   const idle = new Allowance(IDLE_AT_ONCE, IDLE_EVERY_MS);
   let restMs = 0;
+  let unproven = 0;
   try {
     function* taken(bytes: Uint8Array): Generator<unknown, void> {
       if (silence.endIfSlept()) return;
@@ -80,6 +88,7 @@ export async function watchAt({
         return;
       }
       const response = yield* read(bytes);
+      if (!(response instanceof Damaged || response.isRequested)) unproven++;
       restMs = response instanceof Damaged || order.advances(response) ? 0 : idle.spend();
       if (response instanceof Damaged) stream.fail(response);
       else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response))
@@ -87,13 +96,23 @@ export async function watchAt({
       else if (!unfinished.hasRoom(response)) giveUp(tooLarge(link));
       else if (isRefusal(response, request.startRevision ?? 0n)) stream.fail(refusal(response));
       else if (yield* take(response)) end(null);
-      else lag.heard(promisedBy(response));
+      else if (response.events) lag.heardEvents(response.events.first);
+      else lag.heard(response.created ? 0n : response.revision, isSurePromise(response, link));
       unfinished.taken();
       silence.heard();
     }
-    function giveUp(failure: Failure): void {
+    function giveUp(failure: Failure | null): void {
       void stream.dispose();
       end(failure);
+    }
+    async function prove(): Promise<void> {
+      unproven = 0;
+      if (!(await stillHas(link, request.key ?? new Uint8Array(0), covered() + 1n, signal))) giveUp(null);
+    }
+    /** What the next response waits for. */
+    function rest(): Promise<void> | undefined {
+      if (unproven >= SAFE_RUN && hidesCompactions(link.version)) return prove();
+      return restMs > 0 ? pause(restMs, signal) : undefined;
     }
     const stream: EtcdStream<typeof WatchRequestSchema> = await link.channel.stream(
       watchCall,
@@ -105,7 +124,7 @@ export async function watchAt({
             const next = work.next();
             return next.value === 'long' ? 'long' : next.done !== true;
           };
-          return atOnceOrInSlices(undefined, step) ?? (restMs > 0 ? pause(restMs, signal) : undefined);
+          return atOnceOrInSlices(undefined, step)?.then(rest) ?? rest();
         },
         ended: end,
       },
@@ -155,9 +174,9 @@ function isRefusal({ canceled, compactRevision }: WatchAnswer, start: bigint): b
   return canceled && compactRevision <= start;
 }
 
-/** The revision up to which the member says that it has sent everything; 0 when it does not say. */
-function promisedBy({ created, events, revision }: WatchAnswer): bigint {
-  return created || events ? 0n : revision;
+/** Whether a response without events proves that the member has sent everything up to its revision. */
+export function isSurePromise({ isRequested }: WatchAnswer, { version }: EndpointLink): boolean {
+  return !isRequested || !promisesEarly(version);
 }
 
 function unreadable({ endpoint }: EndpointLink): Failure {

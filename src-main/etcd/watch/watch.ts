@@ -16,11 +16,12 @@ import type { EndpointLink } from '../links/endpoint-link';
 import type { Landmark, WentBack } from '../links/lineage';
 import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
+import { losesDeletions } from './known-bugs';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
-import { checkLandmarks, losesDeletions, startIsCertain } from './watch-start';
+import { checkLandmarks, startIsCertain } from './watch-start';
 import type { WatchAnswer } from './watch-response';
-import { watchAt } from './watch-stay';
+import { isSurePromise, watchAt } from './watch-stay';
 
 export interface WatchRange {
   readonly key: Uint8Array;
@@ -159,7 +160,7 @@ export class WatchSession implements Disposable {
         failure?.code === 'REQUEST_TOO_LARGE' || (failure?.code === 'ANSWER_TOO_LARGE' && this.#inParts);
       if (failure?.code === 'ANSWER_TOO_LARGE') this.#inParts = true;
       if (!failure) {
-        // After a gap, or in another history.
+        // After a gap, at a possible one, or in another history.
         await pause(backoff.next(), signal);
         continue;
       }
@@ -299,7 +300,7 @@ export class WatchSession implements Disposable {
       void this.#open(link, start, revision);
     }
     if (events) yield* this.#handOut(assembler.take(response), link.endpoint);
-    else if (!created) {
+    else if (!created && isSurePromise(response, link)) {
       const before = assembler.next;
       assembler.progress(revision);
       if (assembler.next > before) this.#client.lineage.reached(assembler.next - 1n);

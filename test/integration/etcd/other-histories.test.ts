@@ -4,7 +4,7 @@ import { isFailure } from '../../../src-main/base/failure';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
-import { losesDeletions } from '../../../src-main/etcd/watch/watch-start';
+import { losesDeletions } from '../../../src-main/etcd/watch/known-bugs';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import * as edits from '../../../src-main/keys/edits';
 import { Keyspace } from '../../../src-main/keys/keyspace';

@@ -1,10 +1,12 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
+import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
 import { Event_EventType } from '../../../src-main/etcd/gen/mvcc_pb';
 import { compact, deleteRange, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
+import { promisesEarly } from '../../../src-main/etcd/watch/known-bugs';
 import { type WatchGap, type WatchRange, WatchSession } from '../../../src-main/etcd/watch/watch';
 import type { WentBack } from '../../../src-main/etcd/links/lineage';
 import type { TestCluster } from '../../support/etcd/etcd';
@@ -56,7 +58,7 @@ function watchOf(client: EtcdClient, range: WatchRange) {
 
 const prefix = { key: bytes('/w/'), rangeEnd: bytes('/w0') };
 
-describe.each(etcdFolders())('a watch of etcd $version', ({ folder }) => {
+describe.each(etcdFolders())('a watch of etcd $version', ({ folder, version }) => {
   let cluster: TestCluster;
   beforeAll(async () => {
     cluster = await startCluster({ folder, size: 1 });
@@ -147,7 +149,7 @@ describe.each(etcdFolders())('a watch of etcd $version', ({ folder }) => {
     expect(watch.gaps).toEqual([{ compactRevision: last, lostFrom: lost, lostTo: last - 1n }]);
   });
 
-  it('does not take a compaction for a loss when nothing of its range was in it', async () => {
+  it('does not take a compaction for a loss when etcd has proven that nothing of its range was in it', async () => {
     const direct = clientOf(cluster.endpoints);
     const proxy = await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0);
     store.defer(() => proxy.dispose());
@@ -157,13 +159,61 @@ describe.each(etcdFolders())('a watch of etcd $version', ({ folder }) => {
     for (let index = 0; index < 5; index++) {
       last = (await put(direct, { key: bytes('/busy'), value: bytes('x') })).header?.revision ?? 0n;
     }
-    await until('it knows that it has missed nothing', () => (watch.session.revision ?? 0n) >= last);
+    const isProven = !promisesEarly(version);
+    if (isProven)
+      await until('it knows that it has missed nothing', () => (watch.session.revision ?? 0n) >= last);
     proxy.cut();
     await compact(direct, { revision: last });
     await put(direct, { key: bytes('/quiet'), value: bytes('1') });
     proxy.heal();
     await until('it is there', () => watch.events.length === 1);
-    expect(watch.gaps).toEqual([]);
+    expect(watch.gaps).toHaveLength(isProven ? 0 : 1);
+  });
+
+  it('tells what a compaction took while its member could not send', async () => {
+    const direct = clientOf(cluster.endpoints);
+    const proxy = store.add(await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0));
+    const key = bytes('/starved');
+    const watch = watchOf(clientOf([proxy.url]), { key });
+    await watch.opened();
+    proxy.slow({ delayMs: 0, bytesPerSecond: 100_000 });
+    const written: bigint[] = [];
+    for (let count = 0; count < 200; count++)
+      written.push((await put(direct, { key, value: new Uint8Array(100_000) })).header?.revision ?? 0n);
+    await compact(direct, { revision: written.at(-1) ?? 0n });
+    // etcd's queue gets room for one response, and is full again when it wants to report the compaction.
+    const arrived = watch.events.length;
+    await until('two more have arrived', () => watch.events.length >= arrived + 2);
+    proxy.slow({ delayMs: 0, bytesPerSecond: 100_000_000 });
+    await until('the last event is there', () => watch.revisions().at(-1) === written.at(-1));
+    const isTold = (revision: bigint) =>
+      watch.revisions().includes(revision) ||
+      watch.gaps.some(({ lostFrom, lostTo }) => lostFrom <= revision && revision <= lostTo);
+    expect(written.filter((revision) => !isTold(revision))).toEqual([]);
+  });
+
+  it('loses no event when it falls behind on a narrow link', async () => {
+    const direct = clientOf(cluster.endpoints);
+    const proxy = store.add(await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0));
+    const client = clientOf([proxy.url]);
+    const watch = watchOf(client, { key: bytes('/behind') });
+    await watch.opened();
+    proxy.slow({ delayMs: 0, bytesPerSecond: 250_000 });
+    const written: bigint[] = [];
+    async function write(size: number): Promise<void> {
+      const { header } = await put(direct, { key: bytes('/behind'), value: new Uint8Array(size) });
+      written.push(header?.revision ?? 0n);
+    }
+    for (let count = 0; count < 8; count++) await write(200_000);
+    // Each new revision makes the watch ask for its progress.
+    while (watch.events.length < 8) {
+      await write(1);
+      client.lineage.reached(written.at(-1) ?? 0n);
+      await pause(250);
+    }
+    await write(1);
+    await until('the last event is there', () => watch.revisions().at(-1) === written.at(-1));
+    expect(watch.revisions()).toEqual(written);
   });
 });
 

@@ -1,0 +1,30 @@
+/**
+ * Whether etcd `version` loses a deletion that was made at the revision of a compaction, when a watch starts at that
+ * revision (etcd 18089, 19179). Mended in 3.4.36, 3.5.18 and 3.6.0.
+ */
+export function losesDeletions(version: string): boolean {
+  return isBefore(version, 36, 18);
+}
+
+/**
+ * Whether etcd `version` answers a progress request at once, ahead of any number of events that it has not sent yet
+ * (etcd 15220). Mended in 3.4.25, 3.5.8 and 3.6.0.
+ */
+export function promisesEarly(version: string): boolean {
+  return isBefore(version, 25, 8);
+}
+
+/**
+ * Whether etcd `version` skips compacted events without a word when the queue of a watch is full (etcd 17529). Mended in 3.4.31,
+ * 3.5.13 and 3.6.0.
+ */
+export function hidesCompactions(version: string): boolean {
+  return isBefore(version, 31, 13);
+}
+
+/** Whether a version is older than these patches of 3.4 and 3.5. An empty one is not, because only newer servers hide theirs. */
+function isBefore(version: string, of34: number, of35: number): boolean {
+  const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => parseInt(part, 10));
+  if (major !== 3) return major < 3;
+  return minor < 4 || (minor === 4 && patch < of34) || (minor === 5 && patch < of35);
+}
