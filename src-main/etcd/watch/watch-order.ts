@@ -11,7 +11,6 @@ import type { WatchAnswer } from './watch-response';
 export class WatchOrder {
   readonly #lineage: Lineage;
   #last = 1n;
-  #lastWhole = 1n;
   #reached = 0n;
   #isCreated = false;
 
@@ -19,13 +18,8 @@ export class WatchOrder {
     this.#lineage = lineage;
   }
 
-  /** Whether the next response has events of a revision that has not arrived whole yet. */
-  advances({ events }: WatchAnswer): boolean {
-    return (events?.last ?? 0n) > this.#lastWhole;
-  }
-
   /** Whether the next response can be true. */
-  allows({ revision, events, fragment, created, canceled, compactRevision }: WatchAnswer): boolean {
+  allows({ revision, events, created, canceled, compactRevision }: WatchAnswer): boolean {
     const { newest } = this.#lineage;
     if (created && !canceled && this.#isCreated) return false;
     this.#isCreated ||= created;
@@ -36,7 +30,6 @@ export class WatchOrder {
     const { first, last, isOrdered } = events;
     if (!isOrdered || first < this.#last || last > revision) return false;
     this.#last = last;
-    if (!fragment) this.#lastWhole = last;
     return true;
   }
 }

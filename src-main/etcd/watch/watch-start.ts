@@ -1,5 +1,5 @@
 import { bytesEqual } from '@shared/bytes';
-import { type Failure, isFailure } from '../../base/failure';
+import type { Failure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
@@ -7,7 +7,6 @@ import type { EndpointLink } from '../links/endpoint-link';
 import { verdictOf } from '../verdict';
 import { fromOwnStore, range } from '../calls/kv';
 import { kvCalls } from '../calls/kv-answers';
-import { losesDeletions } from './known-bugs';
 
 /** The start of a watch at a member. */
 export interface WatchStart {
@@ -16,7 +15,6 @@ export interface WatchStart {
   readonly start: bigint;
   /** The revision of the member when it took the watch. */
   readonly reached: bigint;
-  readonly link: EndpointLink;
   readonly signal: AbortSignal;
 }
 
@@ -24,18 +22,30 @@ export interface WatchStart {
 const CATCH_UP_MS = 500;
 
 /**
- * Whether nothing can be missing at the start of a watch; false when deletions at that very revision may be. When the
- * member is behind what was already seen, it may have another history: a read is then made, and its answer tells the
- * client's lineage. Costs nothing in most cases, else one to three reads of one key. Fails as `range` does.
+ * When the member is behind what was already seen, it may have another history. A read is then made, and its answer tells the
+ * client's lineage. Fails as `range` does.
  */
-export async function startIsCertain(client: EtcdClient, watch: WatchStart): Promise<boolean> {
-  const { start, reached, link, signal } = watch;
-  if (start > reached + 1n) await isCompacted(client, watch, 0n);
-  if (start > reached || !losesDeletions(link.version)) return true;
-  await pause(CATCH_UP_MS, signal);
-  if (!(await isCompacted(client, watch, start - 1n))) return true;
-  // A compaction above the start has ended the watch.
-  return isCompacted(client, watch, start);
+export async function checkAhead(
+  client: EtcdClient,
+  { key, start, reached, signal }: WatchStart,
+): Promise<void> {
+  if (start > reached + 1n) await range(client, { key, keysOnly: true }, { signal });
+}
+
+/**
+ * Whether a member that `losesDeletions` is known to have kept those of the watch's start. It has, if the revision before is not compacted
+ * once it has caught up. `caughtUp` ends the wait for that. Reads one key. Never fails.
+ */
+export async function startIsCertain(
+  client: EtcdClient,
+  { key, start, signal }: WatchStart,
+  caughtUp: AbortSignal,
+): Promise<boolean> {
+  await pause(CATCH_UP_MS, caughtUp);
+  return range(client, { key, revision: start - 1n, keysOnly: true }, { signal }).then(
+    () => true,
+    () => false,
+  );
 }
 
 /** A member reads one key from its own store within this time, or longer on a slow link. Milliseconds. */
@@ -81,37 +91,4 @@ export async function checkHistory(client: EtcdClient, signal: AbortSignal): Pro
     if (failure) throw failure;
   };
   await client.readAtOne('Range', check, signal);
-}
-
-/** Whether the member is known to still have `revision`, or has not reached it. Reads one key, which needs no leader. Never fails. */
-export function stillHas(
-  link: EndpointLink,
-  key: Uint8Array,
-  revision: bigint,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const options = { signal, deadlineMs: link.patience.answerMs(LANDMARK_MS), stretches: true };
-  return link.channel
-    .unary(kvCalls.range, { key, revision, keysOnly: true, ...fromOwnStore() }, options)
-    .then(
-      () => true,
-      (error: unknown) => isFailure(error) && error.code === 'REVISION_FUTURE',
-    );
-}
-
-/** Whether the key cannot be read at a revision any more; 0 for the present. */
-async function isCompacted(
-  client: EtcdClient,
-  { key, signal }: WatchStart,
-  revision: bigint,
-): Promise<boolean> {
-  try {
-    await range(client, { key, revision, keysOnly: true }, { signal });
-    return false;
-  } catch (error) {
-    const failure = asFailure(error);
-    if (failure.code === 'REVISION_COMPACTED') return true;
-    if (failure.code === 'REVISION_FUTURE') return false;
-    throw failure;
-  }
 }

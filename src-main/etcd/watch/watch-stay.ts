@@ -13,24 +13,19 @@ import type { EndpointLink } from '../links/endpoint-link';
 import type { Lineage } from '../links/lineage';
 import type { EtcdStream } from '../links/stream';
 import { subjectOf } from '../subject';
-import { hidesCompactions, promisesEarly } from './known-bugs';
+import { promisesEarly } from './known-bugs';
 import { Lag } from './lag';
 import { Silence, type Stalls } from './silence';
+import { SkipGuard } from './skip-guard';
 import { UnfinishedRevision } from './unfinished-revision';
 import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
-import { stillHas } from './watch-start';
 
 /**
  * How many responses without new events are read at once, and the pause before each further one, in milliseconds. etcd sends few of
  * them, but an endless flood would take a whole core.
  */
 const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
-/**
- * A member that `hidesCompactions` skips events only behind a full queue of 128 responses. So after each run of this many, a read
- * proves that the next revision is not compacted. If it is, the watch starts again, and etcd then reports the compaction.
- */
-const SAFE_RUN = 100;
 
 export interface Stay {
   readonly link: EndpointLink;
@@ -39,7 +34,7 @@ export interface Stay {
   readonly request: MessageInitShape<typeof WatchCreateRequestSchema>;
   /** Changes whenever any call learns how an endpoint is; those findings count here, too. */
   readonly health: Live<unknown>;
-  /** Takes each response of the member, one after another; true ends the stay. The work may rest where it yields, and yields `long` after a costly step. */
+  /** Takes each response of the member, one after another; true ends the stay. The work may rest where it yields, yields `long` after a costly step, and a promise to wait for it. */
   readonly take: (response: WatchAnswer) => Generator<unknown, boolean>;
   /** What the cluster is known to have reached. */
   readonly lineage: Lineage;
@@ -77,8 +72,7 @@ export async function watchAt({
   const order = new WatchOrder(stay.lineage);
   const unfinished = store.add(new UnfinishedRevision(stay.lineage));
   const idle = new Allowance(IDLE_AT_ONCE, IDLE_EVERY_MS);
-  let restMs = 0;
-  let unproven = 0;
+  const guard = new SkipGuard(link, request.key ?? new Uint8Array(0));
   try {
     function* taken(bytes: Uint8Array): Generator<unknown, void> {
       if (silence.endIfSlept()) return;
@@ -88,46 +82,30 @@ export async function watchAt({
         return;
       }
       const response = yield* read(bytes);
-      if (!(response instanceof Damaged || response.isRequested)) unproven++;
-      restMs = response instanceof Damaged || order.advances(response) ? 0 : idle.spend();
+      const next = covered() + 1n;
+      const isIdle = !(response instanceof Damaged) && (response.events?.last ?? -1n) < next;
       if (response instanceof Damaged) stream.fail(response);
       else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response))
         giveUp(unreadable(link));
       else if (!unfinished.hasRoom(response)) giveUp(tooLarge(link));
       else if (isRefusal(response, request.startRevision ?? 0n)) stream.fail(refusal(response));
+      // A new stream gets to hear of the compaction.
+      else if (guard.doubts(response, next) && !(yield guard.prove(next, signal))) giveUp(null);
       else if (yield* take(response)) end(null);
       else if (response.events) lag.heardEvents(response.events.first);
       else lag.heard(response.created ? 0n : response.revision, isSurePromise(response, link));
       unfinished.taken();
       silence.heard();
+      const restMs = isIdle ? idle.spend() : 0;
+      if (restMs > 0) yield pause(restMs, signal);
     }
     function giveUp(failure: Failure | null): void {
       void stream.dispose();
       end(failure);
     }
-    async function prove(): Promise<void> {
-      unproven = 0;
-      if (!(await stillHas(link, request.key ?? new Uint8Array(0), covered() + 1n, signal))) giveUp(null);
-    }
-    /** What the next response waits for. */
-    function rest(): Promise<void> | undefined {
-      if (unproven >= SAFE_RUN && hidesCompactions(link.version)) return prove();
-      return restMs > 0 ? pause(restMs, signal) : undefined;
-    }
     const stream: EtcdStream<typeof WatchRequestSchema> = await link.channel.stream(
       watchCall,
-      {
-        message: ({ value }) => {
-          const work = taken(value);
-          const step = () => {
-            if (signal.aborted) return false;
-            const next = work.next();
-            return next.value === 'long' ? 'long' : next.done !== true;
-          };
-          return atOnceOrInSlices(undefined, step)?.then(rest) ?? rest();
-        },
-        ended: end,
-      },
+      { message: ({ value }) => run(taken(value), signal), ended: end },
       { signal, isLasting: true, subject: subjectOf(create(WatchCreateRequestSchema, request)) },
     );
     store.add(stream);
@@ -151,6 +129,23 @@ export async function watchAt({
   } finally {
     await store.dispose();
   }
+}
+
+/** Does the work at once or in slices. Where it yields a promise, it waits for the result. Returns nothing when it is done at once. */
+function run(
+  work: Generator<unknown, void>,
+  signal: AbortSignal,
+  result?: unknown,
+): Promise<void> | undefined {
+  let awaited: Promise<unknown> | null = null;
+  const step = () => {
+    if (signal.aborted) return false;
+    const { value, done } = work.next(result);
+    if (value instanceof Promise) awaited = value;
+    return value === 'long' ? 'long' : !awaited && done !== true;
+  };
+  const goOn = () => awaited?.then((value) => run(work, signal, value));
+  return atOnceOrInSlices(undefined, step)?.then(goOn) ?? goOn();
 }
 
 /** As `readResponse`, but returns what is wrong with the response. */

@@ -3,7 +3,7 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied } from '@shared/contract/base/refusals';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
 import { rest, type Waker } from '../../base/pace/rest';
-import { causeText, type Failure } from '../../base/failure';
+import { causeText, errorText, type Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
 import { LiveValue, pause } from '../../base/live';
@@ -19,7 +19,7 @@ import { range } from '../calls/kv';
 import { losesDeletions } from './known-bugs';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
-import { checkLandmarks, startIsCertain } from './watch-start';
+import { checkAhead, checkLandmarks, startIsCertain } from './watch-start';
 import type { WatchAnswer } from './watch-response';
 import { isSurePromise, watchAt } from './watch-stay';
 
@@ -51,7 +51,7 @@ export interface WatchListener {
   /** Some events were lost; the next ones follow the gap. */
   gap(gap: WatchGap): void;
   /**
-   * Deletions made at that revision may be lost: it is the one of a compaction, and the member's etcd can lose them (see
+   * Deletions made at that revision may be lost: it is, or may have been, the one of a compaction, and the member's etcd can lose them (see
    * `startIsCertain`). What else changed at it is delivered.
    */
   uncertain(revision: bigint): void;
@@ -105,6 +105,8 @@ export class WatchSession implements Disposable {
   #unwantedFrom: Uint8Array | undefined;
   /** A watch can be behind before it counts as open. */
   #behind: bigint | null = null;
+  /** The check of the stay's start, while it runs. */
+  #opening: { readonly caughtUp: AbortController; readonly done: Promise<void> } | null = null;
 
   constructor(client: EtcdClient, range: WatchRange, listener: WatchListener, log: Log) {
     this.#client = client;
@@ -209,7 +211,7 @@ export class WatchSession implements Disposable {
       }
       if (this.#ended.signal.aborted) return { link, failure: null };
       this.#staying = new AbortController();
-      this.#behind = null;
+      this.#behind = this.#opening = null;
       const { signal } = this.#staying;
       const { key, rangeEnd = new Uint8Array(0), prevKv = false, filters = [] } = this.#range;
       const own = isProxy && this.#mayOwnRange ? ownEnd(key, rangeEnd) : { rangeEnd };
@@ -244,7 +246,7 @@ export class WatchSession implements Disposable {
     } catch (error) {
       return { link, failure: asFailure(error) };
     } finally {
-      // A check of this stay's start may still run. It may say what is uncertain, but not that the watch is open.
+      // A check of this stay's start may still run. Its result no longer counts.
       this.#staying = new AbortController();
     }
   }
@@ -257,34 +259,35 @@ export class WatchSession implements Disposable {
     else if (state.kind === 'connecting' && behind !== null) this.#state.value = { ...state };
   }
 
-  /** A member took the watch. What may be missing at its start is told before the watch counts as open. */
-  async #open(link: EndpointLink, start: bigint, reached: bigint): Promise<void> {
+  /** A member took the watch. What may be missing at its start is told before the watch counts as open, and before any event. */
+  #open(link: EndpointLink, start: bigint, reached: bigint): void {
     const { signal } = this.#staying;
+    const isStaying = () => this.#staying.signal === signal && !signal.aborted;
     const open = () => {
-      if (this.#staying.signal !== signal || signal.aborted) return;
-      this.#state.value = { kind: 'open', endpoint: link.endpoint, behind: this.#behind };
+      if (isStaying()) this.#state.value = { kind: 'open', endpoint: link.endpoint, behind: this.#behind };
     };
-    const isSlow = start > 0n && start <= reached && losesDeletions(link.version);
-    if (!isSlow) open();
-    if (start === 0n) return;
-    try {
-      const isCertain = await startIsCertain(this.#client, {
-        key: this.#range.key,
-        start,
-        reached,
-        link,
-        signal,
-      });
-      if (!isCertain && !signal.aborted && !this.#ended.signal.aborted) this.#listener.uncertain(start);
-    } catch (error) {
-      const failure = asFailure(error);
-      if (!signal.aborted) this.#log.info('the start of a watch could not be verified', { ...failure.value });
+    const watch = { key: this.#range.key, start, reached, signal };
+    checkAhead(this.#client, watch).catch((error: unknown) => {
+      if (!signal.aborted)
+        this.#log.info('the start of a watch could not be verified', { error: errorText(error) });
+    });
+    if (start <= 1n || start > reached || !losesDeletions(link.version)) {
+      open();
+      return;
     }
-    if (isSlow) open();
+    const caughtUp = new AbortController();
+    const done = startIsCertain(this.#client, watch, caughtUp.signal).then((isCertain) => {
+      // A stay that has ended has taken nothing, so the next one checks the same start.
+      if (!isStaying()) return;
+      this.#opening = null;
+      if (!isCertain) this.#listener.uncertain(start);
+      open();
+    });
+    this.#opening = { caughtUp, done };
   }
 
   /** True when the member sends nothing more, because the next revisions were compacted. */
-  *#take(response: WatchAnswer, link: EndpointLink, start: bigint): Generator<'long' | undefined, boolean> {
+  *#take(response: WatchAnswer, link: EndpointLink, start: bigint): Generator<unknown, boolean> {
     const { created, canceled, compactRevision, events, revision } = response;
     const assembler = this.#assembler;
     if (canceled) {
@@ -297,7 +300,11 @@ export class WatchSession implements Disposable {
       this.#leftAt = null;
       if (assembler.next === 0n) this.#client.lineage.reached(revision);
       assembler.created(revision);
-      void this.#open(link, start, revision);
+      this.#open(link, start, revision);
+    }
+    if (this.#opening && (events || !created)) {
+      if (events) this.#opening.caughtUp.abort();
+      yield this.#opening.done;
     }
     if (events) yield* this.#handOut(assembler.take(response), link.endpoint);
     else if (!created && isSurePromise(response, link)) {

@@ -210,18 +210,21 @@ describe('a server that lies', () => {
   };
 
   it.each([
-    ['without events', []],
-    ['that repeat one event', [{ kv: { key: Uint8Array.of(97), modRevision: 2n } }]],
-  ])('with a flood of watch responses %s is read slowly', async (_, events) => {
-    const header = { revision: 5n, clusterId: 1n, memberId: 1n };
+    ['without events', () => []],
+    ['that repeat one event', () => [2n]],
+    ['with events from before its start', (sent: bigint) => [2n + sent]],
+  ])('with a flood of watch responses %s is read slowly', async (_, revisionsOf) => {
+    const header = { revision: 20_000n, clusterId: 1n, memberId: 1n };
     const flood: Lie = (reply) => {
       reply.send(encoded(WatchResponseSchema, { header, created: true }));
-      const same = encoded(WatchResponseSchema, { header, events });
-      for (let sent = 0; sent < 10_000; sent++) reply.send(same);
+      for (let sent = 0n; sent < 10_000n; sent++) {
+        const events = revisionsOf(sent).map((modRevision) => ({ kv: { key: text('a'), modRevision } }));
+        reply.send(encoded(WatchResponseSchema, { header, events }));
+      }
     };
     const read = vi.spyOn(Lineage.prototype, 'accepts');
     ends.push(() => read.mockRestore());
-    watchOf((await connect([Watch.method.watch, flood])).client, 6n);
+    watchOf((await connect([Watch.method.watch, flood])).client, 20_001n);
     expect(await triesIn(1000, () => read.mock.calls.length)).toBeLessThan(500);
   });
 

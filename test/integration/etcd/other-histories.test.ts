@@ -5,6 +5,8 @@ import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
 import { losesDeletions } from '../../../src-main/etcd/watch/known-bugs';
+import { WatchSession } from '../../../src-main/etcd/watch/watch';
+import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import * as edits from '../../../src-main/keys/edits';
 import { Keyspace } from '../../../src-main/keys/keyspace';
@@ -372,6 +374,36 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     const empty = { ...over(''), modRevision: saved.kind === 'saved' ? saved.revision : '' };
     expect(await edits.remove(client, bytes('k'), empty)).toMatchObject({ kind: 'removed' });
   });
+
+  it.each(['compacted again', 'cut off again'])(
+    'a deletion at the revision of a compaction is delivered or doubted, although the watch is then %s',
+    async (then) => {
+      const { cluster, node } = await start({ folder, size: 1 });
+      const proxy = store.add(await TcpProxy.open(node.clientPort));
+      const direct = clientOf(cluster.endpoints);
+      await put(direct, { key: bytes('a') });
+      await deleteRange(direct, { key: bytes('a') });
+      await compact(direct, { revision: 3n, physical: true });
+      await put(direct, { key: bytes('b') });
+      const told: string[] = [];
+      let compacting: unknown;
+      const listener = {
+        events(events: readonly Event[]) {
+          told.push(...events.map(({ kv }) => `event ${kv?.modRevision ?? 0n}`));
+          if (then === 'cut off again') proxy.cut();
+          else compacting = compact(direct, { revision: 4n });
+        },
+        uncertain: (revision: bigint) => void told.push(`uncertain ${revision}`),
+        gap: () => undefined,
+        wentBack: () => undefined,
+      };
+      const all = { key: bytes('a'), rangeEnd: bytes('z'), startRevision: 3n };
+      store.add(new WatchSession(clientOf([proxy.url]), all, listener, silentLog));
+      await until('the put has come', () => told.includes('event 4'));
+      await compacting;
+      expect(told).toEqual([losesDeletions(version) ? 'uncertain 3' : 'event 3', 'event 4']);
+    },
+  );
 
   it('a deletion at the very revision of a compaction is not missed in silence', async () => {
     const { cluster, node } = await start({ folder, size: 1 });
