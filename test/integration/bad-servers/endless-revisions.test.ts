@@ -5,7 +5,9 @@ import { Mirror } from '../../../src-main/etcd/watch/mirror';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
+import { Lineage } from '../../../src-main/etcd/links/lineage';
+import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { triesIn } from '../../support/tries';
 import { until } from '../../support/until';
 
 const ends: (() => unknown)[] = [];
@@ -159,4 +161,30 @@ it('a mirror lists again instead of taking many megabytes of one revision at onc
     () => follower.listed.mock.calls.length > 1 || mirror.revision === 7n,
   );
   expect(follower.changed.mock.calls.length).toBe(0);
+});
+
+it.each([
+  ['without events', () => []],
+  ['that repeat one event', () => [2n]],
+  ['with events from before its start', (sent: bigint) => [2n + sent]],
+])('a flood of watch responses %s is read slowly', async (_, revisionsOf) => {
+  const header = { revision: 20_000n, clusterId: 1n, memberId: 1n };
+  const flood: Lie = (reply) => {
+    reply.send(encoded(WatchResponseSchema, { header, created: true }));
+    for (let sent = 0n; sent < 10_000n; sent++) {
+      const events = revisionsOf(sent).map((modRevision) => ({ kv: { key, modRevision } }));
+      reply.send(encoded(WatchResponseSchema, { header, events }));
+    }
+  };
+  const server = await LyingServer.start([[Watch.method.watch, flood]]);
+  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+  const read = vi.spyOn(Lineage.prototype, 'accepts');
+  const watch = new WatchSession(client, { key, startRevision: 20_001n }, listener, silentLog);
+  ends.push(
+    () => server.stop(),
+    () => client.dispose(),
+    () => read.mockRestore(),
+    () => watch.dispose(),
+  );
+  expect(await triesIn(1000, () => read.mock.calls.length)).toBeLessThan(500);
 });

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { type DescMethod, fromBinary } from '@bufbuild/protobuf';
 import type { AnswerReason } from '../../../src-shared/contract/base/reasons';
 import { silentLog } from '../../../src-main/base/log';
@@ -9,7 +9,6 @@ import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
 import { Watch, WatchRequestSchema, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { Lineage } from '../../../src-main/etcd/links/lineage';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
 import { WatchSession, type WatchGap } from '../../../src-main/etcd/watch/watch';
@@ -208,25 +207,6 @@ describe('a server that lies', () => {
     ends.push(() => watch.dispose());
     return watch;
   };
-
-  it.each([
-    ['without events', () => []],
-    ['that repeat one event', () => [2n]],
-    ['with events from before its start', (sent: bigint) => [2n + sent]],
-  ])('with a flood of watch responses %s is read slowly', async (_, revisionsOf) => {
-    const header = { revision: 20_000n, clusterId: 1n, memberId: 1n };
-    const flood: Lie = (reply) => {
-      reply.send(encoded(WatchResponseSchema, { header, created: true }));
-      for (let sent = 0n; sent < 10_000n; sent++) {
-        const events = revisionsOf(sent).map((modRevision) => ({ kv: { key: text('a'), modRevision } }));
-        reply.send(encoded(WatchResponseSchema, { header, events }));
-      }
-    };
-    const read = vi.spyOn(Lineage.prototype, 'accepts');
-    ends.push(() => read.mockRestore());
-    watchOf((await connect([Watch.method.watch, flood])).client, 20_001n);
-    expect(await triesIn(1000, () => read.mock.calls.length)).toBeLessThan(500);
-  });
 
   it('with a watch that brings nothing is not said to be live for long', async () => {
     const header = { revision: 100n, clusterId: 1n, memberId: 1n };
