@@ -21,6 +21,8 @@ export interface LagOptions {
   readonly ask: () => void;
   /** Makes a linearizable read: if the cluster has not reached what a member claims, the lineage learns so. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
+  /** Whether the watch is known to be behind already, and so must be told when it has caught up. */
+  readonly wasBehind?: boolean;
   /** The watch is behind what the cluster has reached, or no longer (null). */
   readonly tell: (behind: bigint | null) => void;
 }
@@ -37,6 +39,7 @@ export class Lag implements Disposable {
   #target = 0n;
   #hasAsked = false;
   #behind = false;
+  #wasBehind: boolean;
   #confirming = new AbortController();
   /** What the member says it has sent, which counts here even where it is not certain. */
   #promised = 0n;
@@ -44,6 +47,7 @@ export class Lag implements Disposable {
 
   constructor(options: LagOptions) {
     this.#options = options;
+    this.#wasBehind = options.wasBehind ?? false;
     this.#store.add(options.lineage.onMoved(() => this.#look()));
     this.#store.defer(() => this.#stop());
     this.#store.defer(() => this.#confirming.abort());
@@ -131,8 +135,8 @@ export class Lag implements Disposable {
   #arrived(): void {
     this.#stop();
     this.#target = 0n;
-    if (this.#behind) {
-      this.#behind = false;
+    if (this.#behind || this.#wasBehind) {
+      this.#behind = this.#wasBehind = false;
       this.#confirming.abort();
       this.#confirming = new AbortController();
       this.#options.tell(null);

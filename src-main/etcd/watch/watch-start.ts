@@ -1,5 +1,5 @@
 import { bytesEqual } from '@shared/bytes';
-import type { Failure } from '../../base/failure';
+import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
@@ -34,17 +34,17 @@ export async function checkAhead(
 
 /**
  * Whether a member that `losesDeletions` is known to have kept those of the watch's start. It has, if the revision before is not compacted
- * once it has caught up. `caughtUp` ends the wait for that. Reads one key. Never fails.
+ * once it has caught up. `caughtUp` ends the wait for that. Reads one key. Never fails; null when the read gets no answer.
  */
 export async function startIsCertain(
   client: EtcdClient,
   { key, start, signal }: WatchStart,
   caughtUp: AbortSignal,
-): Promise<boolean> {
+): Promise<boolean | null> {
   await pause(CATCH_UP_MS, caughtUp);
   return range(client, { key, revision: start - 1n, keysOnly: true }, { signal }).then(
     () => true,
-    () => false,
+    (error: unknown) => (isFailure(error) && !gotNoAnswer(error) ? false : null),
   );
 }
 
@@ -80,7 +80,11 @@ export async function checkLandmarks(
       lineage.lacks(asked, landmark, answer.header);
   });
   await Promise.all(checks);
-  return failures.find((failure) => ['unclear', 'elsewhere'].includes(verdictOf(failure))) ?? null;
+  return failures.find(gotNoAnswer) ?? null;
+}
+
+function gotNoAnswer(failure: Failure): boolean {
+  return ['unclear', 'elsewhere'].includes(verdictOf(failure));
 }
 
 /** As `checkLandmarks`, at any member. Call it before a listing, which replaces the landmarks. Fails as `range` does. */

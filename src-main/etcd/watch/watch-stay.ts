@@ -42,6 +42,8 @@ export interface Stay {
   readonly covered: () => bigint;
   /** Makes a linearizable read. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
+  /** Whether the watch was behind when its last stay ended. */
+  readonly wasBehind: boolean;
   /** The watch is behind that revision, or no longer (null). */
   readonly behind: (revision: bigint | null) => void;
   /** Shared by the stays of one watch. */
@@ -110,14 +112,16 @@ export async function watchAt({
     );
     store.add(stream);
     const ask = () => stream.send({ requestUnion: { case: 'progressRequest', value: {} } });
-    const { lineage, covered, confirm, stalls, isProxy } = stay;
+    const { lineage, covered, confirm, stalls, isProxy, wasBehind } = stay;
     const silence = store.add(new Silence({ link, isProxy, stalls, ask, confirm, end }));
     const tell = (behind: bigint | null) => {
       // etcd can take minutes to split a revision into parts.
       silence.expectEvents(behind !== null && !request.fragment);
       stay.behind(behind);
     };
-    const lag = store.add(new Lag({ lineage, patience: link.patience, covered, ask, confirm, tell }));
+    const lag = store.add(
+      new Lag({ lineage, patience: link.patience, covered, ask, confirm, wasBehind, tell }),
+    );
     stream.send({ requestUnion: { case: 'createRequest', value: request } });
     const failure = await ended;
     await stream.dispose();

@@ -103,7 +103,7 @@ export class WatchSession implements Disposable {
   /** False while a role refuses the wider range of `ownEnd`, but not the exact one. */
   #mayOwnRange = true;
   #unwantedFrom: Uint8Array | undefined;
-  /** A watch can be behind before it counts as open. */
+  /** A watch can be behind before it counts as open, and stays behind when it starts again. */
   #behind: bigint | null = null;
   /** The check of the stay's start, while it runs. */
   #opening: { readonly caughtUp: AbortController; readonly done: Promise<void> } | null = null;
@@ -162,7 +162,9 @@ export class WatchSession implements Disposable {
         failure?.code === 'REQUEST_TOO_LARGE' || (failure?.code === 'ANSWER_TOO_LARGE' && this.#inParts);
       if (failure?.code === 'ANSWER_TOO_LARGE') this.#inParts = true;
       if (!failure) {
-        // After a gap, at a possible one, or in another history.
+        // After a gap, at a possible one, or in another history. It still counts as open, but this may repeat.
+        const { newest } = this.#client.lineage;
+        if (newest > (this.revision ?? newest)) this.#tellBehind(newest);
         await pause(backoff.next(), signal);
         continue;
       }
@@ -211,7 +213,7 @@ export class WatchSession implements Disposable {
       }
       if (this.#ended.signal.aborted) return { link, failure: null };
       this.#staying = new AbortController();
-      this.#behind = this.#opening = null;
+      this.#opening = null;
       const { signal } = this.#staying;
       const { key, rangeEnd = new Uint8Array(0), prevKv = false, filters = [] } = this.#range;
       const own = isProxy && this.#mayOwnRange ? ownEnd(key, rangeEnd) : { rangeEnd };
@@ -237,6 +239,7 @@ export class WatchSession implements Disposable {
         lineage,
         covered: () => this.#assembler.next - 1n,
         confirm: (confirming) => range(this.#client, { key, keysOnly: true }, { signal: confirming }),
+        wasBehind: this.#behind !== null,
         behind: (revision) => this.#tellBehind(revision),
         signal,
       });
@@ -246,8 +249,8 @@ export class WatchSession implements Disposable {
     } catch (error) {
       return { link, failure: asFailure(error) };
     } finally {
-      // A check of this stay's start may still run. Its result no longer counts.
-      this.#staying = new AbortController();
+      // A check of this stay's start may still run.
+      this.#staying.abort();
     }
   }
 
@@ -261,10 +264,11 @@ export class WatchSession implements Disposable {
 
   /** A member took the watch. What may be missing at its start is told before the watch counts as open, and before any event. */
   #open(link: EndpointLink, start: bigint, reached: bigint): void {
-    const { signal } = this.#staying;
-    const isStaying = () => this.#staying.signal === signal && !signal.aborted;
+    const staying = this.#staying;
+    const { signal } = staying;
     const open = () => {
-      if (isStaying()) this.#state.value = { kind: 'open', endpoint: link.endpoint, behind: this.#behind };
+      if (!signal.aborted)
+        this.#state.value = { kind: 'open', endpoint: link.endpoint, behind: this.#behind };
     };
     const watch = { key: this.#range.key, start, reached, signal };
     checkAhead(this.#client, watch).catch((error: unknown) => {
@@ -277,8 +281,9 @@ export class WatchSession implements Disposable {
     }
     const caughtUp = new AbortController();
     const done = startIsCertain(this.#client, watch, caughtUp.signal).then((isCertain) => {
+      if (isCertain === null) staying.abort();
       // A stay that has ended has taken nothing, so the next one checks the same start.
-      if (!isStaying()) return;
+      if (signal.aborted) return;
       this.#opening = null;
       if (!isCertain) this.#listener.uncertain(start);
       open();

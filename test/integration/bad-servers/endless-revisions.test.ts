@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
+import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Mirror } from '../../../src-main/etcd/watch/mirror';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
@@ -187,4 +188,60 @@ it.each([
     () => watch.dispose(),
   );
   expect(await triesIn(1000, () => read.mock.calls.length)).toBeLessThan(500);
+});
+
+it('a watch that meets a compaction at each start is behind until it has caught up', async () => {
+  let [revision, isCompacting] = [10n, true];
+  const lie: Lie = (reply) => {
+    const header = { revision: (revision += 10n), clusterId: 1n, memberId: 1n };
+    reply.send(encoded(WatchResponseSchema, { header, created: true }));
+    client.lineage.reached(revision);
+    const end = isCompacting ? { canceled: true, compactRevision: revision - 5n } : {};
+    reply.send(encoded(WatchResponseSchema, { header, ...end }));
+  };
+  const server = await LyingServer.start([[Watch.method.watch, lie]]);
+  const client: EtcdClient = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+  const watch = new WatchSession(client, { key, startRevision: 6n }, listener, silentLog);
+  ends.push(
+    () => server.stop(),
+    () => client.dispose(),
+    () => watch.dispose(),
+  );
+  await until('it has started three times', () => revision >= 40n);
+  expect(watch.state.value.kind).toBe('open');
+  expect(watch.state.value).not.toHaveProperty('behind', null);
+  isCompacting = false;
+  await expect.poll(() => watch.state.value).toMatchObject({ kind: 'open', behind: null });
+});
+
+it('a check of an older member’s start that gets no answer is repeated, and claims no compaction', async () => {
+  const header = { revision: 9n, clusterId: 1n, memberId: 1n };
+  const { status } = Maintenance.method;
+  const server: LyingServer = await LyingServer.start([
+    [status, answering(encoded(status.output, { header, leader: 1n, version: '3.4.23' }))],
+    [
+      Watch.method.watch,
+      (reply) => {
+        reply.send(encoded(WatchResponseSchema, { header, created: true }));
+        reply.send(encoded(WatchResponseSchema, { header, events: [{ kv: { key, modRevision: 7n } }] }));
+      },
+    ],
+    [
+      KV.method.range,
+      (reply, request) => {
+        if (server.calls.get('Watch') === 1) reply.end({ code: 14, message: 'unavailable' });
+        else answering(encoded(KV.method.range.output, { header }))(reply, request);
+      },
+    ],
+  ]);
+  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
+  const uncertain = vi.fn();
+  const watch = new WatchSession(client, { key, startRevision: 6n }, { ...listener, uncertain }, silentLog);
+  ends.push(
+    () => server.stop(),
+    () => client.dispose(),
+    () => watch.dispose(),
+  );
+  await until('it is open', () => watch.state.value.kind === 'open');
+  expect(uncertain).not.toHaveBeenCalled();
 });
