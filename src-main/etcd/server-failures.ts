@@ -142,5 +142,10 @@ function answerReason(message: string): AnswerReason {
 
 /** Whether the server wants a new token: the old one expired, its server restarted, or users or roles changed. */
 export function isTokenRefused(message: string): boolean {
-  return /^(?:user name is empty|invalid auth token|revision of auth store is old)$/.test(message);
+  return message === 'user name is empty' || message === 'invalid auth token' || isTokenOutdated(message);
+}
+
+/** Whether users or roles have changed since the token was issued. Older servers, such as 3.4.16, use the second text. */
+export function isTokenOutdated(message: string): boolean {
+  return message === 'revision of auth store is old' || message === 'revision in header is old';
 }

@@ -1,6 +1,7 @@
 import { isUnusable } from '@shared/contract/base/refusals';
 import { type Failure, isFailure } from '../base/failure';
 import { wasNeverSent } from './failures';
+import { isTokenOutdated } from './server-failures';
 
 /**
  * What a failed call means for its client. `final`: the cluster itself refused, and so would any member.
@@ -42,7 +43,7 @@ function verdictIfSent(explained: Failure): Verdict {
   // An overloaded member refuses before it proposes anything.
   if (message.startsWith('too many requests')) return 'elsewhere';
   // Users or roles changed since the token was issued, so the member did nothing. The next attempt gets a new token.
-  if (message === 'revision of auth store is old') return 'elsewhere';
+  if (isTokenOutdated(message)) return 'elsewhere';
   // The member handed the proposal to Raft and then stopped waiting for it.
   return /^request timed out|^leader changed|^server stopped|^not leader/.test(message) ? 'unclear' : 'final';
 }

@@ -167,25 +167,31 @@ describe('a server that lies about a user', () => {
     expect(server.calls.get('Range')).toBeLessThan(20);
   });
 
-  it('with roles that change again after each sign-in is asked again, and does not blame the password', async () => {
-    const outdated = refusing('etcdserver: revision of auth store is old', 3);
-    let asked = 0;
-    const { client } = await connect(
-      [Auth.method.authenticate, token('a.1')],
-      [KV.method.range, outdated],
-      [
-        KV.method.put,
-        (...call) =>
-          (++asked <= 3 ? outdated : answering(encoded(KV.method.put.output, { header: { revision: 2n } })))(
-            ...call,
-          ),
-      ],
-    );
-    const key = Buffer.from('k');
-    await put(client, { key }, { deadlineMs: 30_000 });
-    expect(asked).toBe(4);
-    await expect(client.callAt(client.endpoints[0] ?? '', KV.method.range, { key })).rejects.toMatchObject({
-      value: { code: 'ETCD_ERROR', data: { message: 'revision of auth store is old' } },
-    });
-  });
+  it.each([
+    ['etcdserver', 'revision of auth store is old', 3],
+    ['auth', 'revision in header is old', 2],
+  ])(
+    'with roles that change after each sign-in is asked again, and does not blame the password: %s: %s',
+    async (from, message, code) => {
+      const outdated = refusing(`${from}: ${message}`, code);
+      let asked = 0;
+      const { client } = await connect(
+        [Auth.method.authenticate, token('a.1')],
+        [KV.method.range, outdated],
+        [
+          KV.method.put,
+          (...call) =>
+            (++asked <= 3
+              ? outdated
+              : answering(encoded(KV.method.put.output, { header: { revision: 2n } })))(...call),
+        ],
+      );
+      const key = Buffer.from('k');
+      await put(client, { key }, { deadlineMs: 30_000 });
+      expect(asked).toBe(4);
+      await expect(client.callAt(client.endpoints[0] ?? '', KV.method.range, { key })).rejects.toMatchObject({
+        value: { code: 'ETCD_ERROR', data: { message } },
+      });
+    },
+  );
 });
