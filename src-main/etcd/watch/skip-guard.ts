@@ -1,8 +1,8 @@
+import { hidesCompactions } from '@shared/etcd/known-bugs';
 import { isFailure } from '../../base/failure';
 import { fromOwnStore } from '../calls/kv';
 import { kvCalls } from '../calls/kv-answers';
 import type { EndpointLink } from '../links/endpoint-link';
-import { hidesCompactions } from './known-bugs';
 import type { WatchAnswer } from './watch-response';
 
 /** Fewer responses than the 128 that etcd queues for a watch. */

@@ -1,5 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
+import { promisesEarly } from '@shared/etcd/known-bugs';
 import { Allowance } from '../../base/allowance';
 import { Failure, isFailure } from '../../base/failure';
 import { DisposableStore } from '../../base/lifecycle';
@@ -13,7 +14,6 @@ import type { EndpointLink } from '../links/endpoint-link';
 import type { Lineage } from '../links/lineage';
 import type { EtcdStream } from '../links/stream';
 import { subjectOf } from '../subject';
-import { promisesEarly } from './known-bugs';
 import { Lag } from './lag';
 import { Silence, type Stalls } from './silence';
 import { SkipGuard } from './skip-guard';

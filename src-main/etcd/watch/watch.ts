@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied } from '@shared/contract/base/refusals';
+import { losesDeletions } from '@shared/etcd/known-bugs';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
 import { rest, type Waker } from '../../base/pace/rest';
 import { causeText, errorText, type Failure } from '../../base/failure';
@@ -16,7 +17,6 @@ import type { EndpointLink } from '../links/endpoint-link';
 import type { Landmark, WentBack } from '../links/lineage';
 import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
-import { losesDeletions } from './known-bugs';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
 import { checkAhead, checkLandmarks, startIsCertain } from './watch-start';

@@ -267,8 +267,8 @@ export default {
     next: 'Open Cluster, and follow the steps in the alarm’s banner.',
   },
   NO_SPACE: {
-    what: 'The database has reached its quota (NOSPACE), so etcd refuses writes.',
-    next: 'Compact old revisions, defragment each member, then disarm the alarm.',
+    what: 'The database has reached its quota (NOSPACE), so etcd refuses writes. It still applies the write that crosses the quota, so check whether yours took effect.',
+    next: 'Compact old revisions, defragment each member, then disarm the alarm. The Cluster area shows these steps.',
   },
   REVISION_COMPACTED: {
     what: 'Revision {revision} has been compacted: it is gone for good.',

@@ -18,6 +18,8 @@ export default {
     former: 'former member {member}',
     noSpaceText:
       'The cluster refuses writes, but allows reads and deletions while it has a leader. Free space in this order:',
+    noSpaceTextOfOld:
+      'The cluster refuses writes. Above its quota, etcd {version} also refuses Quorate’s guarded deletions, but “etcdctl del” works. Free space in this order:',
     hasRoom: 'The database has room again, but writes are still refused (alarm NOSPACE)',
     hasRoomText: '{space} Disarm the alarm to accept writes again.',
     compactStep: 'Discard the history of all keys. Their current values stay.',

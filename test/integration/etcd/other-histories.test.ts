@@ -1,10 +1,10 @@
 import { cpSync, rmSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
+import { losesDeletions } from '@shared/etcd/known-bugs';
 import { isFailure } from '../../../src-main/base/failure';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
-import { losesDeletions } from '../../../src-main/etcd/watch/known-bugs';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';

@@ -1,4 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { promisesEarly } from '@shared/etcd/known-bugs';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
@@ -6,7 +7,6 @@ import { EtcdClient } from '../../../src-main/etcd/links/client';
 import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
 import { Event_EventType } from '../../../src-main/etcd/gen/mvcc_pb';
 import { compact, deleteRange, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
-import { promisesEarly } from '../../../src-main/etcd/watch/known-bugs';
 import { SkipGuard } from '../../../src-main/etcd/watch/skip-guard';
 import { type WatchGap, type WatchRange, WatchSession } from '../../../src-main/etcd/watch/watch';
 import type { WentBack } from '../../../src-main/etcd/links/lineage';

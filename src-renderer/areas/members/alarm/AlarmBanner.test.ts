@@ -364,3 +364,13 @@ test('a step is open again when it can free more: all after a deletion, and a de
   await tell('9901');
   expect(done()).toEqual([]);
 });
+
+test.each([
+  ['3.4.16', 'etcd 3.4.16 also refuses Quorate’s guarded deletions'],
+  ['3.4.20', 'allows reads and deletions'],
+])('a full database of etcd %s tells how keys can be deleted', async (version, text) => {
+  const wrapper = show();
+  const status = sampleStatus(1, { version, errors: [raised('NOSPACE')] });
+  await wrapper.setProps({ state: sampleMembers([sampleRow(1, { status })]) });
+  expect(wrapper.text()).toContain(text);
+});

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { quotaOf } from '@shared/contract/local';
 import { type MembersState, NO_MEMBER, votersOf } from '@shared/contract/members';
+import { refusesDeletionsWhenFull } from '@shared/etcd/known-bugs';
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
 import { useConnection } from '../../../connection/current';
@@ -73,6 +74,10 @@ const corruptWords = computed(() => {
     title: t('members.alarm.corrupt', named),
     text: t(hasLeft.value ? 'members.alarm.corruptLeft' : 'members.alarm.corruptText'),
   };
+});
+const noSpaceText = computed(() => {
+  const version = members.value.map((each) => each.version).find(refusesDeletionsWhenFull);
+  return version ? t('members.alarm.noSpaceTextOfOld', { version }) : t('members.alarm.noSpaceText');
 });
 /** Bytes; null for a remote cluster before etcd 3.6. */
 const quota = computed(() => {
@@ -190,7 +195,7 @@ function disarm(): void {
       v-else-if="noSpace.length > 0"
       tone="danger"
       :title="t('members.alarm.noSpace', { members: namesOf(noSpace) }, noSpace.length)"
-      :text="t('members.alarm.noSpaceText')"
+      :text="noSpaceText"
     >
       <ol class="mt-1.5 flex flex-col gap-1.5">
         <AlarmStep :text="t('members.alarm.compactStep')" :detail="space" :is-taken="taken.has('compact')">

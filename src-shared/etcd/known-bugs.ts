@@ -22,6 +22,14 @@ export function hidesCompactions(version: string): boolean {
   return isBefore(version, 31, 13);
 }
 
+/**
+ * Whether etcd `version` refuses every transaction while its database is above the quota, even one that only deletes (etcd 13435).
+ * Mended in 3.4.20, 3.5.7 and 3.6.0.
+ */
+export function refusesDeletionsWhenFull(version: string): boolean {
+  return isBefore(version, 20, 7);
+}
+
 /** Whether a version is older than these patches of 3.4 and 3.5. An empty one is not, because only newer servers hide theirs. */
 function isBefore(version: string, of34: number, of35: number): boolean {
   const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => parseInt(part, 10));
