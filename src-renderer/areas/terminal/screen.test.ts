@@ -4,6 +4,8 @@ import { Screen } from './screen';
 
 const copied = vi.hoisted(() => vi.fn(() => Promise.resolve(true)));
 vi.mock('../../ui/clipboard', () => ({ copyText: copied }));
+// A terminal that is never drawn has no selection.
+vi.mock('./limits/words', () => ({ limitWords: vi.fn() }));
 type Follow = (event: unknown, uri: string) => void;
 const follow = vi.hoisted(() => vi.fn());
 const coloured = vi.hoisted(() => vi.fn(() => false));
