@@ -39,7 +39,7 @@ it('a watch that falls further behind is not live when it reaches an old revisio
   expect(tell).toHaveBeenLastCalledWith(null);
 });
 
-it('a promise that is not sure counts only while no events follow or surround it', () => {
+it('a promise that is not sure does not count right after events, and later events undo it', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const [lineage, ask, tell] = [new Lineage(), vi.fn(), vi.fn()];

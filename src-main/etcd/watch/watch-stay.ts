@@ -34,7 +34,7 @@ export interface Stay {
   readonly request: MessageInitShape<typeof WatchCreateRequestSchema>;
   /** Changes whenever any call learns how an endpoint is; those findings count here, too. */
   readonly health: Live<unknown>;
-  /** Takes each response of the member, one after another; true ends the stay. The work may rest where it yields, yields `long` after a costly step, and a promise to wait for it. */
+  /** Takes each response of the member, one after another; true ends the stay. The work may rest where it yields. It yields `long` after a costly step, or a promise to wait for. */
   readonly take: (response: WatchAnswer) => Generator<unknown, boolean>;
   /** What the cluster is known to have reached. */
   readonly lineage: Lineage;
@@ -91,7 +91,7 @@ export async function watchAt({
         giveUp(unreadable(link));
       else if (!unfinished.hasRoom(response)) giveUp(tooLarge(link));
       else if (isRefusal(response, request.startRevision ?? 0n)) stream.fail(refusal(response));
-      // A new stream gets to hear of the compaction.
+      // Only a new stream reports the compaction.
       else if (guard.doubts(response, next) && !(yield guard.prove(next, signal))) giveUp(null);
       else if (yield* take(response)) end(null);
       else if (response.events) lag.heardEvents(response.events.first);
