@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createServer, type TLSSocket } from 'node:tls';
+import nodeTls, { createServer, type TLSSocket } from 'node:tls';
 import { afterEach, expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
@@ -30,10 +30,11 @@ afterEach(async () => {
 async function renegotiating(
   greeting: Uint8Array,
   protocol = 'h2',
-): Promise<{ endpoint: string; ended: number[] }> {
+): Promise<{ endpoint: string; ended: number[]; ca: Buffer }> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-renegotiation-'));
   ends.push(() => rm(folder, { recursive: true }));
-  const files = new TestCa(folder).issue('server', { name: 'etcd' });
+  const issuer = new TestCa(folder);
+  const files = issuer.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
   const identity = { cert: await readFile(files.certificate), key: await readFile(files.key) };
   const ended: number[] = [];
   const serve = (socket: TLSSocket) => {
@@ -50,7 +51,8 @@ async function renegotiating(
   const server = createServer({ ...identity, maxVersion: 'TLSv1.2', ALPNProtocols: [protocol] }, serve);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   ends.push(() => server.close());
-  return { endpoint: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, ended };
+  const endpoint = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return { endpoint, ended, ca: await readFile(issuer.file) };
 }
 
 it.each([
@@ -67,9 +69,10 @@ it.each([
 });
 
 it('a download ends when its server repeats the TLS handshake', async () => {
-  const { endpoint, ended } = await renegotiating(new Uint8Array(), 'http/1.1');
-  vi.stubEnv('NODE_TLS_REJECT_UNAUTHORIZED', '0');
-  ends.push(() => vi.unstubAllEnvs());
+  const { endpoint, ended, ca } = await renegotiating(new Uint8Array(), 'http/1.1');
+  const trusting = nodeTls.createSecureContext({ ca });
+  const contexts = vi.spyOn(nodeTls, 'createSecureContext').mockReturnValue(trusting);
+  ends.push(() => contexts.mockRestore());
   await expect(
     get(new URL(endpoint), {}, AbortSignal.timeout(30_000), () => undefined),
   ).rejects.toMatchObject({
