@@ -6,6 +6,27 @@ import { wording } from './en-story';
 
 const answer = (isAnswered: boolean) => (isAnswered ? 'answered' : 'not answered');
 
+/** Has sentences for what a drill's script or this machine can cause. The window explains all other failures. */
+function whyStopped(failure: FailureValue | null): string {
+  const seeWindow = 'Run it in the window to see the nodes’ logs.';
+  if (failure === null) return `an error in Quorate. ${seeWindow}`;
+  const { code, data } = failure;
+  if (code === 'DRILL_FILL_LIMIT')
+    return `it wrote ${data.mib} MiB, and the database is still not full. Use a smaller quota.`;
+  if (code === 'DRILL_NO_TARGET') return `no node is “${data.target}” at this step.`;
+  if (code === 'DRILL_NOT_READY') return `its cluster did not become healthy within a minute. ${seeWindow}`;
+  if (code === 'QUORUM_NEEDS_NODE' || code === 'NODE_NOT_JOINED')
+    return `the cluster has no quorum without ${data.node}. Start the other nodes in an earlier step.`;
+  if (code === 'MEMBERS_NOT_CONNECTED')
+    return 'etcd does not change its members while some are down. Start and heal them in an earlier step.';
+  if (code === 'NO_SPACE')
+    return 'the database is full. Compact, defragment and disarm it before the step that writes.';
+  if (code === 'DISK_FULL') return `the disk of ${data.path} is full. Free some space, or set TMPDIR.`;
+  if (code === 'DISK_FAULT_IMPOSSIBLE') return 'a failing disk needs Linux and its command prlimit.';
+  if (code === 'UNSUPPORTED_HERE') return 'this system cannot pause a process. Run it on Linux or macOS.';
+  return `${code} ${JSON.stringify(data)}. Run it in the window, which explains this.`;
+}
+
 /** What `npm run drill` says, and the reports of drills as files. */
 export const drill = {
   usage: (ids: readonly string[]) => `npm run drill -- NAME|FILE.yaml [options]
@@ -39,13 +60,7 @@ Built in: ${ids.join(', ')}`,
         'too-many-actions': `With its repeats, the drill has more than ${detail} actions. Lower a “repeat”.`,
       }[kind]
     }`,
-  failed: (failure: FailureValue | null) => {
-    if (failure?.code === 'DRILL_FILL_LIMIT')
-      return `The drill stopped: it wrote ${failure.data.mib} MiB, and the database is still not full. Use a smaller quota.`;
-    if (failure?.code === 'DRILL_NO_TARGET')
-      return `The drill stopped: no node is “${failure.data.target}” at this step.`;
-    return `The drill stopped: ${failure ? `${failure.code} ${JSON.stringify(failure.data)}` : 'an error in Quorate'}. Run it in the window to see the nodes’ logs.`;
-  },
+  failed: (failure: FailureValue | null) => `The drill stopped: ${whyStopped(failure)}`,
   summary: {
     held: 'Every promise held.',
     unexpected: 'The drill did not go as planned.',

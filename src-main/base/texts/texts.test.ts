@@ -18,3 +18,10 @@ it.each([
 ])('the host that ends says which clusters stop, %j, and which keep running, %j', (ending, staying, text) => {
   expect(en.commandLine.stopping({ ending, staying })).toBe(text);
 });
+
+it('a drill that stops says why in words, and what to do next', () => {
+  expect(en.drill.failed({ code: 'QUORUM_NEEDS_NODE', data: { node: 'n2', left: 1, needed: 2 } })).toBe(
+    'The drill stopped: the cluster has no quorum without n2. Start the other nodes in an earlier step.',
+  );
+  expect(en.drill.failed({ code: 'DISK_FULL', data: { path: '/tmp' } })).toContain('/tmp is full. Free');
+});
