@@ -51,12 +51,12 @@ export default {
     taken: 'Done',
     corrupt: 'The members disagree about the data (alarm CORRUPT, raised for {members})',
     corruptText:
-      'The cluster refuses requests, and no lease can end. If the leader’s data is wrong, etcd may name a healthy member, so compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
+      'The cluster refuses writes, reads may return wrong data, and no lease can end. If the leader’s data is wrong, etcd may name a healthy member, so compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
     corruptOneVoter:
-      'The cluster refuses requests. It has only one voting member, so there is no majority to compare with.',
+      'The cluster refuses writes. It has only one voting member, so there is no majority to compare with.',
     corruptUnnamed: 'The members disagree about the data (alarm CORRUPT)',
     corruptUnnamedText:
-      'The cluster refuses requests, and etcd does not say whose data is wrong. Compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
+      'The cluster refuses writes, and etcd does not say whose data is wrong. Compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
     hashes: {
       compare: 'Compare data',
       differs: 'The data of {others} differs from that of the majority ({majority}).',
@@ -82,11 +82,11 @@ export default {
     },
     corruptAlone: 'etcd reports that the data of {members} is damaged (alarm CORRUPT)',
     corruptAloneText:
-      'The cluster refuses requests, and no other member has a copy of its data. Keep its data folder, and restore a snapshot. Disarm the alarm only if you trust the data.',
+      'The cluster refuses writes, and no other member has a copy of its data. Keep its data folder, and restore a snapshot. Disarm the alarm only if you trust the data.',
     disarmTitle: 'Disarm the alarms of “{name}”?',
     disarmText: 'This does not repair anything. A member that has wrong data will serve it to clients again.',
     corruptLeft:
-      'That member is no longer in the cluster, but it may have been a healthy one, so check that the others agree. The cluster refuses requests until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
+      'That member is no longer in the cluster, but it may have been a healthy one, so check that the others agree. The cluster refuses writes until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
     named: '{member}: {alarm}',
     hiddenText:
       'Connect to this cluster as root to see which member raised the alarm, and the steps that end it.',

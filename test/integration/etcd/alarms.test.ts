@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import {
@@ -93,5 +94,8 @@ it.each(etcdFolders())(
     );
     expect(n2).toBe(n3);
     expect(n1).not.toBe(n2);
+    // The banner says that reads go on, and may be wrong.
+    const { kvs } = await client.callAt(damaged.clientUrl, KV.method.range, { key });
+    expect(Buffer.from(kvs[0]?.value ?? []).toString()).toBe('the wrong value');
   },
 );

@@ -85,7 +85,7 @@ export default {
     next: 'If it is still full, free space or raise the quota. Then disarm the alarm: etcdctl alarm disarm',
   },
   'alarm-corrupt': {
-    what: 'The members disagree about the data (alarm CORRUPT): the cluster refuses requests.',
+    what: 'The members disagree about the data (alarm CORRUPT): the cluster refuses writes, and reads may return wrong data.',
     next: 'Follow the steps in the alarm’s banner. The member that differs may be another one, or already gone.',
   },
   other: { what: 'etcd exited with an error.', next: 'The last lines of its log say why.' },
