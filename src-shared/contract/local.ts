@@ -322,6 +322,8 @@ const nodeDatabase = v.object({
   file: v.string(),
   /** The last Raft entry that it has saved; null when it does not say. */
   index: v.nullable(v.string()),
+  /** Bytes. etcd compares this with its quota, however much of it is free. */
+  size: v.number(),
   /** ISO 8601. */
   writtenAt: v.string(),
 });

@@ -31,7 +31,14 @@ async function ofNode(node: LocalNode): Promise<NodeDatabase[]> {
     const stats = await stat(file).catch(() => null);
     if (!stats?.isFile()) continue;
     const index = appliedIndexIn(file)?.toString() ?? null;
-    found.push({ node: node.name, folder, file, index, writtenAt: stats.mtime.toISOString() });
+    found.push({
+      node: node.name,
+      folder,
+      file,
+      index,
+      size: stats.size,
+      writtenAt: stats.mtime.toISOString(),
+    });
   }
   return found;
 }

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { cp, rename, rm } from 'node:fs/promises';
+import { cp, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
@@ -37,7 +37,8 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     expect(await clusters.databases(id)).toEqual([]);
     await clusters.stop(id);
     await rm(inNode('n1', 'data', 'member', 'wal'), { recursive: true });
-    expect(await clusters.databases(id)).toMatchObject([{ node: 'n1', folder: 'data' }]);
+    const { size } = await stat(inNode('n1', 'data', 'member', 'snap', 'db'));
+    expect(await clusters.databases(id)).toMatchObject([{ node: 'n1', folder: 'data', size }]);
     await restoreFirst();
     expect(await value()).toBe('old');
     await etcdctl('put', 'key', 'new');

@@ -1,4 +1,4 @@
-import { type ClusterTuning, defaultTuning } from '@shared/contract/local';
+import { type ClusterTuning, defaultTuning, type NodeDatabase } from '@shared/contract/local';
 import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
@@ -17,13 +17,16 @@ const tuning: ClusterTuning = {
 const cluster = { ...sampleCluster([]), tuning };
 const { setTuning } = fakeEngine.local;
 
-function open() {
+function open(databases: NodeDatabase[] = []) {
+  fakeEngine.local.databases.mockResolvedValue(databases);
   setTuning.mockReset().mockResolvedValue();
   const dialog = mount(EditTuning, {
     props: { open: true, cluster },
     global: { plugins: [createPinia()], stubs: { UiDialog: { template: '<div><slot /></div>' } } },
   });
-  return { dialog, submit: () => dialog.get('form').trigger('submit').then(flushPromises) };
+  const label = dialog.findAll('label').find((each) => each.text() === 'Database quota');
+  const quota = dialog.get(`[id="${label?.attributes('for') ?? ''}"]`);
+  return { dialog, quota, submit: () => dialog.get('form').trigger('submit').then(flushPromises) };
 }
 
 it('refused flags stay in the field, and saved ones close the dialog', async () => {
@@ -40,9 +43,7 @@ it('refused flags stay in the field, and saved ones close the dialog', async () 
 });
 
 it('the quota can be raised, and a bad one is not sent', async () => {
-  const { dialog, submit } = open();
-  const label = dialog.findAll('label').find((each) => each.text() === 'Database quota');
-  const quota = dialog.get(`[id="${label?.attributes('for') ?? ''}"]`);
+  const { quota, submit } = open();
   await quota.setValue('0');
   await submit();
   expect(quota.attributes('aria-invalid')).toBe('true');
@@ -61,4 +62,16 @@ it('says when it shows earlier input instead of the saved settings, and can go b
   await dialog.get('[role="status"] button').trigger('click');
   expect(dialog.get('textarea').element.value).toBe('--a=1');
   expect(dialog.text()).not.toContain('What you typed earlier');
+});
+
+it('warns of a quota that a node’s current database has already reached', async () => {
+  const database = { node: 'n2', file: '/db', index: null, writtenAt: '' };
+  const { dialog, quota } = open([
+    { ...database, folder: 'data', size: 5 * 2 ** 20 },
+    { ...database, folder: 'data-20270101', size: 50 * 2 ** 20 },
+  ]);
+  await flushPromises();
+  expect(dialog.text()).toMatch(/The database of n2 is already 5(\.0)?\sMiB, but the quota is 2\sMiB/);
+  await quota.setValue('6');
+  expect(dialog.text()).not.toContain('etcd will refuse writes');
 });

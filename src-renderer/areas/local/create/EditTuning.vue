@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import type { Cluster } from '@shared/contract/local';
-import { computed, ref, useId, watch } from 'vue';
+import { type Cluster, type NodeDatabase, quotaOf } from '@shared/contract/local';
+import { computed, ref, shallowRef, useId, watch } from 'vue';
 import { useAttempt } from '../../../actions/attempt';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -8,7 +8,9 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiKeptInput from '../../../ui/form/UiKeptInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
+import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
+import { formatQuota, formatUsed } from '../../../words/format';
 import { draftOf, type TuningDraft, tuningOf, tuningProblems, useTuningForms } from './form';
 import TuningFields from './TuningFields.vue';
 
@@ -39,6 +41,22 @@ const errors = computed(() => {
   return Object.fromEntries(problems.map(([field, { key, named }]) => [field, t(key, named)]));
 });
 
+const databases = shallowRef<readonly NodeDatabase[]>([]);
+watch(
+  open,
+  async (isOpen) => {
+    databases.value = isOpen ? await engine.local.databases({ cluster: cluster.id }).catch(() => []) : [];
+  },
+  { immediate: true },
+);
+const overQuota = computed(() => {
+  const tuning = tuningOf(draft.value);
+  if (!tuning) return null;
+  const quota = quotaOf(tuning);
+  const full = databases.value.find(({ folder, size }) => folder === 'data' && size >= quota);
+  return full ? { node: full.node, size: formatUsed(full.size, quota), quota: formatQuota(quota) } : null;
+});
+
 function finish(edited = name.value): void {
   forms.clear(edited);
   [error.value, tried.value, open.value] = [null, false, false];
@@ -62,6 +80,12 @@ async function save(): Promise<void> {
       <TuningFields :draft="draft" :errors="errors" @change="change" />
       <!-- After the fields, so that the focus does not start on Clear. -->
       <UiKeptInput v-if="isBack" class="order-first" @clear="clear" />
+      <UiBanner
+        v-if="overQuota"
+        tone="warn"
+        :title="t('local.tuning.overQuota')"
+        :text="t('local.tuning.overQuotaText', overQuota)"
+      />
       <p v-if="cluster.etcdBefore" class="text-xs text-ink-muted">
         {{ t('local.etcd.flagsBack', cluster.etcdBefore) }}
       </p>

@@ -53,7 +53,14 @@ export default {
     suggestion: '{name} copy',
   },
 
-  tuning: { title: 'Settings of {name}', text: 'All nodes get them at the next start.', submit: 'Save' },
+  tuning: {
+    title: 'Settings of {name}',
+    text: 'All nodes get them at the next start.',
+    submit: 'Save',
+    overQuota: 'With this quota, etcd will refuse writes',
+    overQuotaText:
+      'The database of {node} is already {size}, but the quota is {quota}. Choose a larger quota.',
+  },
   etcd: {
     title: 'Change the etcd of {name}',
     text: 'Its nodes use it from their next start; their data is kept. You can go back until they have run with it.',
