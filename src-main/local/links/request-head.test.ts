@@ -38,7 +38,16 @@ describe('the head of a request from one etcd to another', () => {
     expect(() => readHead(head('GET /members HTTP/1.1', ...lines))).toThrow('page');
   });
 
-  it('is refused when it does not end', () => {
-    expect(() => readHead(Buffer.alloc(70_000, 'a'))).toThrow('endless');
+  it.each([
+    ['does not end', Buffer.alloc(5000, 'a')],
+    ['is whole, but far longer than etcd’s', head('GET / HTTP/1.1', `a: ${'a'.repeat(5000)}`)],
+    ['has far more lines than etcd’s', head('GET / HTTP/1.1', ...Array.from({ length: 40 }, () => 'a:'))],
+  ])('is refused when it %s', (_, bytes) => {
+    expect(() => readHead(bytes)).toThrow('long');
+  });
+
+  it('may have a long body behind it', () => {
+    const bytes = Buffer.concat([head('POST /raft HTTP/1.1', 'Content-Length: 9000'), Buffer.alloc(9000)]);
+    expect(readHead(bytes)?.body).toBe(9000);
   });
 });
