@@ -32,7 +32,10 @@ it('a follower lags only by what the leader had committed before the follower an
   expect(tell.mock.calls).toEqual([500, 0].map((entries) => ['node b', { kind: 'lags', entries }]));
 });
 
-it('a role that is missing from the log is taken from the status, once, at the time when it was first seen', () => {
+it.each([
+  ['an older role', ['node a', 'node b']],
+  ['no role', []],
+])('when a log has %s, the status tells the role once, at the time when it was first seen', (_, logged) => {
   vi.useFakeTimers({ now: 1000 });
   onTestFinished(() => void vi.useRealTimers());
   const rows = ['a', 'b'].map((memberId) => answeredRow({ memberId, raftTerm: '8' }));
@@ -44,7 +47,7 @@ it('a role that is missing from the log is taken from the status, once, at the t
     isProxied: false,
   });
   const roles = new Map<string, Became>(
-    rows.map(({ name }) => [name, { kind: 'became', role: 'follower', term: '3' }]),
+    logged.map((name) => [name, { kind: 'became', role: 'follower', term: '3' }]),
   );
   const tell = vi.fn();
   followUnlogged(members, roles, tell);

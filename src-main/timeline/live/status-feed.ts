@@ -51,8 +51,8 @@ const LOGGED_MS = 3000;
 export type Became = Extract<Happening, { kind: 'became' }>;
 
 /**
- * Tells the roles that the nodes' status shows and their logs do not, as when the disk was full. `roles` has the last one that was
- * told of each node.
+ * Tells the roles that the nodes' status shows and their logs do not, as when the disk was full or a log was deleted. `roles` has
+ * the last one that was told of each node.
  */
 export function followUnlogged(
   members: Live<MembersState>,
@@ -63,7 +63,7 @@ export function followUnlogged(
   return members.onChange(() => {
     for (const row of members.value.rows) {
       const [what, last, known] = [shownBy(row).at(-1), roles.get(row.name), unlogged.get(row.name)];
-      if (what?.kind !== 'became' || !last || !isNewer(what, last)) unlogged.delete(row.name);
+      if (what?.kind !== 'became' || (last && !isNewer(what, last))) unlogged.delete(row.name);
       else if (!known || !isDeepStrictEqual(known.what, what))
         unlogged.set(row.name, { what, tick: performance.now() });
       else if (performance.now() - known.tick >= LOGGED_MS) {

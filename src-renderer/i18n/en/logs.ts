@@ -25,7 +25,8 @@ export default {
     noClusterText: 'Create a cluster to see what its nodes log, live.',
     create: 'New cluster…',
     nothing: 'No lines yet',
-    nothingText: 'A node logs from the moment it starts.',
+    nothingText:
+      'A node logs from the moment it starts. If you deleted its log file, restart the node to get a new one.',
     noMatch: 'No lines match',
     noMatchText: 'The filter may hide some.',
     clear: 'Clear filter',
