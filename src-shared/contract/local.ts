@@ -71,6 +71,8 @@ export const trouble = v.picklist([
   'already-bootstrapped',
   'removed-from-cluster',
   'version-mismatch',
+  /** etcd 3.6 and later refuse data with keys of the v2 API. */
+  'v2-keys',
   'downgrade-enabled',
   /** Another program has the port where the other nodes would reach it. */
   'peer-port-taken',

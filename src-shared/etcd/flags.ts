@@ -93,6 +93,11 @@ export function flagsFor(
   return { flags: changes.length > 0 ? joinGates(kept) : flags, changes };
 }
 
+/** Whether these flags switch on the v2 API, whose keys are neither in the database nor in a snapshot. */
+export function enablesV2(flags: readonly string[]): boolean {
+  return flags.some((flag) => /^--?enable-v2(=(1|t|true))?$/i.test(flag));
+}
+
 /** A flag for a version that may have dropped it. */
 function forNewer(text: string, version: string): string | null {
   const { name, value } = parts(text);

@@ -35,10 +35,10 @@ describe('the reason why a process ended', () => {
     expect(reasonOf([line]).trouble).toBe('other');
   });
 
-  it('is a version mismatch when etcd 3.6 finds v2 keys', () => {
+  it('is its v2 keys when etcd 3.6 refuses them', () => {
     const detail = 'detected disallowed v2 WAL for stage --v2-deprecation=write-only';
     expect(reasonOf([`{"level":"panic","msg":"${detail}"}`])).toEqual({
-      trouble: 'version-mismatch',
+      trouble: 'v2-keys',
       detail,
     });
   });

@@ -31,8 +31,9 @@ const SIGNS: readonly (readonly [Trouble, RegExp])[] = [
   ['downgrade-enabled', /not allowed to join when downgrade is enabled/],
   [
     'version-mismatch',
-    /invalid downgrade|incompatible with current running cluster|version "?[\d.]+"? is not supported|unmarshal should never fail|detected disallowed .{0,20}v2/,
+    /invalid downgrade|incompatible with current running cluster|version "?[\d.]+"? is not supported|unmarshal should never fail/,
   ],
+  ['v2-keys', /detected disallowed .{0,20}v2/],
   // A follower panics with the first, and a leader whose follower has more entries with the second.
   ['data-older', /tocommit\(\d+\) is out of range|^panic: need non-empty snapshot/],
   [

@@ -2,7 +2,7 @@
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { Cluster } from '@shared/contract/local';
-import { flagsFor } from '@shared/etcd/flags';
+import { enablesV2, flagsFor } from '@shared/etcd/flags';
 import { needsSnapshot, updateOf } from '@shared/etcd/versions';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
@@ -69,9 +69,7 @@ const isBack = computed(() => path.value === cluster.etcdBefore?.path);
 const flagChanges = computed(() =>
   isNew.value && !isBack.value ? flagsFor(cluster.tuning.extraFlags, version.value).changes : [],
 );
-const losesV2 = computed(() =>
-  flagChanges.value.some(({ from }) => /^--?enable-v2(=(1|t|true))?$/i.test(from)),
-);
+const losesV2 = computed(() => enablesV2(flagChanges.value.map(({ from }) => from)));
 
 async function confirm(): Promise<void> {
   if (!isNew.value || refusal.value) return;

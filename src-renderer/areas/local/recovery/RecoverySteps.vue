@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { type Cluster, isServing } from '@shared/contract/local';
+import { enablesV2 } from '@shared/etcd/flags';
 import { losingNodes } from '@shared/local/losing-data';
 import { computed } from 'vue';
 import { formatList } from '../../../i18n/list';
@@ -26,6 +27,7 @@ const progress = computed(() =>
 
 <template>
   <p class="text-warn">{{ lost }}</p>
+  <p v-if="enablesV2(cluster.tuning.extraFlags)" class="text-warn">{{ t('local.recovery.v2') }}</p>
   <slot />
   <ol class="flex list-decimal flex-col gap-1 pl-5">
     <li>{{ t('local.recovery.stops') }}</li>

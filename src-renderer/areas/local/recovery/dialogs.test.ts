@@ -1,4 +1,4 @@
-import type { Cluster } from '@shared/contract/local';
+import { type Cluster, defaultTuning } from '@shared/contract/local';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -219,6 +219,17 @@ it.each(['data-older', 'data-corrupt'] as const)('does not suggest a node that e
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
   expect(text).toContain('Recover from n2');
   expect(text.match(/had entries/g)).toHaveLength(2);
+});
+
+it.each([
+  ['--enable-v2=true', true],
+  ['--enable-v2=false', false],
+])('with %s, warns that a recovery leaves the v2 keys behind: %s', (flag, warns) => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([up, killed, killed], { tuning: { ...defaultTuning, extraFlags: [flag] } });
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text.includes('Only v3 keys go into the new cluster')).toBe(warns);
 });
 
 describe('when two running nodes hide how far they have come', () => {

@@ -64,6 +64,10 @@ export default {
     what: 'Its version of etcd does not fit the cluster or the data.',
     next: 'Stop the cluster, then choose the etcd that wrote its data in the cluster’s menu: “Change etcd…”.',
   },
+  'v2-keys': {
+    what: 'Its data has keys of the old v2 API, and etcd 3.6 and later do not start with them.',
+    next: 'Go back to etcd 3.5 in the cluster’s menu: “Change etcd…”. To update without the v2 keys, save a snapshot with 3.5 and restore it first: it has only the v3 keys.',
+  },
   'downgrade-enabled': {
     what: 'etcd 3.5 does not start while a downgrade to 3.4 is enabled.',
     next: 'Stop the cluster and start it with etcd 3.6 (“Change etcd…” in its menu). Then open a terminal and type: etcdctl downgrade cancel',
