@@ -4,6 +4,10 @@ import type { LinkRule } from './protocol';
 
 /** What is held back at most before the sender has to wait. A link of 1 Gbit/s holds as much in 60 ms. */
 const MOST_HELD = 8 * 2 ** 20;
+/** When all lanes together hold more than this, each may hold only a little: any local user can open hundreds. Bytes. */
+const MOST_HELD_BY_ALL = 8 * MOST_HELD;
+const A_LITTLE = 2 ** 16;
+let heldByAll = 0;
 /** A throttled piece is passed on bit by bit, this often: etcd closes a connection that is silent for 5 s. Milliseconds. */
 const TRICKLE_MS = 100;
 
@@ -29,7 +33,10 @@ export class Lane {
   constructor(from: Socket, to: Socket) {
     this.#from = from;
     this.#to = to;
-    to.once('close', () => clearTimeout(this.#timer));
+    to.once('close', () => {
+      clearTimeout(this.#timer);
+      this.#takeHeld();
+    });
   }
 
   /** Follows this rule from now on, also with what it has taken before. */
@@ -37,22 +44,21 @@ export class Lane {
     const next = rule !== null && isFree(rule) ? null : rule;
     if (isDeepStrictEqual(this.#rule, next)) return;
     this.#rule = next;
-    const held = this.#held.splice(0);
-    this.#heldBytes = 0;
     this.#free = 0;
-    for (const { bytes } of held) this.#hold(bytes);
+    for (const { bytes } of this.#takeHeld()) this.#hold(bytes);
     this.#release();
   }
 
   /** Takes a piece, which is sent after all before it. Its bytes may be overwritten by the next read. */
   send(bytes: Buffer): void {
+    if (this.#to.destroyed) return;
     if (this.#rule === null && this.#held.length === 0) {
       this.#to.write(bytes, this.#written);
       if (this.#isWriting) this.#from.pause();
       return;
     }
     this.#hold(Buffer.from(bytes));
-    if (this.#heldBytes > MOST_HELD) this.#from.pause();
+    if (this.#isFull) this.#from.pause();
     if (this.#held.length === 1) this.#release();
   }
 
@@ -67,6 +73,20 @@ export class Lane {
     return this.#to.writableLength > 0;
   }
 
+  get #isFull(): boolean {
+    return this.#heldBytes > (heldByAll > MOST_HELD_BY_ALL ? A_LITTLE : MOST_HELD);
+  }
+
+  #count(bytes: number): void {
+    this.#heldBytes += bytes;
+    heldByAll += bytes;
+  }
+
+  #takeHeld(): Held[] {
+    this.#count(-this.#heldBytes);
+    return this.#held.splice(0);
+  }
+
   readonly #written = (error?: Error | null): void => {
     if (!error) this.#release();
   };
@@ -78,7 +98,7 @@ export class Lane {
     const takes = bytesPerSecond ? (bytes.length / bytesPerSecond) * 1000 : 0;
     this.#free = Math.max(this.#free + takes, now + wait + takes);
     this.#held.push({ bytes, due: this.#free });
-    this.#heldBytes += bytes.length;
+    this.#count(bytes.length);
   }
 
   /** Sends what is due as far as the receiver takes it, and goes on when it takes more or when the next piece is due. */
@@ -88,12 +108,12 @@ export class Lane {
     let [next] = this.#held;
     for (; next && next.due <= now + 0.5 && !this.#isWriting; [next] = this.#held) {
       this.#held.shift();
-      this.#heldBytes -= next.bytes.length;
+      this.#count(-next.bytes.length);
       this.#to.write(next.bytes, this.#written);
     }
     if (next && !this.#isWriting) this.#trickle(next, now);
     if (this.#isWriting) return;
-    if (this.#heldBytes <= MOST_HELD) this.#from.resume();
+    if (!this.#isFull) this.#from.resume();
     if (next) this.#timer = setTimeout(() => this.#release(), Math.min(next.due - now, TRICKLE_MS));
     else if (this.#isEnding) this.#to.end();
   }
@@ -105,7 +125,7 @@ export class Lane {
     if (through < (perMs * TRICKLE_MS) / 2) return;
     this.#to.write(piece.bytes.subarray(0, through), this.#written);
     piece.bytes = piece.bytes.subarray(through);
-    this.#heldBytes -= through;
+    this.#count(-through);
   }
 }
 
