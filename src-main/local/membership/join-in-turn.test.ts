@@ -1,11 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
-import { startAll } from './join-in-turn';
+import { joinInTurn, startAll } from './join-in-turn';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function nodeOf(name: string, joins: 'voter' | null, lives = false) {
+function nodeOf(name: string, joins: 'voter' | 'learner' | null, lives = false) {
   return { name, lives, serves: !joins, record: { joins }, dataFolder: `/nowhere/${name}` };
 }
 const asNodes = (...nodes: readonly ReturnType<typeof nodeOf>[]) => nodes as unknown as LocalNode[];
@@ -40,3 +41,21 @@ it('nobody waits for a node to join once the only voter has ended', async () => 
   await vi.advanceTimersByTimeAsync(1000);
   expect(failed).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ code: 'NODE_NOT_JOINED' }));
 });
+
+it.each([
+  [null, ['n2', 'n3', 'n1']],
+  ['n2', ['n3']],
+])(
+  'a learner joins only after all voters; with the port of %s taken, %j start',
+  async (blocked, expected) => {
+    const nodes = asNodes(nodeOf('n1', 'learner'), nodeOf('n2', 'voter'), nodeOf('n3', 'voter'));
+    const taken = new Failure('NODE_PORT_TAKEN', { node: 'n2', port: 2381, by: null, pid: null });
+    const started: string[] = [];
+    const failure = await joinInTurn(nodes, nodes, ({ name }) => {
+      if (name === blocked) return Promise.reject(taken);
+      started.push(name);
+      return Promise.resolve();
+    }).catch((error: unknown) => error);
+    expect([started, failure]).toEqual([expected, blocked ? taken : undefined]);
+  },
+);
