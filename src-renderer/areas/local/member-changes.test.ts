@@ -10,6 +10,7 @@ import {
   killed,
   sampleCluster,
   sampleMembers,
+  sampleNode,
   sampleRow,
   sampleStatus,
   up,
@@ -19,6 +20,7 @@ import { fakeLive } from '../../rpc/fake-live.fixture';
 import { remedyFor } from '../../ui/remedy';
 import BelowStory from './BelowStory.vue';
 import { useClusterActions } from './cluster-actions';
+import LeaveCluster from './membership/LeaveCluster.vue';
 import { quorumWords } from './membership/quorum-words';
 import { useNodeActions } from './node/use-node-actions';
 import { provideLocalRemedies } from './commands';
@@ -110,6 +112,18 @@ it('a cluster with hidden members and no leader can be recovered, although most 
 it('the failures that a new size survives are not promised while a member may be down', () => {
   expect(quorumWords(3, true).quorum).toMatch(/Survives 1 failure\. That assumes that all members are up/);
   expect(quorumWords(2, true).quorum).toBe('Quorum 2 of 2. Survives no failure.');
+});
+
+it.each([
+  [null, true],
+  ['voter', false],
+] as const)('removing a node that is to join as %s changes the quorum: %s', async (joins, changes) => {
+  const [cluster, node] = [await shown([up, up, up]), { ...sampleNode(2), joins }];
+  const dialog = mount(LeaveCluster, {
+    props: { open: true, cluster, node, about: 'removeNode', voters: 3, isShort: false },
+    global: { stubs: { UiDialog: { template: '<div><slot /></div>' } } },
+  });
+  expect(dialog.text().includes('Quorum 2 of 2')).toBe(changes);
 });
 
 it('no node can take the lead from a member that runs outside Quorate', async () => {

@@ -31,7 +31,7 @@ const said = computed(() =>
         title: t('local.members.remove.title', { node: node.name, name: cluster.name }),
         text: t('local.members.remove.text'),
         submit: t('local.members.remove.submit'),
-        after: voters === null || voters < 2 ? null : quorumWords(voters - 1, isShort).quorum,
+        after: voters === null || voters < 2 || node.joins ? null : quorumWords(voters - 1, isShort).quorum,
       }
     : {
         title: t('local.members.replace.title', { node: node.name }),
