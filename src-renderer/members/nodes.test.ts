@@ -41,6 +41,20 @@ describe('the nodes of a cluster', () => {
     expect(quorumOfNodes(nodes, null)).toMatchObject({ kind: 'held', up: 3, spare: 0 });
   });
 
+  it('promise no spare node while the disk of one fails', () => {
+    const nodes = [sampleNode(0), sampleNode(1), { ...sampleNode(2), diskFails: true as const }];
+    const views = viewNodes(sampleCluster([], { nodes }), sampleMembers());
+    expect(quorumOfNodes(views, null)).toMatchObject({ kind: 'held', up: 3, spare: 0 });
+  });
+
+  it('promise no spare node while the link between two is too slow for an election', () => {
+    const trouble = { kind: 'slow', delayMs: 2000, jitterMs: 0, bytesPerSecond: null } as const;
+    const fault = { kind: 'link', from: 'n2', to: 'n3', bothWays: true, trouble } as const;
+    const cluster = sampleCluster([up, up, up], { faults: [{ id: 'f', at: '', fault }] });
+    const views = viewNodes(cluster, sampleMembers());
+    expect(quorumOfNodes(views, null, cluster)).toMatchObject({ kind: 'held', up: 3, spare: 0 });
+  });
+
   it('do not compare the indexes of different clusters', () => {
     const status = sampleStatus(2, { raftIndex: '1168', clusterId: 'abc' });
     const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { ...unreachable, status })];

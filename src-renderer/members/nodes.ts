@@ -105,7 +105,7 @@ export function needsLook({ node }: NodeView): boolean {
 export function quorumOfNodes(
   nodes: readonly NodeView[],
   members: MembersState | null,
-  faults: Cluster['faults'] = [],
+  cluster?: Pick<Cluster, 'faults' | 'tuning'> | null,
 ): Quorum {
   const voting = nodes.filter(isVoter);
   const could = voting.filter(
@@ -113,11 +113,12 @@ export function quorumOfNodes(
   );
   // Nodes that do not reach each other cannot agree.
   const { following: up, all: linked } = reachOf(
-    faults.map(({ fault }) => fault),
+    cluster?.faults.map(({ fault }) => fault) ?? [],
     could.map(({ name }) => name),
+    cluster?.tuning.electionMs,
   );
   // A node that is about to end cannot make up for another failure.
-  const all = linked - could.filter(({ node }) => isLosingData(node.state)).length;
+  const all = linked - could.filter(({ node }) => isLosingData(node.state) || node.diskFails).length;
   const listed = votersOf(members);
   // Nodes that are still to join are no members yet, also where nobody lists those.
   const voters = Math.max((listed ?? voting.filter(({ node }) => node.joins === null)).length, up);

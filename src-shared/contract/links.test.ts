@@ -80,6 +80,21 @@ it('a node whose links flap is not apart, but nobody counts on it when another o
   expect(worstTrouble([flapping], 'n1', 'n2')).toEqual({ kind: 'flap', upMs: 2000, downMs: 1000 });
 });
 
+it.each([
+  [{ delayMs: 400 }, 2],
+  [{ delayMs: 500 }, 1],
+  [{ delayMs: 100, jitterMs: 400 }, 1],
+  [{ bytesPerSecond: 10_000 }, 2],
+  [{ bytesPerSecond: 1000 }, 1],
+])(
+  'with an election timeout of a second, a link with %j leaves %i nodes that can elect each other',
+  (slow, all) => {
+    const trouble = { kind: 'slow', delayMs: 0, jitterMs: 0, bytesPerSecond: null, ...slow } as const;
+    const fault: LinkFault = { kind: 'link', from: 'n1', to: 'n2', bothWays: true, trouble };
+    expect(reachOf([fault], ['n1', 'n2'], 1000)).toEqual({ following: 2, all });
+  },
+);
+
 it('a node that is cut off still reaches itself', () => {
   expect(reachedBy([{ kind: 'cut-off', node: 'n2' }], ['n1', 'n2', 'n3'])).toEqual(
     new Map([

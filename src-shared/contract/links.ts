@@ -73,31 +73,39 @@ export function worstTrouble(faults: readonly LinkFault[], from: string, to: str
   return ofKind('cut') ?? ofKind('flap') ?? troubles[0] ?? null;
 }
 
-/** Whom each node reaches both ways, itself among them: these can follow it. `broken` are the troubles that count as a cut. */
+/** Whom each node reaches both ways, itself among them: these can follow it. */
 export function reachedBy(
   faults: readonly LinkFault[],
   names: readonly string[],
-  broken: readonly LinkTrouble['kind'][] = ['cut'],
 ): ReadonlyMap<string, readonly string[]> {
-  const isBroken = (from: string, to: string) => {
-    const trouble = worstTrouble(faults, from, to);
-    return trouble !== null && broken.includes(trouble.kind);
-  };
-  const isWhole = (one: string, other: string) => !isBroken(one, other) && !isBroken(other, one);
+  const isCut = (from: string, to: string) => worstTrouble(faults, from, to)?.kind === 'cut';
+  const isWhole = (one: string, other: string) => !isCut(one, other) && !isCut(other, one);
   return new Map(
     names.map((name) => [name, names.filter((other) => other === name || isWhole(name, other))] as const),
   );
 }
 
+/** How long a kilobyte may take from one node to another. Milliseconds; Infinity where it may not arrive. */
+function worstMs(faults: readonly LinkFault[], from: string, to: string): number {
+  const msOf = (trouble: LinkTrouble) =>
+    trouble.kind === 'slow'
+      ? trouble.delayMs + trouble.jitterMs + 1e6 / (trouble.bytesPerSecond ?? Infinity)
+      : Infinity;
+  return Math.max(0, ...faults.flatMap((fault) => troubleOf(fault, from, to) ?? []).map(msOf));
+}
+
 /**
  * How many of the nodes can follow one leader, since they reach it both ways, and how many reach each other all, so that any of
  * them can lead: Raft's messages do not go over third nodes. A link that flaps lets a node follow, but nobody can count on it.
+ * The same holds for a link so slow that a vote may not be back within `electionMs`.
  */
 export function reachOf(
   faults: readonly LinkFault[],
   names: readonly string[],
+  electionMs = Infinity,
 ): { readonly following: number; readonly all: number } {
-  const surely = reachedBy(faults, names, ['cut', 'flap']);
+  const isSure = (one: string, other: string) =>
+    worstMs(faults, one, other) + worstMs(faults, other, one) < electionMs;
   const mostly = [...reachedBy(faults, names).values()];
   let all = 0;
   /** Looks for more nodes, of those that are `left`, that reach all of the `size` that were chosen. */
@@ -107,7 +115,7 @@ export function reachOf(
       if (size + left.length - at > all)
         grow(
           size + 1,
-          left.slice(at + 1).filter((other) => surely.get(name)?.includes(other)),
+          left.slice(at + 1).filter((other) => isSure(name, other)),
         );
   };
   grow(0, names);

@@ -177,6 +177,8 @@ export const clusterNode = v.object({
   isLearner: v.boolean(),
   /** Whether its member was removed outside Quorate: it said so when it ended, or the others do not list it. */
   isRemoved: v.boolean(),
+  /** The user has made its disk fail, so it exits at its next write. */
+  diskFails: v.optional(v.literal(true)),
   /** When the copy of its data was made that it can be started with; null without one. */
   copiedAt: v.nullable(at),
   /** Whether an action on it is under way. */

@@ -132,6 +132,7 @@ export class LocalNode {
       ...(this.#record.movedFrom !== undefined && { movedFrom: this.#record.movedFrom }),
       isLearner: this.#record.isLearner ?? false,
       isRemoved: this.isRemoved && !busy && !isAside,
+      ...(this.lives && this.#intent.kind === 'fail-disk' && { diskFails: true }),
       copiedAt: this.#record.copiedAt ?? null,
       busy,
     };
@@ -390,10 +391,12 @@ export class LocalNode {
     const before = this.#intent;
     // It may end before the command returns.
     this.#intent = { kind: 'fail-disk' };
+    this.#events.changed();
     try {
       if (!(await this.#process?.refuseWrites())) throw new Failure('NODE_NOT_RUNNING', { node: this.name });
     } catch (error) {
       this.#intent = before;
+      this.#events.changed();
       throw error;
     }
   }

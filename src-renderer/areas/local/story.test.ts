@@ -185,7 +185,7 @@ describe('the story of a cluster', () => {
       );
       const members = { ...leaderless, rows };
       const nodes = viewNodes(cluster, members);
-      const quorum = quorumOfNodes(nodes, members, faults);
+      const quorum = quorumOfNodes(nodes, members, cluster);
       return tellStory(cluster, nodes, quorum, leaderNamed(nodes, members));
     };
     const missed: NodeState = {

@@ -250,6 +250,7 @@ export default {
   },
 
   detail: {
+    diskFails: 'Its disk refuses all writes',
     lastLines: 'Last lines of its log',
     what: {
       stopped: 'The node is stopped, and its data is kept.',

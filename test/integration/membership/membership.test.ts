@@ -239,7 +239,13 @@ describe.each(scenarioEtcds())('the members of a local cluster with etcd $versio
   });
 
   it('survive a disk that fails, and take the node back when it works', async () => {
+    const told = new Set<string>();
+    const telling = clusters.state.onChange(() => {
+      for (const { name, diskFails } of clusterOf(clusters, id).nodes) if (diskFails) told.add(name);
+    });
     await clusters.onData(id, 'n2', 'failDisk');
+    await telling.dispose();
+    expect([...told]).toEqual(['n2']);
     await until('the cluster acknowledges a write', () =>
       put('after').then(
         () => true,
@@ -250,6 +256,7 @@ describe.each(scenarioEtcds())('the members of a local cluster with etcd $versio
     expect(reason).toEqual({ trouble: 'disk-failed', detail: '' });
     await clusters.startNode(id, 'n2');
     await nodeState(clusters, id, 'n2', 'up');
+    expect(nodeOf(clusters, id, 'n2').diskFails).toBeUndefined();
     const own = { ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n2')] };
     await until(
       'n2 has the write',

@@ -4,7 +4,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import { viewNodes } from '../../../members/nodes';
-import { sampleCluster, sampleMembers, up } from '../../../members/sample';
+import { sampleCluster, sampleMembers, sampleNode, up } from '../../../members/sample';
 import type { useClusters } from '../state/clusters';
 import NodeAccount from './NodeAccount.vue';
 
@@ -45,6 +45,14 @@ it('says of a node that it is cut off, since when, and heals its links', async (
 
 it('says nothing of a cut that leaves the node with the majority', () => {
   expect(account({ kind: 'cut-off', node: 'n1' }).text()).not.toContain('You cut');
+});
+
+it('says that a node’s disk fails while it still runs', () => {
+  const cluster = sampleCluster([], { nodes: [{ ...sampleNode(0), diskFails: true }] });
+  const texts = viewNodes(cluster, sampleMembers()).map((view) =>
+    mount(NodeAccount, { props: { view } }).text(),
+  );
+  expect(texts).toEqual([expect.stringContaining('n1 exits at the next write')]);
 });
 
 it('offers to cut a node off beside what can be done to its process', () => {

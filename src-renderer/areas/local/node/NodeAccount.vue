@@ -109,6 +109,12 @@ const busy = (action: string) =>
       <UiButton size="sm" :icon="PlugZap" @click="heal(cut.id)">{{ t('local.faults.heal') }}</UiButton>
     </template>
   </UiBanner>
+  <UiBanner
+    v-if="view.node.diskFails"
+    tone="warn"
+    :title="t('local.detail.diskFails')"
+    :text="t('local.data.diskFailsUntil', { node: view.node.name })"
+  />
   <UiFailure v-if="account.failure" :error="account.failure" />
   <UiBanner
     v-if="account.trouble && !isExplained"

@@ -43,7 +43,7 @@ export function useNodes(): ShownNodes {
       null,
   );
   const named = computed(() => leaderNamed(nodes.value, members.state));
-  const quorum = computed(() => quorumOfNodes(nodes.value, members.state, cluster.value?.faults));
+  const quorum = computed(() => quorumOfNodes(nodes.value, members.state, cluster.value));
   const hasQuorum = computed(
     () => quorum.value.kind === 'held' && (!quorum.value.isAssumed || named.value !== null),
   );
