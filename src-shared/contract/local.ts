@@ -301,7 +301,7 @@ export const snapshotFile = v.object({
   /** Changes when the file is written or replaced. */
   fingerprint: v.string(),
   revision: v.string(),
-  /** Bytes. The restored database has the same size. */
+  /** Of the database, as etcd compares it with its quota; the file may be larger. Bytes. */
   size: v.number(),
   /** How many keys there are at that revision. */
   keys: v.number(),
@@ -326,8 +326,8 @@ const nodeDatabase = v.object({
   file: v.string(),
   /** The last Raft entry that it has saved; null when it does not say. */
   index: v.nullable(v.string()),
-  /** Bytes. etcd compares this with its quota, however much of it is free. */
-  size: v.number(),
+  /** What etcd compares with its quota, which is often less than the file's size. Bytes; null when it cannot be read. */
+  size: v.nullable(v.number()),
   /** ISO 8601. */
   writtenAt: v.string(),
 });

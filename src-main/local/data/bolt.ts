@@ -101,6 +101,17 @@ export function hasMoreEntries(path: string, bucket: string, most: number): bool
   }
 }
 
+/** The size that etcd reports and compares with its quota. The file itself grows ahead, by up to 16 MiB. Bytes; throws as `readBolt`. */
+export function boltSize(path: string): number {
+  const descriptor = openRegularSync(path, 'read');
+  try {
+    const { pages, pageSize } = newestMeta(descriptor, fstatSync(descriptor).size);
+    return pages * pageSize;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 type OrderCheck = (key: Buffer, of: typeof LEAF | typeof BRANCH) => void;
 
 /** Takes the keys of one tree in turn. bbolt lists a key that is out of order, but cannot find it to delete it. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareMinors, minorOf } from '@shared/etcd/versions';
-import { boltEntries, readBolt } from './bolt';
+import { boltSize, boltEntries, readBolt } from './bolt';
 
 /** What the data folders of a cluster tell about the version that wrote them. */
 export type DataSays =
@@ -66,6 +66,15 @@ export function minorIn(file: string): string | null {
 export function appliedIndexIn(file: string): bigint | null {
   try {
     return readBolt(file, 'meta', 'consistent_index')?.readBigUInt64BE(0) ?? null;
+  } catch {
+    return null;
+  }
+}
+
+/** See `boltSize`; null when the database cannot be read. */
+export function sizeOf(file: string): number | null {
+  try {
+    return boltSize(file);
   } catch {
     return null;
   }

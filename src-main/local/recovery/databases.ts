@@ -1,7 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { NodeDatabase } from '@shared/contract/local';
-import { appliedIndexIn, databaseOf } from '../data/data-says';
+import { appliedIndexIn, databaseOf, sizeOf } from '../data/data-says';
 import type { LocalNode } from '../node/node';
 import { isAside } from './aside';
 
@@ -36,7 +36,7 @@ async function ofNode(node: LocalNode): Promise<NodeDatabase[]> {
       folder,
       file,
       index,
-      size: stats.size,
+      size: sizeOf(file),
       writtenAt: stats.mtime.toISOString(),
     });
   }

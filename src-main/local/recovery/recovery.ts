@@ -4,7 +4,6 @@ import { dirname } from 'node:path';
 import type { SnapshotFile } from '@shared/contract/local';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
-import { onDisk } from '../../base/files/file-failure';
 import { databaseOf, goesDownTo, minorIn } from '../data/data-says';
 import { copy, erase, move, refuseGoneCluster } from '../data/folders';
 import { joinInTurn } from '../membership/join-in-turn';
@@ -107,8 +106,7 @@ export class Recovery {
     const { etcd } = this.#cluster.record();
     const raises = await new SnapshotTool(etcd).raises();
     const isDowngrading = minor !== null && compareMinors(minor, etcd.version) < 0 && goesDownTo(minor, file);
-    const { size } = await onDisk(file, 'read', () => stat(file));
-    return { ...contents, fingerprint, size, revision: String(revision), etcd: minor, raises, isDowngrading };
+    return { ...contents, fingerprint, revision: String(revision), etcd: minor, raises, isDowngrading };
   }
 
   /**

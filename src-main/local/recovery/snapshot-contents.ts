@@ -12,6 +12,7 @@ import {
   allBoltEntries,
   BoltDamaged,
   boltEntries,
+  boltSize,
   hasMoreEntries,
   MOST_VALUE_BYTES,
   readBolt,
@@ -23,6 +24,8 @@ export interface SnapshotContents {
   readonly revision: bigint;
   /** How many keys there are at that revision. */
   readonly keys: number;
+  /** See `boltSize`. */
+  readonly size: number;
   /** The newest minor version of etcd that its data needs, such as `3.5`; null when it is too young to say. */
   readonly minor: string | null;
   /** Whether authentication is on. */
@@ -121,7 +124,14 @@ async function read(file: string): Promise<SnapshotContents> {
     else throw new BoltDamaged();
   }
   const hasAlarm = hasMoreEntries(file, 'alarm', 0);
-  return { revision, keys: keys.size, minor: minorIn(file), hasAuth: hasAuthIn(file), hasAlarm };
+  return {
+    revision,
+    keys: keys.size,
+    size: boltSize(file),
+    minor: minorIn(file),
+    hasAuth: hasAuthIn(file),
+    hasAlarm,
+  };
 }
 
 /** Of a field that is repeated, etcd takes the last. */

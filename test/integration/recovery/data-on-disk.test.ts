@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { cp, rename, rm, stat } from 'node:fs/promises';
+import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
@@ -32,13 +32,26 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     await allNodes(clusters, id, 'up');
   }
 
+  it('has the size that etcd reports, not that of its file', async () => {
+    await create(1);
+    for (let count = 0; count < 5; count++) await etcdctl('put', 'key', 'x'.repeat(100_000));
+    await clusters.stop(id);
+    const [database] = await clusters.databases(id);
+    const { size } = await clusters.lookAtSnapshot(id, database?.file ?? '');
+    expect(database?.size).toBe(size);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+    const status = await etcdctl('endpoint', 'status', '--write-out=json');
+    // A start writes a few pages.
+    expect(Number(/"dbSize":(\d+)/.exec(status)?.[1]) / size).toBeCloseTo(1, 0);
+  });
+
   it('brings the keys back when only the write-ahead log is lost, and undoes a restore', async () => {
     await create(1);
     expect(await clusters.databases(id)).toEqual([]);
     await clusters.stop(id);
     await rm(inNode('n1', 'data', 'member', 'wal'), { recursive: true });
-    const { size } = await stat(inNode('n1', 'data', 'member', 'snap', 'db'));
-    expect(await clusters.databases(id)).toMatchObject([{ node: 'n1', folder: 'data', size }]);
+    expect(await clusters.databases(id)).toMatchObject([{ node: 'n1', folder: 'data' }]);
     await restoreFirst();
     expect(await value()).toBe('old');
     await etcdctl('put', 'key', 'new');

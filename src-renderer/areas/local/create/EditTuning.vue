@@ -53,8 +53,10 @@ const overQuota = computed(() => {
   const tuning = tuningOf(draft.value);
   if (!tuning) return null;
   const quota = quotaOf(tuning);
-  const full = databases.value.find(({ folder, size }) => folder === 'data' && size >= quota);
-  return full ? { node: full.node, size: formatUsed(full.size, quota), quota: formatQuota(quota) } : null;
+  const full = databases.value.find(({ folder, size }) => folder === 'data' && (size ?? 0) >= quota);
+  return full?.size
+    ? { node: full.node, size: formatUsed(full.size, quota), quota: formatQuota(quota) }
+    : null;
 });
 
 function finish(edited = name.value): void {

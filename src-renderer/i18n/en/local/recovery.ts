@@ -85,7 +85,7 @@ export default {
       'Authentication is on in this file. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
     hasAlarm: 'This file was saved during an alarm. The restored cluster refuses writes until you disarm it.',
     isTooLarge:
-      'The file is {size}, but the cluster’s quota is {quota}, so etcd will refuse writes. To raise the quota, stop the cluster and choose “Edit settings…”.',
+      'Its database is {size}, but the cluster’s quota is {quota}, so etcd will refuse writes. To raise the quota, stop the cluster and choose “Edit settings…”.',
     submit: 'Replace all keys',
   },
 };
