@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MembersState } from '@shared/contract/members';
-import type { Disposable } from '../base/lifecycle';
+import { isFailure } from '../base/failure';
+import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import { EtcdClient } from '../etcd/links/client';
@@ -40,6 +41,30 @@ export class Remote implements Disposable {
 
   get now(): Live<ConnectionNow> {
     return this.#now;
+  }
+
+  /**
+   * As `now`, but the members are polled while it has listeners. So different clusters are noticed even when no window shows
+   * the connection.
+   */
+  get polled(): Live<ConnectionNow> {
+    const now = this.#now;
+    return {
+      get value() {
+        return now.value;
+      },
+      onChange: (listener) => {
+        const store = new DisposableStore();
+        store.add(now.onChange(listener));
+        try {
+          store.add(this.members.state.onChange(() => undefined));
+        } catch (error) {
+          // A terminal opens even with unusable certificates, and its etcdctl says what is wrong with them.
+          if (!isFailure(error)) throw error;
+        }
+        return store;
+      },
+    };
   }
 
   get record(): ConnectionRecord {

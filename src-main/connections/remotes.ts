@@ -100,7 +100,8 @@ export class RemoteConnections implements Disposable {
     const version = clusterVersion(rows);
     const etcdctl = await this.#etcdctl(version);
     const shell = remoteShell(record, { member, password, etcdctl, version, rows });
-    return following(shell, record, remote.now);
+    const hasSeveral = shell.env['ETCDCTL_ENDPOINTS']?.includes(',');
+    return following(shell, record, hasSeveral ? remote.polled : remote.now);
   }
 
   /** Creates a connection (`id` null) or changes one; returns its ID. For errors see the contract. */

@@ -189,9 +189,7 @@ it('a terminal whose endpoints lead to different clusters writes to none, also a
   const put = 'etcdctl put foo bar --command-timeout=1s 2>&1 | grep -o "^OK\\|different-clusters" | sort -u';
   const [ofBoth, ofOne] = [await open(null), await open(some.endpoints[0] ?? '')];
 
-  const { state } = remotes.members(id);
-  store.add(state.onChange(() => undefined));
-  await until('they are told apart', () => state.value.clusters);
+  await until('they are told apart, although no window shows them', () => noted()[0]);
   expect(await says(ofBoth, put)).toBe('different-clusters');
   expect(noted()).toEqual([true, false]);
 
