@@ -4,7 +4,11 @@ import { verdictOn, type WorkloadRun } from '@shared/contract/workload';
 import type { Timeline } from '../../timeline/timeline';
 
 /** What a drill found. Without a workload that has checked all of it, etcd's promises are not decided. */
-export function reportOf({ steps }: DrillRun, load: WorkloadRun | null, timeline: Timeline): DrillReport {
+export function reportOf(
+  { steps }: Pick<DrillRun, 'steps'>,
+  load: WorkloadRun | null,
+  timeline: Timeline,
+): DrillReport {
   const check = load?.phase.kind === 'ended' ? load.phase.check : null;
   const figures = load?.figures;
   const expected = steps.flatMap(({ notes }) => notes).filter((note) => note.kind === 'expected');
@@ -34,7 +38,10 @@ function failoverOf(
   { clients }: Timeline,
 ): DrillReport['failovers'] {
   if (kind === 'cut-off' || about === null || leader === null || to === null) return [];
-  const noticed = parts.map(({ fact }) => fact).find((fact) => fact.kind === 'notices');
+  const facts = parts.map(({ fact }) => fact);
+  // A paused leader can come back in its own term.
+  if (!facts.some((fact) => fact.kind === 'wins' || fact.kind === 'leads')) return [];
+  const noticed = facts.find((fact) => fact.kind === 'notices');
   const outage = clients.during({ from, to })?.outage ?? null;
   const figures = {
     detect: noticed?.after ?? null,
