@@ -50,7 +50,7 @@ describe('a workload', () => {
     expect(headlineOf({ phase: ended, figures }).text).toBe('12,345 operations acknowledged in 1 min 5 s');
     expect(endText({ figures, phase: ended })).toBeNull();
     expect(endText({ figures, phase: { ...ended, why: { kind: 'size' }, removed: false } })).toBe(
-      'It ended early: a workload may use only a quarter of the database’s free space, and 512 MiB at most. Quorate could not remove its keys. etcd removes any that are left within a minute, as long as it has a leader and no CORRUPT alarm.',
+      'It ended early: a workload writes only a quarter of the database’s free space, and 512 MiB at most. etcd can need twice as much to store it. Quorate could not remove its keys. etcd removes any that are left within a minute, as long as it has a leader and no CORRUPT alarm.',
     );
   });
 

@@ -30,7 +30,7 @@ export default {
   },
   ended: {
     title: '1 operation acknowledged in {time} | {n} operations acknowledged in {time}',
-    size: 'It ended early: a workload may use only a quarter of the database’s free space, and 512 MiB at most.',
+    size: 'It ended early: a workload writes only a quarter of the database’s free space, and 512 MiB at most. etcd can need twice as much to store it.',
     'untold-size':
       'It ended early: etcd did not report its free space, so the workload could write only 4 MiB.',
     failed: 'It ended early with this error: “{error}”',
@@ -65,7 +65,7 @@ export default {
     copyHistory: 'Copy path of the history',
     dismiss: 'Close the workload',
   },
-  historyCopied: 'Path copied. The file has every operation, one a line.',
+  historyCopied: 'Path copied. The file has a line for each operation that was sent, up to 32 MiB.',
   form: {
     title: 'Start a workload',
     text: 'Clients read and write keys under {prefix} and count what fails. The keys are removed at the end.',
