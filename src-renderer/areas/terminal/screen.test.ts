@@ -94,6 +94,17 @@ it('copies the selection, and leaves the clipboard alone when there is none', ()
   expect(copied).toHaveBeenCalledWith('some of it');
 });
 
+it('writes out the characters that would reorder a link’s tooltip', () => {
+  const host = document.createElement('div');
+  screen.mount(host);
+  const at = { x: 1, y: 1 };
+  hidden.handler?.hover?.(new MouseEvent('mousemove'), 'https://\u202eoi.dcte@evil.example/', {
+    start: at,
+    end: at,
+  });
+  expect(host.querySelector('[title]')?.getAttribute('title')).toBe('https://\\u202eoi.dcte@evil.example/');
+});
+
 it('gives all output as text', async () => {
   const long = 'x'.repeat(100);
   await screen.show(new TextEncoder().encode(`$ etcdctl get a\r\na\r\n${long}\r\n`), false);

@@ -1,3 +1,4 @@
+import { shown } from '@shared/visible-text';
 import { FitAddon } from '@xterm/addon-fit';
 import { SearchAddon } from '@xterm/addon-search';
 import { WebLinksAddon } from '@xterm/addon-web-links';
@@ -102,7 +103,7 @@ export class Screen implements OutputSink {
       lineHeight: 1.2,
       linkHandler: {
         activate: (_event, uri) => this.#follow(uri),
-        hover: (_event, uri) => (this.#element.title = uri),
+        hover: (_event, uri) => (this.#element.title = String(shown(uri))),
         leave: () => (this.#element.title = ''),
       },
       // Xterm logs each byte that it cannot parse, which took up to a minute for 100 kB.
