@@ -6,7 +6,6 @@ import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
 import { hazardIn } from './hazards';
-import { commonNames } from './peer-names';
 import { checkKey, usableKeyIn } from './private-key';
 
 /** Paths of PEM files; null for an unused one. */
@@ -148,4 +147,21 @@ function ofTheSystem(): readonly string[] {
     }
   }
   return [];
+}
+
+/** The common names of a certificate's subject; usually one. */
+function commonNames(certificate: X509Certificate): string[] {
+  // Node has no text for an empty subject.
+  const subject = certificate.subject as string | undefined;
+  // One line for each part, or " + " between them. A backslash escapes a character, or a control's code (RFC 2253).
+  return (subject ?? '')
+    .split(/\n| \+ /)
+    .filter((part) => part.startsWith('CN='))
+    .map((part) =>
+      part
+        .slice('CN='.length)
+        .replaceAll(/\\(?:([\dA-F]{2})|(.))/gs, (_, code?: string, character?: string) =>
+          code === undefined ? (character ?? '') : String.fromCharCode(parseInt(code, 16)),
+        ),
+    );
 }

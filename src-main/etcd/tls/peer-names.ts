@@ -4,7 +4,8 @@ import { peerCertificate } from './peer-certificate';
 
 /** What `checkServerIdentity` reads of a certificate. */
 interface Names {
-  readonly subject: { readonly CN?: readonly string[] };
+  /** Empty, so the common name never counts, as in etcdctl. Node would accept forms of it that escape a CA's name constraints. */
+  readonly subject: Record<string, never>;
   readonly subjectaltname?: string | undefined;
 }
 
@@ -23,26 +24,5 @@ export function limitPeerCertificates(): void {
 }
 
 function namesOf(certificate: X509Certificate | undefined): Names | null {
-  if (!certificate) return null;
-  // Node would accept the common name beside a list of IP addresses.
-  const names = certificate.subjectAltName === undefined ? commonNames(certificate) : [];
-  const subject = names.length === 0 ? {} : { CN: names };
-  return { subject, subjectaltname: certificate.subjectAltName };
-}
-
-/** The common names of a certificate's subject; usually one. */
-export function commonNames(certificate: X509Certificate): string[] {
-  // Node has no text for an empty subject.
-  const subject = certificate.subject as string | undefined;
-  // One line for each part, or " + " between them. A backslash escapes a character, or a control's code (RFC 2253).
-  return (subject ?? '')
-    .split(/\n| \+ /)
-    .filter((part) => part.startsWith('CN='))
-    .map((part) =>
-      part
-        .slice('CN='.length)
-        .replaceAll(/\\(?:([\dA-F]{2})|(.))/gs, (_, code?: string, character?: string) =>
-          code === undefined ? (character ?? '') : String.fromCharCode(parseInt(code, 16)),
-        ),
-    );
+  return certificate ? { subject: {}, subjectaltname: certificate.subjectAltName } : null;
 }

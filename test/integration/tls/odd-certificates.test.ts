@@ -111,12 +111,15 @@ describe('a common name', () => {
     await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_OTHER_NAME' });
   });
 
-  it.each([['etcd.example', 'NOT_ETCD'], ...tricks.map((name) => [name, 'CERTIFICATE_OTHER_NAME'])])(
-    'names a server without other names only as a whole: %j',
-    async (name, code) => {
+  it.each(['etcd.example', 'etcd.example.', ...tricks])(
+    'does not name a server without other names either: %j',
+    async (name) => {
       const endpoint = await webServerWith(ca.issue('named', { name }));
       const client = clientOf(endpoint, { ca: ca.file, serverName: 'etcd.example' });
-      await expect(getKey(client, key)).rejects.toMatchObject({ code });
+      await expect(getKey(client, key)).rejects.toMatchObject({
+        code: 'CERTIFICATE_OTHER_NAME',
+        data: { names: '' },
+      });
     },
   );
 });
