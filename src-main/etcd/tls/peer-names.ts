@@ -2,6 +2,12 @@ import type { X509Certificate } from 'node:crypto';
 import { type PeerCertificate, TLSSocket } from 'node:tls';
 import { peerCertificate } from './peer-certificate';
 
+/**
+ * A DNS name with a final dot, a partial wildcard, or characters that Node quotes. Node would match such a name with a host that a
+ * CA's name constraints exclude.
+ */
+const LOOSE_NAME = /^DNS:(?!(?:\*\.)?[^*"]*[^*".]$)/;
+
 /** What `checkServerIdentity` reads of a certificate. */
 interface Names {
   /** Empty, so the common name never counts, as in etcdctl. Node would accept forms of it that escape a CA's name constraints. */
@@ -24,5 +30,8 @@ export function limitPeerCertificates(): void {
 }
 
 function namesOf(certificate: X509Certificate | undefined): Names | null {
-  return certificate ? { subject: {}, subjectaltname: certificate.subjectAltName } : null;
+  if (!certificate) return null;
+  // Node escapes the commas inside a name.
+  const names = certificate.subjectAltName?.split(', ');
+  return { subject: {}, subjectaltname: names?.filter((name) => !LOOSE_NAME.test(name)).join(', ') };
 }

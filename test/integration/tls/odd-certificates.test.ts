@@ -98,6 +98,20 @@ it('another CA of the same name is not trusted', async () => {
   await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_UNTRUSTED' });
 });
 
+it.each([
+  ['*.prod.example', 'NOT_ETCD'],
+  ['ETCD.prod.example', 'NOT_ETCD'],
+  ['etcd.prod.example.', 'CERTIFICATE_OTHER_NAME'],
+  ['*.prod.example.', 'CERTIFICATE_OTHER_NAME'],
+  ['etcd*.prod.example', 'CERTIFICATE_OTHER_NAME'],
+  ['*tcd.prod.example', 'CERTIFICATE_OTHER_NAME'],
+  ['a, DNS:etcd.prod.example, b', 'CERTIFICATE_OTHER_NAME'],
+])('the alternative name %j gives %s for etcd.prod.example', async (host, code) => {
+  const endpoint = await webServerWith(ca.issue('named', { name: 'etcd', hosts: ['other.example', host] }));
+  const client = clientOf(endpoint, { ca: ca.file, serverName: 'etcd.prod.example' });
+  await expect(getKey(client, key)).rejects.toMatchObject({ code });
+});
+
 describe('a common name', () => {
   const tricks = ['x + CN=etcd.example', 'x\nCN=etcd.example', 'x\\ + CN=etcd.example', ' #ü,"\\0A" '];
 
