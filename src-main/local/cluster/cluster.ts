@@ -26,7 +26,7 @@ import { Recovery } from '../recovery/recovery';
 import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
-import { checkTuning, mostLearners } from '../record/tuning';
+import { checkTuning, mostLearners, refuseFewerLearners } from '../record/tuning';
 import { joinedCluster } from './lost-data';
 import { Runner } from './runner';
 import { stateOf } from './state';
@@ -282,11 +282,12 @@ export class LocalCluster implements Disposable {
     this.watch.forgetAnswers(this.nodes);
   }
 
-  /** Replaces the tuning; takes effect at the next start. Throws BUSY, CLUSTER_RUNNING, and as `checkTuning`. */
+  /** Replaces the tuning; takes effect at the next start. Throws BUSY, CLUSTER_RUNNING, LEARNER_LIMIT_TOO_LOW, and as `checkTuning`. */
   async setTuning(tuning: ClusterRecord['tuning']): Promise<void> {
     this.#busy.refuseAny();
     if (this.nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: this.name });
     checkTuning(tuning, this.nodes.length);
+    refuseFewerLearners(this.record, tuning);
     await this.change({ tuning });
     for (const node of this.nodes) {
       node.forgetTrouble('flag-unknown');

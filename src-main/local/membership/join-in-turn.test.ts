@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 import { joinInTurn, startAll } from './join-in-turn';
 
@@ -42,20 +41,9 @@ it('nobody waits for a node to join once the only voter has ended', async () => 
   expect(failed).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ code: 'NODE_NOT_JOINED' }));
 });
 
-it.each([
-  [null, ['n2', 'n3', 'n1']],
-  ['n2', ['n3']],
-])(
-  'a learner joins only after all voters; with the port of %s taken, %j start',
-  async (blocked, expected) => {
-    const nodes = asNodes(nodeOf('n1', 'learner'), nodeOf('n2', 'voter'), nodeOf('n3', 'voter'));
-    const taken = new Failure('NODE_PORT_TAKEN', { node: 'n2', port: 2381, by: null, pid: null });
-    const started: string[] = [];
-    const failure = await joinInTurn(nodes, nodes, ({ name }) => {
-      if (name === blocked) return Promise.reject(taken);
-      started.push(name);
-      return Promise.resolve();
-    }).catch((error: unknown) => error);
-    expect([started, failure]).toEqual([expected, blocked ? taken : undefined]);
-  },
-);
+it('a node that stays a learner joins after the voters', async () => {
+  const nodes = asNodes(nodeOf('n1', 'learner'), nodeOf('n2', 'voter'), nodeOf('n3', 'voter'));
+  const started: string[] = [];
+  await joinInTurn(nodes, nodes, ({ name }) => Promise.resolve(void started.push(name)));
+  expect(started).toEqual(['n2', 'n3', 'n1']);
+});

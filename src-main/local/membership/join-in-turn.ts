@@ -11,7 +11,7 @@ const LOOK_MS = 250;
 
 /**
  * Starts nodes that are to join the others, one after the other: etcd takes in one learner at a time. So a node that stays
- * a learner starts only after all voters. A voter whose port is taken does not hold up the other voters; its failure is thrown at the end.
+ * a learner starts last. A node whose port is taken does not hold up the rest; its failure is thrown at the end.
  * Throws NODE_NOT_JOINED as soon as too few of `all` nodes run to take one in.
  */
 export async function joinInTurn(
@@ -22,7 +22,6 @@ export async function joinInTurn(
   let taken: Failure | undefined;
   const stays = ({ record }: LocalNode) => record.joins === 'learner';
   for (const node of nodes.toSorted((one, other) => Number(stays(one)) - Number(stays(other)))) {
-    if (taken && stays(node)) break;
     try {
       await start(node);
     } catch (error) {

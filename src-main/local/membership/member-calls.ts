@@ -89,7 +89,9 @@ export class MemberCalls {
 
   /** How many of these nodes are running voters that can follow one leader. */
   #votesAmong(nodes: readonly LocalNode[]): number {
-    const voters = nodes.filter((node) => runs(node) && !node.record.isLearner).map(({ name }) => name);
+    const voters = nodes
+      .filter((node) => runs(node) && !node.record.isLearner && !node.record.diskFails)
+      .map(({ name }) => name);
     const faults = this.#cluster.links.faults.map(({ fault }) => fault);
     return reachOf(faults, voters).following;
   }

@@ -86,16 +86,18 @@ export class Membership {
 
   /**
    * Makes sure that the members list a node that is to join them, at its present port. Throws NODE_NOT_JOINED while no voter serves,
-   * MEMBERS_NOT_CONNECTED, MEMBER_ELSEWHERE_AWAY, TOO_MANY_LEARNERS, MEMBERS_NEED_USER, DOWNGRADE_ENABLED, JOIN_UNCONFIRMED.
+   * MEMBERS_NOT_CONNECTED, MEMBER_ELSEWHERE_AWAY, TOO_MANY_LEARNERS, VOTER_JOINS_FIRST, MEMBERS_NEED_USER, DOWNGRADE_ENABLED,
+   * JOIN_UNCONFIRMED.
    */
   async join(node: LocalNode): Promise<void> {
     const url = peerUrl(node.record);
     const proposal = new Proposal('JOIN_UNCONFIRMED', node.name);
-    const joined = this.#members.change(node, async (channel, member) => {
+    const joined = this.#members.change(node, async (channel, member, members) => {
       const { rows } = this.#cluster.observer().state.value;
       await finishDowngrade(channel, rows, this.#cluster.did);
       if (member) return this.moves.tellPort(channel, member, url);
       refuseDowngrade(rows);
+      this.#refuseLearner(node, members, channel.endpoint);
       await proposal.attempt(addLearner(channel, url));
       retireCopies(this.#cluster.nodes);
       this.#cluster.did({
@@ -239,6 +241,22 @@ export class Membership {
     }
   }
 
+  #roomForLearners(members: readonly NamedMember[]): number {
+    return this.#cluster.mostLearners() - members.filter(({ isLearner }) => isLearner).length;
+  }
+
+  /** Throws when there is no room for another learner, or when this one would keep the last place from a voter for good. */
+  #refuseLearner(node: LocalNode, members: readonly NamedMember[], endpoint: string): void {
+    const room = this.#roomForLearners(members);
+    // etcd refuses it only after it is in the Raft log. With a higher limit, a later start replays it, and all members can panic.
+    if (room <= 0) throw new Failure('TOO_MANY_LEARNERS', { endpoint });
+    const voter = this.#cluster.nodes.find(
+      (each) => each.record.joins === 'voter' && !memberOf(each, members),
+    );
+    if (voter && room === 1 && node.record.joins === 'learner')
+      throw new Failure('VOTER_JOINS_FIRST', { node: node.name, voter: voter.name });
+  }
+
   /**
    * Throws when etcd would not take a node in again once it has left. A node that does not serve may leave while another voter is
    * down, or two lost nodes would keep each other from being replaced.
@@ -246,12 +264,14 @@ export class Membership {
   async #refuseNoWayBack(node: LocalNode, members: readonly NamedMember[], endpoint: string): Promise<void> {
     refuseDowngrade(this.#cluster.observer().state.value.rows);
     const others = members.filter((member) => member !== memberOf(node, members));
-    if (others.filter(({ isLearner }) => isLearner).length >= this.#cluster.mostLearners())
-      throw new Failure('TOO_MANY_LEARNERS', { endpoint });
+    if (this.#roomForLearners(others) <= 0) throw new Failure('TOO_MANY_LEARNERS', { endpoint });
     const voters = others.filter(({ isLearner }) => !isLearner);
     const [away] = await this.#elsewhere(voters, 'down');
     if (away) throw awayElsewhere(away);
-    if (node.serves && this.#cluster.nodes.some((each) => !each.serves && memberOf(each, voters)))
+    if (
+      node.serves &&
+      this.#cluster.nodes.some((each) => each !== node && !each.isSound && memberOf(each, voters))
+    )
       throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
   }
 
@@ -303,7 +323,7 @@ export class Membership {
     const leaving = memberOf(node, members);
     const left = members.filter((member) => !member.isLearner && member !== leaving);
     const up = left.filter((member) =>
-      this.#cluster.nodes.some((each) => each.serves && memberOf(each, [member])),
+      this.#cluster.nodes.some((each) => each.isSound && memberOf(each, [member])),
     );
     up.push(...(await this.#elsewhere(left, 'up')));
     const needed = quorumOf(left.length);

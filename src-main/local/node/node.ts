@@ -98,6 +98,11 @@ export class LocalNode {
     return isServing(this.#state());
   }
 
+  /** Whether it serves, and will still do so after the next write. */
+  get isSound(): boolean {
+    return this.serves && !this.#record.diskFails;
+  }
+
   /** Whether it is no longer a member; see the record. */
   get isRemoved(): boolean {
     return this.#record.isRemoved === true && !this.serves;
@@ -132,7 +137,7 @@ export class LocalNode {
       ...(this.#record.movedFrom !== undefined && { movedFrom: this.#record.movedFrom }),
       isLearner: this.#record.isLearner ?? false,
       isRemoved: this.isRemoved && !busy && !isAside,
-      ...(this.lives && this.#intent.kind === 'fail-disk' && { diskFails: true }),
+      ...(this.lives && this.#record.diskFails && { diskFails: true }),
       copiedAt: this.#record.copiedAt ?? null,
       busy,
     };
@@ -159,6 +164,7 @@ export class LocalNode {
       hasPeerTls: typeof listensAt === 'number' || undefined,
       runs: undefined,
       pausedSince: undefined,
+      diskFails: undefined,
       opened: undefined,
     };
     return log;
@@ -391,12 +397,12 @@ export class LocalNode {
     const before = this.#intent;
     // It may end before the command returns.
     this.#intent = { kind: 'fail-disk' };
-    this.#events.changed();
+    this.#tell({ diskFails: true });
     try {
       if (!(await this.#process?.refuseWrites())) throw new Failure('NODE_NOT_RUNNING', { node: this.name });
     } catch (error) {
       this.#intent = before;
-      this.#events.changed();
+      this.#tell({ diskFails: before.kind === 'fail-disk' || undefined });
       throw error;
     }
   }
@@ -420,7 +426,7 @@ export class LocalNode {
 
   #begin(process: NodeProcess): void {
     this.#process = process;
-    this.#intent = { kind: 'none' };
+    this.#intent = { kind: this.#record.diskFails ? 'fail-disk' : 'none' };
     this.#stoppingSince = null;
     this.#health = { kind: 'starting', since: process.startedAt, reason: null, failure: null };
     this.#startUntil = performance.now() + START_MS + 2 * this.#electionMs();

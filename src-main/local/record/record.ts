@@ -49,6 +49,8 @@ const nodeRecord = v.object({
   fate: nodeFate,
   /** Where in its log file the latest run begins, in bytes. */
   logOffset: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+  /** The user has made the disk of its process fail. */
+  diskFails: v.optional(v.literal(true)),
   /** When its process was paused; missing while it is not. */
   pausedSince: v.optional(at),
   /** The files that this process served with; see `DataPresence`. */

@@ -165,6 +165,14 @@ export default {
     what: 'The cluster has as many learners as etcd allows: one, unless --max-learners says otherwise.',
     next: 'Promote the learner or remove it, then try again. If it is not one of the nodes, find its ID with “etcdctl member list” and run “etcdctl member remove ID”.',
   },
+  VOTER_JOINS_FIRST: {
+    what: 'If {node} joined now, {voter} could not: every node joins as a learner, and etcd has room for only one more.',
+    next: 'Start {voter} first, or remove it from the cluster. Then start {node}.',
+  },
+  LEARNER_LIMIT_TOO_LOW: {
+    what: 'The cluster has {learners} learners, and etcd does not start with a lower limit.',
+    next: 'Keep --max-learners={learners}, or first start the cluster and promote or remove a learner.',
+  },
   LEARNER_BEHIND: {
     what: 'The learner has not caught up with the leader yet.',
     next: 'Wait a moment, then promote it again.',

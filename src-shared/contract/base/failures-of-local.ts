@@ -45,6 +45,10 @@ export const localFailures = {
   RECOVERED_ALONE: v.object({ node: v.string() }),
   /** A recovery or a restore is done, but a node could not join, for example because the first node died. */
   RECOVERED_IN_PART: v.object({ node: v.string() }),
+  /** The node stays a learner, and would take the last place that `voter` needs in order to join. */
+  VOTER_JOINS_FIRST: v.object({ node: v.string(), voter: v.string() }),
+  /** The flags allow fewer learners than the cluster has, so etcd would not start. */
+  LEARNER_LIMIT_TOO_LOW: v.object({ learners: v.number() }),
   /** All other nodes are learners, so this one cannot leave. */
   ONLY_VOTER: v.object({ node: v.string() }),
   /** Without the node, `left` voting members would be up, and `needed` have to be. */
