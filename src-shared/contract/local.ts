@@ -301,7 +301,7 @@ export const snapshotFile = v.object({
   /** Changes when the file is written or replaced. */
   fingerprint: v.string(),
   revision: v.string(),
-  /** Of the database, as etcd compares it with its quota; the file may be larger. Bytes. */
+  /** The database's size, which etcd compares with its quota. The file may be larger. Bytes. */
   size: v.number(),
   /** How many keys there are at that revision. */
   keys: v.number(),

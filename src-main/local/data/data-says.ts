@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareMinors, minorOf } from '@shared/etcd/versions';
-import { boltSize, boltEntries, readBolt } from './bolt';
+import { boltEntries, boltSize, readBolt } from './bolt';
 
 /** What the data folders of a cluster tell about the version that wrote them. */
 export type DataSays =

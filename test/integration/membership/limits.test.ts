@@ -69,7 +69,7 @@ describe.each(scenarioEtcds().filter(isLast))('a local cluster with etcd $versio
 
   it('does not count on a node whose disk fails when another one is to leave', async () => {
     await create(3);
-    // This takes until etcd allows changes, and has ended the writes of its start.
+    // After this, etcd allows changes and writes nothing by itself.
     await addLearner();
     await clusters.onData(id, 'n3', 'failDisk');
     await expect(clusters.removeNode(id, 'n2')).rejects.toMatchObject({ code: 'QUORUM_NEEDS_NODE' });
