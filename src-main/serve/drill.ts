@@ -1,4 +1,4 @@
-import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { access, constants, copyFile, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -44,6 +44,8 @@ async function main(parts: DisposableStore, signal: AbortSignal): Promise<number
   const script = await scriptOf(name);
   const nodes = Number(values.nodes ?? script.nodes);
   if (!v.is(drillSize, nodes)) throw new Error(texts.drill.wrongSize);
+  for (const file of [values.html, values.record])
+    if (file && !(await isWritable(file))) throw new Error(texts.drill.notWritable(file));
   const ground = await temporaryGround(parts, values.etcd);
   signal.throwIfAborted();
   const drill = parts.add(
@@ -70,6 +72,17 @@ async function scriptOf(name: string): Promise<DrillOrder['script']> {
   const { script, problems } = await readDrill(yaml);
   if (!script) throw new Error(problems.map(texts.drill.problem).join('\n'));
   return script;
+}
+
+/** Creates nothing, so a drill that cannot run leaves no empty file behind. */
+async function isWritable(file: string): Promise<boolean> {
+  const found = await stat(file).catch(() => null);
+  if (found?.isDirectory()) return false;
+  // The final slash makes the check fail for a parent that is not a folder.
+  return access(found ? file : `${dirname(file)}/`, constants.W_OK).then(
+    () => true,
+    () => false,
+  );
 }
 
 /** Finds the etcds that the app has installed, too, but leaves its data folder alone. */

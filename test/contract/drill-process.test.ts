@@ -63,9 +63,12 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     [['kill-all'], 'neither a built-in drill nor a file'],
     [['kill-leader', '--nodes', '2'], 'from 3 to 9'],
     [['kill-leader', '--etcd', '2.3'], 'There is no etcd 2.3'],
+    [['kill-leader', '--html', 'missing/a.html'], 'cannot write “missing/a.html”'],
+    [['kill-leader', '--record', '.'], 'cannot write “.”'],
   ])('exits with 2 for %j', async (args, text) => {
     const { code, stderr } = await drill(...args).ended;
     expect(stderr).toContain(text);
+    expect(stderr).not.toMatch(/^1\//m);
     expect(code).toBe(2);
   });
 

@@ -45,6 +45,8 @@ Built in: ${ids.join(', ')}`,
   wrongSize: '--nodes takes a number from 3 to 9.',
   notFound: (name: string) =>
     `“${name}” is neither a built-in drill nor a file that can be read. See --help.`,
+  notWritable: (file: string) =>
+    `Quorate cannot write “${file}”. Name a file in a folder that exists and that you may write to.`,
   noEtcd: (wanted: string, found: readonly string[]) =>
     `There is no etcd ${wanted} (found: ${found.join(', ') || 'none'}). Put one on PATH, or install one in Quorate’s settings.`,
   problem: ({ kind, line, field, detail }: DrillProblem) =>
