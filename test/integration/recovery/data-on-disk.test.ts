@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { defaultTuning } from '@shared/contract/local';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { scenarioEtcds } from '../../support/etcd/etcd';
@@ -44,6 +45,20 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     const status = await etcdctl('endpoint', 'status', '--write-out=json');
     // A start writes a few pages.
     expect(Number(/"dbSize":(\d+)/.exec(status)?.[1]) / size).toBeCloseTo(1, 0);
+  });
+
+  it('keeps its alarm through a recovery', async () => {
+    id = await clusters.create(plan(2, { tuning: { ...defaultTuning, quotaBytes: 2 ** 20 } }));
+    await allNodes(clusters, id, 'up');
+    await until('the database is full', async () => {
+      await etcdctl('put', 'key', 'x'.repeat(100_000)).catch(() => null);
+      return nodeOf(clusters, id, 'n1').state.kind === 'unhealthy';
+    });
+    await clusters.stop(id);
+    await clusters.recoverFrom(id, 'n1');
+    await allNodes(clusters, id, 'unhealthy');
+    for (const { state } of clusterOf(clusters, id).nodes)
+      expect(state).toMatchObject({ reason: { trouble: 'alarm-nospace' } });
   });
 
   it('brings the keys back when only the write-ahead log is lost, and undoes a restore', async () => {

@@ -172,6 +172,7 @@ async function confirm(): Promise<void> {
         <p v-else-if="known" class="text-warn">
           {{ t('local.recovery.node.maybeBehind', { node: survivor, known }) }}
         </p>
+        <p v-if="alarms.length > 0" class="text-warn">{{ t('local.recovery.node.hasAlarm') }}</p>
         <p v-if="isDowngrading && nodes.length > 1" class="text-warn">
           {{ t('local.recovery.node.isDowngrading') }}
         </p>

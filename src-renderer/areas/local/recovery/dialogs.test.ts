@@ -289,6 +289,18 @@ it('suggests no node during a CORRUPT alarm, which may name a healthy one', () =
   expect(text.match(/named by the CORRUPT alarm/g)).toHaveLength(1);
 });
 
+it.each([
+  [[`memberID:${BigInt(`0x${sampleStatus(0).memberId}`)} alarm:NOSPACE `], true],
+  [[], false],
+])('warns that a recovery does not end an alarm: %j', (errors, warns) => {
+  setActivePinia(createPinia());
+  const cluster = sampleCluster([up, killed, killed]);
+  const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { errors }) }));
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(rows), sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text.includes('An alarm is active')).toBe(warns);
+});
+
 it('suggests no node when they have data of different clusters', () => {
   setActivePinia(createPinia());
   const failure = { code: 'NODE_DATA_MIXED', data: { node: 'n3', other: 'n1' } } as const;

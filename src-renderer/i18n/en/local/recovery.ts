@@ -50,6 +50,8 @@ export default {
       'Authentication is on. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
     isDowngrading:
       'A downgrade is under way. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
+    hasAlarm:
+      'An alarm is active. The recovered cluster may keep it, and then refuses writes until you disarm it.',
     submitNone: 'Recover',
     begins: '{node} starts a new cluster with its data, as the only member.',
     lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its very last writes may be missing, too.',
