@@ -287,7 +287,8 @@ export class LocalCluster implements Disposable {
     this.#busy.refuseAny();
     if (this.nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: this.name });
     checkTuning(tuning, this.nodes.length);
-    refuseFewerLearners(this.record, tuning);
+    const learners = this.record.nodes.filter(({ isLearner, isRemoved }) => isLearner && !isRemoved);
+    refuseFewerLearners(this.record.tuning, tuning, learners.length);
     await this.change({ tuning });
     for (const node of this.nodes) {
       node.forgetTrouble('flag-unknown');

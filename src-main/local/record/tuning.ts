@@ -1,7 +1,6 @@
 import type { FailureData } from '@shared/contract/base/failures';
 import type { ClusterTuning } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
-import type { ClusterRecord } from './record';
 
 /** Flags that the app sets, or that would break its control of a node: data elsewhere, a log it cannot read, members gone. */
 const OWN_FLAGS: ReadonlySet<string> = new Set([
@@ -116,8 +115,7 @@ export function mostLearners({ extraFlags }: ClusterTuning): number {
 }
 
 /** Throws LEARNER_LIMIT_TOO_LOW when `next` lowers the limit below the number of the cluster's learners. */
-export function refuseFewerLearners({ nodes, tuning }: ClusterRecord, next: ClusterTuning): void {
-  const learners = nodes.filter(({ isLearner, isRemoved }) => isLearner && !isRemoved).length;
+export function refuseFewerLearners(tuning: ClusterTuning, next: ClusterTuning, learners: number): void {
   if (mostLearners(next) < Math.min(learners, mostLearners(tuning)))
     throw new Failure('LEARNER_LIMIT_TOO_LOW', { learners });
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { momentsOf, type Scene, stands, wins } from '../../raft/moments.fixture';
-import { Timeline } from '../../timeline/timeline';
-import { reportOf } from './report';
+import { reportOf } from '../../../src-main/drills/report/report';
+import { momentsOf, type Scene, stands, wins } from '../../../src-main/raft/moments.fixture';
+import { Timeline } from '../../../src-main/timeline/timeline';
 
 /** The changes of leader in the report, after a was elected and then paused. */
 function failoversOf(scene: Scene): readonly string[] {
