@@ -394,15 +394,13 @@ export class LocalNode {
    * DISK_FAULT_IMPOSSIBLE.
    */
   async failDisk(): Promise<void> {
-    const before = this.#intent;
+    const { diskFails } = this.#record;
     // It may end before the command returns.
-    this.#intent = { kind: 'fail-disk' };
     this.#tell({ diskFails: true });
     try {
       if (!(await this.#process?.refuseWrites())) throw new Failure('NODE_NOT_RUNNING', { node: this.name });
     } catch (error) {
-      this.#intent = before;
-      this.#tell({ diskFails: before.kind === 'fail-disk' || undefined });
+      this.#tell({ diskFails });
       throw error;
     }
   }
@@ -426,7 +424,7 @@ export class LocalNode {
 
   #begin(process: NodeProcess): void {
     this.#process = process;
-    this.#intent = { kind: this.#record.diskFails ? 'fail-disk' : 'none' };
+    this.#intent = { kind: 'none' };
     this.#stoppingSince = null;
     this.#health = { kind: 'starting', since: process.startedAt, reason: null, failure: null };
     this.#startUntil = performance.now() + START_MS + 2 * this.#electionMs();
@@ -440,7 +438,9 @@ export class LocalNode {
     if (this.#process !== process) return;
     this.#process = null;
     this.#stoppingSince = null;
-    const fate = fateOf(this.#intent, end, new Date().toISOString(), this.#run());
+    const intent: Intent =
+      this.#intent.kind === 'none' && this.#record.diskFails ? { kind: 'fail-disk' } : this.#intent;
+    const fate = fateOf(intent, end, new Date().toISOString(), this.#run());
     this.#keep(fate);
     this.#events.ended(fate);
     if (saysRemoved(fate)) this.noteRemoved(true);
