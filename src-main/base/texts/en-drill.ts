@@ -6,7 +6,7 @@ import { wording } from './en-story';
 
 const answer = (isAnswered: boolean) => (isAnswered ? 'answered' : 'not answered');
 
-/** Has sentences for what a drill's script or this machine can cause. The window explains all other failures. */
+/** Explains the failures that a drill's script or this machine can cause. The window explains the rest. */
 function whyStopped(failure: FailureValue | null): string {
   const seeWindow = 'Run it in the window to see the nodes’ logs.';
   if (failure === null) return `an error in Quorate. ${seeWindow}`;
@@ -22,7 +22,7 @@ function whyStopped(failure: FailureValue | null): string {
   if (code === 'NO_SPACE')
     return 'the database is full. Compact, defragment and disarm it before the step that writes.';
   if (code === 'DISK_FULL') return `the disk of ${data.path} is full. Free some space, or set TMPDIR.`;
-  if (code === 'DISK_FAULT_IMPOSSIBLE') return 'a failing disk needs Linux and its command prlimit.';
+  if (code === 'DISK_FAULT_IMPOSSIBLE') return 'a failing disk needs Linux and the prlimit command.';
   if (code === 'UNSUPPORTED_HERE') return 'this system cannot pause a process. Run it on Linux or macOS.';
   return `${code} ${JSON.stringify(data)}. Run it in the window, which explains this.`;
 }
@@ -46,7 +46,7 @@ Built in: ${ids.join(', ')}`,
   notFound: (name: string) =>
     `“${name}” is neither a built-in drill nor a file that can be read. See --help.`,
   notWritable: (file: string) =>
-    `Quorate cannot write “${file}”. Name a file in a folder that exists and that you may write to.`,
+    `Quorate cannot write “${file}”. Choose a file in an existing, writable folder.`,
   noEtcd: (wanted: string, found: readonly string[]) =>
     `There is no etcd ${wanted} (found: ${found.join(', ') || 'none'}). Put one on PATH, or install one in Quorate’s settings.`,
   problem: ({ kind, line, field, detail }: DrillProblem) =>

@@ -4,9 +4,9 @@ import type { LinkRule } from './protocol';
 
 /** What is held back at most before the sender has to wait. A link of 1 Gbit/s holds as much in 60 ms. */
 const MOST_HELD = 8 * 2 ** 20;
-/** When all lanes together hold more than this, each may hold only a little: any local user can open hundreds. Bytes. */
+/** Above this total, each lane may hold only `MOST_HELD_IF_CROWDED`: any local user can open hundreds. Bytes. */
 const MOST_HELD_BY_ALL = 8 * MOST_HELD;
-const A_LITTLE = 2 ** 16;
+const MOST_HELD_IF_CROWDED = 2 ** 16;
 let heldByAll = 0;
 /** A throttled piece is passed on bit by bit, this often: etcd closes a connection that is silent for 5 s. Milliseconds. */
 const TRICKLE_MS = 100;
@@ -74,7 +74,7 @@ export class Lane {
   }
 
   get #isFull(): boolean {
-    return this.#heldBytes > (heldByAll > MOST_HELD_BY_ALL ? A_LITTLE : MOST_HELD);
+    return this.#heldBytes > (heldByAll > MOST_HELD_BY_ALL ? MOST_HELD_IF_CROWDED : MOST_HELD);
   }
 
   #count(bytes: number): void {

@@ -245,7 +245,7 @@ export class Membership {
     return this.#cluster.mostLearners() - members.filter(({ isLearner }) => isLearner).length;
   }
 
-  /** Throws when there is no room for another learner, or when this one would keep the last place from a voter for good. */
+  /** Throws when there is no room for another learner, or when a permanent one would take the last place that a voter needs. */
   #refuseLearner(node: LocalNode, members: readonly NamedMember[], endpoint: string): void {
     const room = this.#roomForLearners(members);
     // etcd refuses it only after it is in the Raft log. With a higher limit, a later start replays it, and all members can panic.

@@ -59,7 +59,7 @@ export default {
   },
   DISK_FAULT_IMPOSSIBLE: {
     what: 'A failing disk cannot be simulated on this machine.',
-    next: 'It takes Linux and its command prlimit, from the package util-linux. “Delete data” shows what a lost disk does.',
+    next: 'This needs Linux and the prlimit command from the util-linux package. “Delete data” shows what a lost disk does.',
   },
   NODE_NOT_ENDED: {
     what: 'Node {node} did not exit: process {pid} is still there, although it was killed.',

@@ -4,7 +4,7 @@ export default {
     'All nodes stop. If you added a member with etcdctl, stop it yourself: it will not be in the new cluster, and would keep serving old data.',
   join: 'The others join as new members and copy its data.',
   also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases, and drops changes that wait for a leader.',
-  v2: 'This cluster has the v2 API on. Only v3 keys go into the new cluster, so save any v2 keys first.',
+  v2: 'The v2 API is enabled on this cluster. Only v3 keys go into the new cluster, so save any v2 keys first.',
   safe: 'Each node’s old data is kept beside its new data. If the first node does not start, every node gets its data back.',
   unsafe:
     'The data of {nodes} was deleted or replaced, so Quorate cannot keep it or put it back. To save the keys first, open a node’s terminal and type etcdctl snapshot save FILE.',
@@ -50,8 +50,7 @@ export default {
       'Authentication is on. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
     isDowngrading:
       'A downgrade is under way. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
-    hasAlarm:
-      'An alarm is active. The recovered cluster may keep it, and then refuses writes until you disarm it.',
+    hasAlarm: 'An alarm is active. If the recovered cluster keeps it, writes fail until you disarm it.',
     submitNone: 'Recover',
     begins: '{node} starts a new cluster with its data, as the only member.',
     lost: 'Writes that {node} did not have are no longer in the cluster, even if they were acknowledged. If it crashed, its very last writes may be missing, too.',
