@@ -28,15 +28,24 @@ const trigger = useTemplateRef<ComponentPublicInstance>('trigger');
 let chosen: (() => void) | null = null;
 function choose(run: () => void): void {
   chosen = run;
+  hasLeft = false;
+}
+function button(): HTMLElement | null {
+  const element: unknown = trigger.value?.$el;
+  return element instanceof HTMLElement ? element : null;
+}
+/** Whether the user clicked or moved the focus elsewhere. The button does not take it back then. */
+let hasLeft = false;
+function onOutside({ target }: Event): void {
+  hasLeft = !(target instanceof Node && button()?.contains(target));
 }
 function onClosed(event: Event): void {
-  const run = chosen;
-  if (!run) return;
-  chosen = null;
+  // The library returns the focus from a timer, which may fire when the user is already typing elsewhere.
   event.preventDefault();
-  const button: unknown = trigger.value?.$el;
-  if (button instanceof HTMLElement) button.focus();
-  setTimeout(run, 0);
+  if (!hasLeft) button()?.focus();
+  if (chosen) setTimeout(chosen, 0);
+  chosen = null;
+  hasLeft = false;
 }
 </script>
 
@@ -56,6 +65,7 @@ function onClosed(event: Event): void {
         :side-offset="4"
         :collision-padding="8"
         :aria-label="label"
+        @interact-outside="onOutside"
         @close-auto-focus="onClosed"
       >
         <UiMenuItems :items="items" @choose="choose" />
