@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ContextMenuContent, ContextMenuPortal, ContextMenuRoot, ContextMenuTrigger } from 'reka-ui';
 import type { MenuItem } from './menu';
+import { useMenuClosing } from './menu-closing';
 import UiMenuItems from './UiMenuItems.vue';
 
 /**
@@ -9,26 +10,22 @@ import UiMenuItems from './UiMenuItems.vue';
  */
 const { label, items } = defineProps<{ label: string; items: readonly MenuItem[] }>();
 
-/** Runs after the menu has closed, so that a dialog it opens keeps the focus. */
-let chosen: (() => void) | null = null;
-function choose(run: () => void): void {
-  chosen = run;
+let opener: Element | null = null;
+function onOpen(isOpen: boolean): void {
+  if (isOpen) opener = document.activeElement;
 }
-function onClosed(): void {
-  const run = chosen;
-  chosen = null;
-  if (run) setTimeout(run, 0);
-}
+const { choose, onOutside, onClosed } = useMenuClosing(() => opener);
 </script>
 
 <template>
-  <ContextMenuRoot :modal="false">
+  <ContextMenuRoot :modal="false" @update:open="onOpen">
     <ContextMenuTrigger as-child><slot /></ContextMenuTrigger>
     <ContextMenuPortal>
       <ContextMenuContent
         class="popup max-w-80 min-w-44 animate-[pop-in_100ms] overflow-y-auto empty:opacity-0"
         :collision-padding="8"
         :aria-label="label"
+        @interact-outside="onOutside"
         @close-auto-focus="onClosed"
       >
         <UiMenuItems :items="items" @choose="choose" />

@@ -4,6 +4,7 @@ import { DropdownMenuContent, DropdownMenuPortal, DropdownMenuRoot, DropdownMenu
 import { useTemplateRef, type ComponentPublicInstance } from 'vue';
 import { buttonClass, type ButtonSize } from '../buttons/button-style';
 import type { MenuItem } from './menu';
+import { useMenuClosing } from './menu-closing';
 import UiMenuItems from './UiMenuItems.vue';
 
 /** A menu behind a button. The slot `trigger` takes one button (`UiButton`); by default it is a "more" button. */
@@ -20,33 +21,8 @@ const {
 }>();
 const open = defineModel<boolean>('open', { default: false });
 
-/**
- * The choice runs after the menu has closed and its button has the focus again: a dialog it opens then keeps
- * the focus, and later returns it to the button.
- */
 const trigger = useTemplateRef<ComponentPublicInstance>('trigger');
-let chosen: (() => void) | null = null;
-function choose(run: () => void): void {
-  chosen = run;
-  hasLeft = false;
-}
-function button(): HTMLElement | null {
-  const element: unknown = trigger.value?.$el;
-  return element instanceof HTMLElement ? element : null;
-}
-/** Whether the user clicked or moved the focus elsewhere. The button does not take it back then. */
-let hasLeft = false;
-function onOutside({ target }: Event): void {
-  hasLeft = !(target instanceof Node && button()?.contains(target));
-}
-function onClosed(event: Event): void {
-  // The library returns the focus from a timer, which may fire when the user is already typing elsewhere.
-  event.preventDefault();
-  if (!hasLeft) button()?.focus();
-  if (chosen) setTimeout(chosen, 0);
-  chosen = null;
-  hasLeft = false;
-}
+const { choose, onOutside, onClosed } = useMenuClosing(() => trigger.value?.$el);
 </script>
 
 <template>
