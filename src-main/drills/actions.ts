@@ -1,6 +1,6 @@
 import { type DatabaseTask, type DrillAction, type NodeVerb, nodeVerbs } from '@shared/contract/drill-script';
 import type { DrillNote } from '@shared/contract/drills';
-import type { ClusterNode } from '@shared/contract/local';
+import type { ClusterNode } from '@shared/contract/nodes';
 import { Failure } from '../base/failure';
 import { KV } from '../etcd/gen/kv_pb';
 import { defragment, disarm, presentRevision } from '../members/alarm-steps';

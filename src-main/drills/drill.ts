@@ -8,7 +8,7 @@ import {
   type ReportFormat,
   throwawayCluster,
 } from '@shared/contract/drills';
-import { withoutRemoved } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import { workloadLimits } from '@shared/contract/workload';
 import { errorText, Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';

@@ -1,5 +1,6 @@
 import type { Expectation, Target } from '@shared/contract/drill-script';
-import { type Cluster, type ClusterNode, withoutRemoved } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import { type ClusterNode, withoutRemoved } from '@shared/contract/nodes';
 import { type Alarm, raisedAlarms, type MembersState } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { Failure, isFailure } from '../base/failure';
@@ -7,7 +8,7 @@ import { pause } from '../base/live';
 import { put, range } from '../etcd/calls/kv';
 import { kvCalls } from '../etcd/calls/kv-answers';
 import { asFailure } from '../etcd/failures';
-import type { CallOptions } from '../etcd/links/channel';
+import type { CallOptions } from '../etcd/links/call-options';
 import type { EtcdClient } from '../etcd/links/client';
 import type { LocalClusters } from '../local/local-clusters';
 import type { Timeline } from '../timeline/timeline';

@@ -10,7 +10,7 @@ import {
 } from '@shared/contract/keys';
 import { Failure, isFailure } from '../base/failure';
 import { kvCalls } from '../etcd/calls/kv-answers';
-import type { CallOptions } from '../etcd/links/channel';
+import type { CallOptions } from '../etcd/links/call-options';
 import { VALUE_DEADLINE, VALUE_LIMIT } from '../etcd/limits';
 import type { EtcdClient } from '../etcd/links/client';
 import type { ResponseHeader } from '../etcd/gen/header_pb';

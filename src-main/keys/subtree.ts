@@ -12,7 +12,7 @@ import {
   unchangedSince,
 } from '../etcd/calls/kv';
 import { readSmallRange } from '../etcd/calls/small-range';
-import type { CallOptions } from '../etcd/links/channel';
+import type { CallOptions } from '../etcd/links/call-options';
 import type { EtcdClient } from '../etcd/links/client';
 import { meantFor } from '../etcd/meant';
 import { asKeyValue } from './edits';

@@ -17,7 +17,7 @@ import { PerConnection } from '../base/per-connection';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
 import { hexId } from '../etcd/ids';
 import { asReadFrom, type Meant, meantFor } from '../etcd/meant';
-import type { CallOptions } from '../etcd/links/channel';
+import type { CallOptions } from '../etcd/links/call-options';
 import type { Jobs } from '../jobs/jobs';
 import { AttachedKeys } from './attached-keys';
 import { ConnectionLeases } from './connection-leases';

@@ -3,7 +3,7 @@ import { isFailure } from '../base/failure';
 import type { EtcdctlCommand } from '../base/recorder';
 import { compact, range } from '../etcd/calls/kv';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../etcd/gen/maintenance_pb';
-import type { CallOptions } from '../etcd/links/channel';
+import type { CallOptions } from '../etcd/links/call-options';
 import type { EtcdClient } from '../etcd/links/client';
 
 /** A large database takes long: about 10 s per GB on a fast disk. Milliseconds. */

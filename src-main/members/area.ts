@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
 import type { HeldWrites } from '@shared/contract/members';
 import type { Live } from '../base/live';
-import type { CallOptions } from '../etcd/links/channel';
+import type { CallOptions } from '../etcd/links/call-options';
 import type { EtcdClient } from '../etcd/links/client';
 import { meantFor } from '../etcd/meant';
 import type { Implementer } from '../rpc/implementer';

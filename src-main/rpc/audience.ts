@@ -1,4 +1,5 @@
-import type { ClustersState, NodeState } from '@shared/contract/local';
+import type { ClustersState } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import type { Live } from '../base/live';
 
 /** All that somebody with the audience's link may call. Whatever is not listed is refused, so a new procedure is closed to them. */

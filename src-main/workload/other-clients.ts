@@ -1,6 +1,6 @@
 import { isFailure } from '../base/failure';
 import { rangeOperation, txn } from '../etcd/calls/kv';
-import type { CallOptions } from '../etcd/links/channel';
+import type { CallOptions } from '../etcd/links/call-options';
 import type { EtcdClient } from '../etcd/links/client';
 import { isOwnWrite, type WriteShape } from './operations';
 

@@ -1,4 +1,4 @@
-import type { NodeState } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import { describe, expect, it } from 'vitest';
 import { leaderNamed, leaderOf, quorumOfNodes, stateWord, viewNodes } from './nodes';
 import {

@@ -1,4 +1,5 @@
-import type { Cluster, ClusterNode, NodeState } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import type { ClusterNode, NodeState } from '@shared/contract/nodes';
 import { keepsStatus, type MemberRow, type MembersState, votersOf } from '@shared/contract/members';
 import { reachOf, worstTrouble } from '@shared/contract/links';
 import type { Named, TextsIn, Words } from '../i18n/text';

@@ -1,6 +1,6 @@
 import type { FailureCode } from '@shared/contract/base/failures';
 import { isUnusable } from '@shared/contract/base/refusals';
-import { isServing } from '@shared/contract/local';
+import { isServing } from '@shared/contract/nodes';
 import { keepsStatus } from '@shared/contract/members';
 import { onScopeDispose, watch } from 'vue';
 import { useConnection } from '../connection/current';

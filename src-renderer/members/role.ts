@@ -1,4 +1,4 @@
-import { type ClusterNode, isServing } from '@shared/contract/local';
+import { type ClusterNode, isServing } from '@shared/contract/nodes';
 import { keepsStatus, type MemberRow, type MembersState } from '@shared/contract/members';
 
 /**

@@ -1,4 +1,5 @@
-import { defaultTuning, type Cluster, type ClusterNode, type NodeState } from '@shared/contract/local';
+import { defaultTuning, type Cluster } from '@shared/contract/local';
+import type { ClusterNode, NodeState } from '@shared/contract/nodes';
 import type { ListedMember, MemberRow, MembersState, MemberStatus } from '@shared/contract/members';
 import type { LeaderTrail } from './over-time/leader-trail';
 

@@ -1,4 +1,5 @@
-import { type Cluster, withoutRemoved } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import { keepsStatus, type MembersState } from '@shared/contract/members';
 import type { TourStep } from '@shared/contract/settings';
 import { isAlive, isRunning } from '@shared/local/running';

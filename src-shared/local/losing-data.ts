@@ -1,4 +1,4 @@
-import type { ClusterNode } from '../contract/local';
+import type { ClusterNode } from '../contract/nodes';
 import { quorumOf } from '../etcd/quorum';
 import { isDataGone, isLosingData } from './running';
 

@@ -1,4 +1,5 @@
-import type { Cluster, NodeState } from '../contract/local';
+import type { Cluster } from '../contract/local';
+import type { NodeState } from '../contract/nodes';
 
 /** Whether the node has a live process: starting, serving, unhealthy, paused or stopping. */
 export function isAlive(node: Cluster['nodes'][number]): boolean {

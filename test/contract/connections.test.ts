@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { type Engine, startEngine } from '../../src-main/engine';
 import { SettingsStore } from '../../src-main/settings/settings';
-import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
+import { firstEtcd, startCluster, type TestCluster } from '../support/etcd/etcd';
 import { freePorts } from '../support/ports';
 import { type Client, type Served, transports } from './transports';
 
@@ -45,7 +45,7 @@ describe.each(transports)('connections over %s', (_name, serve) => {
       terminal: false,
       secrets,
     } as const;
-    const path = etcdFolders()[0]?.folder ?? '';
+    const path = firstEtcd().folder;
     const settings = new SettingsStore(folder, silentLog);
     engine = await startEngine({ dataFolder: folder, settings, host, log: silentLog, path });
     served = await serve(engine.router);

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TestHome } from '../support/app/home';
-import { etcdFolders } from '../support/etcd/etcd';
+import { firstEtcd } from '../support/etcd/etcd';
 import { until } from '../support/until';
 
 let home: TestHome;
@@ -28,7 +28,7 @@ function drill(...args: readonly string[]) {
 
 describe('a drill without a window', { timeout: 120_000 }, () => {
   it('exits with 0 when the promises held, and prints only its report', async () => {
-    const etcd = etcdFolders()[0]?.version ?? '';
+    const etcd = firstEtcd().version;
     const { code, stdout } = await drill(
       'kill-leader',
       '--nodes',

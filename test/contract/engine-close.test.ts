@@ -7,7 +7,7 @@ import { silentLog } from '../../src-main/base/log';
 import { startEngine } from '../../src-main/engine';
 import { SettingsStore } from '../../src-main/settings/settings';
 import { processesWith } from '../support/app/leaks';
-import { etcdFolders } from '../support/etcd/etcd';
+import { firstEtcd } from '../support/etcd/etcd';
 import { freePorts } from '../support/ports';
 import { ReleaseServer } from '../support/release-server';
 import { until } from '../support/until';
@@ -67,8 +67,7 @@ it('an engine that closes leaves no node, however slow it and a shell are to end
 });
 
 it('an engine that closes ends the jobs that run, and leaves nothing of them', async () => {
-  const [etcd] = etcdFolders();
-  if (!etcd) throw new Error('No etcd to test with');
+  const etcd = firstEtcd();
   const server = await ReleaseServer.start({ etcd, fault: 'hang' });
   vi.stubEnv('QUORATE_RELEASE_BASE', server.base);
   const folder = await realpath(await mkdtemp(join(tmpdir(), 'quorate-contract-')));

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { type Engine, startEngine } from '../../src-main/engine';
 import { defaultSettings, SettingsStore } from '../../src-main/settings/settings';
-import { etcdFolders } from '../support/etcd/etcd';
+import { firstEtcd } from '../support/etcd/etcd';
 import { moveFirstPort } from '../support/ports';
 import { until } from '../support/until';
 import { type Client, type Served, transports } from './transports';
@@ -54,7 +54,7 @@ describe.each(transports)('a real engine over %s', (_name, serve) => {
       terminal: false,
       secrets,
     } as const;
-    const path = etcdFolders()[0]?.folder ?? '';
+    const path = firstEtcd().folder;
     const settings = new SettingsStore(folder, silentLog);
     engine = await startEngine({ dataFolder: folder, settings, host, log: silentLog, path });
     served = await serve(engine.router);

@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { etcdFolders, startCluster } from '../support/etcd/etcd';
+import { firstEtcd, startCluster } from '../support/etcd/etcd';
 import { putAll } from '../support/etcd/put-all';
 import { until } from '../support/until';
 import { clientOver, pageSocket, session } from './transports';
 
 /** With the etcd of the tests. */
-const path = [etcdFolders()[0]?.folder ?? '', process.env['PATH'] ?? ''].join(delimiter);
+const path = [firstEtcd().folder, process.env['PATH'] ?? ''].join(delimiter);
 let data = '';
 const children: ChildProcess[] = [];
 

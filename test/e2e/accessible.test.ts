@@ -5,7 +5,7 @@ import { type App, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
 import { drillScreens } from '../support/drill-screens';
-import { etcdFolders } from '../support/etcd/etcd';
+import { firstEtcd } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { contentsScreens } from '../support/keys/contents-screens';
 import { groupingScreens } from '../support/keys/grouping-screens';
@@ -93,7 +93,7 @@ describe('a user of assistive technology', () => {
 
   const etcdctl = (...args: string[]) =>
     etcdctlAt(
-      etcdFolders()[0]?.folder ?? '',
+      firstEtcd().folder,
       nodesIn(home).map(({ clientPort }) => `http://127.0.0.1:${clientPort}`),
     )(...args);
 

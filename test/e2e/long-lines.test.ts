@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
 import { Keyboard } from '../support/app/keyboard';
-import { etcdFolders } from '../support/etcd/etcd';
+import { firstEtcd } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { putAll } from '../support/etcd/put-all';
 import { ClusterView } from '../support/views/cluster-view';
@@ -70,7 +70,7 @@ it('of a letter with thousands of accents and joiners only the first are drawn, 
   await keys.page.keyboard.type('x');
   await keys.save();
   await keys.saved();
-  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', [endpoint]);
+  const etcdctl = etcdctlAt(firstEtcd().folder, [endpoint]);
   expect((await etcdctl('get', 'piled', '--print-value-only')) === `x${value}\n`).toBe(true);
 });
 
@@ -93,7 +93,7 @@ it.each([
   for (const key of ['Control+Home', 'ArrowRight', 'ArrowRight', 'x', 'y']) await page.keyboard.press(key);
   await keys.save();
   await keys.saved();
-  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', [endpoint]);
+  const etcdctl = etcdctlAt(firstEtcd().folder, [endpoint]);
   const edited = `${pasted.slice(0, 2)}xy${pasted.slice(2)}\n`;
   expect((await etcdctl('get', name, '--print-value-only')) === edited).toBe(true);
 });

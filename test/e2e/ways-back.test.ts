@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { type App, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
-import { etcdFolders } from '../support/etcd/etcd';
+import { etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { openArea } from '../support/views/area';
 import { ClusterView } from '../support/views/cluster-view';
@@ -179,7 +179,7 @@ async function singleNode() {
 
 it('a single node that lost its quorum to a member that never started is recovered with its keys', async () => {
   const { page, view } = await singleNode();
-  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', await view.endpoints());
+  const etcdctl = etcdctlAt(firstEtcd().folder, await view.endpoints());
   await etcdctl('put', 'before', 'kept');
   await etcdctl('member', 'add', 'absent', '--peer-urls=http://127.0.0.1:1');
   const waysBack = page.getByRole('region', { name: 'Ways back' });
@@ -192,7 +192,7 @@ it('a single node that lost its quorum to a member that never started is recover
 
 it('a stopped node is restored from its own database', async () => {
   const { page, view } = await singleNode();
-  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', await view.endpoints());
+  const etcdctl = etcdctlAt(firstEtcd().folder, await view.endpoints());
   await etcdctl('put', 'before', 'kept');
   await view.act('Stop', 'n1');
   await view.story.getByText('Their data is kept').waitFor();

@@ -3,7 +3,7 @@ import { type App, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
 import { Keyboard } from '../support/app/keyboard';
-import { etcdFolders, startCluster } from '../support/etcd/etcd';
+import { firstEtcd, startCluster } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { ClusterView } from '../support/views/cluster-view';
 import { ConnectionView } from '../support/views/connection-view';
@@ -19,7 +19,7 @@ afterAll(() => home.dispose());
 /** The keys of workloads, by etcdctl at a node that runs. */
 function keysLeft(node: string): Promise<string> {
   const port = nodesIn(home).find(({ name }) => name === node)?.clientPort ?? 0;
-  const etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', [`http://127.0.0.1:${port}`]);
+  const etcdctl = etcdctlAt(firstEtcd().folder, [`http://127.0.0.1:${port}`]);
   return etcdctl('get', '--prefix', '--keys-only', 'quorate-workload/');
 }
 

@@ -17,6 +17,7 @@ import {
   pidOf,
 } from '../support/local-clusters';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 let bundle: Awaited<ReturnType<typeof bundleEngine>>;
 beforeAll(async () => {
@@ -28,7 +29,7 @@ describe.each(etcdFolders())('after the app was killed, with etcd $version, the 
   let fixture: LocalFixture;
   let engine: EngineProcess;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     engine = EngineProcess.start(bundle.file, fixture);
   });
   afterEach(async () => {
@@ -36,7 +37,6 @@ describe.each(etcdFolders())('after the app was killed, with etcd $version, the 
     await fixture.close();
     // The next engine adopts what a killed one left, and ends it.
     await fixture.open();
-    await fixture.dispose();
   });
 
   async function serving(): Promise<Cluster> {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile, realpath, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { etcdFolders } from '../support/etcd/etcd';
 import {
@@ -13,20 +13,20 @@ import {
   nodeState,
   pidOf,
   plan,
+  startedCluster,
 } from '../support/local-clusters';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 describe.each(etcdFolders())('a local cluster of etcd $version', (etcd) => {
   let fixture: LocalFixture;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
   });
-  afterEach(() => fixture.dispose());
 
   it('loses its leader to a kill, elects another, and the killed node catches up', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     const first = await leader(clusters, id);
     await until('the story of its election', () => clusterOf(clusters, id).leaderChange?.leader === first);
 
@@ -57,8 +57,7 @@ describe.each(etcdFolders())('a local cluster of etcd $version', (etcd) => {
 
   it('is stopped with all its processes, and starts again with its data', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     await fixture.etcdctl(clusterOf(clusters, id), 'put', 'kept', 'yes');
     await clusters.stop(id);
     expect(nodeOf(clusters, id, 'n1').state).toEqual({ kind: 'stopped' });
@@ -79,8 +78,7 @@ describe.each(etcdFolders())('a local cluster of etcd $version', (etcd) => {
       autoCompaction: { mode: 'periodic' as const, retention: '10m' },
       extraFlags: ['--max-txn-ops=200'],
     };
-    const id = await clusters.create(plan(1, { tuning }));
-    await allNodes(clusters, id, 'up');
+    await startedCluster(clusters, plan(1, { tuning }));
     const [entry] = await fixture.processes();
     const given = entry?.command.kind === 'arguments' ? entry.command.all : [];
     expect(given).toContain('--auto-compaction-retention=10m');
@@ -91,16 +89,12 @@ describe.each(etcdFolders())('a local cluster of etcd $version', (etcd) => {
 describe('local clusters', () => {
   let fixture: LocalFixture;
   beforeEach(async () => {
-    const [etcd] = etcdFolders();
-    if (!etcd) throw new Error('No etcd');
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make());
   });
-  afterEach(() => fixture.dispose());
 
   it('are stopped when the app closes, and are shown stopped by the next', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     await clusters.close();
     expect(await fixture.processes()).toEqual([]);
     const next = await fixture.open();
@@ -113,8 +107,7 @@ describe('local clusters', () => {
 
   it('end when the app closes even while paused', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     await clusters.pauseNode(id, 'n1');
     await clusters.close();
     expect(await fixture.processes()).toEqual([]);
@@ -122,8 +115,7 @@ describe('local clusters', () => {
 
   it('that are to be kept live on when the app closes, and the next app has them', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     await clusters.setKeepRunning(id, true);
     const pid = pidOf(nodeOf(clusters, id, 'n1'));
     await clusters.close();
@@ -138,8 +130,7 @@ describe('local clusters', () => {
     const script = join(fixture.folder, '.etcd-script');
     await writeFile(script, `#!/bin/sh\nexec "${fixture.binary}" "$@"\n`, { mode: 0o755 });
     const clusters = await fixture.open(script);
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     const pid = pidOf(nodeOf(clusters, id, 'n1'));
     const record = join(clusterOf(clusters, id).folder, 'cluster.json');
     const program = await realpath(fixture.binary);
@@ -171,8 +162,7 @@ describe('local clusters', () => {
 
   it('are paused and resumed, by us and by others', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     await clusters.pauseNode(id, 'n1');
     await nodeState(clusters, id, 'n1', 'paused');
     const paused = nodeOf(clusters, id, 'n1');
@@ -186,8 +176,7 @@ describe('local clusters', () => {
 
   it('tell a kill by others from one of ours', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     process.kill(pidOf(nodeOf(clusters, id, 'n1')), 'SIGKILL');
     const state = await nodeState(clusters, id, 'n1', 'crashed');
     expect(state).toMatchObject({ signal: 'SIGKILL', byUs: false });
@@ -196,8 +185,7 @@ describe('local clusters', () => {
 
   it('without a majority are unhealthy and say that there is no leader', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     await Promise.all([clusters.killNode(id, 'n1'), clusters.killNode(id, 'n2')]);
     const state = await nodeState(clusters, id, 'n3', 'unhealthy');
     expect(['no-leader', 'no-answer']).toContain(state.reason.trouble);
@@ -211,8 +199,7 @@ describe('local clusters', () => {
 
   it('say what a leader was lost by: a pause, and a stop that hands over', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     const first = await leader(clusters, id);
     await clusters.stopNode(id, first);
     const second = await leader(clusters, id, first);
@@ -232,8 +219,7 @@ describe('local clusters', () => {
 
   it('refuse a second action while one is under way', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     const stopping = clusters.stop(id);
     await expect(clusters.start(id)).rejects.toMatchObject({ code: 'BUSY' });
     await expect(clusters.restartNode(id, 'n1')).rejects.toMatchObject({ code: 'BUSY' });
@@ -243,8 +229,7 @@ describe('local clusters', () => {
 
   it('have a node killed that is busy: the stop that takes too long is over, and a restart goes on', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     const stopping = clusters.stop(id);
     await clusters.killNode(id, 'n1');
     await stopping;
@@ -262,8 +247,7 @@ describe('local clusters', () => {
 
   it('are renamed, duplicated without data, and deleted only by their name', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     await fixture.etcdctl(clusterOf(clusters, id), 'put', 'mine', '1');
     await expect(clusters.duplicate(id, 'Local')).rejects.toMatchObject({ code: 'NAME_TAKEN' });
     await clusters.rename(id, 'first');

@@ -1,6 +1,6 @@
 import { cp, mkdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { scenarioEtcds } from '../support/etcd/etcd';
@@ -14,20 +14,20 @@ import {
   nodeState,
   pidOf,
   plan,
+  startedCluster,
 } from '../support/local-clusters';
+import { forTest } from '../support/for-test';
 
 describe.each(scenarioEtcds())('the data of a node, with etcd $version,', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
     // A new leader would not know what a node had promised to the one before, so none must come of a slow machine.
-    id = await clusters.create(plan(3, { tuning: { ...defaultTuning, electionMs: 4000 } }));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(3, { tuning: { ...defaultTuning, electionMs: 4000 } }));
   });
-  afterEach(() => fixture.dispose());
 
   const dataOf = (node: string) => join(nodeOf(clusters, id, node).folder, 'data');
 

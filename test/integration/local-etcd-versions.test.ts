@@ -1,13 +1,22 @@
 import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { databaseOf } from '../../src-main/local/data/data-says';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders } from '../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  plan,
+  startedCluster,
+} from '../support/local-clusters';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 const folders = etcdFolders();
 const binaryOf = ({ folder }: EtcdFolder) => join(folder, 'etcd');
@@ -20,11 +29,13 @@ async function madeEmpty(
   size: number,
   extraFlags: readonly string[] = [],
 ): Promise<string> {
-  fixture = await LocalFixture.make(etcd);
+  fixture = await forTest(LocalFixture.make(etcd));
   for (const each of folders) fixture.versions.set(binaryOf(each), each.version);
   clusters = await fixture.open();
-  const id = await clusters.create(plan(size, { tuning: { ...defaultTuning, extraFlags: [...extraFlags] } }));
-  await allNodes(clusters, id, 'up');
+  const id = await startedCluster(
+    clusters,
+    plan(size, { tuning: { ...defaultTuning, extraFlags: [...extraFlags] } }),
+  );
   await dataOf(id, etcd.version);
   return id;
 }
@@ -96,7 +107,6 @@ const of = (...kinds: readonly string[]) =>
     .map(({ from, to }) => [from.version, to.version, from, to] as const);
 
 describe('a change of etcd', () => {
-  afterEach(() => fixture.dispose());
   let etcd: EtcdFolder;
   beforeEach(() => {
     const [first] = folders;
@@ -223,8 +233,7 @@ describe('a change of etcd', () => {
     async ([, , from, to]) => {
       const three = await made(from, 3);
       await clusters.stop(three);
-      const id = await clusters.create(plan(1, { name: 'single' }));
-      await allNodes(clusters, id, 'up');
+      const id = await startedCluster(clusters, plan(1, { name: 'single' }));
       await clusters.restore(id, databaseOf(join(nodeOf(clusters, three, 'n1').folder, 'data')));
       await updateInSteps(id, from, to);
     },

@@ -1,12 +1,13 @@
 import { copyFile, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
-import { type EtcdFolder, etcdFolders } from '../support/etcd/etcd';
+import { type EtcdFolder, etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import { until } from '../support/until';
-import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../support/local-clusters';
+import { allNodes, clusterOf, LocalFixture, nodeOf, plan, startedCluster } from '../support/local-clusters';
+import { forTest } from '../support/for-test';
 
 /** Each etcd that does not report the version of its data, with the next minor version. */
 const steps = etcdFolders().flatMap((from, at, all) => {
@@ -22,15 +23,12 @@ describe('the etcd of a cluster', () => {
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    const [etcd] = etcdFolders();
-    if (!etcd) throw new Error('No etcd');
-    fixture = await LocalFixture.make(etcd);
+    const etcd = firstEtcd();
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
-    id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(1));
     await until('its data has a version', () => clusterOf(clusters, id).dataVersion === etcd.version);
   });
-  afterEach(() => fixture.dispose());
 
   /** A version that is so many minor versions newer than the etcd. */
   const newerBy = (minors: number) =>
@@ -57,8 +55,7 @@ describe('the etcd of a cluster', () => {
         fixture.versions.set(path, version);
       }
       await install(from);
-      id = await clusters.create(plan(3, { etcdPath: path }));
-      await allNodes(clusters, id, 'up');
+      id = await startedCluster(clusters, plan(3, { etcdPath: path }));
       await until('the data has its version', async () => {
         const answer = await fetch(`${clusterOf(clusters, id).nodes[1]?.clientUrl ?? ''}/version`);
         const { etcdcluster } = (await answer.json()) as { etcdcluster: string };

@@ -1,12 +1,12 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { pause } from '../../src-main/base/live';
 import { RecordStore } from '../../src-main/local/record/record-store';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { bundleEngine, EngineProcess } from '../support/engine-process';
-import { etcdFolders } from '../support/etcd/etcd';
 import { LocalFixture } from '../support/local-clusters';
+import { forTest } from '../support/for-test';
 
 /** When the app is killed after it began its work. Deleting takes about 20 ms. Milliseconds. */
 const KILLS = [0, 2, 4, 6, 8, 10, 13, 16, 20, 30];
@@ -23,11 +23,8 @@ beforeAll(async () => {
 });
 afterAll(() => bundle.dispose());
 beforeEach(async () => {
-  const [etcd] = etcdFolders();
-  if (!etcd) throw new Error('No etcd');
-  fixture = await LocalFixture.make(etcd);
+  fixture = await forTest(LocalFixture.make());
 });
-afterEach(() => fixture.dispose());
 
 /** A cluster of three that is stopped, with files in the place of its data. */
 async function place(): Promise<void> {

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { put } from '../../src-main/etcd/calls/kv';
 import { LocalClients } from '../../src-main/local/local-clients';
@@ -7,14 +7,16 @@ import { etcdctlAt } from '../support/etcd/etcdctl';
 import {
   allNodes,
   clusterOf,
-  LocalFixture,
   leader,
+  LocalFixture,
   nodeOf,
   nodeState,
   pidOf,
   plan,
+  startedCluster,
 } from '../support/local-clusters';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 const [etcd] = etcdFolders().slice(-1);
 
@@ -22,15 +24,12 @@ const [etcd] = etcdFolders().slice(-1);
 describe('the links of a local cluster', () => {
   let fixture: LocalFixture;
   beforeEach(async () => {
-    if (!etcd) throw new Error('No etcd to test with');
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
   });
-  afterEach(() => fixture.dispose());
 
   async function cluster(size: number) {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(size));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(size));
     return { clusters, id, first: await leader(clusters, id) };
   }
 

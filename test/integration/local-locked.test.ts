@@ -1,9 +1,17 @@
 import { rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { folderHolder } from '../../src-main/local/process/folder-holder';
-import { etcdFolders } from '../support/etcd/etcd';
-import { allNodes, LocalFixture, nodeOf, nodeState, pidOf, plan } from '../support/local-clusters';
+import {
+  allNodes,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  pidOf,
+  plan,
+  startedCluster,
+} from '../support/local-clusters';
+import { forTest } from '../support/for-test';
 
 // The check before the start finds nobody, as when the other process starts at the same instant.
 vi.mock('../../src-main/local/process/folder-holder', async (original) => {
@@ -14,20 +22,13 @@ vi.mock('../../src-main/local/process/folder-holder', async (original) => {
 let fixture: LocalFixture;
 let other: LocalFixture;
 beforeEach(async () => {
-  const [etcd] = etcdFolders();
-  if (!etcd) throw new Error('No etcd');
-  fixture = await LocalFixture.make(etcd);
-  other = await LocalFixture.make(etcd);
-});
-afterEach(async () => {
-  await fixture.dispose();
-  await other.dispose();
+  fixture = await forTest(LocalFixture.make());
+  other = await forTest(LocalFixture.make());
 });
 
 it('a node that waits for data which another etcd has open is ended, and says who has it', async () => {
   const clusters = await fixture.open();
-  const id = await clusters.create(plan(1));
-  await allNodes(clusters, id, 'up');
+  const id = await startedCluster(clusters, plan(1));
   const { folder } = nodeOf(clusters, id, 'n1');
   const pid = pidOf(nodeOf(clusters, id, 'n1'));
 

@@ -12,24 +12,29 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { Failure } from '../../src-main/base/failure';
 import { portIsFree } from '../../src-main/local/process/ports';
 import { RecordStore } from '../../src-main/local/record/record-store';
-import { etcdFolders } from '../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, pidOf, plan } from '../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  pidOf,
+  plan,
+  startedCluster,
+} from '../support/local-clusters';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 const samples = join(__dirname, '../../src-main/local/record/samples');
 
 describe('the record of a cluster', () => {
   let fixture: LocalFixture;
   beforeEach(async () => {
-    const [etcd] = etcdFolders();
-    if (!etcd) throw new Error('No etcd');
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make());
   });
-  afterEach(() => fixture.dispose());
 
   /** Creates the folder of a cluster with a sample record of some app version. */
   async function place(id: string, sample: string): Promise<string> {
@@ -44,8 +49,7 @@ describe('the record of a cluster', () => {
     const file = join(folder, 'cluster.json');
     const before = await readFile(file);
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     await clusters.remove(id, 'local');
     const problem = { kind: 'newer', version: 99, known: 1 };
     expect(clusters.state.value).toEqual({ clusters: [], unreadable: [{ folder, problem, nodes: [] }] });
@@ -84,8 +88,7 @@ describe('the record of a cluster', () => {
   /** A cluster that runs although no app does, with a record that is then damaged. */
   async function damagedAndRunning(keeps: boolean) {
     const before = await fixture.open();
-    const id = await before.create(plan(3, { name: keeps ? 'kept' : 'local' }));
-    await allNodes(before, id, 'up');
+    const id = await startedCluster(before, plan(3, { name: keeps ? 'kept' : 'local' }));
     await before.setKeepRunning(id, true);
     const pids = clusterOf(before, id).nodes.map(pidOf);
     await fixture.close();
@@ -176,8 +179,7 @@ describe('the record of a cluster', () => {
   /** A stopped cluster whose record is put back after `other`, which runs, got its ports. */
   async function withSamePorts() {
     const before = await fixture.open();
-    const id = await before.create(plan(3));
-    await allNodes(before, id, 'up');
+    const id = await startedCluster(before, plan(3));
     const firstPort = nodeOf(before, id, 'n1').clientPort;
     await fixture.close();
     const file = join(fixture.folder, id, 'cluster.json');
@@ -254,8 +256,7 @@ describe('the record of a cluster', () => {
     ],
   ])('and its files: a start that finds %s names it', async (_, name, put) => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     await clusters.stop(id);
     // Whatever is still to be written of the stop is in this write.
     await clusters.setKeepRunning(id, true);
@@ -273,8 +274,7 @@ describe('the record of a cluster', () => {
     'behind a link starts, and deletes no more than the link',
     async () => {
       const clusters = await fixture.open();
-      const id = await clusters.create(plan(1));
-      await allNodes(clusters, id, 'up');
+      const id = await startedCluster(clusters, plan(1));
       await fixture.close();
       const folder = join(fixture.folder, id);
       const disk = join(fixture.folder, '.disk');
@@ -303,8 +303,7 @@ describe('the record of a cluster', () => {
     'that was copied, with its folder, into the place of nodes that run adopts none of them, and ends none',
     async () => {
       const clusters = await fixture.open();
-      const id = await clusters.create(plan(1));
-      await allNodes(clusters, id, 'up');
+      const id = await startedCluster(clusters, plan(1));
       const pid = pidOf(nodeOf(clusters, id, 'n1'));
       const folder = join(fixture.folder, id);
       const own = join(fixture.folder, '.own');
@@ -341,8 +340,7 @@ describe('the record of a cluster', () => {
     'is not written again after its folder was renamed, and its nodes stop when the app closes',
     async () => {
       const clusters = await fixture.open();
-      const id = await clusters.create(plan(1));
-      await allNodes(clusters, id, 'up');
+      const id = await startedCluster(clusters, plan(1));
       await clusters.setKeepRunning(id, true);
       const [folder, moved] = [join(fixture.folder, id), join(fixture.folder, 'moved')];
       await rename(folder, moved);

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { copyFile, mkdir, readdir, rename, rm, symlink, truncate, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { silentLog } from '../../src-main/base/log';
 import { getKey, put } from '../../src-main/etcd/calls/kv';
@@ -19,14 +19,15 @@ import {
   nodeState,
   pidOf,
   plan,
+  startedCluster,
 } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 /** Starts a cluster of one and stops it again, which leaves unused data. */
 async function stoppedCluster(clusters: LocalClusters): Promise<{ id: string; data: string }> {
-  const id = await clusters.create(plan(1));
-  await allNodes(clusters, id, 'up');
+  const id = await startedCluster(clusters, plan(1));
   await clusters.stop(id);
   return { id, data: join(nodeOf(clusters, id, 'n1').folder, 'data') };
 }
@@ -35,10 +36,9 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
   });
-  afterEach(() => fixture.dispose());
 
   /** The node has ended for that reason, with its log, and has no process. */
   async function expectExit(id: string, trouble: string): Promise<string> {
@@ -140,8 +140,7 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
 
   it('when its port was taken by another etcd, which gets nothing that is meant for the cluster', async () => {
     const other = await startCluster({ folder: etcd.folder, size: 1 });
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     const clients = new LocalClients(clusters.state, (cluster) => clusters.observer(cluster), silentLog);
     const client = clients.client(id);
     const write = () => put(client, { key: Uint8Array.of(1), value: Uint8Array.of(2) });
@@ -167,8 +166,7 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
   });
 
   it('when its member was removed from the cluster', async () => {
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     const removed = await leader(clusters, id);
     const rows = clusters.observer(id).state.value.rows;
     const memberId = rows.find(({ name }) => name === removed)?.status?.memberId ?? '';
@@ -190,11 +188,8 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
 describe('what keeps a cluster from being made or started', () => {
   let fixture: LocalFixture;
   beforeEach(async () => {
-    const [etcd] = etcdFolders();
-    if (!etcd) throw new Error('No etcd');
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make());
   });
-  afterEach(() => fixture.dispose());
 
   it('is refused before anything is made: short elections, flags of ours, taken ports and names', async () => {
     const clusters = await fixture.open();

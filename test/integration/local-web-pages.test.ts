@@ -5,15 +5,25 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import * as peerSocket from '../../src-main/local/process/peer-socket';
 import { openBrowser } from '../support/app/served-app';
 import { cleanEnv } from '../support/etcd/clean-env';
-import { etcdFolders } from '../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, pidOf, plan } from '../support/local-clusters';
+import { etcdFolders, firstEtcd } from '../support/etcd/etcd';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  pidOf,
+  plan,
+  startedCluster,
+} from '../support/local-clusters';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 /** Key and value `page`, as etcd's gateway takes them. */
 const PUT = '{"key":"cGFnZQ==","value":"cGFnZQ=="}';
@@ -75,14 +85,12 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
   });
-  afterEach(() => fixture.dispose());
 
   async function create(...extraFlags: string[]): Promise<string> {
-    const id = await clusters.create(plan(1, { tuning: { ...defaultTuning, extraFlags } }));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1, { tuning: { ...defaultTuning, extraFlags } }));
     return id;
   }
   const get = (id: string, key: string) => fixture.etcdctl(clusterOf(clusters, id), 'get', key);
@@ -111,8 +119,7 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
   });
 
   it.each([1, 5])('lets no page reach the peer port of any of %i nodes', async (size) => {
-    const id = await clusters.create(plan(size));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(size));
     for (const node of clusterOf(clusters, id).nodes) {
       for (const [path, body] of [['/members'], ['/raft', 'message']] as const)
         expect(await rebound(node.peerPort, path, body), path).toBe(421);
@@ -130,8 +137,7 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     const rule = vi.spyOn(peerSocket, 'takesPeerSocket').mockReturnValue(false);
     onTestFinished(() => rule.mockRestore());
     const tuning = { ...defaultTuning, extraFlags: ['--peer-auto-tls=false'] };
-    const id = await clusters.create(plan(2, { tuning }));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(2, { tuning }));
     const node = nodeOf(clusters, id, 'n1');
     const [port = 0] = listeningPorts(pidOf(node)).filter((each) => each !== node.clientPort);
     expect(port).toBeGreaterThan(0);
@@ -204,13 +210,10 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
 });
 
 it('nodes in a deep folder have a socket on Linux, but not on macOS', async () => {
-  const [etcd] = etcdFolders();
-  if (!etcd) throw new Error('No etcd');
-  const fixture = await LocalFixture.make(etcd, 'deep'.repeat(30));
-  onTestFinished(() => fixture.dispose());
+  const etcd = firstEtcd();
+  const fixture = await forTest(LocalFixture.make(etcd, 'deep'.repeat(30)));
   const clusters = await fixture.open();
-  const id = await clusters.create(plan(2));
-  await allNodes(clusters, id, 'up');
+  const id = await startedCluster(clusters, plan(2));
   expect(listeningPorts(pidOf(nodeOf(clusters, id, 'n1')))).toHaveLength(1);
   expect(peerSocket.takesPeerSocket(clusterOf(clusters, id).folder, 'darwin')).toBe(false);
   expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();

@@ -12,10 +12,11 @@ import { loadNodePty } from '../../src-main/terminal/node-pty';
 import { Terminals } from '../../src-main/terminal/terminals';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { scenarioEtcds, startCluster } from '../support/etcd/etcd';
-import { allNodes, LocalFixture, nodeOf, nodeState, plan } from '../support/local-clusters';
+import { allNodes, LocalFixture, nodeOf, nodeState, plan, startedCluster } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 /** Prints OK, or where etcdctl found nobody. */
 const PUT = 'etcdctl put foo ours --command-timeout=1s 2>&1 | grep -o "^OK\\|no-node-runs"';
@@ -36,7 +37,7 @@ describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $ver
 
   beforeEach(async () => {
     home = await mkdtemp(join(tmpdir(), 'quorate-test-terminal-'));
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
     const etcdctl = join(dirname(fixture.binary), 'etcdctl');
     terminals = await Terminals.open({
@@ -50,7 +51,6 @@ describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $ver
   });
   afterEach(async () => {
     await terminals.dispose();
-    await fixture.dispose();
     await rm(home, { recursive: true, force: true });
   });
 
@@ -72,8 +72,7 @@ describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $ver
   const port = (cluster: string, node: string) => nodeOf(clusters, cluster, node).clientPort;
 
   it('asks the nodes that run, and never another etcd at the address of a node that does not', async () => {
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     const [n1, n2, n3] = ['n1', 'n2', 'n3'].map((name) => port(id, name));
     const screen = await open(id);
     expect(await asked(screen)).toEqual([n1, n2, n3]);
@@ -106,8 +105,7 @@ describe.each(scenarioEtcds())('an open terminal of a local cluster of etcd $ver
   });
 
   it('asks nobody when no node runs, and follows as they are started, in a shell that is started again, too', async () => {
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     const all = ['n1', 'n2', 'n3'].map((name) => port(id, name));
     await clusters.killNode(id, 'n3');
     await nodeState(clusters, id, 'n3', 'crashed');

@@ -1,7 +1,7 @@
 import { mkdtemp, readdir, readFile, readlink, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import type { ConnectionShell } from '../../src-main/connections/remote-shell';
 import { loadNodePty } from '../../src-main/terminal/node-pty';
@@ -14,6 +14,7 @@ import { allNodes, LocalFixture, plan } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
 import { until } from '../support/until';
+import { forTest } from '../support/for-test';
 
 const connection = { kind: 'local', cluster: 'demo' } as const;
 const size = { columns: 100, rows: 30 };
@@ -58,10 +59,7 @@ async function pidOf(screen: TerminalScreen): Promise<number> {
 describe('a shell on a real terminal', () => {
   it('is not held open by a node that starts meanwhile, so it ends with the app', async () => {
     await pidOf(await open());
-    const [etcd] = etcdFolders();
-    if (!etcd) throw new Error('No etcd');
-    const fixture = await LocalFixture.make(etcd);
-    onTestFinished(() => fixture.dispose());
+    const fixture = await forTest(LocalFixture.make());
     const clusters = await fixture.open();
     await allNodes(clusters, await clusters.create(plan(1)), 'up');
     const [node] = await fixture.processes();

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { Job } from '@shared/contract/jobs';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { etcdFolders } from '../support/etcd/etcd';
+import { firstEtcd } from '../support/etcd/etcd';
 import { freePorts } from '../support/ports';
 import type { ReleaseFault } from '../support/release-server';
 import { ReleaseServer } from '../support/release-server';
@@ -15,8 +15,7 @@ const execute = promisify(execFile);
 
 let server: ReleaseServer;
 beforeAll(async () => {
-  const [etcd] = etcdFolders();
-  if (!etcd) throw new Error('No etcd to test with');
+  const etcd = firstEtcd();
   server = await ReleaseServer.start({ etcd });
 });
 afterAll(() => server.dispose());

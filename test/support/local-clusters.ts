@@ -6,7 +6,8 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import type { Cluster, ClusterNode, CreateCluster, NodeState } from '../../src-shared/contract/local';
+import type { Cluster, CreateCluster } from '../../src-shared/contract/local';
+import type { ClusterNode, NodeState } from '../../src-shared/contract/nodes';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { Failure } from '../../src-main/base/failure';
 import { silentLog } from '../../src-main/base/log';
@@ -15,7 +16,7 @@ import { CommandLog } from '../../src-main/etcdctl/command-log';
 import { LocalClusters } from '../../src-main/local/local-clusters';
 import type { ProcessEntry } from '../../src-main/local/process/process-entry';
 import { systemProcesses } from '../../src-main/local/process/system-processes';
-import type { EtcdFolder } from './etcd/etcd';
+import { type EtcdFolder, firstEtcd } from './etcd/etcd';
 import { cleanEnv } from './etcd/clean-env';
 import { moveFirstPort } from './ports';
 import { until } from './until';
@@ -35,7 +36,7 @@ export class LocalFixture {
   ) {}
 
   /** `name` becomes part of the folder's name. */
-  static async make(etcd: EtcdFolder, name = 'local'): Promise<LocalFixture> {
+  static async make(etcd = firstEtcd(), name = 'local'): Promise<LocalFixture> {
     const folder = await realpath(await mkdtemp(join(tmpdir(), `quorate-test-${name}-`)));
     await moveFirstPort();
     return new LocalFixture(folder, etcd);
@@ -139,6 +140,13 @@ export async function nodeState<K extends StateKind>(
 /** Waits until all nodes' states are of that kind. */
 export async function allNodes(clusters: LocalClusters, id: string, kind: StateKind): Promise<void> {
   for (const { name } of clusterOf(clusters, id).nodes) await nodeState(clusters, id, name, kind);
+}
+
+/** Creates a cluster and waits until all its nodes are up. Returns its ID. */
+export async function startedCluster(clusters: LocalClusters, wanted: CreateCluster): Promise<string> {
+  const id = await clusters.create(wanted);
+  await allNodes(clusters, id, 'up');
+  return id;
 }
 
 /** Waits until the members agree on a leader other than `but`, and returns its name. */

@@ -11,7 +11,7 @@ import type { RunProgram } from '../../src-main/base/programs/run';
 import { runProgram } from '../../src-main/base/programs/run';
 import type { ToolchainOptions } from '../../src-main/toolchain/toolchain';
 import { Toolchain } from '../../src-main/toolchain/toolchain';
-import { etcdFolders } from './etcd/etcd';
+import { firstEtcd } from './etcd/etcd';
 import { until } from './until';
 
 /** A machine with only a temporary folder and a real etcd outside of it, for testing toolchains. */
@@ -26,8 +26,7 @@ export class Machine {
   readonly users = new LiveValue<ReadonlyMap<string, readonly string[]>>(new Map());
 
   static async create(): Promise<Machine> {
-    const [first] = etcdFolders();
-    if (!first) throw new Error('No etcd to test with');
+    const first = firstEtcd();
     const path = await realpath(join(first.folder, 'etcd'));
     const home = await realpath(await mkdtemp(join(tmpdir(), 'quorate-toolchain-')));
     return new Machine(home, { path, version: first.version, folder: dirname(path) });

@@ -4,7 +4,8 @@ import { isFailure } from '../../base/failure';
 import { shown } from '../../base/large-parts';
 import { pause } from '../../base/live';
 import { MOST_MEMBERS, MOST_TOLD } from '../limits';
-import type { ChannelCallOptions, EtcdChannel } from '../links/channel';
+import type { EtcdChannel } from '../links/channel';
+import type { ChannelCallOptions } from '../links/call-options';
 
 export interface NamedMember {
   readonly ID: bigint;

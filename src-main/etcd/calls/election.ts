@@ -3,7 +3,7 @@ import { isFailure } from '../../base/failure';
 import type { LeaderKey } from '../gen/election_pb';
 import { Election, LeaderKeySchema } from '../gen/election_pb';
 import type { KeyValue } from '../gen/mvcc_pb';
-import type { CallOptions, StreamOptions } from '../links/channel';
+import type { CallOptions, StreamOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 
 /**

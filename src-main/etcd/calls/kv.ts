@@ -16,7 +16,7 @@ import type {
 } from '../gen/kv_pb';
 import { Compare_CompareResult, Compare_CompareTarget, KV } from '../gen/kv_pb';
 import type { KeyValue } from '../gen/mvcc_pb';
-import type { CallOptions } from '../links/channel';
+import type { CallOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 import { kvCalls } from './kv-answers';
 

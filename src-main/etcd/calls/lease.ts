@@ -5,7 +5,7 @@ import { Lease } from '../gen/lease_pb';
 import { hexId } from '../ids';
 import { linkedAbort } from '../signals';
 import { checkedOutput } from '../links/answer';
-import type { CallOptions } from '../links/channel';
+import type { CallOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 
 export interface LeaseLife {

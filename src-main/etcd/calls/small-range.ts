@@ -1,6 +1,6 @@
 import type { KeyRange } from '@shared/contract/keys';
 import type { KeyValue } from '../gen/mvcc_pb';
-import type { CallOptions } from '../links/channel';
+import type { CallOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 import { nextKey } from '../ranges';
 import { isTooLarge } from './key-pages';

@@ -1,4 +1,5 @@
-import type { EtcdChannel, StreamOptions } from '../links/channel';
+import type { EtcdChannel } from '../links/channel';
+import type { StreamOptions } from '../links/call-options';
 import { Maintenance } from '../gen/maintenance_pb';
 
 /** A piece of a database file. */

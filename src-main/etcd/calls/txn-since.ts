@@ -1,6 +1,6 @@
 import { Failure, isFailure } from '../../base/failure';
 import type { TxnResponse } from '../gen/kv_pb';
-import type { CallOptions } from '../links/channel';
+import type { CallOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 import { type Compare, type Operation, range, txn } from './kv';
 

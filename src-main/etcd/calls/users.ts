@@ -1,5 +1,5 @@
 import { Auth } from '../gen/auth_pb';
-import type { CallOptions } from '../links/channel';
+import type { CallOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 
 /*

@@ -21,7 +21,7 @@ import type { ClusterGroup } from '../sights';
 import { orCancelled } from '../signals';
 import { uploadMs } from './http2/uploads';
 import { type Attempting, attempts, FRESH_MS } from './attempts';
-import type { CallOptions, ChannelCallOptions, StreamOptions } from './channel';
+import type { CallOptions, ChannelCallOptions, StreamOptions } from './call-options';
 import { EtcdChannel } from './channel';
 import type { Credentials } from './credentials';
 import { type EndpointHealth, EndpointLink } from './endpoint-link';

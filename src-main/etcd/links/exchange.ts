@@ -6,7 +6,8 @@ import type {
 } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
 import { asFailure } from '../failures';
-import type { CallOptions, EtcdChannel, OpenOptions } from './channel';
+import type { EtcdChannel } from './channel';
+import type { CallOptions, OpenOptions } from './call-options';
 import { inTime } from '../patience';
 
 export type ExchangeOptions = CallOptions & OpenOptions;

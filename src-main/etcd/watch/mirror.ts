@@ -11,7 +11,7 @@ import { rest } from '../../base/pace/rest';
 import { readSmallRange, type SmallRange } from '../calls/small-range';
 import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
-import type { CallOptions } from '../links/channel';
+import type { CallOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 import { WatchSession } from './watch';
 import { checkHistory } from './watch-start';

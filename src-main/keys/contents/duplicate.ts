@@ -1,7 +1,7 @@
 import { startsWith } from '@shared/bytes';
 import { Failure, isFailure } from '../../base/failure';
 import { hasValue, putOperation, rangeOperation, txn, unchangedSince } from '../../etcd/calls/kv';
-import type { CallOptions } from '../../etcd/links/channel';
+import type { CallOptions } from '../../etcd/links/call-options';
 import type { EtcdClient } from '../../etcd/links/client';
 import type { Meant } from '../../etcd/meant';
 import type { ScanPage } from '../source/scan';

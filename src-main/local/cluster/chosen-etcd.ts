@@ -1,4 +1,4 @@
-import { withoutRemoved } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import type { MemberStatus } from '@shared/contract/members';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Cluster, withoutRemoved } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import type { MemberStatus } from '@shared/contract/members';
 import { errorText, Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { withoutRemoved } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import type { MemberStatus } from '@shared/contract/members';
 import { flagsFor } from '@shared/etcd/flags';
 import { compareMinors, minorOf, updateOf } from '@shared/etcd/versions';

@@ -1,4 +1,4 @@
-import { withoutRemoved } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import type { LocalNode } from '../node/node';
 import { allServe, untilServing } from '../node/until-serving';
 import type { Busy } from './busy';

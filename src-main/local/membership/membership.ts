@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { FailureData } from '@shared/contract/base/failures';
-import { MOST_NODES, withoutRemoved } from '@shared/contract/local';
+import { MOST_NODES } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import { keepsStatus } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { errorText, Failure, isFailure, partsOf } from '../../base/failure';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
-import { isAlarm } from '@shared/contract/local';
+import { isAlarm } from '@shared/contract/nodes';
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import type { Reason } from './trouble';
 

@@ -1,4 +1,4 @@
-import { withoutRemoved } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { clientUrl, peerUrl } from '../process/plan';
 import type { LocalNode } from './node';

@@ -1,5 +1,5 @@
 import { statfsSync } from 'node:fs';
-import type { NodeState } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import { runLines } from './log-file';
 import type { ProcessEnd } from '../process/node-process';
 import type { NodeFate } from '../record/record';

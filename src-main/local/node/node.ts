@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { FailureValue } from '@shared/contract/base/failures';
-import { type ClusterNode, isServing, type NodeState } from '@shared/contract/local';
+import { type ClusterNode, isServing, type NodeState } from '@shared/contract/nodes';
 import type { MemberRow } from '@shared/contract/members';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { PRIVATE_FOLDER } from '../../base/private';

@@ -1,4 +1,4 @@
-import type { ClusterNode } from '@shared/contract/local';
+import type { ClusterNode } from '@shared/contract/nodes';
 import type { NodeProcess } from '../process/node-process';
 import type { NodeRecord } from '../record/record';
 

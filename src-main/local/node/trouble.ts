@@ -1,4 +1,4 @@
-import type { Trouble } from '@shared/contract/local';
+import type { Trouble } from '@shared/contract/nodes';
 import type { LogLevel } from '@shared/contract/logs';
 import type { LogRecord } from '../../logs/record';
 import { parseLogLine } from '../../logs/record';

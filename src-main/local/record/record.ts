@@ -1,13 +1,6 @@
 import * as v from 'valibot';
-import {
-  clusterTuning,
-  exit,
-  extraFlag,
-  MOST_FLAGS,
-  MOST_NAME,
-  MOST_NODES,
-  trouble,
-} from '@shared/contract/local';
+import { clusterTuning, extraFlag, MOST_FLAGS, MOST_NAME, MOST_NODES } from '@shared/contract/local';
+import { exit, trouble } from '@shared/contract/nodes';
 import { isVersion, isVersionOrMinor } from '@shared/etcd/versions';
 import { FileFormat } from '../../base/files/file-format';
 import { flagRefusal, tuningRefusal } from './tuning';

@@ -1,4 +1,4 @@
-import { withoutRemoved } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import { quorumOf } from '@shared/etcd/quorum';
 import { asFailure } from '../../etcd/failures';
 import { KV } from '../../etcd/gen/kv_pb';

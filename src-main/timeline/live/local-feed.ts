@@ -1,5 +1,6 @@
 import { reachedBy } from '@shared/contract/links';
-import type { Cluster, NodeState } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import { type MembersState, votersOf } from '@shared/contract/members';
 import { CLUSTER, type Happening } from '@shared/contract/moments';
 import { quorumOf } from '@shared/etcd/quorum';

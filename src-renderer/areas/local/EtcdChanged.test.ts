@@ -1,4 +1,5 @@
-import type { Cluster, NodeState } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Undo2 } from '@lucide/vue';
-import { withoutRemoved } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import { awaitsDowngrade } from '@shared/contract/members';
 import { isDataGone, isRunning } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';

@@ -1,4 +1,5 @@
-import type { Cluster, ClusterNode } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import type { ClusterNode } from '@shared/contract/nodes';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { StorePart } from '../../connection/store-part.fixture';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ClusterNode } from '@shared/contract/local';
+import type { ClusterNode } from '@shared/contract/nodes';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import RestartNotice from './faults/RestartNotice.vue';

@@ -15,7 +15,8 @@ import {
   Trash2,
   Waypoints,
 } from '@lucide/vue';
-import { type Cluster, isServing, MOST_NODES, withoutRemoved } from '@shared/contract/local';
+import { type Cluster, MOST_NODES } from '@shared/contract/local';
+import { isServing, withoutRemoved } from '@shared/contract/nodes';
 import { isAlive, isRunning } from '@shared/local/running';
 import { lastCopies } from '@shared/local/losing-data';
 import { formatList } from '../../i18n/list';

@@ -1,4 +1,5 @@
-import type { Cluster, NodeState, Trouble } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import type { NodeState, Trouble } from '@shared/contract/nodes';
 import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { describe, expect, it, vi } from 'vitest';

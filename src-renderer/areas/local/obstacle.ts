@@ -1,6 +1,7 @@
 import type { FailureCode } from '@shared/contract/base/failures';
 import { groupsOf } from '@shared/contract/links';
-import type { Cluster, NodeState, Trouble } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import type { NodeState, Trouble } from '@shared/contract/nodes';
 import { isAlive, isDataDamaged, isDataGone } from '@shared/local/running';
 import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';

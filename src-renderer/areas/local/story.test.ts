@@ -1,4 +1,5 @@
-import type { Cluster, LeaderChange, NodeState } from '@shared/contract/local';
+import type { Cluster, LeaderChange } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import type { MembersState } from '@shared/contract/members';
 import { describe, expect, it } from 'vitest';
 import { leaderNamed, quorumOfNodes, viewNodes } from '../../members/nodes';

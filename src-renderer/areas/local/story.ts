@@ -1,4 +1,5 @@
-import { type Cluster, type LeaderChange, type NodeState, withoutRemoved } from '@shared/contract/local';
+import type { Cluster, LeaderChange } from '@shared/contract/local';
+import { type NodeState, withoutRemoved } from '@shared/contract/nodes';
 import { isDataGone, isRunning } from '@shared/local/running';
 import type { NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';

@@ -1,4 +1,4 @@
-import type { NodeState } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import type { MemberStatus } from '@shared/contract/members';
 import { describe, expect, it } from 'vitest';
 import { viewNodes } from '../../members/nodes';

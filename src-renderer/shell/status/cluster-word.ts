@@ -1,4 +1,5 @@
-import { type Cluster, isServing, type NodeState, withoutRemoved } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import { isServing, type NodeState, withoutRemoved } from '@shared/contract/nodes';
 
 /** The state of a cluster in a word or two, for lists: the worst that applies. */
 export type ClusterWord =

@@ -1,4 +1,5 @@
-import { type Cluster, quotaOf, withoutRemoved } from '@shared/contract/local';
+import { type Cluster, quotaOf } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
 import { keepsStatus, mayHideLeader, type MemberRow, type MembersState } from '@shared/contract/members';
 import { viewRemoteMembers } from '../../members/remote-members';
 import { isStranger } from '../../members/stranger';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type App, launch } from '../../support/app/app';
 import { TestHome } from '../../support/app/home';
 import { Keyboard } from '../../support/app/keyboard';
-import { etcdFolders } from '../../support/etcd/etcd';
+import { firstEtcd } from '../../support/etcd/etcd';
 import { etcdctlAt } from '../../support/etcd/etcdctl';
 import { ClusterView } from '../../support/views/cluster-view';
 import { KeysView } from '../../support/views/keys-view';
@@ -24,7 +24,7 @@ describe('by keyboard, a user', () => {
     const cluster = new ClusterView(app.page);
     await cluster.createWithOneClick();
     await cluster.untilLed(3);
-    etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', await cluster.endpoints());
+    etcdctl = etcdctlAt(firstEtcd().folder, await cluster.endpoints());
     const stored = { [TABLET]: tablet('db-0'), 'router/rule': 'Host(`a`)', 'router/tls': 'true' };
     for (const pair of Object.entries(stored)) await etcdctl('put', ...pair);
     [keys, keyboard] = [new KeysView(app.page), new Keyboard(app.page)];

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type App, launch } from '../../support/app/app';
 import { TestHome } from '../../support/app/home';
 import { hasFocus, Keyboard } from '../../support/app/keyboard';
-import { etcdFolders } from '../../support/etcd/etcd';
+import { firstEtcd } from '../../support/etcd/etcd';
 import { etcdctlAt } from '../../support/etcd/etcdctl';
 import { putAll } from '../../support/etcd/put-all';
 import { until } from '../../support/until';
@@ -38,7 +38,7 @@ beforeAll(async () => {
   await cluster.createWithOneClick();
   await cluster.untilLed(3);
   const endpoints = await cluster.endpoints();
-  etcdctl = etcdctlAt(etcdFolders()[0]?.folder ?? '', endpoints);
+  etcdctl = etcdctlAt(firstEtcd().folder, endpoints);
   endpoint = endpoints[0] ?? '';
   await putAll(endpoint, [
     ['/app/packed', gzipSync('{"database":"Postgres 16"}')],

@@ -4,7 +4,7 @@ import { nodesIn } from '../../support/app/cluster-record';
 import { TestHome } from '../../support/app/home';
 import { Keyboard } from '../../support/app/keyboard';
 import { processesWith } from '../../support/app/leaks';
-import { etcdFolders } from '../../support/etcd/etcd';
+import { firstEtcd } from '../../support/etcd/etcd';
 import { etcdctlAt } from '../../support/etcd/etcdctl';
 import { PatternsView } from '../../support/patterns/view';
 import { until } from '../../support/until';
@@ -26,7 +26,7 @@ afterAll(() => home.dispose());
 
 const etcdctl = (...args: string[]) =>
   etcdctlAt(
-    etcdFolders()[0]?.folder ?? '',
+    firstEtcd().folder,
     nodesIn(home).map(({ clientPort }) => `http://127.0.0.1:${clientPort}`),
   )(...args);
 

@@ -10,7 +10,7 @@ import { countPrefix, getAtMember, removePrefix } from '../../../src-main/keys/e
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { leaseSource } from '../../../src-main/leases/source';
 import { compactTo, presentRevision } from '../../../src-main/members/alarm-steps';
-import { etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
+import { firstEtcd, startCluster, twin } from '../../support/etcd/etcd';
 import { startProxy } from '../../support/etcd/proxies';
 import { putAll } from '../../support/etcd/put-all';
 import { TcpProxy } from '../../support/tcp-proxy';
@@ -108,7 +108,7 @@ it('nothing that was confirmed is done in another history of the same cluster ID
 
 it('a read from a member’s own store does not come from the cache of etcd’s gRPC proxy', async () => {
   const { first, clientOf } = await start([], 0, 0);
-  const address = await startProxy(etcdFolders()[0]?.folder ?? '', 'grpc-proxy', first.client.endpoints);
+  const address = await startProxy(firstEtcd().folder, 'grpc-proxy', first.client.endpoints);
   const [client, key] = [clientOf(`http://${address}`), Buffer.from('k')];
   await expect.poll(() => getAtMember(client, key), { timeout: 20_000 }).toMatchObject({ current: null });
   await put(first.client, { key, value: key });

@@ -6,7 +6,7 @@ import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { WatchCreateRequest_FilterType } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { type WatchRange, WatchSession } from '../../../src-main/etcd/watch/watch';
-import { etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
+import { firstEtcd, startCluster, twin } from '../../support/etcd/etcd';
 import { startProxy } from '../../support/etcd/proxies';
 import { putAll } from '../../support/etcd/put-all';
 import { TcpProxy } from '../../support/tcp-proxy';
@@ -29,7 +29,7 @@ async function filled(prefix: string, length: number): Promise<string> {
 }
 
 async function proxiedClient(url: string): Promise<EtcdClient> {
-  const address = await startProxy(etcdFolders()[0]?.folder ?? '', 'grpc-proxy', [url]);
+  const address = await startProxy(firstEtcd().folder, 'grpc-proxy', [url]);
   return testStore().add(new EtcdClient({ endpoints: [`http://${address}`], log: silentLog }));
 }
 

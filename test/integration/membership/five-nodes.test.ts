@@ -1,19 +1,20 @@
 import { votersOf } from '@shared/contract/members';
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
-  LocalFixture,
   leader,
+  LocalFixture,
   nodeOf,
   nodeState,
   plan,
+  startedCluster,
 } from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 let fixture: LocalFixture;
-afterEach(() => fixture.dispose());
 
 /** Each change of the members waits until they have been connected for 5 s. */
 const WITHIN_MS = 180_000;
@@ -22,10 +23,9 @@ it.each(etcdFolders().filter(isLast))(
   'five nodes outlive a failed disk, lost data, other ports, one more, and the loss of three; etcd $version',
   { timeout: WITHIN_MS },
   async (etcd) => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(5));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(5));
     await leader(clusters, id);
     // What is lost may have been the leader: until there is another one, writes fail.
     const put = (key: string) =>
@@ -69,10 +69,9 @@ it.each(etcdFolders().filter(isLast))(
   'five nodes outlive a moved leader, a throttled link and an older copy; etcd $version',
   { timeout: WITHIN_MS },
   async (etcd) => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(5));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(5));
     await clusters.onData(id, 'n5', 'keepCopy');
     const first = await leader(clusters, id);
     const next = first === 'n1' ? 'n2' : 'n1';

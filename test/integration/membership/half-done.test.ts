@@ -1,34 +1,33 @@
 import { mkdir, readFile, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { defaultTuning } from '@shared/contract/local';
 import { compareMinors } from '@shared/etcd/versions';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast, planCluster } from '../../support/etcd/etcd';
 import {
-  allNodes,
   clusterOf,
-  LocalFixture,
   leader,
+  LocalFixture,
   nodeOf,
   nodeState,
   plan,
+  startedCluster,
 } from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $version', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
   });
-  afterEach(() => fixture.dispose());
 
   async function create(size: number, changes = {}): Promise<void> {
-    id = await clusters.create(plan(size, changes));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(size, changes));
     await leader(clusters, id);
   }
   const names = () => clusterOf(clusters, id).nodes.map(({ name }) => name);

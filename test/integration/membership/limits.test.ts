@@ -2,25 +2,31 @@ import { createServer } from 'node:net';
 import { once } from 'node:events';
 import { defaultTuning } from '@shared/contract/local';
 import { compareMinors } from '@shared/etcd/versions';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { isLast, scenarioEtcds } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 describe.each(scenarioEtcds().filter(isLast))('a local cluster with etcd $version', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
   });
-  afterEach(() => fixture.dispose());
 
   async function create(size: number): Promise<void> {
-    id = await clusters.create(plan(size));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(size));
   }
   async function addLearner(): Promise<void> {
     const node = await clusters.addNode(id, false);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { LocalNode } from '../../../src-main/local/node/node';
 import { findPorts, firstPort } from '../../../src-main/local/process/ports';
@@ -9,13 +9,15 @@ import { scenarioEtcds, isLast } from '../../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
-  LocalFixture,
   leader,
+  LocalFixture,
   nodeOf,
   nodeState,
   plan,
+  startedCluster,
 } from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 interface Listed {
   readonly name: string;
@@ -27,13 +29,11 @@ describe.each(scenarioEtcds())('the members of a local cluster with etcd $versio
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
-    id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(3));
     await leader(clusters, id);
   });
-  afterEach(() => fixture.dispose());
 
   /** As the members themselves list each other. */
   async function listed(): Promise<readonly Listed[]> {

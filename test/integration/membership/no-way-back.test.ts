@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { findPorts } from '../../../src-main/local/process/ports';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, pidOf, plan } from '../../support/local-clusters';
+import { clusterOf, LocalFixture, nodeOf, pidOf, plan, startedCluster } from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders().filter(isLast))(
   'a node that could not start again, with etcd $version',
@@ -16,16 +17,14 @@ describe.each(etcdFolders().filter(isLast))(
     let binary: string;
     let before: readonly number[];
     beforeEach(async () => {
-      fixture = await LocalFixture.make(etcd);
+      fixture = await forTest(LocalFixture.make(etcd));
       binary = join(fixture.folder, 'etcd');
       for (const name of ['etcd', 'etcdctl', 'etcdutl'])
         await symlink(join(etcd.folder, name), join(fixture.folder, name));
       clusters = await fixture.open(binary);
-      id = await clusters.create(plan(3));
-      await allNodes(clusters, id, 'up');
+      id = await startedCluster(clusters, plan(3));
       before = pids();
     });
-    afterEach(() => fixture.dispose());
 
     const pids = () => clusterOf(clusters, id).nodes.map(pidOf);
     const dataOf = (node: string) => join(nodeOf(clusters, id, node).folder, 'data');

@@ -1,15 +1,21 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { findPorts } from '../../../src-main/local/process/ports';
 import { type EtcdFolder, etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 async function running(etcd: EtcdFolder, size: number) {
-  const fixture = await LocalFixture.make(etcd);
-  onTestFinished(() => fixture.dispose());
+  const fixture = await forTest(LocalFixture.make(etcd));
   const clusters = await fixture.open();
-  const id = await clusters.create(plan(size));
-  await allNodes(clusters, id, 'up');
+  const id = await startedCluster(clusters, plan(size));
   return { fixture, clusters, id };
 }
 

@@ -1,18 +1,26 @@
 import { statSync } from 'node:fs';
 import { cp, mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { findPorts, portIsFree } from '../../../src-main/local/process/ports';
 import type { ClusterRecord } from '../../../src-main/local/record/record';
 import { etcdFolders } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, pidOf, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  pidOf,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
   let fixture: LocalFixture;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
   });
-  afterEach(() => fixture.dispose());
 
   async function reopenWith(id: string, change: (record: ClusterRecord) => Partial<ClusterRecord>) {
     const file = join(fixture.folder, id, 'cluster.json');
@@ -23,8 +31,7 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
 
   it('from the middle of a restore, with a node that has left since, starts the cluster as it is', async () => {
     const first = await fixture.open();
-    const id = await first.create(plan(4));
-    await allNodes(first, id, 'up');
+    const id = await startedCluster(first, plan(4));
     await fixture.etcdctl(clusterOf(first, id), 'put', 'kept', 'value');
     await fixture.close();
     const aside = '20270101000000';
@@ -43,8 +50,7 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
 
   it('from an older copy is corrected by its nodes, running or not, so none is left behind', async () => {
     const first = await fixture.open();
-    const id = await first.create(plan(1));
-    await allNodes(first, id, 'up');
+    const id = await startedCluster(first, plan(1));
     const file = join(fixture.folder, id, 'cluster.json');
     const older = await readFile(file);
     await first.setKeepRunning(id, true);
@@ -70,8 +76,7 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
 
   it('with outdated ports, an outdated name or an outdated etcd still finds its nodes', async () => {
     const first = await fixture.open();
-    const id = await first.create(plan(2));
-    await allNodes(first, id, 'up');
+    const id = await startedCluster(first, plan(2));
     const ports = clusterOf(first, id).nodes.map(({ peerPort }) => peerPort);
     await fixture.close();
 
@@ -94,13 +99,11 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     for (const each of ports) expect(await portIsFree(each)).toBe(true);
   });
 
-  it('that was copied starts no node while the original runs', async ({ onTestFinished }) => {
+  it('that was copied starts no node while the original runs', async () => {
     const first = await fixture.open();
-    const id = await first.create(plan(2));
-    await allNodes(first, id, 'up');
+    const id = await startedCluster(first, plan(2));
     await fixture.close();
-    const other = await LocalFixture.make(etcd);
-    onTestFinished(() => other.dispose());
+    const other = await forTest(LocalFixture.make(etcd));
     await cp(fixture.folder, other.folder, { recursive: true, filter: (path) => !statSync(path).isSocket() });
     const original = await fixture.open();
     await original.startNode(id, 'n1');
@@ -113,8 +116,7 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
 
   it('that lacks a member never gives its ports to a node', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     const port = await findPorts(nodeOf(clusters, id, 'n1').peerPort + 1, { count: 2, reserved: new Map() });
     const url = `--peer-urls=http://127.0.0.1:${port + 1}`;
     await fixture.etcdctl(clusterOf(clusters, id), 'member', 'add', 'other', '--learner', url);
@@ -124,24 +126,21 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
 
   it('that lacks a node never gives its data to a new one', async () => {
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     await mkdir(join(fixture.folder, id, 'n2/data/member'), { recursive: true });
     expect(await clusters.addNode(id, false)).toBe('n3');
   });
 
   it.runIf(process.platform === 'linux')(
     'that moves while its node runs is not deleted, and finds the node through a link to all clusters',
-    async ({ onTestFinished }) => {
+    async () => {
       const first = await fixture.open();
-      const id = await first.create(plan(1));
-      await allNodes(first, id, 'up');
+      const id = await startedCluster(first, plan(1));
       await first.setKeepRunning(id, true);
       await allNodes(first, id, 'up');
       const pid = pidOf(nodeOf(first, id, 'n1'));
       await fixture.close();
-      const moved = await LocalFixture.make(etcd);
-      onTestFinished(() => moved.dispose());
+      const moved = await forTest(LocalFixture.make(etcd));
       await rename(join(fixture.folder, id), join(moved.folder, id));
       const second = await moved.open();
       await expect(second.remove(id, 'local')).rejects.toMatchObject({

@@ -1,11 +1,19 @@
 import { createServer } from 'node:net';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { findPorts, firstPort } from '../../../src-main/local/process/ports';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
-import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
+import {
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 // The oldest etcd tells its status without a user, so there the app sees a node serve with authentication on.
 describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etcd $version', (etcd) => {
@@ -13,16 +21,15 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
   });
-  afterEach(() => fixture.dispose());
 
   async function create(size: number): Promise<void> {
-    id = await clusters.create(
+    id = await startedCluster(
+      clusters,
       plan(size, { tuning: { ...plan(size).tuning, heartbeatMs: 50, electionMs: 500 } }),
     );
-    await allNodes(clusters, id, 'up');
   }
 
   /** A single voter takes in the learner n2 at once; more of them would wait 5 s. */
@@ -42,16 +49,14 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
   it('for its metrics can be neither joined nor duplicated', async () => {
     const port = await findPorts(firstPort() + 6, { count: 1, reserved: new Map() });
     const extraFlags = [`--listen-metrics-urls=http://127.0.0.1:${port}`];
-    id = await clusters.create(plan(1, { tuning: { ...plan(1).tuning, extraFlags } }));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(1, { tuning: { ...plan(1).tuning, extraFlags } }));
     await expect(clusters.addNode(id, true)).rejects.toMatchObject({ code: 'FLAG_REFUSED' });
     await expect(clusters.duplicate(id, 'copy')).rejects.toMatchObject({ code: 'FLAG_REFUSED' });
   });
 
   it('from the start keeps new nodes off the default ports', async () => {
     const own = await findPorts(firstPort() + 6, { count: 2, reserved: new Map() });
-    id = await clusters.create(plan(1, { firstPort: own }));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(1, { firstPort: own }));
     await clusters.addNode(id, false);
     expect(nodeOf(clusters, id, 'n2').clientPort).toBeGreaterThan(own);
   });

@@ -1,24 +1,31 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders().filter(isLast))('a node that etcdctl removes; etcd $version', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
   });
-  afterEach(() => fixture.dispose());
 
   const etcdctl = (...words: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...words);
   const removed = () => clusterOf(clusters, id).nodes.flatMap((node) => (node.isRemoved ? node.name : []));
   async function create(size: number): Promise<void> {
-    id = await clusters.create(plan(size));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(size));
   }
   async function remove(name: string): Promise<void> {
     const row = clusters.observer(id).state.value.rows.find((each) => each.name === name);

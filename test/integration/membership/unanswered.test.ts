@@ -3,7 +3,8 @@ import { Failure } from '../../../src-main/base/failure';
 import * as calls from '../../../src-main/etcd/calls/cluster';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
+import { allNodes, clusterOf, LocalFixture, plan, startedCluster } from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders().filter(isLast))('a change that gets no answer, with etcd $version', (etcd) => {
   let fixture: LocalFixture;
@@ -11,15 +12,11 @@ describe.each(etcdFolders().filter(isLast))('a change that gets no answer, with 
   let id: string;
   let paused: readonly string[];
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
-    id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(3));
   });
-  afterEach(async () => {
-    vi.restoreAllMocks();
-    await fixture.dispose();
-  });
+  afterEach(() => void vi.restoreAllMocks());
 
   /** The quorum goes just after etcd has taken a change. */
   async function loseAnswer(): Promise<never> {

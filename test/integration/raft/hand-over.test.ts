@@ -1,16 +1,15 @@
 import { readFile } from 'node:fs/promises';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, holdUp, leader, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+import { holdUp, leader, LocalFixture, nodeOf, plan, startedCluster } from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 it.each(etcdFolders().filter(isLast))(
   'a leader that is stopped hands over although a client holds up its shutdown; etcd $version',
   async (etcd) => {
-    const fixture = await LocalFixture.make(etcd);
-    onTestFinished(() => fixture.dispose());
+    const fixture = await forTest(LocalFixture.make(etcd));
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     const node = nodeOf(clusters, id, await leader(clusters, id));
     const client = await holdUp(node);
     setTimeout(() => client.destroy(), 5500);

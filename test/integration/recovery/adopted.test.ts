@@ -1,14 +1,14 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { defaultTuning } from '../../../src-shared/contract/local';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { clusterOf, leader, LocalFixture, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 it.each(etcdFolders())(
   'the next app tells of a recovered cluster no election of the one before, with etcd $version',
   async (etcd) => {
-    const fixture = await LocalFixture.make(etcd);
-    onTestFinished(() => fixture.dispose());
+    const fixture = await forTest(LocalFixture.make(etcd));
     const first = await fixture.open();
     const tuning = { ...defaultTuning, heartbeatMs: 40, electionMs: 200 };
     const id = await first.create(plan(1, { tuning }));

@@ -5,28 +5,30 @@ import { Failure } from '../../../src-main/base/failure';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { RecordStore } from '../../../src-main/local/record/record-store';
 import { Recovery } from '../../../src-main/local/recovery/recovery';
-import { etcdFolders } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, leader, nodeOf, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  leader,
+  LocalFixture,
+  nodeOf,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 let fixture: LocalFixture;
 let clusters: LocalClusters;
 let id: string;
 beforeEach(async () => {
-  const [etcd] = etcdFolders();
-  if (!etcd) throw new Error('No etcd');
-  fixture = await LocalFixture.make(etcd);
+  fixture = await forTest(LocalFixture.make());
   clusters = await fixture.open();
 });
-afterEach(async () => {
-  vi.restoreAllMocks();
-  await fixture.dispose();
-});
+afterEach(() => void vi.restoreAllMocks());
 
 const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
 const keys = async () => (await etcdctl('get', '', '--prefix', '--keys-only')).split(/\n+/).filter(Boolean);
 async function create(size: number): Promise<void> {
-  id = await clusters.create(plan(size));
-  await allNodes(clusters, id, 'up');
+  id = await startedCluster(clusters, plan(size));
   await leader(clusters, id);
   await etcdctl('put', 'before', '');
 }

@@ -12,22 +12,22 @@ import {
   nodeOf,
   nodeState,
   plan,
+  startedCluster,
 } from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders().filter(isLast))('a close that leaves etcd $version running', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
-    id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(3));
     await clusters.setKeepRunning(id, true);
   });
   afterEach(async () => {
     await clusters.stop(id);
-    await fixture.dispose();
   });
 
   it.each([

@@ -3,28 +3,35 @@ import { existsSync } from 'node:fs';
 import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { scenarioEtcds } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 describe.each(scenarioEtcds())('the data that is left on disk, with etcd $version', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
   });
-  afterEach(() => fixture.dispose());
 
   const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
   const value = async () => (await etcdctl('get', 'key', '--print-value-only')).trim();
   const inNode = (node: string, ...path: string[]) => join(nodeOf(clusters, id, node).folder, ...path);
   async function create(size: number): Promise<void> {
-    id = await clusters.create(plan(size));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(size));
     await etcdctl('put', 'key', 'old');
   }
   async function restoreFirst(): Promise<void> {
@@ -48,8 +55,7 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
   });
 
   it('keeps its alarm through a recovery', async () => {
-    id = await clusters.create(plan(2, { tuning: { ...defaultTuning, quotaBytes: 2 ** 20 } }));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(2, { tuning: { ...defaultTuning, quotaBytes: 2 ** 20 } }));
     await until('the database is full', async () => {
       await etcdctl('put', 'key', 'x'.repeat(100_000)).catch(() => null);
       return nodeOf(clusters, id, 'n1').state.kind === 'unhealthy';

@@ -1,10 +1,11 @@
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { erase } from '../../../src-main/local/data/folders';
 import { RecordStore } from '../../../src-main/local/record/record-store';
 import { etcdFolders } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
+import { allNodes, clusterOf, LocalFixture, plan, startedCluster } from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 /** Leaves what etcd has when it ends right after it made its log: three records, and no entry. */
 async function cutShort(nodeFolder: string): Promise<void> {
@@ -25,13 +26,11 @@ async function cutShort(nodeFolder: string): Promise<void> {
 
 describe.each(etcdFolders())('nodes of etcd $version whose logs have no entry', (etcd) => {
   let fixture: LocalFixture;
-  afterEach(() => fixture.dispose());
 
   async function withEmptyLogs(): Promise<string> {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(3));
     await fixture.close();
     for (const { folder } of clusterOf(clusters, id).nodes) await cutShort(folder);
     return id;

@@ -1,26 +1,33 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { findPorts } from '../../../src-main/local/process/ports';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import { etcdctlAt } from '../../support/etcd/etcdctl';
-import { allNodes, clusterOf, LocalFixture, nodeOf, nodeState, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $version', (etcd) => {
   let fixture: LocalFixture;
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
-    id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(3));
     await clusters.stop(id);
   });
-  afterEach(() => fixture.dispose());
 
   async function takePortOf(node: string): Promise<number> {
     const { clientPort } = nodeOf(clusters, id, node);

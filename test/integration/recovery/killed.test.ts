@@ -1,14 +1,15 @@
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
-import type { Cluster, ClusterNode } from '../../../src-shared/contract/local';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import type { Cluster } from '../../../src-shared/contract/local';
+import type { ClusterNode } from '../../../src-shared/contract/nodes';
 import { takenPort } from '../../../src-main/local/process/ports';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { bundleEngine, EngineProcess } from '../../support/engine-process';
-import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeState } from '../../support/local-clusters';
 import { type LocalTask, localTasks } from '../../support/local-tasks';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 /** A change of the members waits until they have been connected for 5 s, and some make two. */
 const WHOLE_WITHIN_MS = 60_000;
@@ -20,11 +21,8 @@ beforeAll(async () => {
 });
 afterAll(() => bundle.dispose());
 beforeEach(async () => {
-  const [etcd] = etcdFolders();
-  if (!etcd) throw new Error('No etcd');
-  fixture = await LocalFixture.make(etcd);
+  fixture = await forTest(LocalFixture.make());
 });
-afterEach(() => fixture.dispose());
 
 /** Kills an app in the middle of a task, as soon as the cluster is like that, and starts the next one. */
 async function killedWhile(task: LocalTask, isLike: (cluster: Cluster) => boolean) {

@@ -1,10 +1,18 @@
 import { readFile, rename, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { databaseOf } from '../../../src-main/local/data/data-says';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  plan,
+  startedCluster,
+} from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders())('a node whose data folder is a link, with etcd $version', (etcd) => {
   let fixture: LocalFixture;
@@ -12,10 +20,9 @@ describe.each(etcdFolders())('a node whose data folder is a link, with etcd $ver
   let id: string;
   let target: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
-    id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(1));
     await etcdctl('put', 'key', 'old');
     await clusters.stop(id);
     const data = join(nodeOf(clusters, id, 'n1').folder, 'data');
@@ -23,7 +30,6 @@ describe.each(etcdFolders())('a node whose data folder is a link, with etcd $ver
     await rename(data, target);
     await symlink(target, data, 'junction');
   });
-  afterEach(() => fixture.dispose());
 
   const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
 

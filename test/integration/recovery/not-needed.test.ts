@@ -1,12 +1,12 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 it.each(etcdFolders())(
   'a recovery is refused only while there is a quorum, with etcd $version',
   async (etcd) => {
-    const fixture = await LocalFixture.make(etcd);
-    onTestFinished(() => fixture.dispose());
+    const fixture = await forTest(LocalFixture.make(etcd));
     const clusters = await fixture.open();
     const id = await clusters.create(plan(2));
     const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);

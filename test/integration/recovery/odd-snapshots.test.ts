@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
@@ -7,6 +7,7 @@ import { scenarioEtcds } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
 import { allNodes, clusterOf, LocalFixture, leader, nodeOf, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 /** A restore makes a new cluster and lets a node join it. */
 const LIMIT_MS = 120_000;
@@ -17,14 +18,13 @@ describe.each(scenarioEtcds())('a snapshot of a cluster in an odd state, with et
   let id: string;
   let file: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
     id = await clusters.create(plan(3));
     file = join(fixture.folder, 'saved.db');
     await allNodes(clusters, id, 'up');
     await leader(clusters, id);
   });
-  afterEach(() => fixture.dispose());
 
   const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
   const one = () => ({ ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n1')] });

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { databaseOf } from '../../../src-main/local/data/data-says';
 import { contentsOf } from '../../../src-main/local/recovery/snapshot-contents';
@@ -9,13 +9,15 @@ import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
-  LocalFixture,
   leader,
+  LocalFixture,
   nodeOf,
   nodeState,
   plan,
+  startedCluster,
 } from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { forTest } from '../../support/for-test';
 
 const NAMES = ['n1', 'n2', 'n3'];
 /** A restore makes a new cluster and lets two nodes join it. */
@@ -26,13 +28,11 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
   let clusters: LocalClusters;
   let id: string;
   beforeEach(async () => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     clusters = await fixture.open();
-    id = await clusters.create(plan(3));
-    await allNodes(clusters, id, 'up');
+    id = await startedCluster(clusters, plan(3));
     await leader(clusters, id);
   });
-  afterEach(() => fixture.dispose());
 
   const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
   const put = (key: string) => etcdctl('put', key, key);

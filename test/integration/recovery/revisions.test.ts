@@ -2,14 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareMinors } from '@shared/etcd/versions';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { type EtcdFolder, etcdFolders, isLast } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, nodeOf, plan } from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 /** A cluster of one node, and a snapshot of it. */
 async function withSnapshot(etcd: EtcdFolder) {
-  const fixture = await LocalFixture.make(etcd);
-  onTestFinished(() => fixture.dispose());
+  const fixture = await forTest(LocalFixture.make(etcd));
   const clusters = await fixture.open();
   const id = await clusters.create(plan(1));
   const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);

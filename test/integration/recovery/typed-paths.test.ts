@@ -1,21 +1,18 @@
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
-import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
+import { clusterOf, LocalFixture, plan, startedCluster } from '../../support/local-clusters';
+import { forTest } from '../../support/for-test';
 
 let fixture: LocalFixture;
-afterEach(async () => {
-  vi.unstubAllEnvs();
-  await fixture.dispose();
-});
+afterEach(() => void vi.unstubAllEnvs());
 
 it.each(etcdFolders().filter(isLast))(
   'a snapshot file is found below ~, and a folder or a file that has changed is refused, with etcd $version',
   async (etcd) => {
-    fixture = await LocalFixture.make(etcd);
+    fixture = await forTest(LocalFixture.make(etcd));
     const clusters = await fixture.open();
-    const id = await clusters.create(plan(1));
-    await allNodes(clusters, id, 'up');
+    const id = await startedCluster(clusters, plan(1));
     const etcdctl = (...args: string[]) => fixture.etcdctl(clusterOf(clusters, id), ...args);
     await etcdctl('put', 'kept', 'value');
     await etcdctl('snapshot', 'save', join(fixture.folder, 'saved.db'));

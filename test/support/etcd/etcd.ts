@@ -27,6 +27,13 @@ export function etcdFolders(): EtcdFolder[] {
   return folders.map((folder) => ({ version: versionOf(join(folder, 'etcd')), folder }));
 }
 
+/** The first of `etcdFolders`, for tests that need any etcd. */
+export function firstEtcd(): EtcdFolder {
+  const [first] = etcdFolders();
+  if (!first) throw new Error('No etcd to test with');
+  return first;
+}
+
 /** The etcds for scenarios that take long on each: the oldest and the newest, or all of them in the full matrix. */
 export function scenarioEtcds(): EtcdFolder[] {
   return etcdFolders().filter((_, index, all) => isFullMatrix || index === 0 || index === all.length - 1);
@@ -65,7 +72,7 @@ export async function startCluster(options: ClusterOptions): Promise<TestCluster
 
 /** As `startCluster`, but starts nothing: the test starts the nodes one by one. */
 export async function planCluster({ folder, size, flags = [] }: ClusterOptions): Promise<TestCluster> {
-  const home = folder ?? etcdFolders()[0]?.folder ?? '';
+  const home = folder ?? firstEtcd().folder;
   const ports = await freePorts(2 * size);
   const data = await mkdtemp(join(tmpdir(), 'quorate-test-etcd-'));
   const members = Array.from({ length: size }, (_, index) => ({

@@ -1,4 +1,4 @@
-import type { NodeState } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { effectScope, shallowRef } from 'vue';

@@ -1,4 +1,4 @@
-import type { NodeState } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Copy, HardDrive, History, Trash2 } from '@lucide/vue';
-import { type Cluster, type ClusterNode, withoutRemoved } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import { type ClusterNode, withoutRemoved } from '@shared/contract/nodes';
 import { isAlive, isDataGone } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';

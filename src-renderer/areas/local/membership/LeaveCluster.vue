@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import type { Cluster, ClusterNode } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import type { ClusterNode } from '@shared/contract/nodes';
 import { computed, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import { failureOf } from '../../../rpc/failure';

@@ -1,4 +1,5 @@
-import type { Cluster, NodeState } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import type { NodeState } from '@shared/contract/nodes';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, expect, it, vi } from 'vitest';
 import { shallowRef } from 'vue';

@@ -1,4 +1,4 @@
-import type { ClusterNode } from '@shared/contract/local';
+import type { ClusterNode } from '@shared/contract/nodes';
 import { isAlive } from '@shared/local/running';
 import type { NodeAction } from '../state/actions';
 

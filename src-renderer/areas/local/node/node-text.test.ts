@@ -1,5 +1,5 @@
-import type { NodeState, Trouble } from '@shared/contract/local';
-import { trouble } from '@shared/contract/local';
+import type { NodeState, Trouble } from '@shared/contract/nodes';
+import { trouble } from '@shared/contract/nodes';
 import { describe, expect, it } from 'vitest';
 import { t } from '../../../i18n/text';
 import { accountOf, asRemoved } from './node-text';

@@ -1,4 +1,4 @@
-import type { NodeState, Trouble } from '@shared/contract/local';
+import type { NodeState, Trouble } from '@shared/contract/nodes';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { alarmIn } from '@shared/contract/members';
 import type { Named, TextKey, TextsIn, Words } from '../../../i18n/text';

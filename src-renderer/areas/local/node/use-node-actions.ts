@@ -13,7 +13,7 @@ import {
   Vote,
 } from '@lucide/vue';
 import type { LinkFault } from '@shared/contract/links';
-import { isServing } from '@shared/contract/local';
+import { isServing } from '@shared/contract/nodes';
 import { isAlive } from '@shared/local/running';
 import { lastCopies } from '@shared/local/losing-data';
 import { t } from '../../../i18n/text';

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { type Cluster, isServing } from '@shared/contract/local';
+import type { Cluster } from '@shared/contract/local';
+import { isServing } from '@shared/contract/nodes';
 import { enablesV2 } from '@shared/etcd/flags';
 import { losingNodes } from '@shared/local/losing-data';
 import { computed } from 'vue';

@@ -1,4 +1,4 @@
-import { isServing } from '@shared/contract/local';
+import { isServing } from '@shared/contract/nodes';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
