@@ -218,12 +218,13 @@ export default {
     deletedText: 'Your edit is kept. Saving it creates the key again.',
     deletedLeased: 'Your edit is kept. Saving it creates the key again, without a lease.',
     deletedByLease:
-      'Its lease {lease} ended. Your edit is kept. Saving it creates the key again, without a lease.',
+      'Its lease {lease} has ended. Your edit is kept. Saving it creates the key again, without a lease.',
     compare: 'Compare…',
     theirs: 'Take theirs',
     gone: 'This key no longer exists',
     goneText: 'It was deleted, or expired with its lease. Its last value is below.',
-    goneByLease: 'It was deleted because its lease {lease} ended. Its last value is below.',
+    goneByLease:
+      'It was deleted, or expired with its lease {lease}, which has ended. Its last value is below.',
     absent: 'No such key',
     absentText:
       'The cluster does not have this key. It may have been deleted, expired with its lease, or been lost in a restore.',

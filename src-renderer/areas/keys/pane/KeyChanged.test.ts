@@ -34,3 +34,8 @@ it.each<[string, KeyState, RegExp]>([
   const props = { state, draft, outdated: true, endedLease: null, readOnly: false };
   expect(mount(KeyChanged, { props }).text().trim()).toMatch(text);
 });
+
+it('a lease that has ended is not given as the only cause of a deletion', () => {
+  const props = { state: absent('12'), draft: null, outdated: false, endedLease: '694d', readOnly: false };
+  expect(mount(KeyChanged, { props }).text()).toContain('It was deleted, or expired with its lease 694d');
+});

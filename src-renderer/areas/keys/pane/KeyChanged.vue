@@ -12,7 +12,7 @@ const { state, draft, outdated, endedLease, readOnly } = defineProps<{
   state: KeyState;
   draft: Draft | null;
   outdated: boolean;
-  /** The lease that deleted the key when it ended; null when that is not known. */
+  /** The key's lease, if it is known to have ended. Somebody may have deleted the key before that. */
   endedLease: string | null;
   readOnly: boolean;
 }>();

@@ -182,7 +182,7 @@ it('of a stopped cluster whose key was never read says that, and nothing of its 
 });
 
 it.each([
-  ['names the lease that ended', 'LEASE_NOT_FOUND', 'Its lease 694d ended. Your edit is kept.'],
+  ['names the lease that ended', 'LEASE_NOT_FOUND', 'Its lease 694d has ended. Your edit is kept.'],
   ['blames no lease that may still be there', 'NO_ENDPOINT', 'Your edit is kept.'],
 ])('when a leased key goes during an edit %s', async (_what, code, text) => {
   const lease = '694d';

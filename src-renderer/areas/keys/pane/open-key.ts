@@ -51,7 +51,7 @@ export interface OpenKey {
   readonly state: Readonly<ShallowRef<KeyState>>;
   /** Why it could not be read; null when it could. */
   readonly readError: Readonly<ShallowRef<unknown>>;
-  /** The lease that is known to have ended, which deleted the key; null while none is. */
+  /** The lease of the deleted key, if it is known to have ended. */
   readonly endedLease: Readonly<Ref<string | null>>;
   /** The mod revision to which the visible value was refreshed automatically; null when it was not. */
   readonly renewed: Readonly<Ref<string | null>>;
