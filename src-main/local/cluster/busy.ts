@@ -18,6 +18,7 @@ export class Busy {
   readonly #clusterName: () => string;
   readonly #changed: () => void;
   #cluster: ClusterAction | null = null;
+  #interrupted = new AbortController();
 
   constructor(clusterName: () => string, changed: () => void) {
     this.#clusterName = clusterName;
@@ -37,13 +38,14 @@ export class Busy {
     return this.#cluster === null && !this.#nodes.has(node);
   }
 
-  /** Runs `work` while keeping other actions off the cluster and its nodes. */
-  async onCluster(action: ClusterAction, work: () => Promise<void>): Promise<void> {
+  /** Runs `work` while keeping other actions off the cluster and its nodes. `interruptStart` aborts its signal. */
+  async onCluster(action: ClusterAction, work: (signal: AbortSignal) => Promise<void>): Promise<void> {
     this.refuseAny();
+    this.#interrupted = new AbortController();
     this.#cluster = action;
     this.#changed();
     try {
-      await work();
+      await work(this.#interrupted.signal);
     } finally {
       this.#cluster = null;
       this.#changed();
@@ -62,6 +64,14 @@ export class Busy {
     } finally {
       this.#nodes.delete(name);
       this.#changed();
+    }
+  }
+
+  /** Asks a start of the cluster to end as soon as it safely can, and waits until it has. */
+  async interruptStart(): Promise<void> {
+    while (this.#cluster === 'starting') {
+      this.#interrupted.abort();
+      await pause(LOOK_AGAIN_MS);
     }
   }
 

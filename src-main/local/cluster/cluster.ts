@@ -224,18 +224,22 @@ export class LocalCluster implements Disposable {
   }
 
   /**
-   * Starts the members that have no process; returns once those that are to join the others are members. Throws a failure if any
-   * node could not be started.
+   * Starts the members that have no process; returns once those that are to join the others are members, or at a stop. Throws a
+   * failure if any node could not be started.
    */
   async start(): Promise<void> {
-    await this.#busy.onCluster('starting', () => {
+    await this.#busy.onCluster('starting', (signal) => {
       noteListedOnDisk(this.nodes);
-      return startAll(withoutRemoved(this.nodes), (nodes) => this.#runner.start(nodes));
+      return startAll(withoutRemoved(this.nodes), (nodes) => this.#runner.start(nodes), signal);
     });
   }
 
-  /** Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. Throws NODE_NOT_ENDED when one survives. */
+  /**
+   * Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. A start or a recovery that is under way stops
+   * waiting for nodes to join. Throws NODE_NOT_ENDED when a process survives.
+   */
   async stop(): Promise<void> {
+    if (this.#busy.cluster === 'starting') await this.#busy.interruptStart();
     await this.#busy.onCluster('stopping', async () => {
       await this.membership.prepareUpdate();
       await this.#runner.stop();

@@ -12,23 +12,26 @@ const LOOK_MS = 250;
 /**
  * Starts nodes that are to join the others, one after the other: etcd takes in one learner at a time. So a node that stays
  * a learner starts last. A node whose port is taken does not hold up the rest; its failure is thrown at the end.
- * Throws NODE_NOT_JOINED as soon as too few of `all` nodes run to take one in.
+ * Throws NODE_NOT_JOINED as soon as too few of `all` nodes run to take one in. Returns early once `signal` aborts;
+ * the records still say who is to join.
  */
 export async function joinInTurn(
   nodes: readonly LocalNode[],
   all: readonly LocalNode[],
   start: (node: LocalNode) => Promise<void>,
+  signal?: AbortSignal,
 ): Promise<void> {
   let taken: Failure | undefined;
   const stays = ({ record }: LocalNode) => record.joins === 'learner';
   for (const node of nodes.toSorted((one, other) => Number(stays(one)) - Number(stays(other)))) {
+    if (signal?.aborted) break;
     try {
       await start(node);
     } catch (error) {
       if (!isFailure(error) || error.code !== 'NODE_PORT_TAKEN') throw taken ?? error;
       taken ??= error;
     }
-    await untilMember(node, all);
+    await untilMember(node, all, signal);
   }
   if (taken) throw taken;
 }
@@ -37,12 +40,13 @@ export async function joinInTurn(
 export async function startAll(
   nodes: readonly LocalNode[],
   start: (nodes: readonly LocalNode[]) => Promise<void>,
+  signal?: AbortSignal,
 ): Promise<void> {
   const newcomers = nodes.filter((node) => node.record.joins && !node.lives && isNew(node));
   const known = nodes.filter((node) => !newcomers.includes(node));
   const join = async () => {
-    for (const node of known) await untilMember(node, nodes);
-    await joinInTurn(newcomers, nodes, (node) => start([node]));
+    for (const node of known) await untilMember(node, nodes, signal);
+    await joinInTurn(newcomers, nodes, (node) => start([node]), signal);
   };
   await start(known).then(join, async (error: unknown) => {
     // Report the first failure, not what follows from it.
@@ -51,9 +55,9 @@ export async function startAll(
   });
 }
 
-async function untilMember(node: LocalNode, all: readonly LocalNode[]): Promise<void> {
+async function untilMember(node: LocalNode, all: readonly LocalNode[], signal?: AbortSignal): Promise<void> {
   const until = performance.now() + JOINS_WITHIN_MS;
-  while (node.lives && node.record.joins && performance.now() < until) {
+  while (node.lives && node.record.joins && performance.now() < until && !signal?.aborted) {
     if (lacksQuorum(all)) throw new Failure('NODE_NOT_JOINED', { node: node.name });
     await pause(LOOK_MS);
   }

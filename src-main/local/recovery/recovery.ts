@@ -32,8 +32,11 @@ export interface Recovered {
   readonly note: (change: Pick<ClusterRecord, 'aside' | 'raisedTo' | 'recoveryUndone'>) => Promise<void>;
   /** What a node was when it answered last. */
   readonly roleOf: (node: LocalNode) => 'voter' | 'learner';
-  /** Keeps other actions off the cluster. */
-  readonly during: (action: 'starting' | 'stopping', work: () => Promise<void>) => Promise<void>;
+  /** Keeps other actions off the cluster. The signal aborts when the user wants to stop it. */
+  readonly during: (
+    action: 'starting' | 'stopping',
+    work: (signal: AbortSignal) => Promise<void>,
+  ) => Promise<void>;
   /** Forgets what nodes that do not run answered last, because they have other data now. */
   readonly forgetAnswers: (nodes: readonly LocalNode[]) => void;
   /** Stops all nodes. */
@@ -69,12 +72,12 @@ export class Recovery {
    */
   async fromNode(node: LocalNode): Promise<void> {
     const { during, nodes, record, refuseData, startAlone, stop } = this.#cluster;
-    await during('starting', async () => {
+    await during('starting', async (signal) => {
       refuseWithoutData(node, nodes());
       await this.#cluster.refuseUnstartable();
       if (await hasQuorum(nodes())) throw new Failure('RECOVERY_NOT_NEEDED', {});
       const tool = new SnapshotTool(record().etcd);
-      await this.#begin(node, async (aside) => {
+      await this.#begin(node, signal, async (aside) => {
         await copy(asideOf(node, aside), node.dataFolder);
         // Its latest writes may stand in its log alone, which etcd adds to the database when it starts. A learner or a removed
         // member cannot start alone, because etcd panics without a voter. A node that is still joining may be a learner.
@@ -120,14 +123,14 @@ export class Recovery {
     // A node that is down may not be able to start.
     const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
     if (!first) return;
-    await during('starting', async () => {
+    await during('starting', async (signal) => {
       const { revision } = await this.#checked(file);
       const made = await this.#make(file, revision, first, new SnapshotTool(record().etcd));
       try {
         if (fingerprint !== undefined && fingerprint !== (await fingerprintOf(file)))
           throw new Failure('SNAPSHOT_CHANGED', { path: file });
         await this.#cluster.refuseUnstartable();
-        await this.#begin(first, () => move(made, first.dataFolder));
+        await this.#begin(first, signal, () => move(made, first.dataFolder));
       } catch (error) {
         // The snapshot was damaged, not the node's old data.
         if (isFailure(error) && error.code === 'RECOVERY_UNDONE') first.forgetTrouble('data-corrupt');
@@ -202,8 +205,15 @@ export class Recovery {
     return made;
   }
 
-  /** `prepare` makes the data of the first node; what it had before lies aside then. Throws RECOVERED_ALONE, RECOVERED_IN_PART. */
-  async #begin(first: LocalNode, prepare: (aside: string) => Promise<void>): Promise<void> {
+  /**
+   * `prepare` makes the data of the first node; what it had before lies aside then. `signal` ends only the wait for the others.
+   * Throws RECOVERED_ALONE, RECOVERED_IN_PART and RECOVERY_STOPPED.
+   */
+  async #begin(
+    first: LocalNode,
+    signal: AbortSignal,
+    prepare: (aside: string) => Promise<void>,
+  ): Promise<void> {
     const { forgetAnswers, nodes, note, roleOf, start, stop } = this.#cluster;
     const others = nodes().filter((node) => node !== first);
     const roles = others.map(roleOf);
@@ -233,12 +243,14 @@ export class Recovery {
     // A copy of before belongs to another cluster now: no member would talk to a node that starts with it.
     for (const node of nodes()) node.noteCopy(undefined);
     for (const node of nodes()) await forgetEmpty(node, aside);
-    await joinInTurn(others, nodes(), start).catch((error: unknown) => {
+    await joinInTurn(others, nodes(), start, signal).catch((error: unknown) => {
       if (!isFailure(error)) throw error;
       // By itself, the failure would read as if nothing had changed.
       const code = error.code === 'MEMBERS_NEED_USER' ? 'RECOVERED_ALONE' : 'RECOVERED_IN_PART';
       throw new Failure(code, { node: first.name }, { cause: error });
     });
+    if (signal.aborted && others.some(({ record }) => record.joins))
+      throw new Failure('RECOVERY_STOPPED', { node: first.name });
   }
 
   /** `ran`: the nodes that may have answered with other data meanwhile. */

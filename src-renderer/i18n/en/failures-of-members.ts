@@ -129,6 +129,10 @@ export default {
     what: '{node} has the data of the new cluster, but not all nodes could join it.',
     next: 'Press “Start stopped nodes” in the Cluster area. If a node still cannot join, Quorate says why.',
   },
+  RECOVERY_STOPPED: {
+    what: '{node} has the data of the new cluster, but the cluster was stopped before all nodes had joined.',
+    next: 'They join when you start the cluster.',
+  },
   REPLACED_IN_PART: {
     what: '{node} was removed and its data was deleted, but it could not join again. {because}',
     next: 'The other nodes still have all keys. Start {node} to try again. If it still cannot join, Quorate says what to do.',

@@ -45,6 +45,8 @@ export const localFailures = {
   RECOVERED_ALONE: v.object({ node: v.string() }),
   /** A recovery or a restore is done, but a node could not join, for example because the first node died. */
   RECOVERED_IN_PART: v.object({ node: v.string() }),
+  /** A recovery or a restore is done, and the user stopped the cluster while the other nodes joined. */
+  RECOVERY_STOPPED: v.object({ node: v.string() }),
   /** The node stays a learner, and would take the last place that `voter` needs in order to join. */
   VOTER_JOINS_FIRST: v.object({ node: v.string(), voter: v.string() }),
   /** The flags allow fewer learners than the cluster has, so etcd would not start. */

@@ -12,6 +12,7 @@ import {
   LocalFixture,
   nodeOf,
   nodeState,
+  pidOf,
   plan,
   startedCluster,
 } from '../../support/local-clusters';
@@ -83,6 +84,23 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
     expect(failure).toHaveProperty('cause.code', 'NODE_NOT_JOINED');
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
+  });
+
+  it('ends at a stop while a node joins, as does the next start, and the start after that finishes it', async () => {
+    async function stopWhileJoining(): Promise<void> {
+      await until('n2 has a process', () => pidOf(nodeOf(clusters, id, 'n2')) > 0, { everyMs: 5 });
+      process.kill(pidOf(nodeOf(clusters, id, 'n2')), 'SIGSTOP');
+      await clusters.stop(id);
+      expect(await fixture.processes()).toEqual([]);
+      expect(nodeOf(clusters, id, 'n3')).toMatchObject({ joins: 'voter', state: { kind: 'stopped' } });
+    }
+    const recovered = clusters.recoverFrom(id, 'n1').catch((error: unknown) => error);
+    await stopWhileJoining();
+    expect(await recovered).toHaveProperty('code', 'RECOVERY_STOPPED');
+    await Promise.all([clusters.start(id), stopWhileJoining()]);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+    expect(clusterOf(clusters, id).nodes.map(({ joins }) => joins)).toEqual([null, null, null]);
   });
 
   it('lets the nodes join whose ports are free, and says that it took place', async () => {
