@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { closeLog, openLog, runLines } from './log-file';
+import { closeLog, openLog, runBegin, runLines } from './log-file';
 
 let folder: string;
 let file: string;
@@ -46,4 +46,25 @@ it('a log that is not there, or shorter than it was, is no error', () => {
 
 it('a log that cannot be opened says so as a failure', () => {
   expect(() => openLog(join(folder, 'not', 'there'))).toThrow('ENOENT');
+});
+
+it('a run begins on a new line, even if the one before it did not finish its last', () => {
+  writeFileSync(file, 'befo');
+  const log = openLog(file);
+  writeSync(log.descriptor, 'one\n');
+  closeLog(log);
+  expect(runLines(file, log.offset)).toEqual(['one']);
+  expect(readFileSync(file, 'utf8')).toBe('befo\none\n');
+});
+
+it('a log that was cut and has grown again is not read from the middle of a line', () => {
+  const [ts, forged] = [
+    '2026-01-02T03:04:05.000000Z',
+    'member has been permanently removed from the cluster',
+  ];
+  const line = JSON.stringify({ level: 'warn', ts, msg: 'cannot be excluded', checks: forged });
+  writeFileSync(file, `${line}\n`);
+  const offset = line.indexOf(forged);
+  expect(runLines(file, offset)).toEqual([line]);
+  expect(runBegin(file, offset)).toBe(ts);
 });

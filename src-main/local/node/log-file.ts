@@ -29,6 +29,7 @@ export interface OpenLog {
 export function openLog(file: string): OpenLog {
   try {
     rotate(file);
+    finishLastLine(file);
     const descriptor = openRegularSync(file, 'append', PRIVATE_FILE);
     return { descriptor, offset: fstatSync(descriptor).size };
   } catch (error) {
@@ -46,7 +47,7 @@ export function runLines(file: string, offset: number): string[] {
   try {
     return withFile(file, 'read', (descriptor) => {
       const { size } = fstatSync(descriptor);
-      const begin = offset <= size ? offset : 0;
+      const begin = beginOfRun(descriptor, offset);
       const from = Math.max(begin, size - TAIL_BYTES);
       const buffer = Buffer.alloc(size - from);
       const read = readSync(descriptor, buffer, 0, buffer.length, from);
@@ -65,7 +66,7 @@ export function runBegin(file: string, offset: number): string | null {
   try {
     const buffer = Buffer.alloc(HEAD_BYTES);
     const read = withFile(file, 'read', (descriptor) =>
-      readSync(descriptor, buffer, 0, buffer.length, offset),
+      readSync(descriptor, buffer, 0, buffer.length, beginOfRun(descriptor, offset)),
     );
     const lines = buffer.toString('utf8', 0, read).split('\n');
     return lines.map((line) => parseLogLine(line).at).find((at) => at !== null) ?? null;
@@ -93,7 +94,28 @@ export function cutLargeLog(file: string): void {
   }
 }
 
-function withFile<T>(file: string, use: 'read' | 'replace', work: (descriptor: number) => T): T {
+/** An offset that begins no line is from before the log was cut. What follows it may be the text of a web page. */
+function beginOfRun(descriptor: number, offset: number): number {
+  return beginsLine(descriptor, offset) ? offset : 0;
+}
+
+function beginsLine(descriptor: number, offset: number): boolean {
+  if (offset === 0) return true;
+  const before = Buffer.alloc(1);
+  readSync(descriptor, before, 0, 1, offset - 1);
+  return before.toString() === '\n';
+}
+
+function finishLastLine(file: string): void {
+  try {
+    if (withFile(file, 'read', (descriptor) => beginsLine(descriptor, fstatSync(descriptor).size))) return;
+    withFile(file, 'append', (descriptor) => writeFileSync(descriptor, '\n'));
+  } catch {
+    // There is no log yet, or it cannot be written, which the start reports.
+  }
+}
+
+function withFile<T>(file: string, use: 'read' | 'append' | 'replace', work: (descriptor: number) => T): T {
   const descriptor = openRegularSync(file, use, PRIVATE_FILE);
   try {
     return work(descriptor);
