@@ -1,7 +1,7 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ClustersState } from '@shared/contract/local';
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { nextTick } from 'vue';
 import { openArea, shownArea } from '../../../navigation/shown-area';
 import { dismissToast, toasts } from '../../../ui/overlays/toast';
@@ -149,6 +149,24 @@ describe('the store of clusters', () => {
       [{ cluster: 'c1', node: 'n1' }],
       [{ cluster: 'c1', node: 'n2' }],
     ]);
+  });
+
+  const other = { ...up, pid: 99 };
+  const stopped = { kind: 'stopped' } as const;
+  it.each([
+    ['is being stopped', sampleCluster([other, up], { busy: 'stopping' })],
+    ['was stopped', sampleCluster([stopped, stopped])],
+    ['was stopped and started again', sampleCluster([other, other])],
+    ['has lost the node before', sampleCluster([stopped, up])],
+  ])('restarts no more nodes of a cluster that %s', async (_what, after) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    calls.restartNode.mockReset().mockImplementation(() => Promise.resolve(told(after)));
+    told(sampleCluster([up, up]));
+    const done = useClusters().restartNodes('c1', ['n1', 'n2']);
+    await vi.advanceTimersByTimeAsync(30_000);
+    await done;
+    expect(calls.restartNode).toHaveBeenCalledOnce();
   });
 
   it('is busy while an action is under way, and does not start it twice', async () => {

@@ -93,6 +93,11 @@ export const useClusters = defineStore('clusters', () => {
     () => (selectedNode.value = null),
   );
 
+  function processOf(id: string, name: string): number | null {
+    const cluster = feed.clusters.find((each) => each.id === id);
+    const state = cluster?.nodes.find((node) => node.name === name)?.state;
+    return cluster?.busy === null && state && 'pid' in state ? state.pid : null;
+  }
   const isUp = (id: string, name: string) =>
     feed.clusters
       .find((each) => each.id === id)
@@ -129,6 +134,6 @@ export const useClusters = defineStore('clusters', () => {
     openCreate,
     asking,
     selectedNode,
-    ...actions({ busy, act: actForDialog, run, select, serves }),
+    ...actions({ busy, act: actForDialog, run, select, processOf, serves }),
   };
 });
