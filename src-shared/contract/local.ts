@@ -215,7 +215,7 @@ export const local = {
   reload: procedure.output(v.object({ unreadable: v.number() })),
   /** As `stop`, for the processes of a cluster whose record cannot be used. */
   stopUnreadable: procedure.input(v.object({ folder: v.string() })).output(done),
-  /** Sends SIGTERM to all nodes, and SIGKILL to the rest after 4 s. Returns when all have ended. It does not wait for nodes to join. */
+  /** Sends SIGTERM to all nodes, and SIGKILL to the rest after 4 s. Returns when all have ended. Waits for actions under way, but not for joins. */
   stop: procedure.input(ofCluster).output(done),
   /** The folders of a cluster that are links: deleting it leaves what they lead to. */
   linkedFolders: procedure.input(ofCluster).output(v.array(linkedFolder)),

@@ -227,6 +227,13 @@ describe('local clusters', () => {
     await expect(clusters.killNode(id, 'n1')).rejects.toMatchObject({ code: 'NODE_NOT_RUNNING' });
   });
 
+  it('are stopped after an action on a node, instead of refusing', async () => {
+    const clusters = await fixture.open();
+    const id = await startedCluster(clusters, plan(1));
+    await Promise.all([clusters.restartNode(id, 'n1'), clusters.stop(id)]);
+    expect(await fixture.processes()).toEqual([]);
+  });
+
   it('have a node killed that is busy: the stop that takes too long is over, and a restart goes on', async () => {
     const clusters = await fixture.open();
     const id = await startedCluster(clusters, plan(1));

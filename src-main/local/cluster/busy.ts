@@ -11,7 +11,7 @@ const LOOK_AGAIN_MS = 10;
 
 /**
  * The actions under way on one cluster: either one on the whole cluster, or one on each of several nodes. Any
- * other is refused: BUSY.
+ * other is refused with BUSY, except that a stop of the cluster waits its turn.
  */
 export class Busy {
   readonly #nodes = new Map<string, NodeBusy>();
@@ -38,7 +38,7 @@ export class Busy {
     return this.#cluster === null && !this.#nodes.has(node);
   }
 
-  /** Runs `work` while keeping other actions off the cluster and its nodes. `interruptStart` aborts its signal. */
+  /** Runs `work` while keeping other actions off the cluster and its nodes. `stopCluster` aborts its signal. */
   async onCluster(action: ClusterAction, work: (signal: AbortSignal) => Promise<void>): Promise<void> {
     this.refuseAny();
     this.#interrupted = new AbortController();
@@ -67,12 +67,16 @@ export class Busy {
     }
   }
 
-  /** Asks a start of the cluster to end as soon as it safely can, and waits until it has. */
-  async interruptStart(): Promise<void> {
-    while (this.#cluster === 'starting') {
+  /**
+   * Runs a stop of the cluster as `onCluster` does, but after a start or the actions on nodes that are under way. A start is asked
+   * to end as soon as it safely can.
+   */
+  async stopCluster(work: () => Promise<void>): Promise<void> {
+    while (this.#cluster === 'starting' || this.#nodes.size > 0) {
       this.#interrupted.abort();
       await pause(LOOK_AGAIN_MS);
     }
+    await this.onCluster('stopping', work);
   }
 
   /** Waits until no action is under way, for `limitMs` at most. */

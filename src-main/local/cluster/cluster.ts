@@ -235,12 +235,11 @@ export class LocalCluster implements Disposable {
   }
 
   /**
-   * Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. A start or a recovery that is under way stops
-   * waiting for nodes to join. Throws NODE_NOT_ENDED when a process survives.
+   * Ends every process: SIGTERM, SIGKILL after 4 s. Then all ports are free. Actions that are under way finish first, but
+   * no longer wait for nodes to join. Throws NODE_NOT_ENDED when a process survives.
    */
   async stop(): Promise<void> {
-    if (this.#busy.cluster === 'starting') await this.#busy.interruptStart();
-    await this.#busy.onCluster('stopping', async () => {
+    await this.#busy.stopCluster(async () => {
       await this.membership.prepareUpdate();
       await this.#runner.stop();
       await Promise.all(this.nodes.map((node) => this.links.close(node)));
