@@ -16,10 +16,11 @@ export function missingOf({ dataFolder, lives }: LocalNode): string | null {
   return lives ? missingOpenData(dataFolder) : missingData(dataFolder);
 }
 
-/** Throws NODE_DATA_GONE for a node without data. */
+/** Throws NODE_DATA_GONE for a node without data, or NODE_NO_DATA_YET if it is still to join. */
 export function refuseWithoutData(node: LocalNode, all: readonly LocalNode[]): void {
   const path = missingOf(node);
   if (path === null) return;
+  if (node.record.joins && !node.record.hasData) throw new Failure('NODE_NO_DATA_YET', { node: node.name });
   const hasData = (each: LocalNode) => missingOf(each) === null;
   const voters = votingNodes(all);
   const hasQuorum = voters.filter(hasData).length > voters.length / 2;

@@ -67,7 +67,7 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
       story: told.value
         ? [
             ...linesOf(told.value, quorum.value, isApart(shown)),
-            ...notJoinedLines(shown),
+            ...notJoinedLines(shown, told.value),
             ...movedLines(shown, quorum.value),
           ]
         : [],

@@ -133,9 +133,12 @@ export function useStoryLines(): (
   };
 }
 
-/** Names the nodes that wait for the user before they join, as after a restore that was cut short. The quorum leaves them out. */
-export function notJoinedLines(cluster: Cluster): readonly StoryLine[] {
-  if (cluster.busy !== null || !isRunning(cluster)) return [];
+/**
+ * Names the nodes that wait for the user before they join, as after a restore that was cut short. The quorum leaves them out,
+ * and only a leader can take them in.
+ */
+export function notJoinedLines(cluster: Cluster, story: Story): readonly StoryLine[] {
+  if (cluster.busy !== null || !isRunning(cluster) || story.kind === 'no-leader') return [];
   const waiting = cluster.nodes.filter((node) => node.joins !== null && !node.busy && !isAlive(node));
   if (waiting.length === 0) return [];
   const nodes = formatList(waiting.map(({ name }) => name));

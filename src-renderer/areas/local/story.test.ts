@@ -16,7 +16,7 @@ import {
 } from '../../members/sample';
 import { quorumState } from '../../members/quorum';
 import { settled, tellStory } from './story';
-import { movedLines, useStoryLines } from './story-lines';
+import { movedLines, notJoinedLines, useStoryLines } from './story-lines';
 
 const change: LeaderChange = {
   leader: 'n1',
@@ -52,6 +52,22 @@ describe('the story of a cluster', () => {
     const [line] = useStoryLines()(story, quorumOfNodes([], null));
     expect(line?.text).toMatch(/^n3 was killed at .*; n1 took over 1\.34 s later \(term 7\)$/);
     expect(line?.strong).toBe('1.34 s');
+  });
+
+  it.each<NodeState>([
+    { kind: 'starting', pid: 1, since: '' },
+    { kind: 'unhealthy', pid: 1, since: '', reason: { trouble: 'no-answer', detail: '' }, failure: null },
+  ])('blames the only voter, and not a joining node that is $kind', (state) => {
+    const { nodes, ...rest } = sampleCluster([killed, state, stopped]);
+    const joining = nodes.map((node, at) => ({ ...node, joins: at === 0 ? null : ('voter' as const) }));
+    const cluster = { ...rest, nodes: joining };
+    const rows = [0, 1, 2].map((at) => sampleRow(at, { ...unreachable, status: null }));
+    expect(tell(cluster, { ...leaderless, rows })).toMatchObject({
+      kind: 'no-leader',
+      cause: { node: 'n1' },
+    });
+    expect(notJoinedLines(cluster, { kind: 'no-leader', cause: null })).toEqual([]);
+    expect(notJoinedLines(cluster, { kind: 'leads', leader: 'n1', term: '2' })).toHaveLength(1);
   });
 
   it('does not claim that nobody leads while enough nodes for a quorum run and do not answer', () => {

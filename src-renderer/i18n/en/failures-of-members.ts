@@ -129,6 +129,10 @@ export default {
     what: '{node} has the data of the new cluster, but not all nodes could join it.',
     next: 'Press “Start stopped nodes” in the Cluster area. If a node still cannot join, Quorate says why.',
   },
+  NODE_NO_DATA_YET: {
+    what: '{node} has not joined the cluster yet, so it has no data.',
+    next: 'Choose another node, or start the cluster so that {node} can join.',
+  },
   RECOVERY_STOPPED: {
     what: '{node} has the data of the new cluster, but the cluster was stopped before all nodes had joined.',
     next: 'They join when you start the cluster.',

@@ -39,6 +39,8 @@ export const localFailures = {
   MEMBERS_NEED_USER: v.object({ endpoint: v.string() }),
   /** The cluster has a quorum, so a recovery could only lose writes. */
   RECOVERY_NOT_NEEDED: v.object({}),
+  /** The node is still to join the others, and gets its data from them. */
+  NODE_NO_DATA_YET: v.object({ node: v.string() }),
   /** The first node of a recovery or a restore did not serve, so all nodes have their old data back. */
   RECOVERY_UNDONE: v.object({ node: v.string() }),
   /** A recovery or a restore is done, and its first node serves. Authentication keeps the other nodes from joining it. */

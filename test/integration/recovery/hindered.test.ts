@@ -97,6 +97,7 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
     const recovered = clusters.recoverFrom(id, 'n1').catch((error: unknown) => error);
     await stopWhileJoining();
     expect(await recovered).toHaveProperty('code', 'RECOVERY_STOPPED');
+    await expect(clusters.recoverFrom(id, 'n3')).rejects.toMatchObject({ code: 'NODE_NO_DATA_YET' });
     await Promise.all([clusters.start(id), stopWhileJoining()]);
     await clusters.start(id);
     await allNodes(clusters, id, 'up');

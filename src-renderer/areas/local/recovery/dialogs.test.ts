@@ -47,6 +47,17 @@ it('does not promise to keep data whose files were deleted', () => {
   expect(text).not.toMatch(/old data is kept|gets its data back/);
 });
 
+it('suggests no node that has not joined, and says that it may have no data', () => {
+  setActivePinia(createPinia());
+  const { nodes, ...rest } = sampleCluster([killed, killed]);
+  const joining = nodes.map((node, at) => ({ ...node, joins: at === 0 ? null : ('voter' as const) }));
+  const cluster = { ...rest, nodes: joining };
+  const props = { open: true, cluster, nodes: viewNodes(cluster, null) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text).toContain('n2has not finished joining; may have no data');
+  expect(text).toContain('Recover from n1');
+});
+
 it('warns of a node whose last entry is unknown', async () => {
   setActivePinia(createPinia());
   const cluster = sampleCluster([killed, killed, up]);
