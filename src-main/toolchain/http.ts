@@ -1,7 +1,8 @@
+import { once } from 'node:events';
 import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
-import type { Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
@@ -28,6 +29,8 @@ export class DownloadError extends Error {
 const MAX_REDIRECTS = 5;
 /** What is downloaded gets run, so NODE_TLS_REJECT_UNAUTHORIZED must not switch off the check. */
 const VERIFIED = { rejectUnauthorized: true };
+/** How often the bytes of TLS are counted. Milliseconds. */
+const METER_MS = 100;
 const HEADERS = { 'user-agent': 'quorate', accept: '*/*', 'accept-encoding': 'identity' };
 
 /**
@@ -69,23 +72,46 @@ async function getOnce(
   // In a tunnel Node assumes the default port 80, and would send a wrong host.
   const headers = { ...HEADERS, host: url.host, ...loginHeader('authorization', url) };
   const proxy = proxyFor(url, environment);
-  if (proxy === null) {
-    const send = url.protocol === 'https:' ? requestSecure : requestPlain;
-    return answer(send(bare, { ...VERIFIED, headers, agent: false, signal }), read);
+  const via = proxy === null ? null : proxyUrl(proxy);
+  if (url.protocol === 'http:') {
+    const request = via
+      ? requestPlain({ ...proxyOptions(via, signal, headers), path: bare.href })
+      : requestPlain(bare, { headers, agent: false, signal });
+    return answer(request, read);
   }
-  const via = proxyUrl(proxy);
-  if (url.protocol === 'http:')
-    return answer(requestPlain({ ...proxyOptions(via, signal, headers), path: bare.href }), read);
-  const socket = await tunnel(via, url, signal, read);
+  const socket = await (via ? tunnel(via, url, signal, read) : dial(url, signal));
   return answer(
-    requestSecure(bare, {
-      headers,
-      signal,
-      createConnection: () =>
-        connectSecure({ ...VERIFIED, socket, host: url.hostname, servername: serverNameOf(url.hostname) }),
-    }),
+    requestSecure(bare, { headers, signal, createConnection: () => secured(socket, url, read) }),
     read,
   );
+}
+
+async function dial(url: URL, signal: AbortSignal): Promise<Socket> {
+  const socket = connect({ host: hostOf(url), port: Number(url.port || 443), signal });
+  await once(socket, 'connect');
+  return socket;
+}
+
+/** Starts TLS on a connection. `read` is told of the bytes that TLS uses itself, because a handshake can be endless. */
+function secured(socket: Socket, url: URL, read: (bytes: number) => void): Socket {
+  const secure = connectSecure({
+    ...VERIFIED,
+    socket,
+    host: hostOf(url),
+    servername: serverNameOf(url.hostname),
+  });
+  let told = socket.bytesRead;
+  const meter = setInterval(() => {
+    const used = socket.bytesRead - secure.bytesRead;
+    read(used - told);
+    told = used;
+  }, METER_MS).unref();
+  return secure.once('close', () => clearInterval(meter));
+}
+
+/** Without the brackets of an IPv6 address. */
+function hostOf({ hostname }: URL): string {
+  return hostname.replace(/^\[|\]$/g, '');
 }
 
 function proxyUrl(proxy: string): URL {
@@ -135,7 +161,7 @@ function tunnel(
 
 function proxyOptions(proxy: URL, signal: AbortSignal, headers: Record<string, string>): RequestOptions {
   return {
-    host: proxy.hostname.replace(/^\[|\]$/g, ''),
+    host: hostOf(proxy),
     port: proxy.port || '80',
     agent: false,
     headers: { ...headers, ...loginHeader('proxy-authorization', proxy) },
