@@ -146,6 +146,7 @@ function keyIn(entry: Buffer): string | null {
   return key && nameOf(key);
 }
 
+/** A letter comes first, because a Set is slow with chosen numbers. */
 function nameOf(key: Buffer): string {
-  return key.length > KEPT_WHOLE ? createHash('sha256').update(key).digest('base64') : key.toString('latin1');
+  return `k${(key.length > KEPT_WHOLE ? createHash('sha256').update(key).digest() : key).toString('latin1')}`;
 }

@@ -25,8 +25,10 @@ export function checkUniqueNames(json: string): void {
     else if (token === '}') open.pop();
     else if (colon) {
       const name = quoted.includes('\\') ? String(JSON.parse(quoted)) : quoted.slice(1, -1);
-      if (open.at(-1)?.has(name)) throw new RepeatedName(index, name);
-      open.at(-1)?.add(name);
+      // A Set is slow with chosen numbers.
+      const marked = `k${name}`;
+      if (open.at(-1)?.has(marked)) throw new RepeatedName(index, name);
+      open.at(-1)?.add(marked);
     }
   }
 }

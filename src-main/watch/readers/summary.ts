@@ -64,7 +64,7 @@ async function countKeys(entries: Iterable<Entry>, matches: Matcher | null, sign
   return { keys: tallies.size, busiest };
 }
 
-/** A long key is hashed: a Map is slow with many long strings of one length. */
+/** A Map is slow with many long strings of one length, and with chosen numbers. So a long key is hashed, and a letter comes first. */
 function nameOf(key: Buffer): string {
-  return (key.length > ROW_BYTES ? createHash('sha256').update(key).digest() : key).toString('latin1');
+  return `k${(key.length > ROW_BYTES ? createHash('sha256').update(key).digest() : key).toString('latin1')}`;
 }
