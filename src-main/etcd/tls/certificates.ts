@@ -17,7 +17,7 @@ export interface CertificateFiles {
   readonly key: string | null;
 }
 
-/** A bundle of all public CAs takes about 0.2 MiB. Checking 3,000 certificates blocks the engine for a second. Bytes. */
+/** A bundle of all public CAs takes about 0.2 MiB. Bytes. */
 const MOST_BYTES = 1024 * 1024;
 
 type Part = FailureData<'CERTIFICATE_UNREADABLE'>['part'];

@@ -25,6 +25,13 @@ it('finds none in a named key that ends with a NUL, or in the public CAs', () =>
   expect([`${keyOf('named')}\0`, rootCertificates.join('\n')].map(hazardIn)).toEqual([null, null]);
 });
 
+it('treats hundreds of certificates as a hazard, and one of 75 kB', () => {
+  const block = (bytes: number) =>
+    `-----BEGIN CERTIFICATE-----\n${Buffer.alloc(bytes).toString('base64')}\n-----END CERTIFICATE-----\n`;
+  expect([block(200).repeat(600), block(70_000)].map(hazardIn)).toEqual([null, null]);
+  expect([block(200).repeat(601), block(75_000)].map(hazardIn)).toEqual(['oversized', 'oversized']);
+});
+
 it('treats an encrypted certificate as a hazard', () => {
   const headers = 'Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\n';
   expect(hazardIn(`-----BEGIN CERTIFICATE-----\n${headers}AAAA\n-----END CERTIFICATE-----`)).toBe(

@@ -1,10 +1,18 @@
+import type { PemHazard } from '@shared/contract/base/reasons';
 import { hasOddPoints } from './distribution-points';
 
 /** How the identifiers of X9.62's field types begin, 1.2.840.10045.1. Only a curve that is spelled out has one (RFC 3279, 2.3.5). */
 const FIELD_TYPE = Buffer.from('2a8648ce3d01', 'hex');
 
+/** A system's bundle of CAs has up to 400. Each takes a millisecond or two to parse. */
+const MOST_BLOCKS = 600;
+/** A usual certificate has 2,000 characters. */
+const LONGEST_BLOCK = 100_000;
+
 /** Why OpenSSL must not parse a PEM text; null when it may. It decrypts a certificate whose password is empty, which could hide a curve. */
-export function hazardIn(pem: string): 'explicit-curve' | 'distribution-points' | 'encrypted' | null {
+export function hazardIn(pem: string): PemHazard | null {
+  const blocks = pem.split('-----BEGIN ').slice(1);
+  if (blocks.length > MOST_BLOCKS || blocks.some(({ length }) => length > LONGEST_BLOCK)) return 'oversized';
   const base64 = pem.replaceAll(/[^A-Za-z\d+/]/g, '');
   // The labels stay in the text, so a block may begin at any of four offsets.
   const readings = [0, 1, 2, 3].map((offset) => Buffer.from(base64.slice(offset), 'base64'));

@@ -71,6 +71,8 @@ class ContextSecurity implements Security {
   /** The `stampOf` the files when they were last read. */
   #stamp: string;
   #certificates: SecureContextOptions;
+  /** Parsed once, because each failed call asks for it. */
+  #user: string | null;
   /** Why the files that have changed since cannot be used. */
   #renewalFailure: Failure | null = null;
   #made: SecureContext | null = null;
@@ -81,11 +83,11 @@ class ContextSecurity implements Security {
     this.#settings = settings;
     this.#stamp = stampOf(settings);
     this.#certificates = readCertificates(settings);
+    this.#user = userOf(this.#certificates);
   }
 
   get certificateUser(): string | null {
-    const { cert } = this.#certificates;
-    return typeof cert === 'string' ? commonName(cert) : null;
+    return this.#user;
   }
 
   attempt(): TlsAttempt {
@@ -100,6 +102,7 @@ class ContextSecurity implements Security {
     this.#stamp = stamp;
     try {
       this.#certificates = readCertificates(this.#settings);
+      this.#user = userOf(this.#certificates);
       this.#made = null;
       this.#renewalFailure = null;
     } catch (error) {
@@ -140,6 +143,10 @@ class ContextSecurity implements Security {
     this.#diagnoses.set(endpoint, { found, until: Infinity });
     return found.finally(() => this.#diagnoses.set(endpoint, { found, until: now + DIAGNOSIS_STANDS_MS }));
   }
+}
+
+function userOf({ cert }: SecureContextOptions): string | null {
+  return typeof cert === 'string' ? commonName(cert) : null;
 }
 
 /** A text that changes when one of the files is written or replaced. */

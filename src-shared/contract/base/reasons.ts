@@ -168,6 +168,10 @@ export const packageReason = v.variant('kind', [
 ]);
 export type PackageReason = v.InferOutput<typeof packageReason>;
 
+/** Why a PEM text is not even parsed. Each is a `pemReason`, too. */
+export const pemHazard = v.picklist(['explicit-curve', 'distribution-points', 'encrypted', 'oversized']);
+export type PemHazard = v.InferOutput<typeof pemHazard>;
+
 /** Why a PEM file of TLS is not taken. */
 export const pemReason = v.variant('kind', [
   v.object({ kind: v.literal('not-chosen') }),
@@ -182,6 +186,7 @@ export const pemReason = v.variant('kind', [
   v.object({ kind: v.literal('no-certificate') }),
   v.object({ kind: v.literal('explicit-curve') }),
   v.object({ kind: v.literal('distribution-points') }),
+  v.object({ kind: v.literal('oversized') }),
   /** TLS refuses it, for what the TLS library says. */
   v.object({ kind: v.literal('tls'), detail: v.string() }),
   said,
