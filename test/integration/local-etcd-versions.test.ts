@@ -1,11 +1,11 @@
 import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { databaseOf } from '../../src-main/local/data/data-says';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
-import { type EtcdFolder, etcdFolders } from '../support/etcd/etcd';
+import { type EtcdFolder, etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
@@ -107,12 +107,7 @@ const of = (...kinds: readonly string[]) =>
     .map(({ from, to }) => [from.version, to.version, from, to] as const);
 
 describe('a change of etcd', () => {
-  let etcd: EtcdFolder;
-  beforeEach(() => {
-    const [first] = folders;
-    if (!first) throw new Error('No etcd');
-    etcd = first;
-  });
+  const etcd = firstEtcd();
 
   it.for(of('free', 'advised').slice(-1))(
     'from %s to %s is undone by a backup of the data from before',

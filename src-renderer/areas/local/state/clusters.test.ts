@@ -161,7 +161,10 @@ describe('the store of clusters', () => {
   ])('restarts no more nodes of a cluster that %s', async (_what, after) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
-    calls.restartNode.mockReset().mockImplementation(() => Promise.resolve(told(after)));
+    calls.restartNode.mockReset().mockImplementation(() => {
+      told(after);
+      return Promise.resolve();
+    });
     told(sampleCluster([up, up]));
     const done = useClusters().restartNodes('c1', ['n1', 'n2']);
     await vi.advanceTimersByTimeAsync(30_000);
