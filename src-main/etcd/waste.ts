@@ -6,7 +6,7 @@ import type { Place } from './route';
 /** The error of a dial whose endpoint is avoided. */
 export const WASTEFUL = 'EWASTEFUL';
 
-/** How long an endpoint is avoided, and how long at most after a long block. Milliseconds. */
+/** How long an endpoint is avoided, and how long at most after a long block or a repeat. Milliseconds. */
 const [AVOIDED_MS, LONGEST_AVOIDED_MS] = [60_000, 600_000];
 /** By `performance.now()`, for all connections of this thread: each of them would pay the same price again. */
 const avoidedUntil = new Map<string, number>();
@@ -100,7 +100,9 @@ export class WasteMeter {
   }
 
   #end(): void {
-    this.#avoid(AVOIDED_MS);
+    const sinceAvoided = this.#dialledAt - (avoidedUntil.get(this.#endpoint) ?? -Infinity);
+    const isRepeated = sinceAvoided >= 0 && sinceAvoided < AVOIDED_MS;
+    this.#avoid(isRepeated ? LONGEST_AVOIDED_MS : AVOIDED_MS);
     if (this.#socket.destroyed) return;
     // Without an error, a TLS handshake on this socket would wait for ever.
     this.#socket.on('error', () => undefined).destroy(new Error(WASTEFUL));
