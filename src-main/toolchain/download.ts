@@ -27,6 +27,8 @@ const MAX_FILE_BYTES = 512 * 1024 * 1024;
 
 /** Headers and framing may take this much more than the content. Node would read any number of empty lines or one-byte chunks. */
 const MAX_OVERHEAD_BYTES = 1024 * 1024;
+/** Content that needed less leaves no more than this for later. */
+const MAX_SAVED_BYTES = 4 * MAX_OVERHEAD_BYTES;
 
 export interface Downloaded {
   /** SHA-256 of the received data, lower-case hex. */
@@ -105,10 +107,14 @@ async function transfer<T>(
 ): Promise<T | null> {
   const stop = new AbortController();
   const end = () => stop.abort();
-  let [brought, raw] = [0, 0];
+  let [brought, credit] = [0, MAX_OVERHEAD_BYTES];
+  const arrived = (bytes: number) => {
+    brought += bytes;
+    credit = Math.min(MAX_SAVED_BYTES, credit + 2 * bytes);
+  };
   const read = (bytes: number) => {
-    raw += bytes;
-    if (raw > 2 * brought + MAX_OVERHEAD_BYTES) stop.abort(new DownloadError({ kind: 'too-long' }));
+    credit -= bytes;
+    if (credit < 0) stop.abort(new DownloadError({ kind: 'too-long' }));
   };
   const waiting = whenIdle(
     () => brought,
@@ -127,7 +133,7 @@ async function transfer<T>(
         kind: 'status',
         status: shown(`${status} ${response.statusMessage ?? ''}`.trim()),
       });
-    const result = await use(response, (bytes) => (brought += bytes));
+    const result = await use(response, arrived);
     // A body without a length ends with its connection, so it looks whole after we have closed that.
     stop.signal.throwIfAborted();
     return result;

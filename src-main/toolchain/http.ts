@@ -6,6 +6,7 @@ import { connect, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
+import { ALGORITHMS } from '../etcd/tls/hardening';
 import { refuseBusywork } from '../etcd/tls/renegotiation';
 import { serverNameOf } from '../etcd/tls/server-name';
 import { shown } from '../base/large-parts';
@@ -95,6 +96,7 @@ async function dial(url: URL, signal: AbortSignal): Promise<Socket> {
 /** Starts TLS on a connection. `read` is told of the bytes that TLS uses itself, because a handshake can be endless. */
 function secured(socket: Socket, url: URL, read: (bytes: number) => void): Socket {
   const secure = connectSecure({
+    ...ALGORITHMS,
     ...VERIFIED,
     socket,
     host: hostOf(url),

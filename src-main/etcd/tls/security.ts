@@ -1,14 +1,12 @@
 import { statSync } from 'node:fs';
 import type { SecureContext, SecureContextOptions } from 'node:tls';
-import { createSecureContext, DEFAULT_CIPHERS } from 'node:tls';
+import { createSecureContext } from 'node:tls';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { Failure, isFailure } from '../../base/failure';
 import type { Route } from '../route';
 import { type CertificateFiles, commonName, readCertificates, systemCas } from './certificates';
 import { diagnose, type TlsAttempt } from './diagnosis';
-import { limitPeerCertificates } from './peer-names';
-
-limitPeerCertificates();
+import { ALGORITHMS } from './hardening';
 
 /** How endpoints prove their identity, and how we prove ours. Shared by all channels of a connection. */
 export interface Security {
@@ -44,22 +42,6 @@ const ABOUT_OUR_FILES = ['CLIENT_CERTIFICATE_REFUSED', 'CERTIFICATE_UNTRUSTED'];
 
 /** The shortest time between the starts of two diagnoses. They never overlap. Milliseconds. */
 const DIAGNOSIS_STANDS_MS = 3000;
-
-/**
- * etcd accepts P-521 and Ed25519 keys, but Electron's BoringSSL does not offer them by default. The rest of the list is its default.
- * Node's OpenSSL offers DHE, where the server chooses the modulus: 10,000 bits block the engine for 2 s. Go and BoringSSL have no DHE.
- */
-const ALGORITHMS: SecureContextOptions =
-  'electron' in process.versions
-    ? {
-        sigalgs: [
-          ...['ecdsa_secp256r1_sha256', 'rsa_pss_rsae_sha256', 'rsa_pkcs1_sha256'],
-          ...['ecdsa_secp384r1_sha384', 'rsa_pss_rsae_sha384', 'rsa_pkcs1_sha384'],
-          ...['ecdsa_secp521r1_sha512', 'rsa_pss_rsae_sha512', 'rsa_pkcs1_sha512'],
-          ...['ed25519', 'rsa_pkcs1_sha1'],
-        ].join(':'),
-      }
-    : { ciphers: `${DEFAULT_CIPHERS}:!kDHE` };
 
 /** Reads the certificates. Fails with CERTIFICATE_UNREADABLE or CERTIFICATE_KEY_MISMATCH. */
 export function openSecurity(settings: TlsSettings = systemTls): Security {
