@@ -26,6 +26,10 @@ test('a leader that its followers name and that does not answer is silent', () =
   expect(vacancyAmong([sampleRow(0, refused), sampleRow(1), sampleRow(2)])).toBe('silent');
 });
 
+test('a leader that answers and has stepped down is not silent, although a follower still names it', () => {
+  expect(vacancyAmong([leaderless(0), sampleRow(1)])).toBe('none');
+});
+
 test('a learner alone does not tell who leads', () => {
   expect(vacancyAmong([sampleRow(1, { status: sampleStatus(1, { isLearner: true }) })])).toBe('unknown');
 });

@@ -34,9 +34,14 @@ function asTold(rows: readonly MemberRow[]): Vacancy {
     failure === null && status && status.raftTerm !== null ? [status.leader] : [],
   );
   if (told.length === 0) return rows.some(keepsStatus) && !mayHideLeader(rows) ? 'none' : 'unknown';
-  const named = told.find((leader) => leader !== null);
-  if (named === undefined) return 'none';
-  const failure = rows.find(({ status }) => status?.memberId === named)?.failure ?? null;
+  return told.some((leader) => leader !== null && isSilent(leader, rows)) ? 'silent' : 'none';
+}
+
+/** Whether a member may run, and does not answer. */
+function isSilent(memberId: string, rows: readonly MemberRow[]): boolean {
+  const row = rows.find(({ status }) => status?.memberId === memberId);
+  if (!row) return true;
+  const { failure } = row;
   const isGone = failure?.code === 'ENDPOINT_UNREACHABLE' && failure.data.reason.kind === 'not-running';
-  return isGone ? 'none' : 'silent';
+  return failure !== null && !isGone;
 }
