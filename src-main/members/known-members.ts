@@ -47,6 +47,11 @@ export class KnownMembers {
     return this.#isProxied;
   }
 
+  forgetList(): void {
+    this.#list = null;
+    this.#notBefore = -Infinity;
+  }
+
   /**
    * Asks the member behind `channel` for the list, unless it was asked for just now. Never fails. `answered` are the IDs of
    * members that have answered before: a list says nothing about one that joins later. Returns the list; null when it got none.

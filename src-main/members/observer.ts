@@ -117,6 +117,12 @@ export class MemberObserver implements Disposable {
     this.#publish();
   }
 
+  /** Call this when the members are those of a new cluster. The next answer brings their list. */
+  forgetList(): void {
+    this.#known.forgetList();
+    this.#publish();
+  }
+
   /** Asks the endpoint of that name now, or all; concurrent callers share the calls. */
   async refresh(name?: string): Promise<void> {
     const asked = this.#endpoints.filter((each) => name === undefined || each.name === name);

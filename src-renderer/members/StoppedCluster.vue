@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Play } from '@lucide/vue';
 import type { Cluster } from '@shared/contract/local';
-import { isDataGone } from '@shared/local/running';
+import { holdsData } from '@shared/local/running';
 import { computed } from 'vue';
 import { runCommand } from '../actions/commands';
 import { t } from '../i18n/text';
@@ -10,7 +10,7 @@ import UiBanner from '../ui/UiBanner.vue';
 
 /** Says that the local cluster on show is stopped, in place of what its endpoints do not answer, and starts it. */
 const { cluster } = defineProps<{ cluster: Cluster }>();
-const isLost = computed(() => cluster.nodes.every(({ state }) => isDataGone(state)));
+const isLost = computed(() => !cluster.nodes.some(holdsData));
 </script>
 
 <template>

@@ -69,12 +69,9 @@ export function isLearner({
 
 /** Whether a node has a vote, up or not. One that is to join has none until it says so. */
 export function isVoter(view: Parameters<typeof isLearner>[0]): boolean {
-  return !isLearner(view) && !view.node.isRemoved && !isNewcomer(view);
-}
-
-/** Whether a node is to join the cluster, and has not answered as a member yet. */
-export function isNewcomer({ node, row }: Parameters<typeof isLearner>[0]): boolean {
-  return node.joins !== null && !row?.status;
+  const { node, row } = view;
+  const isNewcomer = node.joins !== null && !row?.status;
+  return !isLearner(view) && !node.isRemoved && !isNewcomer;
 }
 
 /** The role of a node that serves and keeps its status to itself: its log tells whether it knows the leader. */

@@ -123,6 +123,8 @@ export const clusterNode = v.object({
   isLinked: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */
   joins: v.nullable(v.picklist(['voter', 'learner'])),
+  /** It is to join, and has got no data from the others yet. */
+  isEmpty: v.optional(v.literal(true)),
   /** The peer port at which the members still look for it, after it got other ports. */
   movedFrom: v.optional(v.number()),
   /** Whether it last answered as a learner, also in an earlier run of the app. */
@@ -133,7 +135,7 @@ export const clusterNode = v.object({
   diskFails: v.optional(v.literal(true)),
   /** When the copy of its data was made that it can be started with; null without one. */
   copiedAt: v.nullable(at),
-  /** Whether an action on it is under way. */
+  /** Whether an action on it is under way, or a start of its cluster is about to let it join. */
   busy: v.boolean(),
 });
 export type ClusterNode = v.InferOutput<typeof clusterNode>;

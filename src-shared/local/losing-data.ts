@@ -1,6 +1,6 @@
 import type { ClusterNode } from '../contract/nodes';
 import { quorumOf } from '../etcd/quorum';
-import { isDataGone, isLosingData } from './running';
+import { holdsData, isLosingData } from './running';
 
 /** The names of the nodes that run on deleted data. */
 export function losingNodes(nodes: readonly ClusterNode[]): string[] {
@@ -9,10 +9,10 @@ export function losingNodes(nodes: readonly ClusterNode[]): string[] {
 
 /** What keeps the keys of those nodes. */
 export function remedyOf(nodes: readonly ClusterNode[]): 'replace' | 'recover' | 'save' {
-  const intact = nodes.filter(
-    ({ isRemoved, state }) => !isRemoved && !isLosingData(state) && !isDataGone(state),
+  const intact = nodes.filter((node) => !node.isRemoved && !isLosingData(node.state) && holdsData(node));
+  const voters = nodes.filter(
+    ({ isLearner, isRemoved, joins }) => !isLearner && !isRemoved && joins === null,
   );
-  const voters = nodes.filter(({ isLearner, isRemoved }) => !isLearner && !isRemoved);
   // A replacement first removes its member, which takes a quorum of the others.
   if (voters.filter((node) => intact.includes(node)).length >= quorumOf(voters.length - 1)) return 'replace';
   return intact.length > 0 ? 'recover' : 'save';

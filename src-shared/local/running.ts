@@ -1,5 +1,5 @@
 import type { Cluster } from '../contract/local';
-import type { NodeState } from '../contract/nodes';
+import type { ClusterNode, NodeState } from '../contract/nodes';
 
 /** Whether the node has a live process: starting, serving, unhealthy, paused or stopping. */
 export function isAlive(node: Cluster['nodes'][number]): boolean {
@@ -9,6 +9,11 @@ export function isAlive(node: Cluster['nodes'][number]): boolean {
 /** Whether the node's data folder was deleted, so that it cannot start again. */
 export function isDataGone(state: NodeState): boolean {
   return 'isDataGone' in state && state.isDataGone === true;
+}
+
+/** Whether the node has a copy of the cluster's data, as far as is known. The copy may be behind. */
+export function holdsData({ state, isEmpty }: ClusterNode): boolean {
+  return !isEmpty && !isDataGone(state);
 }
 
 /** Whether the node still runs on a data folder that was deleted. etcd exits the next time it reads that folder. */

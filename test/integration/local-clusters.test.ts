@@ -234,6 +234,24 @@ describe('local clusters', () => {
     expect(await fixture.processes()).toEqual([]);
   });
 
+  it('are not kept running when the app closes while their stop waits', async () => {
+    const clusters = await fixture.open();
+    const id = await startedCluster(clusters, plan(2));
+    await clusters.setKeepRunning(id, true);
+    // etcd refuses a new member for the first 5 s.
+    const adding = clusters.addNode(id, true).catch(() => undefined);
+    await until('n3 is joining', () => clusterOf(clusters, id).nodes.some(({ busy }) => busy), {
+      everyMs: 5,
+    });
+    const stopping = clusters.stop(id);
+    const { busy } = clusterOf(clusters, id);
+    await fixture.close();
+    expect(await fixture.processes()).toEqual([]);
+    expect(busy).toBe('stopping');
+    await Promise.all([adding, stopping]);
+    expect(await fixture.processes()).toEqual([]);
+  });
+
   it('have a node killed that is busy: the stop that takes too long is over, and a restart goes on', async () => {
     const clusters = await fixture.open();
     const id = await startedCluster(clusters, plan(1));

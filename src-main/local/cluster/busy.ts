@@ -18,6 +18,7 @@ export class Busy {
   readonly #clusterName: () => string;
   readonly #changed: () => void;
   #cluster: ClusterAction | null = null;
+  #isStopWaiting = false;
   #interrupted = new AbortController();
 
   constructor(clusterName: () => string, changed: () => void) {
@@ -25,8 +26,9 @@ export class Busy {
     this.#changed = changed;
   }
 
+  /** A stop counts from the moment it is asked for. */
   get cluster(): ClusterAction | null {
-    return this.#cluster;
+    return this.#isStopWaiting ? 'stopping' : this.#cluster;
   }
 
   has(node: string): boolean {
@@ -35,7 +37,7 @@ export class Busy {
 
   /** Whether no action is under way on that node or on the whole cluster. */
   allows(node: string): boolean {
-    return this.#cluster === null && !this.#nodes.has(node);
+    return this.cluster === null && !this.#nodes.has(node);
   }
 
   /** Runs `work` while keeping other actions off the cluster and its nodes. `stopCluster` aborts its signal. */
@@ -72,17 +74,19 @@ export class Busy {
    * to end as soon as it safely can.
    */
   async stopCluster(work: () => Promise<void>): Promise<void> {
-    while (this.#cluster === 'starting' || this.#nodes.size > 0) {
-      this.#interrupted.abort();
-      await pause(LOOK_AGAIN_MS);
-    }
+    this.refuseDuring('stopping', 'deleting');
+    this.#isStopWaiting = true;
+    this.#changed();
+    this.#interrupted.abort();
+    while (this.#cluster !== null || this.#nodes.size > 0) await pause(LOOK_AGAIN_MS);
+    this.#isStopWaiting = false;
     await this.onCluster('stopping', work);
   }
 
   /** Waits until no action is under way, for `limitMs` at most. */
   async untilIdle(limitMs: number): Promise<void> {
     const deadline = performance.now() + limitMs;
-    while ((this.#cluster !== null || this.#nodes.size > 0) && performance.now() < deadline)
+    while ((this.cluster !== null || this.#nodes.size > 0) && performance.now() < deadline)
       await pause(LOOK_AGAIN_MS);
   }
 
@@ -94,7 +98,7 @@ export class Busy {
 
   /** Throws BUSY while one of these actions is under way on the cluster. */
   refuseDuring(...actions: readonly ClusterAction[]): void {
-    const action = this.#cluster;
+    const action = this.cluster;
     if (action !== null && actions.includes(action)) {
       throw new Failure('BUSY', { name: this.#clusterName(), action });
     }

@@ -45,7 +45,10 @@ export class LocalCluster implements Disposable {
     note: (change) => this.change(change),
     roleOf: (node) => this.membership.roleOf(node),
     during: (action, work) => this.#busy.onCluster(action, work),
-    forgetAnswers: (nodes) => this.watch.forgetAnswers(nodes),
+    forgetAnswers: (nodes) => {
+      this.watch.observer.forgetList();
+      this.watch.forgetAnswers(nodes);
+    },
     stop: () => this.#runner.stop(),
     start: (node) => this.#runner.start([node]),
     startAlone: (node) => this.#runner.startAlone(node),
@@ -179,9 +182,9 @@ export class LocalCluster implements Disposable {
     return this.#record.name;
   }
 
-  /** Whether its nodes outlive the app. Without its folder they do not, because the next app would not find them. */
+  /** Whether its nodes outlive the app. They do not during a stop, nor without its folder: the next app would not find them. */
   get isKept(): boolean {
-    return this.#record.keepRunning && !isGone(this.#around.folder);
+    return this.#record.keepRunning && this.#busy.cluster !== 'stopping' && !isGone(this.#around.folder);
   }
 
   node(name: string): LocalNode {
@@ -436,10 +439,12 @@ export class LocalCluster implements Disposable {
   }
 
   #snapshot(): Cluster {
+    const isBusy = ({ name, lives, record }: LocalNode) =>
+      this.#busy.has(name) || (this.#busy.cluster === 'starting' && !lives && record.joins !== undefined);
     return stateOf(this.#record, {
       folder: this.#around.folder,
       written: this.#etcd.written,
-      nodes: this.nodes.map((node) => node.snapshot(this.#busy.has(node.name), this.recovery.isUnfinished)),
+      nodes: this.nodes.map((node) => node.snapshot(isBusy(node), this.recovery.isUnfinished)),
       busy: this.#busy.cluster,
       faults: [...this.links.faults],
       leaderChange: this.watch.leaderChange,

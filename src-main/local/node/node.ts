@@ -108,6 +108,11 @@ export class LocalNode {
     return this.#record.isRemoved === true && !this.serves;
   }
 
+  /** Whether it is to join, and has got no data from the others yet. */
+  get isEmpty(): boolean {
+    return this.#record.joins !== undefined && !this.#record.hasData;
+  }
+
   /** Whether it runs with links that go through the app. */
   get isLinked(): boolean {
     return this.lives && this.#record.listensAt !== undefined;
@@ -134,6 +139,7 @@ export class LocalNode {
       openToPages: this.#process && openingOf(this.#process, this.#record),
       isLinked: this.isLinked,
       joins: this.#record.joins ?? null,
+      ...(this.isEmpty && { isEmpty: true }),
       ...(this.#record.movedFrom !== undefined && { movedFrom: this.#record.movedFrom }),
       isLearner: this.#record.isLearner ?? false,
       isRemoved: this.isRemoved && !busy && !isAside,

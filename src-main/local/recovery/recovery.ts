@@ -37,7 +37,7 @@ export interface Recovered {
     action: 'starting' | 'stopping',
     work: (signal: AbortSignal) => Promise<void>,
   ) => Promise<void>;
-  /** Forgets what nodes that do not run answered last, because they have other data now. */
+  /** Forgets the member list, and what nodes that do not run answered last, because they have other data now. */
   readonly forgetAnswers: (nodes: readonly LocalNode[]) => void;
   /** Stops all nodes. */
   readonly stop: () => Promise<void>;
@@ -71,7 +71,7 @@ export class Recovery {
    * RECOVERY_UNDONE when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE when the version of its data explains that.
    */
   async fromNode(node: LocalNode): Promise<void> {
-    const { during, nodes, record, refuseData, startAlone, stop } = this.#cluster;
+    const { during, forgetAnswers, nodes, record, refuseData, startAlone, stop } = this.#cluster;
     await during('starting', async (signal) => {
       refuseWithoutData(node, nodes());
       await this.#cluster.refuseUnstartable();
@@ -82,6 +82,7 @@ export class Recovery {
         // Its latest writes may stand in its log alone, which etcd adds to the database when it starts. A learner or a removed
         // member cannot start alone, because etcd panics without a voter. A node that is still joining may be a learner.
         if (!node.record.isLearner && !node.record.joins && !node.isRemoved) {
+          forgetAnswers([node]);
           await startAlone(node);
           await served(node);
           await stop();

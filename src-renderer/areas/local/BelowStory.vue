@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { isDataGone } from '@shared/local/running';
+import { holdsData } from '@shared/local/running';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { isVoter } from '../../members/role';
@@ -23,7 +23,7 @@ const ways = computed(() => {
   const hasFallen = kind === 'fallen' && resting.length < quorum.value.needed;
   const isLost = hasFallen || (kind === 'no-leader' && quorum.value.kind !== 'held');
   if (!isLost) return [];
-  const hasData = cluster.value.nodes.some(({ state }) => !isDataGone(state));
+  const hasData = cluster.value.nodes.some(holdsData);
   return menu(cluster.value, hasData ? ['recover', 'restore'] : ['restore']).filter(
     (item) => item.kind === 'item',
   );

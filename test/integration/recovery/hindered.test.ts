@@ -90,6 +90,7 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
     async function stopWhileJoining(): Promise<void> {
       await until('n2 has a process', () => pidOf(nodeOf(clusters, id, 'n2')) > 0, { everyMs: 5 });
       process.kill(pidOf(nodeOf(clusters, id, 'n2')), 'SIGSTOP');
+      expect(nodeOf(clusters, id, 'n3')).toMatchObject({ busy: true, isEmpty: true });
       await clusters.stop(id);
       expect(await fixture.processes()).toEqual([]);
       expect(nodeOf(clusters, id, 'n3')).toMatchObject({ joins: 'voter', state: { kind: 'stopped' } });
@@ -102,6 +103,19 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
     await clusters.start(id);
     await allNodes(clusters, id, 'up');
     expect(clusterOf(clusters, id).nodes.map(({ joins }) => joins)).toEqual([null, null, null]);
+  });
+
+  it('never shows its new leader with the members of the old cluster', async () => {
+    await clusters.start(id);
+    await until('the members are listed', () => clusters.observer(id).state.value.list?.length === 3);
+    await clusters.stop(id);
+    await takePortOf('n2');
+    await takePortOf('n3');
+    const { state } = clusters.observer(id);
+    const sizes = new Set<number>();
+    state.onChange(() => state.value.leader && sizes.add(state.value.list?.length ?? 1));
+    await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'RECOVERED_IN_PART' });
+    expect([...sizes]).toEqual([1]);
   });
 
   it('lets the nodes join whose ports are free, and says that it took place', async () => {

@@ -1,4 +1,4 @@
-import type { NodeState } from '@shared/contract/nodes';
+import type { ClusterNode, NodeState } from '@shared/contract/nodes';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -18,10 +18,10 @@ const UiDialog = { template: '<div><slot /></div>' };
 const gone = { ...killed, isDataGone: true } as const;
 
 /** The dialog of the first node. */
-function textOf(states: NodeState[], removed: string[] = []): string {
+function textOf(states: NodeState[], others: Partial<ClusterNode> = {}): string {
   setActivePinia(createPinia());
   const cluster = sampleCluster(states);
-  for (const each of cluster.nodes) each.isRemoved = removed.includes(each.name);
+  for (const each of cluster.nodes.slice(1)) Object.assign(each, others);
   const [first] = cluster.nodes;
   if (!first) throw new Error('There is no n1');
   const node = { ...first, copiedAt: '2026-11-28T01:00:00.000Z' };
@@ -42,5 +42,9 @@ it('names the way back while another node has the data', () => {
 });
 
 it('does not count the old data of removed nodes', () => {
-  expect(textOf([up, killed, killed], ['n2', 'n3'])).toContain('all keys are lost');
+  expect(textOf([up, killed, killed], { isRemoved: true })).toContain('all keys are lost');
+});
+
+it('does not count nodes that are still to get the data', () => {
+  expect(textOf([up, killed, killed], { joins: 'voter', isEmpty: true })).toContain('all keys are lost');
 });

@@ -2,7 +2,7 @@
 import { Copy, HardDrive, History, Trash2 } from '@lucide/vue';
 import type { Cluster } from '@shared/contract/local';
 import { type ClusterNode, withoutRemoved } from '@shared/contract/nodes';
-import { isAlive, isDataGone } from '@shared/local/running';
+import { holdsData, isAlive } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -21,7 +21,7 @@ const clusters = useClusters();
 const failed = shallowRef<unknown>(null);
 watch(open, () => (failed.value = null));
 const isLastCopy = computed(() =>
-  withoutRemoved(cluster.nodes).every(({ name, state }) => name === node.name || isDataGone(state)),
+  withoutRemoved(cluster.nodes).every((each) => each.name === node.name || !holdsData(each)),
 );
 const faults = computed(() => [
   {

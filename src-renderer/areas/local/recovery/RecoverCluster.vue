@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
 import { awaitsDowngrade, keepsStatus, raisedAlarms } from '@shared/contract/members';
-import { isAlive, isDataDamaged, isDataGone } from '@shared/local/running';
+import { holdsData, isAlive, isDataDamaged, isDataGone } from '@shared/local/running';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import type { NodeView } from '../../../members/nodes';
-import { isNewcomer } from '../../../members/role';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -48,7 +47,7 @@ const isCorrupt = ({ row }: NodeView) =>
 /** Those that run come first: the data of the others may be gone. */
 const candidates = computed(() =>
   nodes
-    .filter((view) => !isDataGone(view.node.state) && !isDataDamaged(view.node.state) && !isNewcomer(view))
+    .filter((view) => holdsData(view.node) && !isDataDamaged(view.node.state))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
 /** With authentication on, the last counts of the nodes say nothing about which one is ahead. */
@@ -88,7 +87,7 @@ function hintOf(view: NodeView): string {
   if (isDataDamaged(view.node.state)) return t('local.recovery.node.damaged');
   if (isCorrupt(view)) return t('local.recovery.node.corrupt');
   if (view.node.isRemoved) return t('local.recovery.node.removed');
-  if (isNewcomer(view)) return t('local.recovery.node.notJoined');
+  if (view.node.isEmpty) return t('local.recovery.node.notJoined');
   const index = indexOf(view);
   if (index === null || !view.row?.at) return t('local.recovery.node.unknown');
   const named = { index: formatNumber(index), at: formatClock(view.row.at) };
