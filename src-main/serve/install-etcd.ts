@@ -48,12 +48,16 @@ async function install(typedVersion: string): Promise<{ version: string; path: s
   }
 }
 
+// Node also exits when a promise can never settle.
+process.exitCode = 1;
 install(process.argv[2] ?? OFFERED_VERSION).then(
-  (installed) => void process.stdout.write(`${JSON.stringify(installed)}\n`),
+  (installed) => {
+    process.stdout.write(`${JSON.stringify(installed)}\n`);
+    process.exitCode = 0;
+  },
   (error: unknown) => {
     const value = error instanceof Failure ? error.value : null;
     const known = value ? { ...value.data, code: value.code } : { code: errorText(error) };
     process.stdout.write(`${JSON.stringify(known)}\n`);
-    process.exitCode = 1;
   },
 );

@@ -289,3 +289,12 @@ it.runIf(process.platform === 'linux')('an archive that is refused halfway leave
   const open = async () => (await Promise.all((await readdir('/proc/self/fd')).map(target))).join();
   await expect.poll(open).not.toContain(folder);
 });
+
+it('a file in a tar is refused when its header has a link path, on which the library would hang', async () => {
+  const header: ArchiveEntry = { name: 'PaxHeader', kind: 'pax', body: Buffer.from('14 linkpath=a\n') };
+  await expect(unpacked([header, { name: 'a/etcd', body: program(LINUX, '') }], LINUX)).rejects.toMatchObject(
+    {
+      data: { reason: { kind: 'no-file', name: 'etcd' } },
+    },
+  );
+});

@@ -147,8 +147,8 @@ async function untar(
       if ('remain' in entry) overhead -= entry.remain;
       if (refusals.length > 0) return false;
       try {
-        const type = 'type' in entry ? entry.type : 'unknown';
-        const take = judge({ path, size: entry.size, kind: tarKind(type) }, wanted, [...taken.keys()]);
+        const kind = 'type' in entry ? tarKind(entry) : 'other';
+        const take = judge({ path, size: entry.size, kind }, wanted, [...taken.keys()]);
         if (take) taken.set(basename(path), path);
         return take;
       } catch (error) {
@@ -158,10 +158,7 @@ async function untar(
       }
     },
   });
-  const ended = new Promise<void>((resolve, reject) => {
-    parser.on('close', resolve);
-    parser.on('error', reject);
-  });
+  const ended = once(parser, 'close', { signal });
   ended.catch(() => undefined);
   // After an error it may never have room again.
   parser.on('error', (error) => refusals.push(error));
@@ -195,7 +192,7 @@ async function untar(
       if (entries > MAX_ENTRIES || overhead > MAX_OVERHEAD) throw new ArchiveError({ kind: 'too-many' });
       const hasRoom = write(part);
       if (refusals.length > 0) throw refusals[0];
-      if (!hasRoom) await once(parser, 'drain');
+      if (!hasRoom) await once(parser, 'drain', { signal });
     }
     parser.end();
     await ended;
@@ -211,9 +208,10 @@ async function untar(
   return [...taken.keys()];
 }
 
-function tarKind(type: string): ArchiveEntry['kind'] {
+/** A file with a link path counts as a link: the library would reserve every folder of that path, or wait for its own. */
+function tarKind({ type, linkpath }: ReadEntry): ArchiveEntry['kind'] {
   if (type === 'Directory') return 'folder';
-  return type === 'File' || type === 'OldFile' ? 'file' : 'other';
+  return (type === 'File' || type === 'OldFile') && !linkpath ? 'file' : 'other';
 }
 
 async function unzip(
