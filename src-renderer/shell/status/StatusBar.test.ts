@@ -65,6 +65,12 @@ test('a cluster that is well is green, and names its leader', () => {
   expect(bar.find('.text-ok').text()).toBe('3/3 up');
 });
 
+test('a paused node is not up, although its last call was answered', () => {
+  connection.remote = null;
+  connection.cluster = sampleCluster([up, up, { kind: 'paused', pid: 1, since: '' }]);
+  expect(show(sampleMembers()).text()).toContain('2/3 up');
+});
+
 test('members that answer are not green while one of them knows no leader, or none does', () => {
   const lost = (index: number) => sampleRow(index, { status: sampleStatus(index, { leader: null }) });
   const one = show(sampleMembers([sampleRow(0), sampleRow(1), lost(2)]));

@@ -27,9 +27,11 @@ const summary = computed(() => {
   if (cluster) {
     const { state } = members;
     const leader = leaderNamed(viewNodes(cluster, state), state);
-    // A node that was removed while it was cut off still answers.
-    const removed = cluster.nodes.flatMap((node) => (node.isRemoved ? node.clientUrl : []));
-    const rows = state?.rows.filter(({ endpoint }) => !removed.includes(endpoint)) ?? [];
+    // A node that was removed while it was cut off still answers, and a paused one takes a while to miss a call.
+    const absent = cluster.nodes.flatMap((node) =>
+      node.isRemoved || node.state.kind === 'paused' ? node.clientUrl : [],
+    );
+    const rows = state?.rows.filter(({ endpoint }) => !absent.includes(endpoint)) ?? [];
     return summarise(expectedOf(cluster), state && { ...state, rows, leader });
   }
   if (!connection.remote) return null;
