@@ -71,11 +71,12 @@ export class Busy {
 
   /**
    * Runs a stop of the cluster as `onCluster` does, but after a start or the actions on nodes that are under way. A start is asked
-   * to end as soon as it safely can.
+   * to end as soon as it safely can. `accepted` is called at once.
    */
-  async stopCluster(work: () => Promise<void>): Promise<void> {
+  async stopCluster(accepted: () => void, work: () => Promise<void>): Promise<void> {
     this.refuseDuring('stopping', 'deleting');
     this.#isStopWaiting = true;
+    accepted();
     this.#changed();
     this.#interrupted.abort();
     while (this.#cluster !== null || this.#nodes.size > 0) await pause(LOOK_AGAIN_MS);

@@ -242,7 +242,10 @@ export class LocalCluster implements Disposable {
    * no longer wait for nodes to join. Throws NODE_NOT_ENDED when a process survives.
    */
   async stop(): Promise<void> {
-    await this.#busy.stopCluster(async () => {
+    const tellNextApp = () => {
+      for (const node of this.nodes) node.noteStopping(true);
+    };
+    await this.#busy.stopCluster(tellNextApp, async () => {
       await this.membership.prepareUpdate();
       await this.#runner.stop();
       await Promise.all(this.nodes.map((node) => this.links.close(node)));

@@ -108,6 +108,18 @@ it('a node that may not be signalled is not shown as stopping for ever', async (
   await cluster.dispose();
 });
 
+it('a stop that waits for a node is in the record, in case the app is killed', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  vi.spyOn(process, 'kill').mockReturnValue(true);
+  const cluster = clusterThatStays();
+  const actions = Promise.allSettled([cluster.pauseNode('n1'), cluster.stop()]);
+  expect(cluster.record.nodes[0]?.fate).toEqual({ kind: 'running', stopping: true });
+  entry = { ...entry, state: 'paused' };
+  await vi.advanceTimersByTimeAsync(15_000);
+  await actions;
+  await cluster.dispose();
+});
+
 it('an app that closes does not fail for a node that does not end', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const cluster = clusterThatStays();
