@@ -123,8 +123,8 @@ export const clusterNode = v.object({
   isLinked: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */
   joins: v.nullable(v.picklist(['voter', 'learner'])),
-  /** It is to join, and has got no data from the others yet. */
-  isEmpty: v.optional(v.literal(true)),
+  /** It is to join, and may not have all of the others' data yet. */
+  awaitsData: v.optional(v.literal(true)),
   /** The peer port at which the members still look for it, after it got other ports. */
   movedFrom: v.optional(v.number()),
   /** Whether it last answered as a learner, also in an earlier run of the app. */

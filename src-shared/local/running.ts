@@ -12,8 +12,8 @@ export function isDataGone(state: NodeState): boolean {
 }
 
 /** Whether the node has a copy of the cluster's data, as far as is known. The copy may be behind. */
-export function holdsData({ state, isEmpty }: ClusterNode): boolean {
-  return !isEmpty && !isDataGone(state);
+export function holdsData({ state, awaitsData }: ClusterNode): boolean {
+  return !awaitsData && !isDataGone(state);
 }
 
 /** Whether the node still runs on a data folder that was deleted. etcd exits the next time it reads that folder. */

@@ -73,6 +73,7 @@ export class Membership {
         fate: { kind: 'stopped' },
         logOffset: 0,
         joins: votes ? 'voter' : 'learner',
+        awaitsData: true,
       });
       try {
         await this.join(node);

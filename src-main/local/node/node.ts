@@ -108,9 +108,10 @@ export class LocalNode {
     return this.#record.isRemoved === true && !this.serves;
   }
 
-  /** Whether it is to join, and has got no data from the others yet. */
-  get isEmpty(): boolean {
-    return this.#record.joins !== undefined && !this.#record.hasData;
+  /** Whether it is to join, and may not have all of the others' data yet. */
+  get awaitsData(): boolean {
+    const { joins, awaitsData, hasData } = this.#record;
+    return joins !== undefined && (awaitsData ?? !hasData);
   }
 
   /** Whether it runs with links that go through the app. */
@@ -139,7 +140,7 @@ export class LocalNode {
       openToPages: this.#process && openingOf(this.#process, this.#record),
       isLinked: this.isLinked,
       joins: this.#record.joins ?? null,
-      ...(this.isEmpty && { isEmpty: true }),
+      ...(this.awaitsData && { awaitsData: true }),
       ...(this.#record.movedFrom !== undefined && { movedFrom: this.#record.movedFrom }),
       isLearner: this.#record.isLearner ?? false,
       isRemoved: this.isRemoved && !busy && !isAside,
@@ -238,6 +239,7 @@ export class LocalNode {
     this.#record = {
       ...this.#record,
       hasData: undefined,
+      awaitsData: true,
       isRemoved: undefined,
       movedFrom: undefined,
       fate: { kind: 'stopped' },
@@ -301,6 +303,7 @@ export class LocalNode {
     if (health === this.#health) return;
     this.#health = health;
     if (this.serves) this.noteRemoved(false);
+    if (this.serves && this.#record.awaitsData) this.#tell({ awaitsData: undefined });
     if (this.serves && this.#noteData()) this.#events.recordChanged();
     this.#events.changed();
   }

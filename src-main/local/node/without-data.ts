@@ -20,7 +20,7 @@ export function missingOf({ dataFolder, lives }: LocalNode): string | null {
 export function refuseWithoutData(node: LocalNode, all: readonly LocalNode[]): void {
   const path = missingOf(node);
   if (path === null) return;
-  if (node.isEmpty) throw new Failure('NODE_NO_DATA_YET', { node: node.name });
+  if (node.awaitsData) throw new Failure('NODE_NO_DATA_YET', { node: node.name });
   const hasData = (each: LocalNode) => missingOf(each) === null;
   const voters = votingNodes(all);
   const hasQuorum = voters.filter(hasData).length > voters.length / 2;

@@ -68,6 +68,8 @@ const nodeRecord = v.object({
    * it is to be.
    */
   joins: v.optional(v.picklist(['voter', 'learner'])),
+  /** Set for a new member until it has served. etcd makes its files before it gets any keys. */
+  awaitsData: v.optional(v.literal(true)),
   /** Set while its last answer was that of a learner: a node that is down cannot be asked. */
   isLearner: v.optional(v.literal(true)),
   /** Set once its member was removed outside Quorate, until it is added again. */

@@ -67,8 +67,9 @@ export class Recovery {
 
   /**
    * Goes on with the data of one node. Writes that only the others had are not in the cluster any more, nor are those of the
-   * node's last batch interval (100 ms by default) if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, RECOVERY_NOT_NEEDED, and
-   * RECOVERY_UNDONE when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE when the version of its data explains that.
+   * node's last batch interval (100 ms by default) if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, NODE_NO_DATA_YET,
+   * RECOVERY_NOT_NEEDED, and RECOVERY_UNDONE when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE
+   * when the version of its data explains that.
    */
   async fromNode(node: LocalNode): Promise<void> {
     const { during, forgetAnswers, nodes, record, refuseData, startAlone, stop } = this.#cluster;
@@ -79,6 +80,8 @@ export class Recovery {
       const tool = new SnapshotTool(record().etcd);
       await this.#begin(node, signal, async (aside) => {
         await copy(asideOf(node, aside), node.dataFolder);
+        if (node.awaitsData && (await contentsOf(databaseOf(node.dataFolder))).revision <= 1n)
+          throw new Failure('NODE_NO_DATA_YET', { node: node.name });
         // Its latest writes may stand in its log alone, which etcd adds to the database when it starts. A learner or a removed
         // member cannot start alone, because etcd panics without a voter. A node that is still joining may be a learner.
         if (!node.record.isLearner && !node.record.joins && !node.isRemoved) {

@@ -241,7 +241,7 @@ export default {
   },
 
   actionHint: {
-    start: 'Starts the process on its existing data',
+    start: 'Starts the process with whatever data it has',
     stop: 'SIGTERM: a clean shutdown',
     kill: 'SIGKILL: a crash',
     pause: 'SIGSTOP: a hung machine',

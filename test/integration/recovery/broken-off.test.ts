@@ -2,6 +2,7 @@ import { cp, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Failure } from '../../../src-main/base/failure';
+import { missingData } from '../../../src-main/local/data/missing-data';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { RecordStore } from '../../../src-main/local/record/record-store';
 import { Recovery } from '../../../src-main/local/recovery/recovery';
@@ -15,6 +16,7 @@ import {
   startedCluster,
 } from '../../support/local-clusters';
 import { forTest } from '../../support/for-test';
+import { until } from '../../support/until';
 
 let fixture: LocalFixture;
 let clusters: LocalClusters;
@@ -113,6 +115,22 @@ it('a cluster comes back from a node that ended while it joined, before it was k
   expect(nodeOf(clusters, id, joiner).joins).toBe('voter');
   await clusters.recoverFrom(id, joiner);
   await allNodes(clusters, id, 'up');
+  expect(await keys()).toEqual(['before']);
+});
+
+it('a node that has made its files but got no keys is no copy, and no cluster comes back from it', async () => {
+  await create(1);
+  const trouble = { kind: 'slow', delayMs: 1500, jitterMs: 0, bytesPerSecond: null } as const;
+  const joiner = await clusters.addNode(id, true);
+  await clusters.disturb(id, { kind: 'link', from: 'n1', to: joiner, bothWays: true, trouble });
+  const data = join(nodeOf(clusters, id, joiner).folder, 'data');
+  await until('it has files', () => missingData(data) === null);
+  await clusters.killNode(id, joiner);
+  await clusters.stop(id);
+  expect(nodeOf(clusters, id, joiner).awaitsData).toBe(true);
+  await expect(clusters.recoverFrom(id, joiner)).rejects.toMatchObject({ code: 'NODE_NO_DATA_YET' });
+  await start();
+  expect(nodeOf(clusters, id, joiner).awaitsData).toBeUndefined();
   expect(await keys()).toEqual(['before']);
 });
 

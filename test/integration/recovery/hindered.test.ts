@@ -90,7 +90,7 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
     async function stopWhileJoining(): Promise<void> {
       await until('n2 has a process', () => pidOf(nodeOf(clusters, id, 'n2')) > 0, { everyMs: 5 });
       process.kill(pidOf(nodeOf(clusters, id, 'n2')), 'SIGSTOP');
-      expect(nodeOf(clusters, id, 'n3')).toMatchObject({ busy: true, isEmpty: true });
+      expect(nodeOf(clusters, id, 'n3')).toMatchObject({ busy: true, awaitsData: true });
       await clusters.stop(id);
       expect(await fixture.processes()).toEqual([]);
       expect(nodeOf(clusters, id, 'n3')).toMatchObject({ joins: 'voter', state: { kind: 'stopped' } });

@@ -46,5 +46,5 @@ it('does not count the old data of removed nodes', () => {
 });
 
 it('does not count nodes that are still to get the data', () => {
-  expect(textOf([up, killed, killed], { joins: 'voter', isEmpty: true })).toContain('all keys are lost');
+  expect(textOf([up, killed, killed], { joins: 'voter', awaitsData: true })).toContain('all keys are lost');
 });

@@ -87,7 +87,7 @@ function hintOf(view: NodeView): string {
   if (isDataDamaged(view.node.state)) return t('local.recovery.node.damaged');
   if (isCorrupt(view)) return t('local.recovery.node.corrupt');
   if (view.node.isRemoved) return t('local.recovery.node.removed');
-  if (view.node.isEmpty) return t('local.recovery.node.notJoined');
+  if (view.node.awaitsData) return t('local.recovery.node.notJoined');
   const index = indexOf(view);
   if (index === null || !view.row?.at) return t('local.recovery.node.unknown');
   const named = { index: formatNumber(index), at: formatClock(view.row.at) };

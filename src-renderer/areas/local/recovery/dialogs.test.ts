@@ -47,16 +47,16 @@ it('does not promise to keep data whose files were deleted', () => {
   expect(text).not.toMatch(/old data is kept|gets its data back/);
 });
 
-it('suggests no node that has not joined, and says that it has no data', () => {
+it('suggests no node that has not joined, and says that it may lack keys', () => {
   setActivePinia(createPinia());
   const { nodes, ...rest } = sampleCluster([killed, killed]);
   const joining = nodes.map((node, at) =>
-    at === 0 ? node : ({ ...node, joins: 'voter', isEmpty: true } as const),
+    at === 0 ? node : ({ ...node, joins: 'voter', awaitsData: true } as const),
   );
   const cluster = { ...rest, nodes: joining };
   const props = { open: true, cluster, nodes: viewNodes(cluster, null) };
   const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
-  expect(text).toContain('n2has not joined yet, so it has no data');
+  expect(text).toContain('n2has not finished joining; may lack some or all keys');
   expect(text).toContain('Recover from n1');
 });
 

@@ -31,7 +31,7 @@ export default {
     index: 'has entries up to {index}',
     oldIndex: 'had entries up to {index} at {at}',
     removed: 'removed from the cluster; has none of the later writes',
-    notJoined: 'has not joined yet, so it has no data',
+    notJoined: 'has not finished joining; may lack some or all keys',
     lastIndex: 'not running; had entries up to {index} at {at}',
     damaged: 'data damaged',
     corrupt: 'named by the CORRUPT alarm',
