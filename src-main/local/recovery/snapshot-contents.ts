@@ -5,6 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { parseJson } from '@shared/values/json';
 import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
+import { mapKey } from '../../base/memory/map-key';
 import { Breather } from '../../base/pace/slices';
 import { Damaged, Fields } from '../../etcd/fields';
 import { MOST_OTHER_FIELDS } from '../../etcd/limits';
@@ -143,10 +144,5 @@ function keyIn(entry: Buffer): string | null {
     // Go cuts a field's number to 32 bits.
     if (fields.no % 2 ** 32 === 1) key = entry.subarray(fields.start, fields.end);
   }
-  return key && nameOf(key);
-}
-
-/** A letter comes first, because a Set is slow with chosen numbers. */
-function nameOf(key: Buffer): string {
-  return `k${(key.length > KEPT_WHOLE ? createHash('sha256').update(key).digest() : key).toString('latin1')}`;
+  return key && mapKey(key, KEPT_WHOLE);
 }

@@ -1,6 +1,6 @@
-import { createHash } from 'node:crypto';
 import { BUSIEST_KEYS, type EventFilter, ROW_BYTES, type WatchSummary } from '@shared/contract/watch';
 import { pause } from '../../base/live';
+import { mapKey } from '../../base/memory/map-key';
 import { Breather, eachInSlices } from '../../base/pace/slices';
 import { place } from '../log/event-chunk';
 import type { Entry, EventLog } from '../log/event-log';
@@ -47,7 +47,7 @@ async function countKeys(entries: Iterable<Entry>, matches: Matcher | null, sign
       signal?.throwIfAborted();
     }
     if (entry.marker || matches?.(entry) === false) continue;
-    const name = nameOf(entry.chunk.key(entry.index));
+    const name = mapKey(entry.chunk.key(entry.index), ROW_BYTES);
     const tally = tallies.get(name) ?? { entry, changes: 0, deletions: 0 };
     if (tally.changes++ === 0) tallies.set(name, tally);
     if (entry.chunk.what(entry.index) === place.deleted) tally.deletions++;
@@ -62,9 +62,4 @@ async function countKeys(entries: Iterable<Entry>, matches: Matcher | null, sign
     ...counts,
   }));
   return { keys: tallies.size, busiest };
-}
-
-/** A Map is slow with many long strings of one length, and with chosen numbers. So a long key is hashed, and a letter comes first. */
-function nameOf(key: Buffer): string {
-  return `k${(key.length > ROW_BYTES ? createHash('sha256').update(key).digest() : key).toString('latin1')}`;
 }
