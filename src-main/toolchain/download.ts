@@ -27,7 +27,7 @@ const MAX_FILE_BYTES = 512 * 1024 * 1024;
 
 /** Headers and framing may take this much more than the content. Node would read any number of empty lines or one-byte chunks. */
 const MAX_OVERHEAD_BYTES = 1024 * 1024;
-/** Content that needed less leaves no more than this for later. */
+/** Content earns more allowance for overhead, but only this much can be saved up. */
 const MAX_SAVED_BYTES = 4 * MAX_OVERHEAD_BYTES;
 
 export interface Downloaded {

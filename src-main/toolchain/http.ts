@@ -30,7 +30,7 @@ export class DownloadError extends Error {
 const MAX_REDIRECTS = 5;
 /** What is downloaded gets run, so NODE_TLS_REJECT_UNAUTHORIZED must not switch off the check. */
 const VERIFIED = { rejectUnauthorized: true };
-/** How often the bytes of TLS are counted. Milliseconds. */
+/** How often TLS overhead is counted. Milliseconds. */
 const METER_MS = 100;
 const HEADERS = { 'user-agent': 'quorate', accept: '*/*', 'accept-encoding': 'identity' };
 
@@ -93,7 +93,7 @@ async function dial(url: URL, signal: AbortSignal): Promise<Socket> {
   return socket;
 }
 
-/** Starts TLS on a connection. `read` is told of the bytes that TLS uses itself, because a handshake can be endless. */
+/** Starts TLS on a connection. Reports TLS overhead to `read`, because a server can keep a handshake going forever. */
 function secured(socket: Socket, url: URL, read: (bytes: number) => void): Socket {
   const secure = connectSecure({
     ...ALGORITHMS,

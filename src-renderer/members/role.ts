@@ -67,7 +67,7 @@ export function isLearner({
   return row?.status?.isLearner ?? node.isLearner;
 }
 
-/** Whether a node has a vote, up or not. One that is to join has none until it says so. */
+/** Whether a node has a vote, up or not. A joining node counts only once it has answered as a voter. */
 export function isVoter(view: Parameters<typeof isLearner>[0]): boolean {
   const { node, row } = view;
   const isNewcomer = node.joins !== null && !row?.status;

@@ -123,7 +123,7 @@ export const clusterNode = v.object({
   isLinked: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */
   joins: v.nullable(v.picklist(['voter', 'learner'])),
-  /** It is to join, and may not have all of the others' data yet. */
+  /** It is still joining, and may not have all the data yet. */
   awaitsData: v.optional(v.literal(true)),
   /** The peer port at which the members still look for it, after it got other ports. */
   movedFrom: v.optional(v.number()),
@@ -135,7 +135,7 @@ export const clusterNode = v.object({
   diskFails: v.optional(v.literal(true)),
   /** When the copy of its data was made that it can be started with; null without one. */
   copiedAt: v.nullable(at),
-  /** Whether an action on it is under way, or a start of its cluster is about to let it join. */
+  /** Whether an action on it is under way, or it is waiting for its turn to join. */
   busy: v.boolean(),
 });
 export type ClusterNode = v.InferOutput<typeof clusterNode>;

@@ -4,9 +4,9 @@ import { hasOddPoints } from './distribution-points';
 /** How the identifiers of X9.62's field types begin, 1.2.840.10045.1. Only a curve that is spelled out has one (RFC 3279, 2.3.5). */
 const FIELD_TYPE = Buffer.from('2a8648ce3d01', 'hex');
 
-/** A system's bundle of CAs has up to 400. Each takes a millisecond or two to parse. */
+/** This leaves room for a bundle of all public CAs. Each certificate takes a millisecond or two to parse. */
 const MOST_BLOCKS = 600;
-/** A usual certificate has 2,000 characters. */
+/** A typical certificate is about 2,000 characters long. */
 const LONGEST_BLOCK = 100_000;
 
 /** Why OpenSSL must not parse a PEM text; null when it may. It decrypts a certificate whose password is empty, which could hide a curve. */

@@ -182,7 +182,7 @@ export class LocalCluster implements Disposable {
     return this.#record.name;
   }
 
-  /** Whether its nodes outlive the app. They do not during a stop, nor without its folder: the next app would not find them. */
+  /** Whether its nodes outlive the app. They do not if it is stopping, or if its folder is gone, because the next app would not find them. */
   get isKept(): boolean {
     return this.#record.keepRunning && this.#busy.cluster !== 'stopping' && !isGone(this.#around.folder);
   }

@@ -94,7 +94,7 @@ export function cutLargeLog(file: string): void {
   }
 }
 
-/** An offset that begins no line is from before the log was cut. What follows it may be the text of a web page. */
+/** An offset in the middle of a line predates a cut of the log. What follows it may be the text of a web page. */
 function beginOfRun(descriptor: number, offset: number): number {
   return beginsLine(descriptor, offset) ? offset : 0;
 }

@@ -108,7 +108,7 @@ export class LocalNode {
     return this.#record.isRemoved === true && !this.serves;
   }
 
-  /** Whether it is to join, and may not have all of the others' data yet. */
+  /** Whether it is still joining, and may not have all the data yet. */
   get awaitsData(): boolean {
     const { joins, awaitsData, hasData } = this.#record;
     return joins !== undefined && (awaitsData ?? !hasData);

@@ -25,7 +25,7 @@ export function checkUniqueNames(json: string): void {
     else if (token === '}') open.pop();
     else if (colon) {
       const name = quoted.includes('\\') ? String(JSON.parse(quoted)) : quoted.slice(1, -1);
-      // A Set is slow with chosen numbers.
+      // Numeric names can be crafted to collide; see `mapKey`.
       const marked = `k${name}`;
       if (open.at(-1)?.has(marked)) throw new RepeatedName(index, name);
       open.at(-1)?.add(marked);

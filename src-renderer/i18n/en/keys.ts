@@ -224,7 +224,7 @@ export default {
     gone: 'This key no longer exists',
     goneText: 'It was deleted, or expired with its lease. Its last value is below.',
     goneByLease:
-      'It was deleted, or expired with its lease {lease}, which has ended. Its last value is below.',
+      'It was deleted, or expired with its lease {lease}. That lease no longer exists. The key’s last value is below.',
     absent: 'No such key',
     absentText:
       'The cluster does not have this key. It may have been deleted, expired with its lease, or been lost in a restore.',

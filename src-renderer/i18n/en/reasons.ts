@@ -115,7 +115,7 @@ export default {
     partly: 'not every certificate in it can be read',
     'no-key': 'it is not an RSA (up to 8,192 bits), ECDSA or Ed25519 private key in PEM form',
     'no-certificate': 'it is not a certificate in PEM form',
-    oversized: 'it has more than 600 certificates, or one of more than 100 kB',
+    oversized: 'it has more than 600 certificates, or one that is larger than 100 kB',
     'distribution-points':
       'it has a certificate with unusual CRL distribution points, which could take minutes to read; Quorate takes up to 32, and none with a relative name',
     'explicit-curve':

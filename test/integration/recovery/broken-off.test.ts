@@ -118,7 +118,7 @@ it('a cluster comes back from a node that ended while it joined, before it was k
   expect(await keys()).toEqual(['before']);
 });
 
-it('a node that has made its files but got no keys is no copy, and no cluster comes back from it', async () => {
+it('a node that has created its files but received no keys does not count as a copy, and a recovery refuses it', async () => {
   await create(1);
   const trouble = { kind: 'slow', delayMs: 1500, jitterMs: 0, bytesPerSecond: null } as const;
   const joiner = await clusters.addNode(id, true);

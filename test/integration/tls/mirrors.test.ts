@@ -44,7 +44,7 @@ it('a mirror needs an alternative name in its certificate', async () => {
   });
 });
 
-it('a long body does not buy as many bytes of framing', async () => {
+it('a download ends when a long body is followed by megabytes of padding', async () => {
   const body = 'x'.repeat(2 ** 25);
   const padded = `1;${'x'.repeat(8000)}\r\nx\r\n`.repeat(2000);
   const server = createServer(identityOf(['localhost']), ({ socket }) => {

@@ -45,6 +45,6 @@ it('does not count the old data of removed nodes', () => {
   expect(textOf([up, killed, killed], { isRemoved: true })).toContain('all keys are lost');
 });
 
-it('does not count nodes that are still to get the data', () => {
+it('does not count nodes that are still waiting for the data', () => {
   expect(textOf([up, killed, killed], { joins: 'voter', awaitsData: true })).toContain('all keys are lost');
 });
