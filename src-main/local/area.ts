@@ -54,6 +54,7 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     pauseNode: os.pauseNode.handler(({ input }) => clusters.pauseNode(input.cluster, input.node)),
     resumeNode: os.resumeNode.handler(({ input }) => clusters.resumeNode(input.cluster, input.node)),
     restartNode: os.restartNode.handler(({ input }) => clusters.restartNode(input.cluster, input.node)),
+    restartNodes: os.restartNodes.handler(({ input }) => clusters.restartNodes(input.cluster, input.nodes)),
     disturb: os.disturb.handler(async ({ input }) => ({
       id: await clusters.disturb(input.cluster, input.fault),
     })),

@@ -23,6 +23,7 @@ import type { NodeLog } from '../logs/node-log';
 import type { MemberObserver } from '../members/observer';
 import { LocalCluster } from './cluster/cluster';
 import { newCluster } from './cluster/new-cluster';
+import { restartInTurn } from './cluster/restart-in-turn';
 import { linkedFolders } from './data/linked-folders';
 import { Links } from './links/links';
 import { findPorts, firstPort } from './process/ports';
@@ -265,6 +266,15 @@ export class LocalClusters implements Disposable {
 
   async restartNode(cluster: string, node: string): Promise<void> {
     await this.#starting(cluster, (found) => found.restartNode(node));
+  }
+
+  async restartNodes(id: string, names: readonly string[]): Promise<void> {
+    const cluster = this.#cluster(id);
+    const nodes = names.map((name) => cluster.node(name));
+    await restartInTurn(nodes, {
+      restart: ({ name }) => this.restartNode(id, name),
+      isStopping: () => cluster.state.value.busy !== null || this.#close !== null,
+    });
   }
 
   /** Adds a node to a running cluster, and starts it; returns its name. See `Membership`, also for the next five. */

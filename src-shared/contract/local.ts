@@ -251,6 +251,8 @@ export const local = {
   resumeNode: procedure.input(ofNode).output(done),
   /** stopNode, then startNode. */
   restartNode: procedure.input(ofNode).output(done),
+  /** Restarts each of these nodes once the one before serves. Skips those that were stopped or restarted meanwhile. */
+  restartNodes: procedure.input(v.object({ cluster: v.string(), nodes: v.array(v.string()) })).output(done),
   /** Disturbs links until `heal`, or until no node runs. Refused where nodes reach each other without the app. */
   disturb: procedure
     .input(v.object({ cluster: v.string(), fault: linkFault }))

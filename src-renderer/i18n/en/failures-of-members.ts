@@ -93,6 +93,10 @@ export default {
     nextQuorum:
       'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Replace…” in the node’s menu: it joins the others again and gets their data.',
   },
+  RESTARTS_HALTED: {
+    what: '{node} is not up after its restart, so the remaining nodes were not restarted.',
+    next: 'Select {node} to see why. Restart the others when it is up again.',
+  },
   NODE_NOT_JOINED: {
     what: 'No other voting member is up and knows a leader, so the membership of {node} cannot be changed.',
     next: 'Start or resume the other nodes, then try again. If they cannot form a quorum, choose “Recover from one node…” in the cluster’s menu.',

@@ -30,6 +30,8 @@ export const localFailures = {
   }),
   /** The node was added while the others ran, and has not joined them yet: a running member has to take it in. */
   NODE_NOT_JOINED: v.object({ node: v.string() }),
+  /** The node did not come back from its restart, so the nodes after it were left as they are. */
+  RESTARTS_HALTED: v.object({ node: v.string() }),
   /** The members were asked to add the node, or to remove it, and did not answer. They may still do it. */
   JOIN_UNCONFIRMED: v.object({ node: v.string() }),
   REMOVAL_UNCONFIRMED: v.object({ node: v.string() }),

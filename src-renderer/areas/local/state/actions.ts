@@ -16,10 +16,6 @@ interface Runner {
   readonly act: <T>(name: string, action: () => Promise<T>) => Promise<Outcome<T>>;
   readonly run: (name: string, action: () => Promise<unknown>, failed?: FailureTitle) => Promise<boolean>;
   readonly select: (id: string) => void;
-  /** The process of a node; null when it has none, and while its cluster is busy. */
-  readonly processOf: (cluster: string, node: string) => number | null;
-  /** Resolves when the node serves, or after a while when it does not. */
-  readonly serves: (cluster: string, node: string) => Promise<void>;
 }
 
 /** The actions on a single node. */
@@ -47,7 +43,7 @@ function notStarted(error: unknown): string {
  * The actions of the store. Those for dialogs return their outcome; those for buttons show a failure
  * themselves and return whether they succeeded.
  */
-export function actions({ busy, act, run, select, processOf, serves }: Runner) {
+export function actions({ busy, act, run, select }: Runner) {
   /** Creates a cluster and starts it; the window shows it as soon as it exists. */
   async function create(input: CreateCluster): Promise<Outcome<{ cluster: string }>> {
     const outcome = await act('create', () => engine.local.create(input));
@@ -89,20 +85,9 @@ export function actions({ busy, act, run, select, processOf, serves }: Runner) {
         () => nodeCalls[action]({ cluster, node }),
         t(`local.failedOn.${action}`, { node }),
       ),
-    /**
-     * Restarts these nodes one after the other, each once the one before serves, so that the cluster goes on. Leaves out a node
-     * that was stopped or restarted meanwhile, and ends when one does not come back.
-     */
+    /** Restarts these nodes one after the other; see the contract. */
     restartNodes: (cluster: string, nodes: readonly string[]) =>
-      run(`restart ${cluster}`, async () => {
-        const before = new Map(nodes.map((node) => [node, processOf(cluster, node)]));
-        for (const [node, pid] of before) {
-          if (processOf(cluster, node) !== pid) continue;
-          await engine.local.restartNode({ cluster, node });
-          await serves(cluster, node);
-          if (processOf(cluster, node) === null) return;
-        }
-      }),
+      run(`restart ${cluster}`, () => engine.local.restartNodes({ cluster, nodes: [...nodes] })),
     /** Starts all of these nodes at once. */
     startNodes: (cluster: string, nodes: readonly string[]) =>
       run(

@@ -1,7 +1,7 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ClustersState } from '@shared/contract/local';
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { nextTick } from 'vue';
 import { openArea, shownArea } from '../../../navigation/shown-area';
 import { dismissToast, toasts } from '../../../ui/overlays/toast';
@@ -130,46 +130,6 @@ describe('the store of clusters', () => {
     expect(await useClusters().node('kill', 'c1', 'n1')).toBe(false);
     expect(toasts.value.at(-1)?.title).toMatch(/^n1 could not be \w+$/);
     expect(toasts.value.at(-1)?.text).toContain('Node n1 has no running process.');
-  });
-
-  it('restarts nodes one after the other, each once the one before serves', async () => {
-    const starting = { kind: 'starting', pid: 1, since: '' } as const;
-    calls.restartNode.mockReset().mockImplementation(() => {
-      told(sampleCluster([starting, up]));
-      return Promise.resolve();
-    });
-    told(sampleCluster([up, up]));
-    const done = useClusters().restartNodes('c1', ['n1', 'n2']);
-    await vi.waitFor(() => expect(calls.restartNode).toHaveBeenCalledOnce());
-    await nextTick();
-    expect(calls.restartNode).toHaveBeenCalledOnce();
-    told(sampleCluster([up, up]));
-    expect(await done).toBe(true);
-    expect(calls.restartNode.mock.calls).toEqual([
-      [{ cluster: 'c1', node: 'n1' }],
-      [{ cluster: 'c1', node: 'n2' }],
-    ]);
-  });
-
-  const other = { ...up, pid: 99 };
-  const stopped = { kind: 'stopped' } as const;
-  it.each([
-    ['is being stopped', sampleCluster([other, up], { busy: 'stopping' })],
-    ['was stopped', sampleCluster([stopped, stopped])],
-    ['was stopped and started again', sampleCluster([other, other])],
-    ['has lost the node before', sampleCluster([stopped, up])],
-  ])('restarts no more nodes of a cluster that %s', async (_what, after) => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    calls.restartNode.mockReset().mockImplementation(() => {
-      told(after);
-      return Promise.resolve();
-    });
-    told(sampleCluster([up, up]));
-    const done = useClusters().restartNodes('c1', ['n1', 'n2']);
-    await vi.advanceTimersByTimeAsync(30_000);
-    await done;
-    expect(calls.restartNode).toHaveBeenCalledOnce();
   });
 
   it('is busy while an action is under way, and does not start it twice', async () => {

@@ -1,4 +1,3 @@
-import { isServing } from '@shared/contract/nodes';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
@@ -11,9 +10,6 @@ import { openArea } from '../../../navigation/shown-area';
 import { useClusterFeed } from '../../../connection/local-feed';
 import type { Outcome } from '../../../rpc/outcome';
 import { announceFailure } from '../../../words/announce';
-
-/** A restarted node that does not serve by then must not hold up the restart of the others. Milliseconds. */
-const SERVES_WITHIN_MS = 10_000;
 
 /** What a dialog asks about a cluster. */
 export type ClusterQuestion =
@@ -93,31 +89,6 @@ export const useClusters = defineStore('clusters', () => {
     () => (selectedNode.value = null),
   );
 
-  function processOf(id: string, name: string): number | null {
-    const cluster = feed.clusters.find((each) => each.id === id);
-    const state = cluster?.nodes.find((node) => node.name === name)?.state;
-    return cluster?.busy === null && state && 'pid' in state ? state.pid : null;
-  }
-  const isUp = (id: string, name: string) =>
-    feed.clusters
-      .find((each) => each.id === id)
-      ?.nodes.some((node) => node.name === name && isServing(node.state));
-  const serves = (id: string, name: string) =>
-    new Promise<void>((resolve) => {
-      const end = () => {
-        stop();
-        clearTimeout(limit);
-        resolve();
-      };
-      const limit = setTimeout(end, SERVES_WITHIN_MS);
-      const stop = watch(
-        () => isUp(id, name),
-        (up) => up && end(),
-        { flush: 'sync' },
-      );
-      if (isUp(id, name)) end();
-    });
-
   return {
     state: computed(() => feed.state),
     failure: computed(() => feed.failure),
@@ -134,6 +105,6 @@ export const useClusters = defineStore('clusters', () => {
     openCreate,
     asking,
     selectedNode,
-    ...actions({ busy, act: actForDialog, run, select, processOf, serves }),
+    ...actions({ busy, act: actForDialog, run, select }),
   };
 });
