@@ -29,6 +29,13 @@ it('a TOML string may have several lines that end in CRLF', () => {
   expect(tokens).toContainEqual({ style: 'number', text: '1' });
 });
 
+it.each(Object.entries(lineModes))('%s leaves a long line plain, and colours the next one', (_, mode) => {
+  const long = `a=${'1111:'.repeat(2500)}`;
+  const [first, ...rest] = tokensOf(mode, `${long}\n# b`);
+  expect(first).toEqual({ style: null, text: long });
+  expect(rest).toEqual([{ style: 'comment', text: '# b' }]);
+});
+
 it.each(Object.entries(lineModes))('%s reads any text to its end', (_, mode) => {
   const unit = fc.constantFrom('"""', "'''", ...'"\'\\[]=:#a1 \0\n\r\x85\u2028\u2029\ud800'.split(''));
   const readsAll = fc.property(fc.string({ unit, maxLength: 30, size: 'max' }), (text) => {
