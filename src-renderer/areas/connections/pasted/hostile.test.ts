@@ -5,6 +5,8 @@ import { END, Scope, shellWords } from './shell-words';
 const COMMAND = 'etcdctl --endpoints=a:2379 get foo';
 const compose = (ports: string) => `services:\n  etcd:\n    command: ${COMMAND}\n    ports:\n${ports}`;
 const addresses = (count: number) => Array.from({ length: count }, (_, at) => `0.0.0.0:${at}`).join();
+const unset = (from: number) => Array.from({ length: 1500 }, (_, at) => `$x${from}_${at}`).join('');
+const unsetItems = Array.from({ length: 200 }, (_, at) => `- ${unset(at)}\n`).join('');
 
 // These texts are far longer than a paste may be. One pass takes about a second, and work that grows with the square of their
 // length cannot end within a test's time limit.
@@ -13,6 +15,8 @@ it.each([
   ['ranges of all ports', `${'docker run -p 1-65535:1-65535 x\n'.repeat(50_000)}${COMMAND}`],
   ['a long variable in each word', `A=${'a'.repeat(190_000)}\n${'$A '.repeat(500_000)}\n${COMMAND}`],
   ['a long variable in each item', `A: ${'a:1,'.repeat(49_000)}\nendpoints: [${'$A,'.repeat(50_000)}]`],
+  ['many variables without a value', `endpoints:\n${unsetItems}`],
+  ['many of those before an @', `endpoints:\n${unsetItems}- a@b\n`],
   ['many containers and endpoints', `${'docker\n'.repeat(250_000)}etcdctl --endpoints=${addresses(50_000)}`],
   ['blanks before a carriage return', `endpoints: a:1\nb:${' '.repeat(2_000_000)}x\ry`],
   ['comments before a line separator', `endpoints: a:1\nb${' #'.repeat(1_000_000)}\u2028y`],

@@ -48,6 +48,8 @@ export interface Pasted {
 const LONGEST = 200_000;
 /** Further endpoints are left out, because each is looked up in each container. The form refuses far fewer. */
 const MOST_ENDPOINTS = 4 * MAX_ENDPOINTS;
+/** No variable of a longer login is named, because each one is searched for in it. Characters. */
+const LONGEST_LOGIN = 1000;
 
 /**
  * Reads a connection from what people have at hand: an etcdctl command line, `ETCDCTL_*` variables in any shell's
@@ -97,14 +99,14 @@ const ORIGINS: readonly Origin[] = ['etcdctl', 'apiserver', 'client', 'server'];
 function pastedOf(settings: Settings): Pasted | null {
   const [url] = settings.urls;
   if (!settings.recognized && !url) return null;
-  const missing: string[] = [];
+  const missing: (readonly string[])[] = [];
   const origins = ORIGINS.filter((origin) => isUsable(origin, settings));
   const valueFrom = (from: readonly Origin[]) => (option: Option) => {
     for (const origin of from) {
       const word = settings.of(origin).get(option);
       if (!word) continue;
       if (word.missing.length === 0) return word.text;
-      missing.push(...missingIn(word, option === 'user' || option === 'password'));
+      missing.push(missingIn(word, option === 'user' || option === 'password'));
       return undefined;
     }
     return undefined;
@@ -116,7 +118,7 @@ function pastedOf(settings: Settings): Pasted | null {
   );
   const file = valueFrom(withFiles ? [withFiles] : []);
   const ofUrl = url ? userOfUrl(url.text) : null;
-  if (url) missing.push(...missingIn(url, false));
+  if (url) missing.push(missingIn(url, false));
   const isServer = withFiles === 'server';
   const isPairAsked = !isServer || asksForCertificates(settings);
   const [user, ofUser] = splitLogin(value('user'));
@@ -135,7 +137,7 @@ function pastedOf(settings: Settings): Pasted | null {
     (insecure === undefined ? isTrue(skip ?? '') || value('protocol') === 'https' : !isTrue(insecure));
   const isOfServers = !origins.some((each) => each !== 'server' && settings.of(each).has('endpoints'));
   const servers = isOfServers && origins.includes('server') ? settings.servers : [];
-  missing.push(...servers.flatMap((server) => server.missing));
+  missing.push(servers.flatMap((server) => server.missing));
   const said =
     servers.length > 0 ? servers : [{ place: '', addresses: value('endpoints') ?? ofUrl?.endpoints ?? '' }];
   const listed = said
@@ -149,6 +151,7 @@ function pastedOf(settings: Settings): Pasted | null {
   const srv = value('srv');
   const login = user ?? ofAddress?.user;
   const password = value('password') ?? (user ? ofUser : ofAddress?.password);
+  const unset = [...new Set(missing.flat())];
   return {
     connection: {
       ...(reached.length > 0 && { endpoints: [...new Set(reached)] }),
@@ -160,7 +163,7 @@ function pastedOf(settings: Settings): Pasted | null {
       ...(skip !== undefined && { skipVerify: isTrue(skip) }),
     },
     notes: [
-      ...(missing.length > 0 ? [{ kind: 'missing' as const, names: [...new Set(missing)] }] : []),
+      ...(unset.length > 0 ? [{ kind: 'missing' as const, names: unset }] : []),
       ...(origins.includes('client') && settings.unknown.size > 0
         ? [{ kind: 'unknown' as const, names: [...settings.unknown] }]
         : []),
@@ -178,8 +181,9 @@ function pastedOf(settings: Settings): Pasted | null {
  */
 function missingIn({ text, missing }: Word, isLogin: boolean): readonly string[] {
   const loginEnd = isLogin ? text.length : text.lastIndexOf('@');
+  if (loginEnd > LONGEST_LOGIN) return missing.length > 0 ? ['$…'] : [];
   return [...new Set(missing)].map((name) => {
-    const at = text.indexOf(name);
+    const at = text.slice(0, loginEnd + name.length).indexOf(name);
     return at > 0 && at < loginEnd && !/[:/]/.test(text.charAt(at - 1)) ? '$…' : name;
   });
 }
