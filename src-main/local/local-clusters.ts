@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import type { LinkFault } from '@shared/contract/links';
 import type {
@@ -42,7 +41,7 @@ import { Supervisor } from './cluster/supervisor';
 import { etcdUsers, withLocatedEtcd } from './cluster/own-etcd';
 import { correctedRecord } from './cluster/outdated-record';
 import { ownProcesses } from './cluster/own-processes';
-import { UnreadableCluster } from './cluster/unreadable-cluster';
+import { type UnreadableCluster, unreadableNow } from './cluster/unreadable-cluster';
 
 export interface LocalClustersOptions {
   /** The folder of all clusters; created if needed. */
@@ -369,12 +368,7 @@ export class LocalClusters implements Disposable {
     const located = await Promise.all(records.map((record) => withLocatedEtcd(record, locate)));
     const processes = await this.#processes();
     const around = { table: this.#table, changed: () => this.#publish() };
-    const gone = this.#unreadable.filter(
-      ({ folder, state }) => state.nodes.length > 0 && !existsSync(folder),
-    );
-    for (const each of gone) each.noteFolderGone();
-    const others = unreadable.filter(({ folder }) => !gone.some((each) => each.folder === folder));
-    this.#unreadable = [...others.map((each) => new UnreadableCluster(each, processes, around)), ...gone];
+    this.#unreadable = unreadableNow(this.#unreadable, unreadable, processes, around);
     this.#publish();
     for (const record of located) {
       const folder = this.#store.folderOf(record.id);

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { UnreadableState } from '@shared/contract/local';
 import { LocalNode } from '../node/node';
@@ -5,6 +6,11 @@ import type { ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import type { UnreadableRecord } from '../record/record-store';
 import { ownProcesses } from './own-processes';
+
+interface Around {
+  readonly table: ProcessTable;
+  readonly changed: () => void;
+}
 
 /** A cluster whose record cannot be used, with the processes that are provably its own. */
 export class UnreadableCluster {
@@ -17,11 +23,7 @@ export class UnreadableCluster {
   #record: UnreadableRecord;
 
   /** Adopts its nodes among `processes`; calls `changed` when one of them ends or is being ended. */
-  constructor(
-    record: UnreadableRecord,
-    processes: readonly ProcessEntry[],
-    { table, changed }: { readonly table: ProcessTable; readonly changed: () => void },
-  ) {
+  constructor(record: UnreadableRecord, processes: readonly ProcessEntry[], { table, changed }: Around) {
     this.folder = record.folder;
     this.name = record.name ?? null;
     this.#record = record;
@@ -63,4 +65,17 @@ export class UnreadableCluster {
   async close(): Promise<void> {
     if (!this.#record.keepRunning) await this.stop();
   }
+}
+
+/** The unreadable clusters after the records were read again. One whose folder is gone stays as long as it has processes. */
+export function unreadableNow(
+  before: readonly UnreadableCluster[],
+  records: readonly UnreadableRecord[],
+  processes: readonly ProcessEntry[],
+  around: Around,
+): UnreadableCluster[] {
+  const gone = before.filter(({ folder, state }) => state.nodes.length > 0 && !existsSync(folder));
+  for (const each of gone) each.noteFolderGone();
+  const others = records.filter(({ folder }) => !gone.some((each) => each.folder === folder));
+  return [...others.map((each) => new UnreadableCluster(each, processes, around)), ...gone];
 }
