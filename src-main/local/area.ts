@@ -73,6 +73,7 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     useCopy: os.useCopy.handler(({ input }) => damage(input, 'useCopy')),
     recoverFrom: os.recoverFrom.handler(({ input }) => clusters.recoverFrom(input.cluster, input.node)),
     databases: os.databases.handler(({ input }) => clusters.databases(input.cluster)),
+    savedEntries: os.savedEntries.handler(({ input }) => clusters.savedEntries(input.cluster)),
     lookAtSnapshot: os.lookAtSnapshot.handler(({ input }) =>
       clusters.lookAtSnapshot(input.cluster, input.file),
     ),

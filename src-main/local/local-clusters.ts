@@ -8,6 +8,7 @@ import type {
   CreateCluster,
   LinkedFolder,
   NodeDatabase,
+  SavedEntry,
   SnapshotFile,
 } from '@shared/contract/local';
 import { isRunning } from '@shared/local/running';
@@ -36,7 +37,7 @@ import { portsOf } from './record/ports-of';
 import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
 import { checkTuning, refuseSharedPort } from './record/tuning';
-import { databasesOf } from './recovery/databases';
+import { databasesOf, savedEntriesOf } from './recovery/databases';
 import { Supervisor } from './cluster/supervisor';
 import { etcdUsers, withLocatedEtcd } from './cluster/own-etcd';
 import { correctedRecord } from './cluster/outdated-record';
@@ -336,6 +337,11 @@ export class LocalClusters implements Disposable {
   /** See `databasesOf`. Throws NOT_FOUND. */
   databases(cluster: string): Promise<NodeDatabase[]> {
     return databasesOf(this.#cluster(cluster).nodes);
+  }
+
+  /** See `savedEntriesOf`. Throws NOT_FOUND. */
+  savedEntries(cluster: string): SavedEntry[] {
+    return savedEntriesOf(this.#cluster(cluster).nodes);
   }
 
   /** Disturbs the links of a cluster; returns the ID of the fault. Throws NOT_FOUND, LINKS_DIRECT. */

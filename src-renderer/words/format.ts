@@ -55,7 +55,7 @@ const BINARY_UNITS = [
 const unitOfQuota = (bytes: number) => BINARY_UNITS.find(({ size }) => bytes >= size && bytes % size === 0);
 
 /** `1,204`. Accepts 64-bit figures as decimal strings and keeps them exact. */
-export function formatNumber(value: number | string): string {
+export function formatNumber(value: number | bigint | string): string {
   return figures.format(typeof value === 'string' ? BigInt(value) : value);
 }
 

@@ -196,6 +196,16 @@ const nodeDatabase = v.object({
 });
 export type NodeDatabase = v.InferOutput<typeof nodeDatabase>;
 
+/** How far a node has come, by its data on disk. Its log may have later entries. */
+const savedEntry = v.object({
+  node: v.string(),
+  /** The last Raft entry that its database has saved. etcd 3.4 counts only writes. */
+  index: v.string(),
+  /** In hex; null when its log does not say. */
+  clusterId: v.nullable(v.string()),
+});
+export type SavedEntry = v.InferOutput<typeof savedEntry>;
+
 const ofCluster = v.object({ cluster: v.string() });
 const firstPort = v.pipe(v.number(), v.integer(), v.minValue(1024), v.maxValue(65_534));
 const ofNode = v.object({ cluster: v.string(), node: v.string() });
@@ -294,6 +304,8 @@ export const local = {
   recoverFrom: procedure.input(ofNode).output(done),
   /** The databases of stopped nodes, then the ones that restores have kept, newest first. */
   databases: procedure.input(ofCluster).output(v.array(nodeDatabase)),
+  /** Of the nodes whose database can be read, running or not. Asks no member, so it needs neither a quorum nor a user. */
+  savedEntries: procedure.input(ofCluster).output(v.array(savedEntry)),
   /** Reads a snapshot file, or the database `member/snap/db` of a data folder that no etcd has open. */
   lookAtSnapshot: procedure.input(ofSnapshot).output(snapshotFile),
   /**

@@ -1,7 +1,8 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import type { NodeDatabase } from '@shared/contract/local';
+import type { NodeDatabase, SavedEntry } from '@shared/contract/local';
 import { appliedIndexIn, databaseOf, sizeOf } from '../data/data-says';
+import { clusterIdIn } from '../data/whose-data';
 import type { LocalNode } from '../node/node';
 import { isAside } from './aside';
 
@@ -20,6 +21,14 @@ export async function databasesOf(nodes: readonly LocalNode[]): Promise<NodeData
       b.folder.localeCompare(a.folder) ||
       Number(b.index) - Number(a.index),
   );
+}
+
+/** How far each node has come, by its data. Reads a few pages of each database; one that is being written may be left out. */
+export function savedEntriesOf(nodes: readonly LocalNode[]): SavedEntry[] {
+  return nodes.flatMap(({ name, dataFolder }) => {
+    const index = appliedIndexIn(databaseOf(dataFolder));
+    return index === null ? [] : { node: name, index: String(index), clusterId: clusterIdIn(dataFolder) };
+  });
 }
 
 async function ofNode(node: LocalNode): Promise<NodeDatabase[]> {

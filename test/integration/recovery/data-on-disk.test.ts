@@ -54,6 +54,20 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     expect(Number(/"dbSize":(\d+)/.exec(status)?.[1]) / size).toBeCloseTo(1, 0);
   });
 
+  it('tells the next app which nodes have the most entries, also of one that runs alone', async () => {
+    await create(3);
+    await clusters.stopNode(id, 'n3');
+    await etcdctl('put', 'key', 'new');
+    await clusters.close();
+    clusters = await fixture.open();
+    await clusters.startNode(id, 'n3');
+    const saved = clusters.savedEntries(id);
+    expect(saved.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3']);
+    const [n1 = 0, n2 = 0, n3 = 0] = saved.map(({ index }) => Number(index));
+    expect(Math.max(n1, n2)).toBeGreaterThan(n3);
+    expect(new Set(saved.map(({ clusterId }) => clusterId))).toEqual(new Set([expect.any(String)]));
+  });
+
   it('keeps its alarm through a recovery', async () => {
     id = await startedCluster(clusters, plan(2, { tuning: { ...defaultTuning, quotaBytes: 2 ** 20 } }));
     await until('the database is full', async () => {

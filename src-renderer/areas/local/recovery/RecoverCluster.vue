@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import type { Cluster } from '@shared/contract/local';
-import { awaitsDowngrade, keepsStatus, raisedAlarms } from '@shared/contract/members';
+import type { Cluster, SavedEntry } from '@shared/contract/local';
+import { awaitsDowngrade, raisedAlarms } from '@shared/contract/members';
 import { holdsData, isAlive, isDataDamaged, isDataGone } from '@shared/local/running';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import type { NodeView } from '../../../members/nodes';
+import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -28,10 +29,28 @@ const { cluster, nodes, hasQuorum } = defineProps<{
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
 
-/** The last entry that a node is known to have; null for none. */
-function indexOf({ row, node: { state } }: NodeView): string | null {
-  const isOlderCopy = state.kind === 'exited' && state.reason?.trouble === 'data-older';
-  return isOlderCopy ? null : (row?.status?.raftIndex ?? null);
+const saved = shallowRef<readonly SavedEntry[]>([]);
+watch(
+  [open, () => hasQuorum, () => cluster.nodes.map(isAlive).join()],
+  async () => {
+    // Without them, the nodes' last answers still count.
+    if (open.value) saved.value = await engine.local.savedEntries({ cluster: cluster.id }).catch(() => []);
+  },
+  { immediate: true },
+);
+/** With authentication on, the last answers of the nodes say nothing about which one is ahead. */
+const hadAuth = computed(() => nodes.some(({ row }) => row?.hidStatus));
+/** The last entry that a node has reported; null for none that can be compared. */
+function reportedIndex({ row, node }: NodeView): bigint | null {
+  const isOlderCopy = node.state.kind === 'exited' && node.state.reason?.trouble === 'data-older';
+  const isOutdated = hadAuth.value && !(isAlive(node) && row?.failure === null);
+  const index = row?.status?.raftIndex ?? null;
+  return isOlderCopy || isOutdated || index === null ? null : BigInt(index);
+}
+/** The last entry that a node is known to have, by its answers or its disk; null for none. */
+function indexOf(view: NodeView): bigint | null {
+  const [reported, onDisk] = [reportedIndex(view), saved.value.find(({ node }) => node === view.name)];
+  return onDisk && BigInt(onDisk.index) > (reported ?? -1n) ? BigInt(onDisk.index) : reported;
 }
 const alarms = computed(() => raisedAlarms(nodes.flatMap(({ row }) => row?.status ?? [])));
 /** etcd may name a healthy member, so the alarm casts doubt on all. */
@@ -40,6 +59,7 @@ const isDisputed = computed(() => alarms.value.some(({ kind }) => kind === 'corr
 const isMixed = computed(
   () =>
     new Set(nodes.flatMap(({ row }) => row?.status?.clusterId ?? [])).size > 1 ||
+    new Set(saved.value.flatMap(({ clusterId }) => clusterId ?? [])).size > 1 ||
     nodes.some(({ node: { state } }) => state.kind === 'failed' && state.failure.code === 'NODE_DATA_MIXED'),
 );
 const isCorrupt = ({ row }: NodeView) =>
@@ -50,29 +70,16 @@ const candidates = computed(() =>
     .filter((view) => holdsData(view.node) && !isDataDamaged(view.node.state))
     .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
 );
-/** With authentication on, the last counts of the nodes say nothing about which one is ahead. */
-const hadAuth = computed(() => nodes.some(({ row }) => row?.hidStatus));
-/** It is off again once a node reports its status. */
+/** Authentication is off again once a node reports its status. */
 const hasAuth = computed(
   () => hadAuth.value && !nodes.some(({ node, row }) => isAlive(node) && row?.status && !row.failure),
 );
-const only = (views: readonly NodeView[]) => (views.length === 1 ? views[0] : undefined);
-/** The node with the highest count, of those that have one. */
-function furthest(views: readonly NodeView[]): NodeView | undefined {
-  const counted = views.filter((view) => indexOf(view) !== null);
-  return counted.toSorted((a, b) => Number(BigInt(indexOf(b) ?? 0) - BigInt(indexOf(a) ?? 0)))[0];
-}
-/**
- * A running node that hides its status comes first, since it may be far ahead, unless it is cut off. Otherwise the node with the
- * highest count. Undefined when any choice would be a guess.
- */
+/** The node with the most entries. Undefined when any choice would be a guess. */
 const best = computed(() => {
   if (isDisputed.value || isMixed.value) return undefined;
-  const running = candidates.value.filter(({ node }) => isAlive(node));
-  const hiding = running.filter(({ row }) => row && keepsStatus(row));
-  if (hiding.length > 0) return only(hiding.filter(({ isCutOff }) => !isCutOff));
-  const current = hadAuth.value ? running.filter(({ row }) => row?.failure === null) : candidates.value;
-  return furthest(current) ?? only(candidates.value);
+  if (candidates.value.length === 1) return candidates.value[0];
+  const counted = candidates.value.filter((view) => indexOf(view) !== null);
+  return counted.toSorted((a, b) => Number((indexOf(b) ?? 0n) - (indexOf(a) ?? 0n)))[0];
 });
 /** Until the user picks a node, the choice follows the best one. */
 const picked = ref<string | null>(null);
@@ -89,7 +96,9 @@ function hintOf(view: NodeView): string {
   if (view.node.isRemoved) return t('local.recovery.node.removed');
   if (view.node.awaitsData) return t('local.recovery.node.notJoined');
   const index = indexOf(view);
-  if (index === null || !view.row?.at) return t('local.recovery.node.unknown');
+  if (index === null) return t('local.recovery.node.unknown');
+  if (index !== reportedIndex(view) || !view.row?.at)
+    return t('local.recovery.node.savedIndex', { index: formatNumber(index) });
   const named = { index: formatNumber(index), at: formatClock(view.row.at) };
   if (!isAlive(view.node)) return t('local.recovery.node.lastIndex', named);
   return t(view.row.failure === null ? 'local.recovery.node.index' : 'local.recovery.node.oldIndex', named);
@@ -117,16 +126,15 @@ const awaitsOutcome = ref(false);
 const isNeedless = computed(
   () => hasQuorum && open.value && !isBusy.value && !awaitsOutcome.value && !isDone.value,
 );
-/** The best node, if it is known to have more entries than the chosen one. */
-const ahead = computed(() => {
-  const [own, most] = [chosen.value, best.value].map((view) => view && indexOf(view));
-  const isKnown = own && most && !hadAuth.value && !isBusy.value && !isDone.value;
-  return isKnown && BigInt(most) > BigInt(own) ? best.value?.name : undefined;
-});
-/** The best node, if its last entry is known and that of the chosen one is not. */
-const known = computed(() => {
-  const [own, most] = [chosen.value, best.value].map((view) => view && indexOf(view));
-  return !own && most && !isBusy.value && !isDone.value ? best.value?.name : undefined;
+/** Warns when the best node has more entries than the chosen one, or may have. */
+const behind = computed(() => {
+  if (!chosen.value || !best.value || isBusy.value || isDone.value) return null;
+  const [own, most] = [indexOf(chosen.value), indexOf(best.value)];
+  if (most === null || most <= (own ?? -1n)) return null;
+  const names = { node: chosen.value.name, ahead: best.value.name };
+  // A database can lack the last entries of its log.
+  const isKnown = reportedIndex(chosen.value) !== null;
+  return t(isKnown ? 'local.recovery.node.behind' : 'local.recovery.node.maybeBehind', names);
 });
 // When the quorum returns and is lost again, the earlier choice is out of date.
 watch([open, isNeedless], () => {
@@ -167,12 +175,7 @@ async function confirm(): Promise<void> {
         :begins="t('local.recovery.node.begins', { node: survivor })"
         :lost="t('local.recovery.node.lost', { node: survivor })"
         :busy="isBusy"
-        ><p v-if="ahead" class="text-warn">
-          {{ t('local.recovery.node.behind', { node: survivor, ahead }) }}
-        </p>
-        <p v-else-if="known" class="text-warn">
-          {{ t('local.recovery.node.maybeBehind', { node: survivor, known }) }}
-        </p>
+        ><p v-if="behind" class="text-warn">{{ behind }}</p>
         <p v-if="alarms.length > 0" class="text-warn">{{ t('local.recovery.node.hasAlarm') }}</p>
         <p v-if="isDowngrading && nodes.length > 1" class="text-warn">
           {{ t('local.recovery.node.isDowngrading') }}

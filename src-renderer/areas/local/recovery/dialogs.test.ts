@@ -1,7 +1,7 @@
-import { type Cluster, defaultTuning } from '@shared/contract/local';
+import { defaultTuning } from '@shared/contract/local';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { viewNodes } from '../../../members/nodes';
 import {
   asksForUser,
@@ -28,6 +28,13 @@ fakeLive(fakeEngine.connections.watch);
 enableAutoUnmount(afterEach);
 
 const UiDialog = { template: '<div><slot /><slot name="footer" /></div>' };
+
+/** The last entries in the databases of n1, n2 and so on. */
+const onDisk = (...indexes: string[]) =>
+  fakeEngine.local.savedEntries.mockResolvedValue(
+    indexes.map((index, at) => ({ node: `n${at + 1}`, index, clusterId: 'c1' })),
+  );
+beforeEach(() => void onDisk());
 
 it('suggests a node that runs, and does not claim that the others still have their data', () => {
   setActivePinia(createPinia());
@@ -116,8 +123,12 @@ it('does not suggest a node whose data was deleted, although it was further', ()
   expect(text.match(/data missing/g)).toHaveLength(2);
 });
 
-it('suggests the node that runs when authentication hides how far it has come', () => {
+it.each([
+  ['n3', ['1300', '1300', '1400']],
+  ['n2', ['1300', '1400', '1200']],
+])('suggests %s by its disk when authentication hides how far the nodes have come', async (best, indexes) => {
   setActivePinia(createPinia());
+  onDisk(...indexes);
   const cluster = sampleCluster([killed, killed, up]);
   const hidden = sampleRow(2, {
     ...asksForUser,
@@ -126,9 +137,37 @@ it('suggests the node that runs when authentication hides how far it has come', 
   });
   const members = sampleMembers([sampleRow(0), sampleRow(1), hidden]);
   const props = { open: true, cluster, nodes: viewNodes(cluster, members, sampleTrail) };
-  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
-  expect(text).toContain('Recover from n3');
-  expect(text).toContain('The other nodes cannot join');
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  await flushPromises();
+  expect(dialog.text()).toContain(`Recover from ${best}`);
+  expect(dialog.text()).toContain('The other nodes cannot join');
+});
+
+it('goes by the disks when no node has answered since the app started', async () => {
+  setActivePinia(createPinia());
+  onDisk('220', '220', '9');
+  const cluster = sampleCluster([killed, killed, { ...up, kind: 'starting' }]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers([]), sampleTrail) };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  await flushPromises();
+  expect(dialog.text()).toContain('n1has saved entries up to 220');
+  expect(dialog.text()).toContain('Recover from n1');
+  await dialog.findAll('[role=radio]').at(-1)?.trigger('click');
+  expect(dialog.text()).toContain('n3 may be behind n1');
+});
+
+it('does not compare the disks of different clusters', async () => {
+  setActivePinia(createPinia());
+  fakeEngine.local.savedEntries.mockResolvedValue([
+    { node: 'n1', index: '220', clusterId: 'c1' },
+    { node: 'n2', index: '9', clusterId: 'c2' },
+  ]);
+  const cluster = sampleCluster([killed, killed]);
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers([]), sampleTrail) };
+  const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
+  await flushPromises();
+  expect(dialog.text()).toContain('cannot be compared');
+  expect(dialog.text()).not.toContain('Recover from n');
 });
 
 it.each([
@@ -139,7 +178,7 @@ it.each([
   const cluster = sampleCluster([killed, killed, killed]);
   const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(rows), sampleTrail) };
   const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
-  expect(dialog.text()).toContain('Choose the one that ran last');
+  expect(dialog.text()).toContain('does not know which node has the most');
   expect(dialog.get('button:disabled').text()).toBe('Recover');
 });
 
@@ -148,7 +187,7 @@ it('does not suggest a node only because it was started', () => {
   const cluster = sampleCluster([killed, killed, { ...up, kind: 'starting' }]);
   const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers([]), sampleTrail) };
   const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
-  expect(dialog.text()).toContain('Choose the one that ran last');
+  expect(dialog.text()).toContain('does not know which node has the most');
 });
 
 it('warns of members that were added by hand, and of a downgrade that keeps the others from joining', () => {
@@ -245,24 +284,13 @@ it.each([
   expect(text.includes('Only v3 keys go into the new cluster')).toBe(warns);
 });
 
-describe('when two running nodes hide how far they have come', () => {
-  function textOf(faults: Cluster['faults']): string {
-    setActivePinia(createPinia());
-    const cluster = sampleCluster([up, killed, up], { faults });
-    const rows = [0, 1, 2].map((index) => sampleRow(index, { ...asksForUser, hidStatus: true }));
-    const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(rows), sampleTrail) };
-    return mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
-  }
-
-  it('neither is suggested', () => {
-    expect(textOf([])).toContain('Choose the one that ran last');
-  });
-
-  it('the one that is not cut off is suggested', () => {
-    const text = textOf([{ id: 'f', at: up.since, fault: { kind: 'cut-off', node: 'n1' } }]);
-    expect(text).toContain('Recover from n3');
-    expect(text.match(/cut off; /g)).toHaveLength(1);
-  });
+it('says which node is cut off', () => {
+  setActivePinia(createPinia());
+  const faults = [{ id: 'f', at: up.since, fault: { kind: 'cut-off', node: 'n1' } } as const];
+  const cluster = sampleCluster([up, killed, up], { faults });
+  const props = { open: true, cluster, nodes: viewNodes(cluster, sampleMembers(), sampleTrail) };
+  const text = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } }).text();
+  expect(text.match(/n\dcut off; /g)).toEqual(['n1cut off; ']);
 });
 
 it('says that a recovery was done in part, although the new cluster has a quorum', async () => {

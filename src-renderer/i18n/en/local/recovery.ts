@@ -30,6 +30,7 @@ export default {
     from: 'Keep the data of',
     index: 'has entries up to {index}',
     oldIndex: 'had entries up to {index} at {at}',
+    savedIndex: 'has saved entries up to {index}',
     removed: 'removed from the cluster; has none of the later writes',
     notJoined: 'has not finished joining; may lack some or all keys',
     lastIndex: 'not running; had entries up to {index} at {at}',
@@ -42,11 +43,11 @@ export default {
     quorumBack: 'The cluster has a quorum again',
     quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',
-    maybeBehind: '{node} may be behind {known}. Any writes that it lacks would be lost.',
+    maybeBehind: '{node} may be behind {ahead}. Any writes that it lacks would be lost.',
     behind: '{node} is behind {ahead}. Choose {ahead} to keep more writes.',
     cutOff: 'cut off; {hint}',
     choose:
-      'Quorate does not know which node has the most entries. Choose the one that ran last and was not cut off.',
+      'Quorate does not know which node has the most entries. Choose one that was up when the cluster last had a leader.',
     hasAuth:
       'Authentication is on. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
     isDowngrading:
