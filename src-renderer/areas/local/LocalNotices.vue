@@ -2,7 +2,7 @@
 import EtcdChanged from './EtcdChanged.vue';
 import StillLinked from './faults/StillLinked.vue';
 import LosingData from './node/LosingData.vue';
-import OpenToPages from './OpenToPages.vue';
+import OpenToPages from './faults/OpenToPages.vue';
 import RecoveryUndone from './recovery/RecoveryUndone.vue';
 import UnreadableClusters from './UnreadableClusters.vue';
 

@@ -2,10 +2,10 @@ import type { Cluster } from '@shared/contract/local';
 import type { ClusterNode } from '@shared/contract/nodes';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { StorePart } from '../../connection/store-part.fixture';
-import { sampleCluster } from '../../members/sample';
+import type { StorePart } from '../../../connection/store-part.fixture';
+import { sampleCluster } from '../../../members/sample';
 import OpenToPages from './OpenToPages.vue';
-import type { useClusters } from './state/clusters';
+import type { useClusters } from '../state/clusters';
 
 const restartNodes = vi.hoisted(() => vi.fn());
 const clusters: StorePart<typeof useClusters, 'current' | 'busy' | 'restartNodes'> = {
@@ -13,7 +13,7 @@ const clusters: StorePart<typeof useClusters, 'current' | 'busy' | 'restartNodes
   busy: () => false,
   restartNodes,
 };
-vi.mock('./state/clusters', () => ({ useClusters: () => clusters }));
+vi.mock('../state/clusters', () => ({ useClusters: () => clusters }));
 
 enableAutoUnmount(afterEach);
 const show = (current: Cluster | null) => {
