@@ -41,6 +41,12 @@ it.each([
   expect(readPasted(text)?.connection.endpoints).toEqual(['http://a:2379']);
 });
 
+it('a file is read up to its 20,000th scalar', () => {
+  const after = (count: number) => readPasted(`a: [${'1,'.repeat(count)}]\nendpoints: a:2379`);
+  expect(after(19_999)?.connection.endpoints).toEqual(['http://a:2379']);
+  expect(after(20_000)).toBeNull();
+});
+
 it('an empty variable does not multiply what is missing in it', () => {
   const scope = new Scope([['A', { text: '', missing: Array<string>(10_000).fill('$B') }]]);
   const missing = [...shellWords('$A$A$A '.repeat(50), scope)].flatMap((word) =>
