@@ -11,9 +11,9 @@ export function isDataGone(state: NodeState): boolean {
   return 'isDataGone' in state && state.isDataGone === true;
 }
 
-/** Whether the node has a copy of the cluster's data, as far as is known. The copy may be behind. */
+/** Whether the node has a readable copy of the cluster's data, as far as is known. The copy may be behind. */
 export function holdsData({ state, awaitsData }: ClusterNode): boolean {
-  return !awaitsData && !isDataGone(state);
+  return !awaitsData && !isDataGone(state) && !isDataDamaged(state);
 }
 
 /** Whether the node still runs on a data folder that was deleted. etcd exits the next time it reads that folder. */

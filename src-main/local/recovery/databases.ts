@@ -26,7 +26,9 @@ export async function databasesOf(nodes: readonly LocalNode[]): Promise<NodeData
 /** How far each node has come, by its data. Reads a few pages of each database; one that is being written may be left out. */
 export function savedEntriesOf(nodes: readonly LocalNode[]): SavedEntry[] {
   return nodes.flatMap(({ name, dataFolder }) => {
-    const index = appliedIndexIn(databaseOf(dataFolder));
+    const file = databaseOf(dataFolder);
+    // etcd 3.4 saves no index before its first write.
+    const index = appliedIndexIn(file) ?? (sizeOf(file) === null ? null : 0n);
     return index === null ? [] : { node: name, index: String(index), clusterId: clusterIdIn(dataFolder) };
   });
 }

@@ -16,6 +16,8 @@ enableAutoUnmount(afterEach);
 
 const UiDialog = { template: '<div><slot /></div>' };
 const gone = { ...killed, isDataGone: true } as const;
+const reason = { trouble: 'data-corrupt', detail: '' } as const;
+const damaged: NodeState = { kind: 'exited', how: 'itself', code: 2, at: killed.at, reason, tail: [] };
 
 /** The dialog of the first node. */
 function textOf(states: NodeState[], others: Partial<ClusterNode> = {}): string {
@@ -31,6 +33,7 @@ function textOf(states: NodeState[], others: Partial<ClusterNode> = {}): string 
 it.each([
   ['the only node', [up]],
   ['the last node with data', [up, gone, gone]],
+  ['the last node whose data can be read', [up, damaged, damaged]],
 ])('warns that all keys are lost with %s', (_which, states) => {
   expect(textOf(states)).toContain('No other node has the data, so all keys are lost');
   expect(textOf(states)).toContain('all later writes are lost');

@@ -13,7 +13,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { formatClock, formatNumber } from '../../../words/format';
+import { formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
 import { asBefore } from './as-before';
@@ -29,28 +29,19 @@ const { cluster, nodes, hasQuorum } = defineProps<{
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
 
-const saved = shallowRef<readonly SavedEntry[]>([]);
+/** What the disks say; null until they are read. A node's last answer would not do, because its folder may have been replaced since. */
+const saved = shallowRef<readonly SavedEntry[] | null>(null);
 watch(
   [open, () => hasQuorum, () => cluster.nodes.map(isAlive).join()],
   async () => {
-    // Without them, the nodes' last answers still count.
+    // Without them, the user can still choose.
     if (open.value) saved.value = await engine.local.savedEntries({ cluster: cluster.id }).catch(() => []);
   },
   { immediate: true },
 );
-/** With authentication on, the last answers of the nodes say nothing about which one is ahead. */
-const hadAuth = computed(() => nodes.some(({ row }) => row?.hidStatus));
-/** The last entry that a node has reported; null for none that can be compared. */
-function reportedIndex({ row, node }: NodeView): bigint | null {
-  const isOlderCopy = node.state.kind === 'exited' && node.state.reason?.trouble === 'data-older';
-  const isOutdated = hadAuth.value && !(isAlive(node) && row?.failure === null);
-  const index = row?.status?.raftIndex ?? null;
-  return isOlderCopy || isOutdated || index === null ? null : BigInt(index);
-}
-/** The last entry that a node is known to have, by its answers or its disk; null for none. */
-function indexOf(view: NodeView): bigint | null {
-  const [reported, onDisk] = [reportedIndex(view), saved.value.find(({ node }) => node === view.name)];
-  return onDisk && BigInt(onDisk.index) > (reported ?? -1n) ? BigInt(onDisk.index) : reported;
+/** The last entry that a node has saved; -1 when that is not known. */
+function indexOf({ name }: NodeView): bigint {
+  return BigInt(saved.value?.find(({ node }) => node === name)?.index ?? -1);
 }
 const alarms = computed(() => raisedAlarms(nodes.flatMap(({ row }) => row?.status ?? [])));
 /** etcd may name a healthy member, so the alarm casts doubt on all. */
@@ -58,28 +49,31 @@ const isDisputed = computed(() => alarms.value.some(({ kind }) => kind === 'corr
 /** The indexes of different clusters cannot be compared. */
 const isMixed = computed(
   () =>
-    new Set(nodes.flatMap(({ row }) => row?.status?.clusterId ?? [])).size > 1 ||
-    new Set(saved.value.flatMap(({ clusterId }) => clusterId ?? [])).size > 1 ||
+    new Set(saved.value?.flatMap(({ clusterId }) => clusterId ?? [])).size > 1 ||
     nodes.some(({ node: { state } }) => state.kind === 'failed' && state.failure.code === 'NODE_DATA_MIXED'),
 );
 const isCorrupt = ({ row }: NodeView) =>
   alarms.value.some(({ kind, memberId }) => kind === 'corrupt' && memberId === row?.status?.memberId);
-/** Those that run come first: the data of the others may be gone. */
-const candidates = computed(() =>
-  nodes
-    .filter((view) => holdsData(view.node) && !isDataDamaged(view.node.state))
-    .toSorted((a, b) => Number(isAlive(b.node)) - Number(isAlive(a.node))),
-);
+const candidates = computed(() => nodes.filter(({ node }) => holdsData(node)));
 /** Authentication is off again once a node reports its status. */
 const hasAuth = computed(
-  () => hadAuth.value && !nodes.some(({ node, row }) => isAlive(node) && row?.status && !row.failure),
+  () =>
+    nodes.some(({ row }) => row?.hidStatus) &&
+    !nodes.some(({ node, row }) => isAlive(node) && row?.status && !row.failure),
 );
+const reportedBy = ({ row }: NodeView) => BigInt(row?.status?.raftIndex ?? -1);
 /** The node with the most entries. Undefined when any choice would be a guess. */
 const best = computed(() => {
   if (isDisputed.value || isMixed.value) return undefined;
   if (candidates.value.length === 1) return candidates.value[0];
-  const counted = candidates.value.filter((view) => indexOf(view) !== null);
-  return counted.toSorted((a, b) => Number((indexOf(b) ?? 0n) - (indexOf(a) ?? 0n)))[0];
+  const counted = candidates.value.filter((view) => indexOf(view) >= 0n);
+  // A killed node has its last entries only in its log, so the last answers break a tie.
+  return counted.toSorted(
+    (a, b) =>
+      Number(indexOf(b) - indexOf(a)) ||
+      Number(reportedBy(b) - reportedBy(a)) ||
+      Number(isAlive(b.node)) - Number(isAlive(a.node)),
+  )[0];
 });
 /** Until the user picks a node, the choice follows the best one. */
 const picked = ref<string | null>(null);
@@ -95,13 +89,10 @@ function hintOf(view: NodeView): string {
   if (isCorrupt(view)) return t('local.recovery.node.corrupt');
   if (view.node.isRemoved) return t('local.recovery.node.removed');
   if (view.node.awaitsData) return t('local.recovery.node.notJoined');
-  const index = indexOf(view);
-  if (index === null) return t('local.recovery.node.unknown');
-  if (index !== reportedIndex(view) || !view.row?.at)
-    return t('local.recovery.node.savedIndex', { index: formatNumber(index) });
-  const named = { index: formatNumber(index), at: formatClock(view.row.at) };
-  if (!isAlive(view.node)) return t('local.recovery.node.lastIndex', named);
-  return t(view.row.failure === null ? 'local.recovery.node.index' : 'local.recovery.node.oldIndex', named);
+  if (saved.value === null) return t('local.recovery.node.reading');
+  if (indexOf(view) < 0n) return t('local.recovery.node.unknown');
+  const index = formatNumber(indexOf(view));
+  return t(isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex', { index });
 }
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 const options = asBefore(
@@ -129,12 +120,10 @@ const isNeedless = computed(
 /** Warns when the best node has more entries than the chosen one, or may have. */
 const behind = computed(() => {
   if (!chosen.value || !best.value || isBusy.value || isDone.value) return null;
-  const [own, most] = [indexOf(chosen.value), indexOf(best.value)];
-  if (most === null || most <= (own ?? -1n)) return null;
+  const own = indexOf(chosen.value);
+  if (indexOf(best.value) <= own) return null;
   const names = { node: chosen.value.name, ahead: best.value.name };
-  // A database can lack the last entries of its log.
-  const isKnown = reportedIndex(chosen.value) !== null;
-  return t(isKnown ? 'local.recovery.node.behind' : 'local.recovery.node.maybeBehind', names);
+  return t(own < 0n ? 'local.recovery.node.maybeBehind' : 'local.recovery.node.behind', names);
 });
 // When the quorum returns and is lost again, the earlier choice is out of date.
 watch([open, isNeedless], () => {
@@ -184,7 +173,7 @@ async function confirm(): Promise<void> {
           {{ t('local.recovery.node.hasAuth') }}
         </p></RecoverySteps
       >
-      <p v-else-if="candidates.length > 0 && !isDisputed && !isMixed" class="text-warn">
+      <p v-else-if="saved && candidates.length > 0 && !isDisputed && !isMixed" class="text-warn">
         {{ t('local.recovery.node.choose') }}
       </p>
       <UnfinishedJobs :keys="{ kind: 'local', cluster: cluster.id }" />

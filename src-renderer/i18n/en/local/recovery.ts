@@ -28,12 +28,11 @@ export default {
     first:
       'Use this only if the other nodes are gone for good. If you can start a majority again, the cluster continues and nothing is lost.',
     from: 'Keep the data of',
-    index: 'has entries up to {index}',
-    oldIndex: 'had entries up to {index} at {at}',
-    savedIndex: 'has saved entries up to {index}',
+    reading: 'reading its data…',
+    index: 'has saved entries up to {index}',
     removed: 'removed from the cluster; has none of the later writes',
     notJoined: 'has not finished joining; may lack some or all keys',
-    lastIndex: 'not running; had entries up to {index} at {at}',
+    lastIndex: 'not running; has saved entries up to {index}',
     damaged: 'data damaged',
     corrupt: 'named by the CORRUPT alarm',
     disputed:
@@ -44,7 +43,7 @@ export default {
     quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',
     maybeBehind: '{node} may be behind {ahead}. Any writes that it lacks would be lost.',
-    behind: '{node} is behind {ahead}. Choose {ahead} to keep more writes.',
+    behind: '{node} has saved fewer entries than {ahead}. Choose {ahead} to keep more writes.',
     cutOff: 'cut off; {hint}',
     choose:
       'Quorate does not know which node has the most entries. Choose one that was up when the cluster last had a leader.',
