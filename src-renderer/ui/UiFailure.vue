@@ -25,10 +25,11 @@ const {
   when?: string | null;
 }>();
 const slots = useSlots();
-const text = computed(() => errorText(error));
 const details = computed(() => errorDetails(error));
 const expected = computed(() => error instanceof LinkLost || failureOf(error) !== null);
 const remedy = computed(() => remedyFor(failureOf(error)));
+// What holds now need not be the cause of an earlier failure.
+const text = computed(() => (when === null ? remedy.value?.cause : undefined) ?? errorText(error));
 const copied = ref<'no' | 'yes' | 'refused'>('no');
 
 async function copy(): Promise<void> {

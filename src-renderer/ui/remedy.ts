@@ -5,6 +5,8 @@ import { onScopeDispose, shallowReactive } from 'vue';
 export interface Remedy {
   readonly label: string;
   readonly run: () => void;
+  /** Replaces the failure's own text, when the area knows its cause. */
+  readonly cause?: { readonly what: string; readonly next: string };
 }
 type Remedies = (failure: FailureValue) => Remedy | null;
 

@@ -1,6 +1,5 @@
 import { t } from '../../i18n/text';
 import { type Command, registerCommands } from '../../actions/commands';
-import { provideRemedies } from '../../ui/remedy';
 import { useClusterActions } from './cluster-actions';
 import type { NodeView } from '../../members/nodes';
 import { useNodeActions } from './node/use-node-actions';
@@ -41,19 +40,5 @@ export function registerLocalCommands(): void {
       ...actions.commands(group, clusters.current),
       ...nodes.value.flatMap((view) => commandsOfNode(group, view)),
     ];
-  });
-}
-
-/** Offers to start or resume the nodes of the local cluster on show, wherever a failure says that voters are missing. */
-export function provideLocalRemedies(): void {
-  const clusters = useClusters();
-  const actions = useClusterActions();
-  provideRemedies(({ code, data }) => {
-    const cluster = clusters.current;
-    if (code !== 'NO_LEADER' && code !== 'LEARNER') return null;
-    if (cluster?.busy !== null || !cluster.nodes.some(({ clientUrl }) => clientUrl === data.endpoint))
-      return null;
-    const [first] = actions.menu(cluster, ['startRest', 'resumeAll']);
-    return first?.kind === 'item' ? first : null;
   });
 }

@@ -19,12 +19,13 @@ import {
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { remedyFor } from '../../ui/remedy';
+import UiFailure from '../../ui/UiFailure.vue';
 import BelowStory from './BelowStory.vue';
 import { useClusterActions } from './cluster-actions';
 import LeaveCluster from './membership/LeaveCluster.vue';
 import { quorumWords } from './membership/quorum-words';
 import { useNodeActions } from './node/use-node-actions';
-import { provideLocalRemedies } from './commands';
+import { provideLocalRemedies } from './remedies';
 import { useClusters } from './state/clusters';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
@@ -150,6 +151,22 @@ it.each(['NO_LEADER', 'LEARNER'] as const)('%s has a button for the nodes that a
   expect(offered()).toMatch(/^Resume/);
   await becomes([up, up, up]);
   expect(offered()).toBeUndefined();
+  scope.stop();
+});
+
+it('says that the nodes are paused when none of them answers, and offers to resume them', async () => {
+  const paused = { ...up, kind: 'paused' } as const;
+  const { nodes } = await shown([paused, paused, killed]);
+  const scope = effectScope();
+  scope.run(provideLocalRemedies);
+  const endpoint = nodes[0]?.clientUrl ?? '';
+  const timedOut = { code: 'DEADLINE_EXCEEDED', data: { endpoint, afterMs: 5000 } };
+  const textOf = (error: unknown) => mount(UiFailure, { props: { error } }).text();
+  for (const error of [timedOut, { code: 'NO_ENDPOINT', data: { endpoints: [endpoint], because: [] } }])
+    expect(textOf(error)).toMatch(/^No node answers, because n1, n2 are paused\..*Resume paused nodes/);
+  expect(textOf({ ...timedOut, data: { ...timedOut.data, endpoint: 'http://e9' } })).not.toContain('Resume');
+  await becomes([paused, up, up]);
+  expect(textOf(timedOut)).toContain('did not answer within');
   scope.stop();
 });
 

@@ -298,7 +298,11 @@ export default {
     title: '{name} is stopped',
     text: 'Its data is kept. Start it to read and change what it holds.',
     dataGone:
-      'The data of all its nodes is missing. Under Cluster, restore a snapshot or a database that is left on disk.',
+      'The data of all its nodes is missing or damaged. Under Cluster, restore a snapshot or a database that is left on disk.',
+  },
+  allPaused: {
+    what: 'No node answers, because {nodes} is paused. | No node answers, because {nodes} are paused.',
+    next: 'Live views continue after you resume; a failed action is not repeated.',
   },
 
   command: {
