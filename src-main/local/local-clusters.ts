@@ -298,7 +298,7 @@ export class LocalClusters implements Disposable {
   async moveNode(id: string, node: string, port: number): Promise<void> {
     this.#refuseWhenClosing();
     const cluster = this.#cluster(id);
-    await this.#oneByOne(() => cluster.membership.moves.move(cluster.node(node), port));
+    await this.#oneByOne(() => cluster.membership.move(cluster.node(node), port));
   }
 
   promoteNode(id: string, node: string): void {

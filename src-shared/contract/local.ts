@@ -286,7 +286,8 @@ export const local = {
   moveLeader: procedure.input(ofNode).output(done),
   /**
    * Gives a node two other ports, `port` for clients and the next one for the other nodes, and restarts it if it runs. Refused
-   * for a port that is taken, with authentication on, and until the members know the new ports of another node.
+   * for a port that is taken, with authentication on, and until the members know the new ports of another node. A learner is
+   * replaced where `forgetsLearners` holds.
    */
   moveNode: procedure.input(v.object({ ...ofNode.entries, port: firstPort })).output(done),
   /** SIGKILL, and then deletes its data: simulates a disk that died. */

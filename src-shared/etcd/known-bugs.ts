@@ -30,9 +30,17 @@ export function refusesDeletionsWhenFull(version: string): boolean {
   return isBefore(version, 20, 7);
 }
 
-/** Whether a version is older than these patches of 3.4 and 3.5. An empty one is not, because only newer servers hide theirs. */
-function isBefore(version: string, of34: number, of35: number): boolean {
+/**
+ * Whether etcd `version` lists a learner as a voter once its peer URL is updated, although Raft gives it no vote (etcd 21694).
+ * Mended in 3.5.31, 3.6.12 and 3.7.0.
+ */
+export function forgetsLearners(version: string): boolean {
+  return isBefore(version, Infinity, 31, 12);
+}
+
+/** Whether a version is older than these patches of 3.4, 3.5 and 3.6. An empty one is not, because only newer servers hide theirs. */
+function isBefore(version: string, of34: number, of35: number, of36 = 0): boolean {
   const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => parseInt(part, 10));
   if (major !== 3) return major < 3;
-  return minor < 4 || (minor === 4 && patch < of34) || (minor === 5 && patch < of35);
+  return minor < 4 || patch < ([of34, of35, of36][minor - 4] ?? 0);
 }

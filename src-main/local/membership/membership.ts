@@ -3,15 +3,18 @@ import type { FailureData } from '@shared/contract/base/failures';
 import { MOST_NODES } from '@shared/contract/local';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { keepsStatus } from '@shared/contract/members';
+import { forgetsLearners } from '@shared/etcd/known-bugs';
 import { quorumOf } from '@shared/etcd/quorum';
 import { errorText, Failure, isFailure, partsOf } from '../../base/failure';
 import { pause, soon } from '../../base/live';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { addLearner, memberList, moveLeader, promoteMember, removeMember } from '../../etcd/calls/cluster';
 import { hexId } from '../../etcd/ids';
+import type { EtcdChannel } from '../../etcd/links/channel';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
+import { isNew } from '../node/without-data';
 import { isUnused } from '../data/missing-data';
 import { isElsewhere, memberOf } from '../node/member-of';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
@@ -97,9 +100,11 @@ export class Membership {
     const joined = this.#members.change(node, async (channel, member, members) => {
       const { rows } = this.#cluster.observer().state.value;
       await finishDowngrade(channel, rows, this.#cluster.did);
-      if (member) return this.moves.tellPort(channel, member, url);
+      if (member && !this.moves.mustRejoin(member, url)) return this.moves.tellPort(channel, member, url);
       refuseDowngrade(rows);
-      this.#refuseLearner(node, members, channel.endpoint);
+      const others = members.filter((each) => each !== member);
+      this.#refuseLearner(node, others, channel.endpoint);
+      if (member) await this.#removeMember(channel, member);
       await proposal.attempt(addLearner(channel, url));
       retireCopies(this.#cluster.nodes);
       this.#cluster.did({
@@ -132,27 +137,27 @@ export class Membership {
    * is deleted, and REPLACED_IN_PART afterwards.
    */
   async replace(node: LocalNode): Promise<void> {
-    const { forgetAnswers, refuseUnusableEtcd, start } = this.#cluster;
-    let role = this.roleOf(node);
     await this.#alone(node.name, 'joining', async () => {
-      await refuseUnusableEtcd();
-      await this.#leave(node, async (members, endpoint) => {
-        await this.#refuseNoWayBack(node, members, endpoint);
-        // It may have got its vote after its last answer.
-        if (!node.record.joins && memberOf(node, members)?.isLearner === false) role = 'voter';
-      });
-      await erase(node.dataFolder);
-      node.joinAnew(role);
-      forgetAnswers(node);
-      await start(node).catch((error: unknown) => {
-        if (!isFailure(error)) throw error;
-        // By itself, the failure would read as if nothing had changed.
-        throw new Failure(
-          'REPLACED_IN_PART',
-          { node: node.name, because: [...partsOf(error)] },
-          { cause: error },
-        );
-      });
+      await this.#leaveToRejoin(node);
+      await this.#rejoin(node);
+    });
+  }
+
+  /**
+   * Gives a node two other ports; see `Moves`. Where etcd would then take a learner for a voter, the learner is replaced instead,
+   * and that throws as `replace`, too.
+   */
+  async move(node: LocalNode, clientPort: number): Promise<void> {
+    const { record, lives, isRemoved } = node;
+    const mayBeLearner = !isRemoved && (record.joins ? lives || !isNew(node) : record.isLearner === true);
+    if (!mayBeLearner || !forgetsLearners(this.#cluster.etcdVersion()))
+      return this.moves.move(node, clientPort);
+    await this.#alone(node.name, 'joining', async () => {
+      await this.moves.refuse(node, clientPort);
+      await this.#leaveToRejoin(node);
+      node.moveTo(clientPort);
+      node.notePlaced();
+      if (lives) await this.#rejoin(node);
     });
   }
 
@@ -277,6 +282,32 @@ export class Membership {
       throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
   }
 
+  /** Takes a node out of the members and deletes its data, so that it joins again in the same role. */
+  async #leaveToRejoin(node: LocalNode): Promise<void> {
+    let role = this.roleOf(node);
+    await this.#cluster.refuseUnusableEtcd();
+    await this.#leave(node, async (members, endpoint) => {
+      await this.#refuseNoWayBack(node, members, endpoint);
+      // It may have got its vote after its last answer.
+      if (!node.record.joins && memberOf(node, members)?.isLearner === false) role = 'voter';
+    });
+    await erase(node.dataFolder);
+    node.joinAnew(role);
+    this.#cluster.forgetAnswers(node);
+  }
+
+  async #rejoin(node: LocalNode): Promise<void> {
+    await this.#cluster.start(node).catch((error: unknown) => {
+      if (!isFailure(error)) throw error;
+      // By itself, the failure would read as if nothing had changed.
+      throw new Failure(
+        'REPLACED_IN_PART',
+        { node: node.name, because: [...partsOf(error)] },
+        { cause: error },
+      );
+    });
+  }
+
   /** Takes a node out of the members, if they list it and `check` does not throw, and ends it. */
   async #leave(
     node: LocalNode,
@@ -297,14 +328,18 @@ export class Membership {
         await this.#refuseNeeded(node, members);
         await check?.(members, channel.endpoint);
         await this.#handOver(member);
-        await proposal.attempt(removeMember(channel, member.ID));
-        this.#cluster.did({ words: ['member', 'remove'], args: [hexId(member.ID)] });
+        await proposal.attempt(this.#removeMember(channel, member));
       } else if (wasRemoved) await check?.(members, channel.endpoint);
       retireCopies(this.#cluster.nodes);
       await saveCommit(channel);
     });
     await left.catch(proposal.fail);
     if (node.lives) await this.#cluster.stop(node);
+  }
+
+  async #removeMember(channel: EtcdChannel, { ID }: NamedMember): Promise<void> {
+    await removeMember(channel, ID);
+    this.#cluster.did({ words: ['member', 'remove'], args: [hexId(ID)] });
   }
 
   /** A leader that is to leave lets another one lead first: else the members would elect one only after a timeout. */

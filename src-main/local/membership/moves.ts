@@ -1,3 +1,4 @@
+import { forgetsLearners } from '@shared/etcd/known-bugs';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import { memberList, type NamedMember, updateMember } from '../../etcd/calls/cluster';
 import { Auth } from '../../etcd/gen/auth_pb';
@@ -29,31 +30,41 @@ export class Moves {
 
   /**
    * Gives a node two other ports, the first for clients, and restarts it if it runs. `look` then tells the members where it is:
-   * until then it reaches them, but they do not reach it. Throws PORT_TAKEN, NODE_DATA_GONE, NODE_NOT_JOINED,
-   * NODE_STILL_MOVING, DISK_FULL and MEMBERS_NEED_USER; then nothing has changed.
+   * until then it reaches them, but they do not reach it. Throws as `refuse`; then nothing has changed.
    */
   async move(node: LocalNode, clientPort: number): Promise<void> {
-    const { during, refuseLastCopy, refuseUnusableEtcd, reserved, save, start, stop } = this.#cluster;
+    const { during, start, stop } = this.#cluster;
     await during(node.name, 'restarting', async () => {
-      const own = [node.record.clientPort, node.record.peerPort];
-      const ports = consecutive(clientPort, 2);
-      const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
-      const taken = reserved(portsElsewhere(members, this.#cluster.nodes));
-      await checkPorts(
-        ports.filter((port) => !own.includes(port)),
-        { reserved: new Map([...taken].filter(([port]) => port !== node.record.movedFrom)) },
-      );
-      // A node that is still to join has nothing to lose, and a taken port may be what keeps it from joining.
-      if (node.lives || !node.record.joins) await refuseLastCopy(node);
-      if (node.lives) await refuseUnusableEtcd();
-      if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);
-      // A full disk refuses the move here, while nothing has changed.
-      await save();
+      await this.refuse(node, clientPort);
       const ran = node.lives;
       if (ran) await stop(node);
       node.moveTo(clientPort);
       if (ran) await start(node);
     });
+  }
+
+  /** Throws PORT_TAKEN, NODE_DATA_GONE, NODE_NOT_JOINED, NODE_STILL_MOVING, DISK_FULL or MEMBERS_NEED_USER when a node cannot move there. */
+  async refuse(node: LocalNode, clientPort: number): Promise<void> {
+    const { refuseLastCopy, refuseUnusableEtcd, reserved, save } = this.#cluster;
+    const own = [node.record.clientPort, node.record.peerPort];
+    const ports = consecutive(clientPort, 2);
+    const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
+    const taken = reserved(portsElsewhere(members, this.#cluster.nodes));
+    await checkPorts(
+      ports.filter((port) => !own.includes(port)),
+      { reserved: new Map([...taken].filter(([port]) => port !== node.record.movedFrom)) },
+    );
+    // A node that is still to join has nothing to lose, and a taken port may be what keeps it from joining.
+    if (node.lives || !node.record.joins) await refuseLastCopy(node);
+    if (node.lives) await refuseUnusableEtcd();
+    if (clientPort + 1 !== node.record.movedFrom) await this.#refuseUntellable(node);
+    // A full disk refuses the move here, while nothing has changed.
+    await save();
+  }
+
+  /** Whether a member must be removed and added again to get that peer URL; see `forgetsLearners`. */
+  mustRejoin({ isLearner, peerUrls }: NamedMember, url: string): boolean {
+    return isLearner && !peerUrls.includes(url) && forgetsLearners(this.#cluster.etcdVersion());
   }
 
   /** Tells the members where a node listens, once for each of its processes. */
@@ -103,6 +114,7 @@ export class Moves {
     try {
       await this.#members.ask(null, async (channel) => {
         const member = memberOf(node, await memberList(channel));
+        if (member && this.mustRejoin(member, url)) throw new Error('Only a replacement moves this learner');
         if (member) await this.tellPort(channel, member, url);
         if (node.record.movedFrom !== undefined) await saveCommit(channel);
       });

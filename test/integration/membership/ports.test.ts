@@ -62,12 +62,13 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
   });
 
   it('keeps its old peer port from a new node, which would be taken for the same member', async () => {
-    await createWithStoppedLearner();
-    const { clientPort } = nodeOf(clusters, id, 'n2');
-    await move('n2');
-    await expect(clusters.addNode(id, false)).rejects.toMatchObject({ code: 'TOO_MANY_LEARNERS' });
-    expect(clusterOf(clusters, id).nodes.map(({ name }) => name)).toEqual(['n1', 'n2']);
-    await clusters.moveNode(id, 'n2', clientPort);
+    await create(3);
+    await clusters.stopNode(id, 'n3');
+    const { clientPort } = nodeOf(clusters, id, 'n3');
+    await move('n3');
+    await expect(clusters.addNode(id, false)).rejects.toMatchObject({ code: 'MEMBERS_NOT_CONNECTED' });
+    expect(clusterOf(clusters, id).nodes.map(({ name }) => name)).toEqual(['n1', 'n2', 'n3']);
+    await clusters.moveNode(id, 'n3', clientPort);
   });
 
   it('moves alone, also when two windows ask at once', async () => {
@@ -79,14 +80,6 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
       { status: 'fulfilled' },
       { reason: { code: 'NODE_STILL_MOVING' } },
     ]);
-  });
-
-  it('gets the vote that it waits for', async () => {
-    await createWithStoppedLearner();
-    clusters.promoteNode(id, 'n2');
-    await move('n2');
-    await clusters.startNode(id, 'n2');
-    await until('n2 votes', () => nodeOf(clusters, id, 'n2').joins === null);
   });
 
   it('can leave a port that kept it from joining', async () => {
@@ -119,20 +112,21 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
   });
 
   it('is found although it was away while all others got theirs', async () => {
-    await createWithStoppedLearner();
-    for (const node of ['n1', 'n2'])
+    await create(3);
+    await clusters.stopNode(id, 'n3');
+    for (const node of ['n1', 'n2', 'n3'])
       await until(`${node} moves`, () =>
         move(node).then(
           () => true,
           () => false,
         ),
       );
-    await clusters.startNode(id, 'n2');
-    const url = `:${nodeOf(clusters, id, 'n2').peerPort},`;
+    await clusters.startNode(id, 'n3');
+    const url = `:${nodeOf(clusters, id, 'n3').peerPort},`;
     const voter = { ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n1')] };
     await until('it is listed', async () => (await fixture.etcdctl(voter, 'member', 'list')).includes(url));
     // Its first request may have been lost, and etcd takes 6 s to repeat it or 4 s to stop.
-    await clusters.killNode(id, 'n2');
+    await clusters.killNode(id, 'n3');
   });
 
   it('is made known to the members once authentication is off again', async () => {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
 import type { ClusterNode } from '@shared/contract/nodes';
+import { forgetsLearners } from '@shared/etcd/known-bugs';
 import { isAlive } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
@@ -31,6 +32,9 @@ watch(open, () => {
 watch(port, () => (failed.value = null));
 const isTaken = computed(() => failureOf(failed.value)?.code === 'PORT_TAKEN');
 const goodPort = computed(() => (isWhole(port.value, LOWEST, HIGHEST) ? port.value : null));
+const rejoins = computed(
+  () => (node.isLearner || node.joins !== null) && !node.isRemoved && forgetsLearners(cluster.version),
+);
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function move(): Promise<void> {
@@ -64,6 +68,7 @@ async function move(): Promise<void> {
           :max="HIGHEST"
         />
       </UiField>
+      <p v-if="rejoins" class="text-warn">{{ t('local.members.move.rejoins', { node: node.name }) }}</p>
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>
