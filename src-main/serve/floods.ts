@@ -1,4 +1,4 @@
-import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
 /**
@@ -7,11 +7,14 @@ import type { Socket } from 'node:net';
  */
 export const MOST_UNANSWERED = 2;
 
+/** A browser sends about 20. Node's limit in bytes lets 16,000 empty ones pass, which take 3 ms. */
+const MOST_HEADERS = 100;
+
 /** What a connection may send without completing a request, and how often that is checked. Cookies alone can have 700 kB. */
 const HEAD = { bytes: 2 ** 20, everyMs: 100 };
 
 /**
- * Ends a connection that pipelines requests or sends a body. Our pages do neither, and Node parses both without
+ * Ends a connection that pipelines requests, or sends a body or many headers. Our pages do not, and Node parses all that without
  * yielding, so any local user could block the engine for seconds. The server needs `requireHostHeader: false`, or requests
  * without a Host would bypass this; `Access` still refuses them.
  */
@@ -19,21 +22,24 @@ export function refuseFloods(server: Server): void {
   // Node 20 hides the headers after the first thousand, but obeys them. Their size stays limited.
   server.maxHeadersCount = 0;
   const unanswered = new WeakMap<Socket, Set<ServerResponse>>();
-  server.on('request', ({ socket, headers }, response) => {
+  server.on('request', (request, response) => {
+    const { socket } = request;
     const waiting = unanswered.get(socket) ?? new Set();
     unanswered.set(socket, waiting.add(response));
-    response.once('finish', () => waiting.delete(response));
-    if (waiting.size > MOST_UNANSWERED || hasBody(headers)) end(socket);
+    // It counts until this turn of the event loop ends, because Node reads a socket up to 32 times in one turn.
+    response.once('finish', () => setImmediate(() => waiting.delete(response)));
+    if (waiting.size > MOST_UNANSWERED || isTooMuch(request)) end(socket);
   });
   // Node 26 parses the body of an upgrade, too.
-  server.on('upgrade', ({ socket, headers }: IncomingMessage) => {
-    if (hasBody(headers)) end(socket);
+  server.on('upgrade', (request: IncomingMessage) => {
+    if (isTooMuch(request)) end(request.socket);
   });
   server.on('checkExpectation', ({ socket }: IncomingMessage) => end(socket));
   limitHeads(server);
 }
 
-function hasBody(headers: IncomingHttpHeaders): boolean {
+function isTooMuch({ headers, rawHeaders }: IncomingMessage): boolean {
+  if (rawHeaders.length > 2 * MOST_HEADERS) return true;
   return 'transfer-encoding' in headers || Number(headers['content-length']) > 0;
 }
 

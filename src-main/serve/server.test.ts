@@ -91,6 +91,10 @@ it.each([
     'such requests with long headers',
     `GET / HTTP/1.1\r\nHost: a\r\nCookie: ${'a;'.repeat(7500)}\r\n\r\n`.repeat(100),
   ],
+  [
+    'such requests that fill a read each',
+    `GET / HTTP/1.1\r\nHost: a\r\na:${' '.repeat(65_000)}b\r\n\r\n`.repeat(30),
+  ],
   ['such requests without a host', 'GET / HTTP/1.1\r\n\r\n'.repeat(1000)],
   ['such requests with an expectation', 'GET / HTTP/1.1\r\nHost: a\r\nExpect: a\r\n\r\n'.repeat(1000)],
 ])('whoever sends %s loses the connection before the rest is read', async (_what, text) => {
@@ -125,6 +129,7 @@ it.each([
 
 it.each([
   ['a body', 'POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 99999999999\r\n\r\n'],
+  ['thousands of headers', `GET / HTTP/1.1\r\nHost: a\r\n${'a:\r\n'.repeat(16_000)}\r\n`],
   ['endless empty lines', '\r\n'.repeat(2 ** 20)],
   ['endless blanks', 'GET'.padEnd(2 ** 21)],
 ])('whoever sends %s loses the connection without an answer', async (_, text) => {
