@@ -128,6 +128,12 @@ describe('the etcdctl of a terminal', () => {
     [false, ['--endpoints=b:1', '--endpoints=a:1'], {}],
     [false, ['--endpoints=*'], {}],
     [false, ['-d', 'example.com'], {}],
+    [false, ['watch', '-idexample.com'], {}],
+    [false, ['member', 'add', 'n', '--peer-urls', '--endpoints=a:1'], {}],
+    [false, ['member', 'add', 'n', '--peer-urls', '--key', '--endpoints=b:1'], {}],
+    [false, ['--key', 'k', 'make', '--prefix', '--endpoints=a:1', 'b:1'], {}],
+    [true, ['get', 'check', '--prefix', '--keys-only', '-wfields', '--endpoints=a:1'], {}],
+    [true, ['watch', '-i', '--rev', '-1', '-w', 'fields', '--endpoints=a:1'], {}],
     [false, ['get'], { ETCDCTL_ENDPOINTS: 'a:1,b:1' }],
     [false, ['get'], { ETCDCTL_ENDPOINTS: '' }],
   ])('passes the password on (%s) with %j and %j', (passes, args, own) => {

@@ -32,10 +32,13 @@ const flags: readonly (readonly [long: string, short?: string])[] = [
   ['write-out', 'w'],
 ];
 
-/** Those that take the next word as their value, even if it looks like a flag. */
-const withValue = flags
-  .filter(([long]) => !/^(debug|hex|insecure-.*)$/.test(long))
-  .flatMap(([long, short]) => (short ? [`--${long}`, `-${short}`] : `--${long}`));
+/** The flags of all commands that take no value. `--prefix` takes one in `make-mirror` and `check`. */
+const SWITCHES =
+  `auto-compact auto-defrag cluster count-only debug dest-insecure-transport detail from-key help hex ignore-lease
+  ignore-value insecure-discovery insecure-skip-tls-verify insecure-transport interactive keys keys-only learner listen mark-compacted
+  no-dest-prefix no-password once physical prev-kv print-value-only progress-notify range skip-hash-check stream`
+    .split(/\s+/)
+    .map((long) => `--${long}`);
 
 /**
  * `lock` and `watch` run commands, which inherit etcdctl's environment. Without its endpoints, an etcdctl in such a command would
@@ -99,10 +102,15 @@ function keepingPassword(etcdctl: string, endpoints: readonly string[]): string 
   const hasTls = endpoints.every((endpoint) => endpoint.startsWith('https://'));
   return `# The password of the connection goes only to its own endpoints.
 quorate_keeps_password() (
-  asked= last= everywhere=\${ETCDCTL_CLUSTER-} elsewhere=\${ETCDCTL_DISCOVERY_SRV-} insecure=\${ETCDCTL_INSECURE_TRANSPORT-}
+  asked= open= subcommand= everywhere=\${ETCDCTL_CLUSTER-} elsewhere=\${ETCDCTL_DISCOVERY_SRV-} insecure=\${ETCDCTL_INSECURE_TRANSPORT-}
   for word do
-    [ "$last" != --endpoints ] || asked=$asked\${asked:+,}$word
-    case $last in ${withValue.join(' | ')}) word= ;; esac
+    if [ -n "$open" ]; then
+      # A value that looks like a flag could be read in two ways.
+      case $word in -[!0-9]*) exit 1 ;; esac
+      [ "$open" != --endpoints ] || asked=$asked\${asked:+,}$word
+      open=
+      continue
+    fi
     case $word in
     --) break ;;
     ${patterns('user')} | ${patterns('password')}) exit 0 ;;
@@ -111,7 +119,14 @@ quorate_keeps_password() (
     ${patterns('insecure-transport')}) insecure=\${word#*=} ;;
     --endpoints=*) asked=$asked\${asked:+,}\${word#*=} ;;
     esac
-    last=$word
+    case $word in
+    ${SWITCHES.join(' | ')} | --*=* | -[hil] | -w?*) ;;
+    --prefix) case $subcommand in ma* | ch*) open=$word ;; esac ;;
+    --* | -w) open=$word ;;
+    # Short flags can be bundled, and -d can be among them.
+    -?*) exit 1 ;;
+    *) subcommand=\${subcommand:-$word} ;;
+    esac
   done
   set -f
   IFS=,

@@ -50,7 +50,7 @@ export const en = {
   noEndpoint:
     'etcdctl has no endpoint to ask: no node runs, or the endpoints are different clusters. If it waits, press Ctrl+C.',
   passwordKept:
-    'Quorate left out the password: an address is not one of this connection’s endpoints, or does not use its TLS. Use --user to sign in there.',
+    'Quorate left out the password: an address is not one of this connection’s endpoints, or does not use its TLS, or a flag lacks its value. Use --user to sign in there.',
 
   crashed: {
     message: 'This window has crashed.',
