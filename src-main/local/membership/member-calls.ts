@@ -122,6 +122,11 @@ export class MemberCalls {
     }
   }
 
+  /** The members as a voter lists them; none when no voter answers. */
+  list(): Promise<readonly NamedMember[]> {
+    return this.ask(null, (channel) => memberList(channel)).catch(() => []);
+  }
+
   /** Waits until these nodes serve and name that leader, or until that takes too long. */
   async untilFollowing(nodes: readonly LocalNode[], leader: LocalNode): Promise<void> {
     const follows = (node: LocalNode) =>

@@ -14,9 +14,9 @@ import type { EtcdChannel } from '../../etcd/links/channel';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
-import { isNew } from '../node/without-data';
+import { isNew, missingOf } from '../node/without-data';
 import { isUnused } from '../data/missing-data';
-import { isElsewhere, memberOf } from '../node/member-of';
+import { isElsewhere, memberOf, votingNodes } from '../node/member-of';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import { findPortsNear } from '../process/ports';
 import { retireCopies } from './data-faults';
@@ -59,7 +59,7 @@ export class Membership {
         reason: { kind: 'other-type', expected: `<=${MOST_NODES}`, received: String(nodes.length + 1) },
       });
     // When nobody lists the members, the join fails and says why.
-    const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
+    const members = await this.#members.list();
     // The user may have chosen these ports to keep etcd's default port free.
     const lowest = Math.min(...nodes.map(({ record }) => record.clientPort));
     const port = await findPortsNear(lowest, {
@@ -120,7 +120,7 @@ export class Membership {
   }
 
   /**
-   * Removes a node from the members, ends it, and deletes its data. Throws ONLY_VOTER, QUORUM_NEEDS_NODE, REMOVAL_UNCONFIRMED, and as `join`; then
+   * Removes a node from the members, ends it, and deletes its data. Throws ONLY_VOTER, LAST_COPY, QUORUM_NEEDS_NODE, REMOVAL_UNCONFIRMED, and as `join`; then
    * nothing was deleted.
    */
   async remove(node: LocalNode): Promise<void> {
@@ -148,10 +148,8 @@ export class Membership {
    * and that throws as `replace`, too.
    */
   async move(node: LocalNode, clientPort: number): Promise<void> {
-    const { record, lives, isRemoved } = node;
-    const mayBeLearner = !isRemoved && (record.joins ? lives || !isNew(node) : record.isLearner === true);
-    if (!mayBeLearner || !forgetsLearners(this.#cluster.etcdVersion()))
-      return this.moves.move(node, clientPort);
+    if (!(await this.#rejoinsToMove(node))) return this.moves.move(node, clientPort);
+    const { lives } = node;
     await this.#alone(node.name, 'joining', async () => {
       await this.moves.refuse(node, clientPort);
       await this.#leaveToRejoin(node);
@@ -217,6 +215,7 @@ export class Membership {
         if (member?.isLearner && joins === 'voter') {
           await promoteMember(channel, member.ID);
           this.#cluster.did({ words: ['member', 'promote'], args: [hexId(member.ID)] });
+          this.moves.tellAgain(node);
         }
         // An earlier try may have made the change and lost its answer.
         retireCopies(this.#cluster.nodes);
@@ -282,6 +281,16 @@ export class Membership {
       throw new Failure('MEMBERS_NOT_CONNECTED', { endpoint });
   }
 
+  async #rejoinsToMove(node: LocalNode): Promise<boolean> {
+    const { record, lives, isRemoved } = node;
+    // `join` takes care of a node that has never run.
+    if (!forgetsLearners(this.#cluster.etcdVersion()) || isRemoved || (record.joins && !lives && isNew(node)))
+      return false;
+    if (record.joins) return true;
+    // It may have got its vote after its last answer.
+    return record.isLearner === true && memberOf(node, await this.#members.list())?.isLearner !== false;
+  }
+
   /** Takes a node out of the members and deletes its data, so that it joins again in the same role. */
   async #leaveToRejoin(node: LocalNode): Promise<void> {
     let role = this.roleOf(node);
@@ -322,6 +331,7 @@ export class Membership {
       others.every((each) => this.roleOf(each) === 'learner')
     )
       throw new Failure('ONLY_VOTER', { node: node.name });
+    refuseDeletion(node, others);
     const proposal = new Proposal('REMOVAL_UNCONFIRMED', node.name);
     const left = this.#members.change(node, async (channel, member, members) => {
       if (member) {
@@ -380,6 +390,14 @@ export class Membership {
     const isLearner = this.#members.row(node)?.status?.isLearner ?? node.record.isLearner;
     return node.record.joins ?? (isLearner ? 'learner' : 'voter');
   }
+}
+
+/** Throws LAST_COPY for a node with data when the voters among the `others` have lost theirs. One that still runs would agree to the removal. */
+function refuseDeletion(node: LocalNode, others: readonly LocalNode[]): void {
+  const voters = votingNodes(others);
+  const areLost = voters.length > 0 && voters.every((voter) => missingOf(voter) !== null);
+  if (areLost && !node.awaitsData && missingOf(node) === null)
+    throw new Failure('LAST_COPY', { node: node.name });
 }
 
 /** The first of n1, n2 and so on that no node or member has, and that has no data left in the cluster's `folder`. */

@@ -48,7 +48,7 @@ export class Moves {
     const { refuseLastCopy, refuseUnusableEtcd, reserved, save } = this.#cluster;
     const own = [node.record.clientPort, node.record.peerPort];
     const ports = consecutive(clientPort, 2);
-    const members = await this.#members.ask(null, (channel) => memberList(channel)).catch(() => []);
+    const members = await this.#members.list();
     const taken = reserved(portsElsewhere(members, this.#cluster.nodes));
     await checkPorts(
       ports.filter((port) => !own.includes(port)),
@@ -73,6 +73,11 @@ export class Moves {
     // A node that moved may know only old ports of the others. It then serves only after they have learned its new one.
     const isDue = record.movedFrom !== undefined || (serves && !record.joins);
     if (isDue && !this.#placed.has(process)) void this.#place(node, process);
+  }
+
+  /** Call this when a learner has got its vote: the members may have been left with its old port. */
+  tellAgain({ process }: LocalNode): void {
+    if (process) this.#placed.delete(process);
   }
 
   /** Sets a member's peer URL, unless it has that one already. */

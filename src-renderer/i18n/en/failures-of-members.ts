@@ -111,7 +111,7 @@ export default {
   },
   NODE_STILL_MOVING: {
     what: 'The members do not know the new ports of {node} yet. If another node moved now, they might never find each other again.',
-    next: 'Start the cluster, wait until {node} is up, and try again. If most nodes cannot start, end the programs that have their ports, or choose “Recover from one node…” and pick the node with the latest data.',
+    next: 'Start the cluster, wait until {node} is up, and try again. If it is a learner and is up already, choose “Replace…” in its menu. If most nodes cannot start, end the programs that have their ports, or choose “Recover from one node…” and pick the node with the latest data.',
   },
   MEMBERS_NEED_USER: {
     what: 'The cluster has authentication on, so only its user root may change its members.',
@@ -148,6 +148,10 @@ export default {
   ONLY_VOTER: {
     what: '{node} is the only node with a vote, so it cannot leave the cluster.',
     next: 'First choose “Promote to voting member” in a learner’s menu. If {node} is lost for good, choose “Recover from one node…” in the cluster’s menu.',
+  },
+  LAST_COPY: {
+    what: 'The other voting nodes have lost their data, so {node} must keep its copy. Nothing was changed.',
+    next: 'Save a snapshot while the cluster still runs. Then restore it, or choose “Recover from one node…” in the cluster’s menu.',
   },
   QUORUM_NEEDS_NODE: {
     what: 'The cluster needs {node}: without it, only {left} of the {needed} voting members needed for a quorum would be healthy.',

@@ -57,6 +57,8 @@ export const localFailures = {
   LEARNER_LIMIT_TOO_LOW: v.object({ learners: v.number() }),
   /** All other nodes are learners, so this one cannot leave. */
   ONLY_VOTER: v.object({ node: v.string() }),
+  /** The data of all other voters is gone from their disks. */
+  LAST_COPY: v.object({ node: v.string() }),
   /** Without the node, `left` voting members would be up, and `needed` have to be. */
   QUORUM_NEEDS_NODE: v.object({ node: v.string(), left: v.number(), needed: v.number() }),
   /** The system cannot do this (pausing a process on Windows). */

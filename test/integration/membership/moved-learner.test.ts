@@ -1,4 +1,7 @@
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
+import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { findPorts } from '../../../src-main/local/process/ports';
@@ -47,6 +50,17 @@ describe.each(scenarioEtcds())('a learner that gets other ports, with etcd $vers
     await move();
     await untilJoined();
     expect(await atVoter('member', 'list')).toMatch(new RegExp(`:${n2().peerPort}, .*, true$`, 'm'));
+  });
+
+  it('keeps its data while that is the last copy on disk', async () => {
+    await clusters.stopNode(id, 'n2');
+    await rm(join(nodeOf(clusters, id, 'n1').folder, 'data'), { recursive: true });
+    await nodeState(clusters, id, 'n1', 'unhealthy');
+    // Only some versions need a replacement for a move.
+    await move().catch(() => undefined);
+    expect(existsSync(join(n2().folder, 'data', 'member'))).toBe(true);
+    await expect(clusters.replaceNode(id, 'n2')).rejects.toMatchObject({ code: 'LAST_COPY' });
+    await expect(clusters.removeNode(id, 'n2')).rejects.toMatchObject({ code: 'LAST_COPY' });
   });
 
   it('gets the vote that it waits for', async () => {

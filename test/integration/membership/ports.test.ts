@@ -82,6 +82,20 @@ describe.each(etcdFolders().slice(0, 1))('a node that gets other ports, with etc
     ]);
   });
 
+  it('keeps its data when it got its vote by hand while it was down', async () => {
+    await create(2);
+    await clusters.addNode(id, false);
+    await until('n3 has joined', () => nodeOf(clusters, id, 'n3').joins === null);
+    await until('n3 is a learner', () => nodeOf(clusters, id, 'n3').isLearner);
+    const listed = () => clusters.observer(id).state.value.list?.find(({ node }) => node === 'n3');
+    const { memberId } = await until('n3 is listed', listed);
+    const voter = { ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n1')] };
+    await clusters.stopNode(id, 'n3');
+    await fixture.etcdctl(voter, 'member', 'promote', memberId);
+    await move('n3');
+    expect(nodeOf(clusters, id, 'n3').joins).toBeNull();
+  });
+
   it('can leave a port that kept it from joining', async () => {
     await createWithStoppedLearner();
     const holder = createServer().listen(nodeOf(clusters, id, 'n2').clientPort, '127.0.0.1');

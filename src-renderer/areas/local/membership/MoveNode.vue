@@ -5,6 +5,7 @@ import { forgetsLearners } from '@shared/etcd/known-bugs';
 import { isAlive } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
+import { useMembers } from '../../../members/members';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { isWhole, type TypedNumber } from '../../../ui/form/typed-number';
@@ -19,6 +20,7 @@ import { useClusters } from '../state/clusters';
 const { cluster, node } = defineProps<{ cluster: Cluster; node: ClusterNode }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
+const members = useMembers();
 
 const LOWEST = 1024;
 const HIGHEST = 65_534;
@@ -32,9 +34,11 @@ watch(open, () => {
 watch(port, () => (failed.value = null));
 const isTaken = computed(() => failureOf(failed.value)?.code === 'PORT_TAKEN');
 const goodPort = computed(() => (isWhole(port.value, LOWEST, HIGHEST) ? port.value : null));
-const rejoins = computed(
-  () => (node.isLearner || node.joins !== null) && !node.isRemoved && forgetsLearners(cluster.version),
-);
+const rejoins = computed(() => {
+  const hasVote = members.state?.list?.some((member) => member.node === node.name && !member.isLearner);
+  const isLearner = node.joins === null ? node.isLearner && !hasVote : isAlive(node) || !node.awaitsData;
+  return isLearner && !node.isRemoved && forgetsLearners(cluster.version);
+});
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 async function move(): Promise<void> {
