@@ -28,13 +28,14 @@ export function refuseFloods(server: Server): void {
     unanswered.set(socket, waiting.add(response));
     // It counts until this turn of the event loop ends, because Node reads a socket up to 32 times in one turn.
     response.once('finish', () => setImmediate(() => waiting.delete(response)));
-    if (waiting.size > MOST_UNANSWERED || isTooMuch(request)) end(socket);
+    if (waiting.size > MOST_UNANSWERED || isTooMuch(request)) socket.destroy();
   });
   // Node 26 parses the body of an upgrade, too.
   server.on('upgrade', (request: IncomingMessage) => {
-    if (isTooMuch(request)) end(request.socket);
+    if (isTooMuch(request)) request.socket.destroy();
   });
-  server.on('checkExpectation', ({ socket }: IncomingMessage) => end(socket));
+  server.on('checkExpectation', ({ socket }: IncomingMessage) => socket.destroy());
+  server.on('connection', stopParsingInTime);
   limitHeads(server);
 }
 
@@ -48,7 +49,7 @@ function limitHeads(server: Server): void {
   const heads = new WeakMap<Socket, { from: number; readonly timer: NodeJS.Timeout }>();
   server.on('connection', (socket: Socket) => {
     const check = (): void => {
-      if (socket.bytesRead - head.from > HEAD.bytes) end(socket);
+      if (socket.bytesRead - head.from > HEAD.bytes) socket.destroy();
     };
     const head = { from: 0, timer: setInterval(check, HEAD.everyMs).unref() };
     heads.set(socket, head);
@@ -61,9 +62,21 @@ function limitHeads(server: Server): void {
   server.on('upgrade', ({ socket }: IncomingMessage) => clearInterval(heads.get(socket)?.timer));
 }
 
-/** Node parses all that it has read, even for a socket that is destroyed: up to 3,600 requests. The parser is not a public API. */
-function end(socket: Socket): void {
-  socket.destroy();
-  // 2 tells the parser that no more HTTP follows, as after an upgrade.
-  Reflect.set(Object(Reflect.get(socket, 'parser')), 'onIncoming', () => 2);
+/** Tells the parser that no more HTTP follows, as after an upgrade. */
+const STOP = 2;
+
+/**
+ * Node parses all that it has read, even for a socket that is destroyed: up to 3,600 requests, or 10,000 chunks of a body. The
+ * parser is not a public API.
+ */
+function stopParsingInTime(socket: Socket): void {
+  const parser = Object(Reflect.get(socket, 'parser')) as {
+    onIncoming?: (request: IncomingMessage, keepsAlive: boolean) => number;
+  };
+  const { onIncoming } = parser;
+  if (!onIncoming) return;
+  parser.onIncoming = (request, keepsAlive) => {
+    const verdict = onIncoming(request, keepsAlive);
+    return socket.destroyed || isTooMuch(request) ? STOP : verdict;
+  };
 }

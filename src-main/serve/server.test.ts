@@ -1,10 +1,11 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, type MockInstance, onTestFinished, vi } from 'vitest';
 import { until } from '../../test/support/until';
 import type { ServedRouter } from '../areas';
 import { silentLog } from '../base/log';
@@ -125,6 +126,23 @@ it.each([
     .write(`GET / HTTP/1.1\r\nHost: a\r\n${headers}Transfer-Encoding: chunked\r\n\r\n1\r\na\r\n`);
   await until('the connection is closed', () => socket.closed);
   expect(socket.bytesRead).toBe(0);
+});
+
+it('no chunk of a body is parsed', async () => {
+  const server = await serve();
+  onTestFinished(() => server.dispose());
+  const pushes: MockInstance[] = [];
+  const spy = (start: unknown) =>
+    pushes.push(vi.spyOn((start as { request: IncomingMessage }).request, 'push'));
+  subscribe('http.server.request.start', spy);
+  onTestFinished(() => void unsubscribe('http.server.request.start', spy));
+  const socket = connect(server.port, '127.0.0.1').on('error', () => undefined);
+  onTestFinished(() => void socket.destroy());
+  socket
+    .resume()
+    .write(`GET / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n${'1\r\na\r\n'.repeat(1000)}`);
+  await until('the connection is closed', () => socket.closed);
+  expect(pushes.map(({ mock }) => mock.calls.filter(([chunk]) => chunk !== null).length)).toEqual([0]);
 });
 
 it.each([
