@@ -83,6 +83,14 @@ describe('the etcdctl of a terminal', () => {
     );
   });
 
+  it('does not look for a healthy member without the TLS that a flag asks for', () => {
+    appendFileSync(join(folder, 'etcdctl'), 'echo "$*" >>"$CALLS"\n');
+    const args = ['--insecure-transport=false', 'snapshot', 'save', 'f'];
+    const given = { ...env, ETCDCTL_ENDPOINTS: 'a:1,[::1]:2', CALLS: join(folder, 'calls') };
+    spawnSync(join(folder, 'secret'), args, { env: given });
+    expect(readFileSync(given.CALLS, 'utf8')).toBe(`${args.join(' ')}\n`);
+  });
+
   it('inside a lock sends the password to no other endpoint', () => {
     expect(nested('secret', '--user=me:x', '--endpoints=b')).toBe('ETCDCTL_WRITE_OUT=json <--endpoints=b>');
   });

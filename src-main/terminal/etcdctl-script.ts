@@ -194,6 +194,8 @@ esac
 function forSnapshot(etcdctl: string): string {
   return `# A snapshot comes from one member: the first that is up to date.
 case " $* |\${ETCDCTL_ENDPOINTS-}" in
+# The read would not get this flag, and could send the password without TLS.
+*' --insecure-transport'*) ;;
 *' snapshot save '*'|'*,*)
   set -f
   IFS=,
