@@ -267,10 +267,14 @@ export class Recovery {
   }
 }
 
-/** Waits until a node serves that was started. Throws RECOVERY_UNDONE when it does not; `#begin` then undoes all. */
+/** Waits until a node serves that was started. Throws DISK_FULL or RECOVERY_UNDONE when it does not; `#begin` then undoes all. */
 async function served(node: LocalNode): Promise<void> {
   await untilServing(node, SERVES_WITHIN_MS);
-  if (!node.serves) throw new Failure('RECOVERY_UNDONE', { node: node.name });
+  if (node.serves) return;
+  const { state } = node.snapshot(true);
+  if (state.kind === 'exited' && state.reason?.trouble === 'disk-full')
+    throw new Failure('DISK_FULL', { path: node.folder });
+  throw new Failure('RECOVERY_UNDONE', { node: node.name });
 }
 
 /** Empty when the file cannot be found. */

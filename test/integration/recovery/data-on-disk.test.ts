@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { cp, rename, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { cp, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
@@ -66,6 +66,25 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     const [n1 = 0, n2 = 0, n3 = 0] = saved.map(({ index }) => Number(index));
     expect(Math.max(n1, n2)).toBeGreaterThan(n3);
     expect(new Set(saved.map(({ clusterId }) => clusterId))).toEqual(new Set([expect.any(String)]));
+  });
+
+  it('is not blamed when a recovery fails on a full disk', async () => {
+    const [script, log] = [
+      join(fixture.folder, 'full-etcd'),
+      'src-main/local/node/samples/3.6/disk-full.wal.log',
+    ];
+    const full = `case "$*" in *--force-new-cluster*) cat '${resolve(log)}' >&2; exit 1 ;; esac`;
+    await writeFile(script, `#!/bin/sh\n${full}\nexec '${fixture.binary}' "$@"\n`, { mode: 0o700 });
+    for (const tool of ['etcdctl', 'etcdutl'])
+      await symlink(join(etcd.folder, tool), join(fixture.folder, tool));
+    await clusters.close();
+    clusters = await fixture.open(script);
+    await create(1);
+    await clusters.stop(id);
+    await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'DISK_FULL' });
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+    expect(await value()).toBe('old');
   });
 
   it('keeps its alarm through a recovery', async () => {

@@ -28,14 +28,17 @@ const { cluster, nodes, hasQuorum } = defineProps<{
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
+const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 
 /** What the disks say; null until they are read. A node's last answer would not do, because its folder may have been replaced since. */
 const saved = shallowRef<readonly SavedEntry[] | null>(null);
 watch(
-  [open, () => hasQuorum, () => cluster.nodes.map(isAlive).join()],
+  [open, isBusy, () => hasQuorum, () => cluster.nodes.map(isAlive).join()],
   async () => {
+    // A recovery moves the folders around.
+    if (!open.value || isBusy.value) return;
     // Without them, the user can still choose.
-    if (open.value) saved.value = await engine.local.savedEntries({ cluster: cluster.id }).catch(() => []);
+    saved.value = await engine.local.savedEntries({ cluster: cluster.id }).catch(() => []);
   },
   { immediate: true },
 );
@@ -94,7 +97,6 @@ function hintOf(view: NodeView): string {
   const index = formatNumber(indexOf(view));
   return t(isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex', { index });
 }
-const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 const options = asBefore(
   () =>
     nodes.map((view) => {

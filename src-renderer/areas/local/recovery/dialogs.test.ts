@@ -197,6 +197,20 @@ it('keeps telling what the nodes had before while the recovery runs', async () =
   expect(dialog.text()).toContain('n3has saved entries up to 1,204');
 });
 
+it('reads the disks again once a failed recovery has put the data back', async () => {
+  let fail: (error: unknown) => void = () => undefined;
+  fakeEngine.local.recoverFrom.mockReturnValue(new Promise((_, reject) => (fail = reject)));
+  const dialog = await recoverDialog(sampleCluster([killed, killed, up]));
+  await dialog.findAll('button').at(-1)?.trigger('click');
+  onDisk('53');
+  await dialog.setProps({ cluster: sampleCluster([killed, killed, killed]) });
+  await flushPromises();
+  onDisk('49', '51', '51');
+  fail({ code: 'DISK_FULL', data: { path: '/data' } });
+  await flushPromises();
+  expect(dialog.text().match(/up to \d+/g)).toEqual(['up to 49', 'up to 51', 'up to 51']);
+});
+
 it('keeps telling what a restore loses while it runs', async () => {
   setActivePinia(createPinia());
   const file = { fingerprint: 'f', revision: '5', size: 3e9, keys: 1, etcd: null };
