@@ -140,6 +140,7 @@ describe('the etcdctl of a terminal', () => {
     [false, ['member', 'add', 'n', '--peer-urls', '--endpoints=a:1'], {}],
     [false, ['member', 'add', 'n', '--peer-urls', '--key', '--endpoints=b:1'], {}],
     [false, ['--key', 'k', 'make', '--prefix', '--endpoints=a:1', 'b:1'], {}],
+    [false, ['--prefix', '--endpoints=a:1', 'check', 'perf'], {}],
     [true, ['get', 'check', '--prefix', '--keys-only', '-wfields', '--endpoints=a:1'], {}],
     [true, ['watch', '-i', '--rev', '-1', '-w', 'fields', '--endpoints=a:1'], {}],
     [false, ['get'], { ETCDCTL_ENDPOINTS: 'a:1,b:1' }],

@@ -121,7 +121,7 @@ quorate_keeps_password() (
     esac
     case $word in
     ${SWITCHES.join(' | ')} | --*=* | -[hil] | -w?*) ;;
-    --prefix) case $subcommand in ma* | ch*) open=$word ;; esac ;;
+    --prefix) case $subcommand in '' | ma* | ch*) open=$word ;; esac ;;
     --* | -w) open=$word ;;
     # Short flags can be bundled, and -d can be among them.
     -?*) exit 1 ;;
