@@ -305,7 +305,7 @@ export const local = {
   recoverFrom: procedure.input(ofNode).output(done),
   /** The databases of stopped nodes, then the ones that restores have kept, newest first. */
   databases: procedure.input(ofCluster).output(v.array(nodeDatabase)),
-  /** Of the nodes whose database can be read, running or not. Asks no member, so it needs neither a quorum nor a user. */
+  /** Lists the nodes whose database can be read, running or not. Asks no member, so it needs neither a quorum nor a user. */
   savedEntries: procedure.input(ofCluster).output(v.array(savedEntry)),
   /** Reads a snapshot file, or the database `member/snap/db` of a data folder that no etcd has open. */
   lookAtSnapshot: procedure.input(ofSnapshot).output(snapshotFile),

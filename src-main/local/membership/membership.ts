@@ -392,7 +392,7 @@ export class Membership {
   }
 }
 
-/** Throws LAST_COPY for a node with data when the voters among the `others` have lost theirs. One that still runs would agree to the removal. */
+/** Throws LAST_COPY for a node with data when the voters among the `others` have lost theirs. A voter that still runs would commit the removal. */
 function refuseDeletion(node: LocalNode, others: readonly LocalNode[]): void {
   const voters = votingNodes(others);
   const areLost = voters.length > 0 && voters.every((voter) => missingOf(voter) !== null);
