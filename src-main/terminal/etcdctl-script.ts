@@ -33,12 +33,39 @@ const flags: readonly (readonly [long: string, short?: string])[] = [
 ];
 
 /** The flags of all commands that take no value. `--prefix` takes one in `make-mirror` and `check`. */
-const SWITCHES =
-  `auto-compact auto-defrag cluster count-only debug dest-insecure-transport detail from-key help hex ignore-lease
-  ignore-value insecure-discovery insecure-skip-tls-verify insecure-transport interactive keys keys-only learner listen mark-compacted
-  no-dest-prefix no-password once physical prev-kv print-value-only progress-notify range skip-hash-check stream`
-    .split(/\s+/)
-    .map((long) => `--${long}`);
+const SWITCHES = [
+  '--auto-compact',
+  '--auto-defrag',
+  '--cluster',
+  '--count-only',
+  '--debug',
+  '--dest-insecure-transport',
+  '--detail',
+  '--from-key',
+  '--help',
+  '--hex',
+  '--ignore-lease',
+  '--ignore-value',
+  '--insecure-discovery',
+  '--insecure-skip-tls-verify',
+  '--insecure-transport',
+  '--interactive',
+  '--keys',
+  '--keys-only',
+  '--learner',
+  '--listen',
+  '--mark-compacted',
+  '--no-dest-prefix',
+  '--no-password',
+  '--once',
+  '--physical',
+  '--prev-kv',
+  '--print-value-only',
+  '--progress-notify',
+  '--range',
+  '--skip-hash-check',
+  '--stream',
+];
 
 /**
  * `lock` and `watch` run commands, which inherit etcdctl's environment. Without its endpoints, an etcdctl in such a command would

@@ -117,12 +117,17 @@ export class Moves {
     this.#placed.add(process);
     const url = peerUrl(node.record);
     try {
-      await this.#members.ask(null, async (channel) => {
+      const isTold = await this.#members.ask(null, async (channel) => {
         const member = memberOf(node, await memberList(channel));
-        if (member && this.mustRejoin(member, url)) throw new Error('Only a replacement moves this learner');
+        if (member && this.mustRejoin(member, url)) return false;
         if (member) await this.tellPort(channel, member, url);
         if (node.record.movedFrom !== undefined) await saveCommit(channel);
+        return true;
       });
+      if (!isTold) {
+        this.#cluster.log.warn('a learner keeps its old port until it is replaced', { node: node.name });
+        return;
+      }
       if (node.record.movedFrom !== undefined) retireCopies(this.#cluster.nodes);
       if (peerUrl(node.record) === url) node.notePlaced();
     } catch (error) {
