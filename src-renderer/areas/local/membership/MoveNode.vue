@@ -55,7 +55,9 @@ async function move(): Promise<void> {
     v-model:open="open"
     size="sm"
     :title="t('local.members.move.title', { node: node.name })"
-    :description="isAlive(node) ? t('local.members.move.restarts', { node: node.name }) : undefined"
+    :description="
+      isAlive(node) && !rejoins ? t('local.members.move.restarts', { node: node.name }) : undefined
+    "
   >
     <form id="move-node" class="flex flex-col gap-3" @submit.prevent="move">
       <UiField
