@@ -272,7 +272,7 @@ export class LocalClusters implements Disposable {
     const cluster = this.#cluster(id);
     const nodes = names.map((name) => cluster.node(name));
     await restartInTurn(nodes, {
-      restart: ({ name }) => this.restartNode(id, name),
+      restart: (name) => this.restartNode(id, name),
       isStopping: () => cluster.state.value.busy !== null || this.#close !== null,
     });
   }

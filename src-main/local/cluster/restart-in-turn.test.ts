@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { LocalNode } from '../node/node';
 import { restartInTurn } from './restart-in-turn';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -12,12 +11,12 @@ function begin({ serves = true } = {}) {
   const [n1, n2] = [{ ...nodeOf('n1'), serves }, nodeOf('n2')];
   const restarted: string[] = [];
   const isStopping = vi.fn(() => false);
-  const restart = (node: LocalNode) => {
-    restarted.push(node.name);
-    Object.assign(node, { serves: false, process: {} });
+  const restart = (name: string) => {
+    restarted.push(name);
+    Object.assign(name === 'n1' ? n1 : n2, { serves: false, process: {} });
     return Promise.resolve();
   };
-  const done = restartInTurn([n1, n2] as unknown as LocalNode[], { restart, isStopping }).then(
+  const done = restartInTurn([n1, n2], { restart, isStopping }).then(
     () => 'done',
     (error: unknown) => error,
   );

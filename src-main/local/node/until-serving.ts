@@ -11,7 +11,10 @@ export function runs({ process }: LocalNode): boolean {
 }
 
 /** Waits until a node that was started serves, has ended, or takes too long. */
-export async function untilServing(node: LocalNode, limitMs = SERVES_WITHIN_MS): Promise<void> {
+export async function untilServing(
+  node: Pick<LocalNode, 'lives' | 'serves'>,
+  limitMs = SERVES_WITHIN_MS,
+): Promise<void> {
   for (let waited = 0; waited < limitMs && node.lives && !node.serves; waited += LOOK_MS)
     await pause(LOOK_MS);
 }
