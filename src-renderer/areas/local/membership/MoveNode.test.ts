@@ -1,5 +1,4 @@
-import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
-import { createPinia, setActivePinia } from 'pinia';
+import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import type { useMembers } from '../../../members/members';
@@ -21,13 +20,11 @@ it.each([
   [false, '3.5.30', false],
 ])(
   'warns that a learner loses its data (%s) with etcd %s, when it is listed as a learner (%s)',
-  async (warns, version, isLearner) => {
-    setActivePinia(createPinia());
+  (warns, version, isLearner) => {
     members.state = { ...sampleMembers(), list: [{ memberId: 'b2', name: 'n2', node: 'n2', isLearner }] };
     const node = { ...sampleNode(1, up), isLearner: true };
     const props = { open: true, cluster: sampleCluster([up, up], { version }), node };
     const dialog = mount(MoveNode, { props, global: { stubs: { UiDialog } } });
-    await flushPromises();
     expect(dialog.text().includes('n2 leaves the cluster and loses its data')).toBe(warns);
   },
 );
