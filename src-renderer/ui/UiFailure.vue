@@ -28,7 +28,7 @@ const slots = useSlots();
 const details = computed(() => errorDetails(error));
 const expected = computed(() => error instanceof LinkLost || failureOf(error) !== null);
 const remedy = computed(() => remedyFor(failureOf(error)));
-// What holds now need not be the cause of an earlier failure.
+// An earlier failure may have had a different cause, so it keeps its own text.
 const text = computed(() => (when === null ? remedy.value?.cause : undefined) ?? errorText(error));
 const copied = ref<'no' | 'yes' | 'refused'>('no');
 

@@ -67,7 +67,7 @@ export class UnreadableCluster {
   }
 }
 
-/** The unreadable clusters after the records were read again. One whose folder is gone stays as long as it has processes. */
+/** The unreadable clusters after a reload. One whose folder is gone stays as long as it has processes. */
 export function unreadableNow(
   before: readonly UnreadableCluster[],
   records: readonly UnreadableRecord[],

@@ -75,7 +75,7 @@ export class Moves {
     if (isDue && !this.#placed.has(process)) void this.#place(node, process);
   }
 
-  /** Call this when a learner has got its vote: the members may have been left with its old port. */
+  /** Call this after a promotion: the member list may still have the learner's old port. */
   tellAgain({ process }: LocalNode): void {
     if (process) this.#placed.delete(process);
   }

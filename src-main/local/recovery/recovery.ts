@@ -267,7 +267,7 @@ export class Recovery {
   }
 }
 
-/** Waits until a node serves that was started. Throws DISK_FULL or RECOVERY_UNDONE when it does not; `#begin` then undoes all. */
+/** Waits until a started node serves. Throws DISK_FULL or RECOVERY_UNDONE when it does not; `#begin` then undoes all. */
 async function served(node: LocalNode): Promise<void> {
   await untilServing(node, SERVES_WITHIN_MS);
   if (node.serves) return;

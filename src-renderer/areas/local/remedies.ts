@@ -12,7 +12,7 @@ function endpointsOf({ code, data }: FailureValue): readonly string[] {
   return code === 'NO_LEADER' || code === 'LEARNER' || code === 'DEADLINE_EXCEEDED' ? [data.endpoint] : [];
 }
 
-/** Offers to start or resume the nodes of the local cluster on show, wherever a failure comes from their absence. */
+/** Offers to start or resume the nodes of the current local cluster, wherever they cause a failure by being down or paused. */
 export function provideLocalRemedies(): void {
   const clusters = useClusters();
   const actions = useClusterActions();

@@ -80,7 +80,7 @@ describe.each(scenarioEtcds())('a learner that gets other ports, with etcd $vers
       code: 'REPLACED_IN_PART',
     });
     const add = ['member', 'add', 'n2', '--learner', `--peer-urls=http://127.0.0.1:${n2().peerPort}`];
-    // etcd makes the ID from the URL and the second, and refuses that of a removed member.
+    // etcd derives the ID from the URL and the time in seconds, and refuses a removed member's ID.
     await until('n2 is listed', () => atVoter(...add).catch(() => null));
     await move();
     await clusters.startNode(id, 'n2');

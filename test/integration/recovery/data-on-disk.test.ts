@@ -54,7 +54,7 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     expect(Number(/"dbSize":(\d+)/.exec(status)?.[1]) / size).toBeCloseTo(1, 0);
   });
 
-  it('tells the next app which nodes have the most entries, also of one that runs alone', async () => {
+  it('tells the next app which nodes have the most entries, even while one runs alone', async () => {
     await create(3);
     await clusters.stopNode(id, 'n3');
     await etcdctl('put', 'key', 'new');

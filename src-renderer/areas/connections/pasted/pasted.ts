@@ -48,7 +48,7 @@ export interface Pasted {
 const LONGEST = 200_000;
 /** Further endpoints are left out, because each is looked up in each container. The form refuses far fewer. */
 const MOST_ENDPOINTS = 4 * MAX_ENDPOINTS;
-/** No variable of a longer login is named, because each one is searched for in it. Characters. */
+/** The variables in a longer login stay unnamed, because each would take a search through it. Characters. */
 const LONGEST_LOGIN = 1000;
 
 /**

@@ -14,7 +14,7 @@ import { type Entry, yamlEntries } from './yaml';
 
 /** The names that lead to a scalar, together. Each item of a list repeats them, so longer ones are left out. Characters. */
 const LONGEST_PATH = 500;
-/** Further scalars are left out. That allows ten characters for each in the longest text. */
+/** Further scalars are ignored. Only a text with fewer than ten characters per scalar gets this far. */
 const MOST_SCALARS = 20_000;
 /** Commands inside the words of commands. A word can stand for itself, as `$(etcdctl get a)` does. */
 const DEEPEST_COMMAND = 5;

@@ -19,7 +19,7 @@ export default {
     restarts:
       '{node} restarts, and the other nodes learn its new address. While another node is down, that can interrupt writes.',
     rejoins:
-      'This version of etcd cannot change the address of a learner. So {node} leaves the cluster and loses its data, then joins again and copies it from the others.',
+      'This version of etcd cannot change the address of a learner. So {node} leaves the cluster and loses its data. It then rejoins and gets a new copy from the others.',
     port: 'Client port',
     next: 'The peer port is {port}.',
     invalid: 'Type a whole number from {min} to {max}.',

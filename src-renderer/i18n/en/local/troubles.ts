@@ -78,7 +78,7 @@ export default {
   },
   'no-answer': {
     what: 'The process is running but does not answer.',
-    next: 'It may be overloaded or still starting. Check its log, and restart it if this lasts. If the others went back to older data, it cannot follow them: “Replace…” brings it back, without the writes that only it has.',
+    next: 'It may be overloaded or still starting. Check its log, and restart it if this lasts. If the other nodes were rolled back to older data, it cannot catch up. Then choose “Replace…”, which discards the writes that only this node has.',
   },
   'no-leader': {
     what: 'It knows of no leader, so it cannot write or read reliably.',
