@@ -28,3 +28,11 @@ it.each([
     expect(dialog.text().includes('n2 leaves the cluster and loses its data')).toBe(warns);
   },
 );
+
+it('warns for a stopped node that is still joining, because it may have copied some of the data', () => {
+  members.state = null;
+  const node = { ...sampleNode(1, { kind: 'stopped' }), joins: 'voter', awaitsData: true } as const;
+  const props = { open: true, cluster: sampleCluster([up, up], { version: '3.5.30' }), node };
+  const dialog = mount(MoveNode, { props, global: { stubs: { UiDialog } } });
+  expect(dialog.text()).toContain('n2 leaves the cluster and loses its data');
+});

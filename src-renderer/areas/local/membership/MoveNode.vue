@@ -36,7 +36,7 @@ const isTaken = computed(() => failureOf(failed.value)?.code === 'PORT_TAKEN');
 const goodPort = computed(() => (isWhole(port.value, LOWEST, HIGHEST) ? port.value : null));
 const rejoins = computed(() => {
   const hasVote = members.state?.list?.some((member) => member.node === node.name && !member.isLearner);
-  const isLearner = node.joins === null ? node.isLearner && !hasVote : isAlive(node) || !node.awaitsData;
+  const isLearner = node.joins !== null || (node.isLearner && !hasVote);
   return isLearner && !node.isRemoved && forgetsLearners(cluster.version);
 });
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
