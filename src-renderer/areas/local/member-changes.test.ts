@@ -16,6 +16,7 @@ import {
   sampleStatus,
   up,
 } from '../../members/sample';
+import StoppedCluster from '../../members/StoppedCluster.vue';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { remedyFor } from '../../ui/remedy';
@@ -40,6 +41,15 @@ const unhealthy = (trouble: Trouble): NodeState => ({
   kind: 'unhealthy',
   reason: { trouble, detail: '' },
   failure: null,
+});
+
+const exitedWith = (trouble: Trouble): NodeState => ({
+  kind: 'exited',
+  how: 'itself',
+  code: 2,
+  at: killed.at,
+  reason: { trouble, detail: '' },
+  tail: [],
 });
 
 async function becomes(states: readonly NodeState[]): Promise<Cluster> {
@@ -221,26 +231,23 @@ it.each([
   ['flag-unknown', false],
   ['port-taken', false],
 ] as const)('a recovery is suggested when every node ends with %s: %s', async (trouble, isSuggested) => {
-  const exited: NodeState = {
-    kind: 'exited',
-    how: 'itself',
-    code: 2,
-    at: killed.at,
-    reason: { trouble, detail: '' },
-    tail: [],
-  };
+  const exited = exitedWith(trouble);
   await shown([exited, exited, exited]);
   const below = mount(BelowStory);
   expect(below.text().includes('Restore a snapshot')).toBe(isSuggested);
   below.unmount();
 });
 
-it('a recovery from one node is not suggested when no node has data', async () => {
-  const gone = { ...killed, isDataGone: true } as const;
-  await shown([gone, gone, gone]);
-  const below = mount(BelowStory);
+it.each<[string, NodeState]>([
+  ['gone', { ...killed, isDataGone: true }],
+  ['damaged', exitedWith('data-corrupt')],
+])('only a restore is suggested when the data of every node is %s', async (_how, lost) => {
+  const cluster = await shown([lost, lost, lost]);
+  const [below, banner] = [mount(BelowStory), mount(StoppedCluster, { props: { cluster } })];
   expect(below.findAll('button').map((each) => each.text())).toEqual(['Restore a snapshot…']);
+  expect(banner.text()).toContain('missing or damaged');
   below.unmount();
+  banner.unmount();
 });
 
 it.each([

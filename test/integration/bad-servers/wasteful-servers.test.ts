@@ -13,6 +13,7 @@ import { diagnose } from '../../../src-main/etcd/tls/diagnosis';
 import { openSecurity, systemTls } from '../../../src-main/etcd/tls/security';
 import { isAvoided } from '../../../src-main/etcd/waste';
 import { hasV2Keys } from '../../../src-main/keys/contents/v2-store';
+import { downloadText } from '../../../src-main/toolchain/download';
 import { costlyChain } from '../../support/etcd/certificates';
 import { LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
@@ -62,6 +63,12 @@ function channelTo(endpoint: string): EtcdChannel {
   return channel;
 }
 
+const { signal } = new AbortController();
+const probe = (endpoint: string) =>
+  hasV2Keys({ endpoints: [endpoint], user: null, tls: systemTls }, 60_000, signal);
+const download = (url: string) =>
+  downloadText(url, { environment: {}, stallMs: 60_000 }, signal).catch(() => null);
+
 it.each([
   ['HTTP/2 frames that mean nothing', 'http', () => flooding(SETTINGS, UNKNOWN_FRAME)],
   ['TLS records that mean nothing', 'https', () => flooding(Buffer.alloc(0), HELLO_REQUESTS)],
@@ -103,9 +110,6 @@ it('a server that answers in frames of two bytes is avoided', async () => {
 });
 
 describe('a certificate chain that takes seconds to check', () => {
-  const probe = (endpoint: string) =>
-    hasV2Keys({ endpoints: [endpoint], user: null, tls: systemTls }, 60_000, new AbortController().signal);
-
   it.each<[string, (endpoint: string) => Promise<unknown>]>([
     ['calls', (endpoint) => status(channelTo(endpoint)).catch(() => undefined)],
     ['a diagnosis', (endpoint) => diagnose(endpoint, openSecurity(systemTls).attempt(), direct, 60_000)],
@@ -147,7 +151,10 @@ it.each([
   expect(handshakes).toBe(made);
 });
 
-it('no cipher is offered whose cost the server chooses', async () => {
+it.each([
+  ['the check for v2 keys', probe],
+  ['a download', download],
+])('%s offers no cipher whose cost the server chooses', async (_who, ask) => {
   let hello: Buffer = Buffer.alloc(0);
   const server = createServer((socket) =>
     socket.once('data', (bytes) => {
@@ -156,19 +163,15 @@ it('no cipher is offered whose cost the server chooses', async () => {
     }),
   );
   const { endpoint } = await listen(server, 'https');
-  await hasV2Keys(
-    { endpoints: [endpoint], user: null, tls: systemTls },
-    60_000,
-    new AbortController().signal,
-  );
+  await ask(endpoint);
   // The list follows the random bytes and the session ID (RFC 5246, 7.4.1.2).
   const list = hello.subarray(44 + hello.readUInt8(43));
   const offered = list
     .subarray(2, 2 + list.readUInt16BE(0))
     .toString('hex')
     .match(/.{4}/g);
-  expect(offered).toContain('c02f');
-  expect(offered).not.toContain('009e');
+  // These are the mocked defaults without DHE. 00ff is a signal, not a cipher (RFC 5746).
+  expect(offered?.filter((id) => id !== '00ff')).toEqual(['1301', 'c02f']);
 });
 
 it('a server whose long answers are cancelled one after the other is not avoided', async () => {
