@@ -114,7 +114,8 @@ async function answer(
     return;
   }
   const [path = '/', query = ''] = (request.url ?? '/').split('?', 2);
-  const given = new URLSearchParams(query).get('token');
+  // A token needs no decoding, and URLSearchParams takes 20 ms for a query of invalid escapes.
+  const given = /(?:^|&)token=([^&]*)/.exec(query)?.[1] ?? null;
   if (path === '/ticket' && given !== null && access.isToken(given)) {
     send(response, 200, TEXT, access.makeTicket());
     return;

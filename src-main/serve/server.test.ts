@@ -55,6 +55,14 @@ it('connections with only the cookie leave half of the places to the audience', 
   expect(dropped).toBeGreaterThan(MOST_GUESTS / 2 - 10);
 });
 
+it('a query is not decoded, because invalid escapes are slow', async () => {
+  const server = await serve();
+  onTestFinished(() => server.dispose());
+  const cookieFrom = async (url: string) => (await fetch(url)).headers.get('set-cookie');
+  expect(await cookieFrom(server.url.replace('?', '?%e0&'))).toContain('quorate_');
+  expect(await cookieFrom(server.url.replace('?token', '?%74oken'))).toBeNull();
+});
+
 it('a browser that another server has filled with cookies is told what to do', async () => {
   const server = await serve();
   onTestFinished(() => server.dispose());
