@@ -323,6 +323,18 @@ it('a lease that runs out in sight is remembered with its keys, and a revoked on
   expect(book.status.ranOut).toEqual([]);
 });
 
+it('a short lease that is kept alive and then revoked is not said to have run out', async () => {
+  source.add(1n, 2, ['a']);
+  open().look({}, [1n]);
+  for (let renewals = 0; renewals < 6; renewals++) {
+    await pass(600);
+    source.add(1n, 2, ['a']);
+  }
+  source.leases.clear();
+  await pass(3000);
+  expect(book.status).toMatchObject({ count: 0, ranOut: [] });
+});
+
 it('a lease that is gone after an outage is not said to have run out', async () => {
   source.add(1n, 10, ['a']);
   open().look({}, [1n]);

@@ -273,14 +273,15 @@ export class LeaseBook implements Disposable {
   }
 
   #remove(lease: TrackedLease): void {
-    const { id, expiry, keys, firstKey } = lease;
+    const { id, overdueAnswers, keys, firstKey } = lease;
     lease.isGone = true;
     this.#leases.delete(id);
     this.#asks.delete(lease);
     if (lease.grantedTtl === null) this.#withoutTtl--;
     // Out of sight, or while nobody answered, it may have been renewed and then revoked, or lost in a restore.
     const isWitnessed = this.#inSight.has(id) && this.#clock() - lease.heardAt <= WITNESSED_MS;
-    if (!isWitnessed || !expiry || expiry.earliest > this.#clock() || typeof keys !== 'number') return;
+    // An expiring lease has a TTL of 0 for a second or more, so a lease in sight is seen that way.
+    if (!isWitnessed || overdueAnswers === 0 || typeof keys !== 'number') return;
     const ranOut = { id: hexId(id), at: new Date().toISOString(), keys, firstKey };
     this.#ranOut = [ranOut, ...this.#ranOut].slice(0, KEPT_RAN_OUT);
   }
