@@ -234,6 +234,7 @@ export default {
   unsaved: {
     title: 'Unsaved edits',
     saved: 'Saved {key}',
+    same: '{key} now has the value of your edit, so there is nothing left to save.',
     count: '{n} unsaved edit | {n} unsaved edits',
     folder: 'Folder as YAML',
     deleted: 'Deleted since',

@@ -201,6 +201,17 @@ it('the old value stays as an edit until the key can be read', async () => {
   expect(open.draft.value).toBeNull();
 });
 
+it('an edit ends with a notice when the key gets the same value', async () => {
+  const open = await opened();
+  open.type('new');
+  calls.get.mockResolvedValue({ current: { ...now, value: bytes('new'), modRevision: '9' }, revision: '9' });
+  await hears({ kind: 'put', revision: '9' });
+  expect(useKeys().draftOf(connection, now.key)).toBeNull();
+  expect(toasts.value.at(-1)?.title).toBe(
+    'k now has the value of your edit, so there is nothing left to save.',
+  );
+});
+
 it('a large value that keeps changing is not read again before it is drawn', async () => {
   await opened();
   vi.useFakeTimers({

@@ -126,10 +126,11 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       if (changed && !draft.value) renewed.value = now.modRevision;
       state.value = { kind: 'there', now };
       endedLease.value = null;
-      // Someone else has written the same bytes, so nothing is left to save.
       const mine = draft.value && storedOf(draft.value);
-      if (mine && bytesEqual(mine, now.value) && !keys.isSaving(connection, key))
+      if (mine && bytesEqual(mine, now.value) && !keys.isSaving(connection, key)) {
         keys.keepDraft(connection, key, null);
+        showToast({ tone: 'info', title: t('keys.unsaved.same', { key: toText(key) }) });
+      }
     } else if (before.kind !== 'absent') {
       const last = before.kind === 'there' ? before.now : (draft.value?.base ?? null);
       state.value = { kind: 'absent', last, revision, clusterId };
