@@ -4,6 +4,7 @@ import { dirname, extname, join } from 'node:path';
 import { compareMinors } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
+import { isPlanted } from '../../base/files/owner';
 import { RunError, runProgram } from '../../base/programs/run';
 import { hasMoreEntries, readBolt } from '../data/bolt';
 import { databaseOf } from '../data/data-says';
@@ -50,7 +51,7 @@ export class SnapshotTool {
 
   /**
    * Makes the data of a member that is alone in a new cluster, and returns the revision at which its history begins. `dataFolder` must
-   * not exist. Throws SNAPSHOT_UNUSABLE and DISK_FULL.
+   * not exist. Throws SNAPSHOT_UNUSABLE, DISK_FULL, and ETCD_UNUSABLE for a tool that another user has planted.
    */
   async restore(file: string, { node, token, dataFolder, behind }: Restored): Promise<bigint> {
     const { size } = await onDisk(file, 'read', () => stat(file));
@@ -81,6 +82,8 @@ export class SnapshotTool {
   }
 
   async #run(file: string, size: number, ...flags: readonly string[]): Promise<string> {
+    if (await isPlanted(this.#path))
+      throw new Failure('ETCD_UNUSABLE', { path: this.#path, reason: { kind: 'planted' } });
     const environment = { ...nodeEnvironment(process.env, this.#version), ETCDCTL_API: '3' };
     const options = {
       environment,

@@ -34,6 +34,7 @@ export default {
     'relative-path': 'it is not an absolute path',
     missing: 'there is no such file',
     'no-file': 'it is not a file',
+    planted: 'it or a folder above it belongs to another user, in a place where anyone can create files',
     'no-program': 'it is not a program',
     'no-version': 'it does not print a version of etcd',
     cancelled: 'it was cancelled',

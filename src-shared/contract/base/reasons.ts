@@ -62,6 +62,7 @@ export const binaryReason = v.variant('kind', [
   v.object({ kind: v.literal('relative-path') }),
   v.object({ kind: v.literal('missing') }),
   v.object({ kind: v.literal('no-file') }),
+  v.object({ kind: v.literal('planted') }),
   v.object({ kind: v.literal('no-program') }),
   /** It prints no version of etcd. */
   v.object({ kind: v.literal('no-version') }),
