@@ -14,7 +14,7 @@ import { hexId } from '../../etcd/ids';
 import type { Self } from './self';
 
 const RENEW_MS = 1000;
-/** A renewal that takes longer has stalled. Milliseconds. */
+/** A renewal that takes this much longer than the fastest call has stalled. Milliseconds. */
 const STALL_MS = 300;
 
 /** A lease that is kept alive. */
@@ -27,17 +27,19 @@ export interface Session {
 /** Runs `round` again and again, with a new lease whenever the last one has ended. */
 export async function inSessions(self: Self, round: (session: Session) => Promise<void>): Promise<never> {
   let stalledMs = 0;
+  let fastestMs = Infinity;
   const backoff = new Backoff();
   const keepAlive = async (lease: bigint) => {
     const renew = (signal: AbortSignal) => keepAliveOnce(self.etcd, lease, { signal });
     for (let isAlive = true; isAlive;) {
       await pause(RENEW_MS);
       const due = performance.now();
-      const stalling = setTimeout(() => self.believe({ isInTouch: false }), STALL_MS);
+      const stalling = setTimeout(() => self.believe({ isInTouch: false }), fastestMs + STALL_MS);
       isAlive = (await self.insist(() => renewUntilAnswered(renew, RENEW_MS))) !== null;
       clearTimeout(stalling);
       const tookMs = Math.round(performance.now() - due);
-      if (tookMs > STALL_MS) stalledMs += tookMs;
+      fastestMs = Math.min(fastestMs, tookMs);
+      if (tookMs > fastestMs + STALL_MS) stalledMs += tookMs - fastestMs;
       self.believe({ isInTouch: true, stalledMs, ...(!isAlive && { lease: null }) });
     }
     self.report({ kind: 'learns', client: self.order.name });
@@ -45,11 +47,13 @@ export async function inSessions(self: Self, round: (session: Session) => Promis
   for (;;) {
     // Each key needs a lease, so this keeps all writes out of another cluster.
     const { clusterId } = self.order;
+    const askedAt = performance.now();
     const granted = await self.insist(() => grantLease(self.etcd, { ttl: CLIENT_TTL }, { clusterId }));
     if (!granted) {
       await pause(backoff.next());
       continue;
     }
+    fastestMs = Math.min(fastestMs, Math.round(performance.now() - askedAt));
     const ending = new AbortController();
     self.lease = granted.id;
     self.believe({ lease: hexId(granted.id), isInTouch: true });
