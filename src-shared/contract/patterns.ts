@@ -104,6 +104,8 @@ export const edit = v.object({
   value: v.nullable(escaped),
   modRevision: revision,
   lease: v.nullish(hexId),
+  /** The value that the user saw. After a restore, the same mod revision can stand for another one. */
+  read: v.nullish(escaped),
 });
 export type Edit = v.InferOutput<typeof edit>;
 

@@ -37,12 +37,16 @@ export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
   { client, commands, lease: usualLease, threads, unsent }: Needs,
 ): Promise<ChangeResult> {
-  const options = { ...meantFor({ clusterId }), unsent };
+  const meant = { ...meantFor({ clusterId }), unsent };
   const range = rangeOf({ pattern: 'config', prefix });
-  const { keys } = await readKeys(client, range, { ...options, heldAs: 'Txn' });
+  const { keys } = await readKeys(client, range, { ...meant, heldAs: 'Txn' });
+  const options = { ...meant, epoch: client.lineage.epoch };
   const config = new Map(
     [...keys.values()].map(({ key, value }) => [toText(key.subarray(range.key.length)), toText(value)]),
   );
+  // The transaction does not compare values, because that could double its size.
+  if (edits.some(({ name, read }) => typeof read === 'string' && read !== config.get(name)))
+    return { kind: 'conflict' };
   const problems = await problemsApart(config, edits, threads);
   if (problems.length > 0) return { kind: 'invalid', problems };
 
@@ -78,7 +82,8 @@ async function endedLeases(client: EtcdClient, edits: readonly Edit[]): Promise<
   return new Set(leases.filter((_lease, index) => times[index] === 'ended'));
 }
 
-function canaryEdit(canary: Canary): Edit {
+function canaryEdit({ apps, edits }: Canary): Edit {
+  const canary = { apps, edits: edits.map((edit) => ({ ...edit, read: undefined })) };
   return { name: CANARY, value: escapedOf(JSON.stringify(canary)), modRevision: '0' };
 }
 

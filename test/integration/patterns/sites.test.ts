@@ -242,9 +242,9 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     expect(state.history).toMatchObject([
       { revision: second, keys: [{ name: 'a', before: '1', after: '2' }] },
     ]);
-    const change = async (modRevision: string, clusterId = state.clusterId) => {
+    const change = async (modRevision: string, clusterId = state.clusterId, read = '2') => {
       const edits: Edit[] = [
-        { name: 'a', value: '\\xff', modRevision },
+        { name: 'a', value: '\\xff', modRevision, read },
         { name: 'b', value: '', modRevision: '0' },
         { name: 'c', value: '', modRevision: '0', lease: id.toString(16) },
         { name: 'd', value: 'of a lease that has ended', modRevision: '0', lease: 'dead' },
@@ -258,6 +258,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       ).kind;
     };
     expect(await change(first)).toBe('conflict');
+    expect(await change(second, state.clusterId, 'from before a restore')).toBe('conflict');
     await expect(change(second, '1')).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
     expect(await getKey(client, Buffer.from('app/b'))).toBeNull();
     expect(await change(second)).toBe('saved');

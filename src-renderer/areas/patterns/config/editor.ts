@@ -116,7 +116,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     attempt(async () => {
       if (busy.value) return;
       refusal.value = null;
-      if (edits.some((each) => 'read' in each && isReplaced(each))) {
+      if (edits.some((each) => 'clusterId' in each && isReplaced(each))) {
         refuse({ kind: 'conflict' });
         return;
       }
