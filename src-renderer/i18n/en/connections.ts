@@ -145,7 +145,7 @@ export default {
 
   remove: {
     title: 'Delete the connection {name}?',
-    text: 'Quorate forgets it, including its password. Its watches end, with their logs and alerts, and stop writing their files. A workload or playground stops, and a healthy cluster removes its keys within a minute. Unsaved changes to a shared configuration are lost. The cluster itself keeps running.',
+    text: 'Quorate forgets it, including its password, but its terminals keep their access until you close them. Its watches end, with their logs and alerts, and stop writing their files. A workload or playground stops, and a healthy cluster removes its keys within a minute. The cluster itself keeps running.',
     keptAlive:
       'Quorate keeps {n} lease alive here. Without the connection it soon ends, and its keys are deleted. | Quorate keeps {n} leases alive here. Without the connection they soon end, and their keys are deleted.',
     submit: 'Delete connection',
