@@ -128,9 +128,10 @@ async function candidate(
 
 /**
  * Follows links, so that each binary is listed once. Keeps a link to a program with another name: snap, mise and
- * the like are one program that acts by the name it is called with.
+ * the like are one program that acts by the name it is called with. Keeps a planted link too, so that it is refused.
  */
 async function resolveLinks(path: string): Promise<string> {
+  if (await isPlanted(path)) return path;
   const target = await realpath(path).catch(() => path);
   return basename(target) === basename(path) ? target : path;
 }

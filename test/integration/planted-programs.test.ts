@@ -48,8 +48,11 @@ it.each([
   ['etcd', 'etcd'],
   ['release/etcd', 'release'],
   ['link', 'release'],
+  ['current/etcd', 'current'],
+  ['link', 'current'],
 ])('%s does not run when %s belongs to another user', async (chosen, planted) => {
-  await symlink(at('release/etcd'), at('link'));
+  await symlink('release', at('current'));
+  await symlink(at('current/etcd'), at('link'));
   giveAway(planted);
   expect(await find(chosen)).toMatchObject({ runs: 0, problem: PLANTED });
 });

@@ -1,8 +1,10 @@
-import { lstat, realpath, stat } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { lstat, readlink, stat } from 'node:fs/promises';
+import { dirname, isAbsolute, join, sep } from 'node:path';
 
 /** The permission bits of a folder in which other users create files: sticky, or writable by everyone. */
 const SHARED = 0o1002;
+/** Linux follows no more than this many in one path. */
+const MOST_LINKS = 40;
 
 /**
  * Whether a file, folder or link belongs to somebody other than this user or root, who can do anything anyway. False when
@@ -14,12 +16,24 @@ export async function isOfAnotherUser(path: string): Promise<boolean> {
 }
 
 /**
- * Whether another user has put a program, or a folder above it, into a shared folder such as /tmp. Follows links. What belongs
- * to the owner of the shared folder does not count. Costs a `stat` for each part of the path.
+ * Whether the absolute path of a program leads through a file, folder or link that another user has put into a shared folder such
+ * as /tmp. What belongs to the owner of the shared folder does not count. False on Windows.
  */
 export async function isPlanted(program: string): Promise<boolean> {
-  for (const start of new Set([program, await realpath(program).catch(() => program)]))
-    for (let path = start; dirname(path) !== path; path = dirname(path)) if (await isGuest(path)) return true;
+  if (!process.getuid) return false;
+  const parts = program.split(sep);
+  let [folder, links]: [string, number] = [sep, 0];
+  for (let part = parts.shift(); part !== undefined && links <= MOST_LINKS; part = parts.shift()) {
+    const path = join(folder, part);
+    if (await isGuest(path)) return true;
+    const target = await readlink(path).catch(() => null);
+    if (target === null) folder = path;
+    else {
+      links++;
+      parts.unshift(...target.split(sep));
+      if (isAbsolute(target)) folder = sep;
+    }
+  }
   return false;
 }
 
