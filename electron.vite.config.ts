@@ -36,6 +36,7 @@ export default defineConfig({
           desktop: resolve('src-main/desktop/main.ts'),
           serve: resolve('src-main/serve/main.ts'),
           drill: resolve('src-main/serve/drill.ts'),
+          'find-etcd': resolve('src-main/serve/find-etcd.ts'),
           'install-etcd': resolve('src-main/serve/install-etcd.ts'),
         },
         external: ['electron', 'bufferutil', 'utf-8-validate', '@lydell/node-pty'],

@@ -1,16 +1,10 @@
-import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { dataFolder, etcdPathSetting } from './data-folder.mjs';
-import { everyOnPath, isProgram, onPath, program } from './programs.mjs';
+import { onPath } from './programs.mjs';
 import { run } from './process.mjs';
 import { say, timed } from './say.mjs';
 import { installPackages, mayInstallPackages } from './system.mjs';
 
 const PACKAGES = ['etcd-server', 'etcd-client'];
-/** A program that does not print its version within this time is unusable. Milliseconds. */
-const VERSION_LIMIT_MS = 5000;
-/** The oldest supported version. */
-const OLDEST = [3, 4];
 
 /**
  * Finds an etcd. As root on Debian, installs one when there is none: the official release that the app offers, checked
@@ -19,55 +13,32 @@ const OLDEST = [3, 4];
  * @param {string} root
  */
 export async function etcd(root) {
-  const folder = dataFolder();
-  const found = (await findEtcd(folder)) ?? ((await installEtcd(root)) ? await findEtcd(folder) : null);
+  const found = (await findEtcd(root)) ?? ((await installEtcd(root)) ? await findEtcd(root) : null);
   if (found) say('etcd', `${found.version} at ${found.path}`);
   else say('etcd', 'none found; the window will offer to download one');
 }
 
 /**
- * The first etcd that runs and is not too old, in the app's order of preference: the path in the settings, the
- * app's own folder, PATH.
- * @param {string} folder the app's data folder @param {NodeJS.ProcessEnv} [env]
+ * The etcd that the app would use. Asks the app's own code, which must have been built, so that nothing runs that the app refuses.
+ * @param {string} root @param {NodeJS.ProcessEnv} [env]
  * @returns {Promise<{ path: string, version: string } | null>}
  */
-export async function findEtcd(folder, env = process.env) {
-  for (const path of candidates(folder, env)) {
-    const { output } = await run(path, ['--version'], { signal: AbortSignal.timeout(VERSION_LIMIT_MS) });
-    const version = /etcd Version: (\S+)/.exec(output)?.[1];
-    if (version === undefined) continue;
-    if (isUsable(version)) return { path, version };
-    say('etcd', `${version} at ${path} is older than ${OLDEST.join('.')}, which the app needs`);
+export async function findEtcd(root, env = process.env) {
+  const { code, line } = await runBuilt(root, 'find-etcd.js', [], env);
+  for (const { path, version, problem } of code === 0 ? JSON.parse(line) : []) {
+    if (problem === null) return { path, version };
+    say('etcd', `${path} cannot be used (${problem}); the app's settings say why`);
   }
   return null;
 }
 
-/** @param {string} version */
-function isUsable(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  return major > OLDEST[0] || (major === OLDEST[0] && minor >= OLDEST[1]);
-}
-
-/** @param {string} folder the app's data folder @param {NodeJS.ProcessEnv} [env] */
-export function candidates(folder, env = process.env) {
-  const setting = etcdPathSetting(folder);
-  const own = foldersIn(join(folder, 'etcd')).map((name) => join(folder, 'etcd', name, program('etcd')));
-  return [...(setting === null ? [] : [binaryIn(setting)]), ...own, ...everyOnPath('etcd', env)];
-}
-
-/** The user may name the binary, or its folder. */
-function binaryIn(/** @type {string} */ path) {
-  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return path;
-  const files = [join(path, program('etcd')), join(path, 'bin', program('etcd'))];
-  return files.find(isProgram) ?? path;
-}
-
-function foldersIn(/** @type {string} */ folder) {
-  try {
-    return readdirSync(folder).sort((a, b) => b.localeCompare(a, 'en', { numeric: true }));
-  } catch {
-    return [];
-  }
+/**
+ * Runs a program of the build, and returns the last line that it printed.
+ * @param {string} root @param {string} name @param {string[]} args @param {NodeJS.ProcessEnv} env
+ */
+async function runBuilt(root, name, args, env) {
+  const { code, output } = await run(process.execPath, [join(root, 'out', 'main', name), ...args], { env });
+  return { code, line: output.split('\n').at(-1) ?? '' };
 }
 
 /** @param {string} root */
@@ -105,9 +76,7 @@ async function serviceRuns() {
  * @returns {Promise<{ version: string } | { why: string }>}
  */
 export async function installOfficial(root, version = [], env = process.env) {
-  const program = join(root, 'out', 'main', 'install-etcd.js');
-  const { code, output } = await run(process.execPath, [program, ...version], { env });
-  const line = output.trim().split('\n').at(-1) ?? '';
+  const { code, line } = await runBuilt(root, 'install-etcd.js', version, env);
   try {
     const told = JSON.parse(line);
     return code === 0 ? { version: String(told.version) } : { why: whyOf(told) };

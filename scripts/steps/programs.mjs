@@ -1,5 +1,5 @@
 import { accessSync, constants, statSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { delimiter, isAbsolute, join } from 'node:path';
 
 /**
  * The absolute path of the first of these programs on PATH, or null.
@@ -14,13 +14,13 @@ export function onPath(names, env = process.env) {
  * The absolute paths of all programs with that name on PATH, in order.
  * @param {string} name @param {NodeJS.ProcessEnv} [env]
  */
-export function everyOnPath(name, env = process.env) {
-  const folders = (env.PATH ?? '').split(delimiter).filter((folder) => folder !== '');
+function everyOnPath(name, env = process.env) {
+  const folders = (env.PATH ?? '').split(delimiter).filter(isAbsolute);
   return folders.map((folder) => join(folder, program(name))).filter(isProgram);
 }
 
 /** A program's file name on this system. */
-export function program(/** @type {string} */ name) {
+function program(/** @type {string} */ name) {
   return process.platform === 'win32' ? `${name}.exe` : name;
 }
 

@@ -3,16 +3,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { fingerprint } from './build.mjs';
-import { dataFolderPath } from '../../src-main/base/files/data-folder';
-import { dataFolder, etcdPathSetting } from './data-folder.mjs';
 import { outOfDate } from './dependencies.mjs';
 import { displayProblem, x11 } from './display.mjs';
 import { installedElectron } from './electron.mjs';
-import { candidates, findEtcd } from './etcd.mjs';
 import { alone } from './lock.mjs';
 import { checkNode } from './node-version.mjs';
 import { run } from './process.mjs';
@@ -99,39 +96,8 @@ describe('set-up', () => {
   });
 });
 
-describe('the data folder', () => {
-  it.each([
-    {},
-    { QUORATE_DATA: 'here' },
-    { QUORATE_DATA: '/there' },
-    { XDG_DATA_HOME: '/data' },
-    { XDG_DATA_HOME: 'relative' },
-  ])('with %o is where the app has it', (env) => {
-    expect(dataFolder(env)).toBe(dataFolderPath(env));
-  });
-});
-
 // Windows has no signals to pass on, and runs no shell scripts.
 const withSignals = process.platform === 'win32' ? () => undefined : describe;
-
-withSignals('the etcd that is found', () => {
-  const etcdOf = (version: string) =>
-    dirname(file(`${version}/etcd`, `#!/bin/sh\necho 'etcd Version: ${version}'\n`, 0o755));
-
-  it.each(['3.4.0', '3.10.1', '4.0.0'])(
-    'is one of %s, after one that is too old and one that fails',
-    async (version) => {
-      const broken = dirname(file('broken/etcd', '#!/bin/sh\nexit 1\n', 0o755));
-      const PATH = [broken, etcdOf('3.3.27'), etcdOf(version)].join(delimiter);
-      const path = join(folder, version, 'etcd');
-      expect(await findEtcd(join(folder, 'data'), { PATH })).toEqual({ path, version });
-    },
-  );
-
-  it('is none where all are too old', async () => {
-    expect(await findEtcd(join(folder, 'data'), { PATH: etcdOf('2.3.8') })).toBeNull();
-  });
-});
 
 withSignals('a signal', () => {
   const child = `process.on('SIGINT', () => { console.log('heard'); setTimeout(() => process.exit(7), 100); });
@@ -193,15 +159,6 @@ withSignals('a signal', () => {
 });
 
 describe('an etcd', () => {
-  it("is looked for in the settings' path, the app's own folder, PATH, in that order", () => {
-    const chosen = file('mine/etcd', '', 0o755);
-    const older = file('data/etcd/3.5.33/etcd', '', 0o755);
-    const newer = file('data/etcd/3.6.14/etcd', '', 0o755);
-    const onPath = [file('bin/etcd', '', 0o755), file('other/etcd', '', 0o755)];
-    file('data/settings.json', { etcdPath: dirname(chosen) });
-    const env = { PATH: [folder, ...onPath.map(dirname)].join(delimiter) };
-    expect(candidates(join(folder, 'data'), env)).toEqual([chosen, newer, older, ...onPath]);
-  });
   it.each([
     ['can be had', 0, { version: '3.6.14' }, 'installed the official 3.6.14', ''],
     [
@@ -216,13 +173,14 @@ describe('an etcd', () => {
     async (_, code, told, said, packages) => {
       const installer = `console.log(${JSON.stringify(JSON.stringify(told))}); process.exitCode = ${code};`;
       file('out/main/install-etcd.js', installer);
+      file('out/main/find-etcd.js', "console.log('[]');");
       const apt = file('bin/apt-get', `#!/bin/sh\necho "$@" >> "${folder}/apt"\n`, 0o755);
       const module = JSON.stringify(new URL('etcd.mjs', import.meta.url).href);
       const step = file(
         'step.mjs',
         `import { etcd } from ${module};\nawait etcd(${JSON.stringify(folder)});`,
       );
-      const env = { PATH: dirname(apt), QUORATE_DATA: join(folder, 'data') };
+      const env = { PATH: dirname(apt) };
       const { output } = await run(process.execPath, [step], { env });
       const asked = existsSync(join(folder, 'apt')) ? readFileSync(join(folder, 'apt'), 'utf8') : '';
       const mayInstall = process.platform === 'linux' && process.getuid?.() === 0;
@@ -231,11 +189,6 @@ describe('an etcd', () => {
       if (!mayInstall || packages === '') expect(asked).toBe('');
     },
   );
-  it('has no setting before the app ran, or when its settings are broken', () => {
-    expect(etcdPathSetting(folder)).toBeNull();
-    file('settings.json', '{');
-    expect(etcdPathSetting(folder)).toBeNull();
-  });
 });
 
 describe('a display', () => {
