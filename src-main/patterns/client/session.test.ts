@@ -27,11 +27,15 @@ it('a renewal stalls only when it takes longer than usual on that link', async (
   vi.mocked(grantLease).mockImplementation(() => pause(roundTripMs).then(() => ({ id: 1n, ttl: 5 })));
   vi.mocked(keepAliveOnce).mockImplementation(() => pause(roundTripMs).then(() => 5));
   const beliefs: Partial<Belief>[] = [];
-  const self = new Self(order, (message) => void (message.kind === 'belief' && beliefs.push(message.belief)));
+  const self = new Self(order, (message) => {
+    if (message.kind === 'belief') beliefs.push(message.belief);
+  });
   void inSessions(self, () => new Promise(() => undefined));
   await vi.advanceTimersByTimeAsync(5200);
   expect(beliefs).not.toContainEqual({ isInTouch: false });
   roundTripMs = 900;
   await vi.advanceTimersByTimeAsync(2000);
   expect(beliefs.slice(-2)).toEqual([{ isInTouch: false }, { isInTouch: true, stalledMs: 400 }]);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(beliefs.slice(-2)).not.toContainEqual({ isInTouch: false });
 });

@@ -11,10 +11,11 @@ import {
 } from '../../etcd/calls/kv';
 import { grantLease, keepAliveOnce, renewUntilAnswered } from '../../etcd/calls/lease';
 import { hexId } from '../../etcd/ids';
+import { Patience } from '../../etcd/patience';
 import type { Self } from './self';
 
 const RENEW_MS = 1000;
-/** A renewal that takes this much longer than the fastest call has stalled. Milliseconds. */
+/** A renewal that takes this much longer than a round trip has stalled. Milliseconds. */
 const STALL_MS = 300;
 
 /** A lease that is kept alive. */
@@ -27,19 +28,20 @@ export interface Session {
 /** Runs `round` again and again, with a new lease whenever the last one has ended. */
 export async function inSessions(self: Self, round: (session: Session) => Promise<void>): Promise<never> {
   let stalledMs = 0;
-  let fastestMs = Infinity;
+  const patience = new Patience();
   const backoff = new Backoff();
   const keepAlive = async (lease: bigint) => {
     const renew = (signal: AbortSignal) => keepAliveOnce(self.etcd, lease, { signal });
     for (let isAlive = true; isAlive;) {
       await pause(RENEW_MS);
       const due = performance.now();
-      const stalling = setTimeout(() => self.believe({ isInTouch: false }), fastestMs + STALL_MS);
+      const { roundTripMs } = patience;
+      const stalling = setTimeout(() => self.believe({ isInTouch: false }), roundTripMs + STALL_MS);
       isAlive = (await self.insist(() => renewUntilAnswered(renew, RENEW_MS))) !== null;
       clearTimeout(stalling);
       const tookMs = Math.round(performance.now() - due);
-      fastestMs = Math.min(fastestMs, tookMs);
-      if (tookMs > fastestMs + STALL_MS) stalledMs += tookMs - fastestMs;
+      patience.heard(tookMs);
+      if (tookMs > roundTripMs + STALL_MS) stalledMs += tookMs - roundTripMs;
       self.believe({ isInTouch: true, stalledMs, ...(!isAlive && { lease: null }) });
     }
     self.report({ kind: 'learns', client: self.order.name });
@@ -53,7 +55,7 @@ export async function inSessions(self: Self, round: (session: Session) => Promis
       await pause(backoff.next());
       continue;
     }
-    fastestMs = Math.min(fastestMs, Math.round(performance.now() - askedAt));
+    patience.heard(Math.round(performance.now() - askedAt));
     const ending = new AbortController();
     self.lease = granted.id;
     self.believe({ lease: hexId(granted.id), isInTouch: true });
