@@ -9,6 +9,7 @@ import {
 } from '@shared/contract/drills';
 import type { Story } from '@shared/contract/stories';
 import { sentenceIn, titleIn } from '@shared/story/sentences';
+import { visibleText } from '@shared/visible-text';
 import { escapeHtml } from '../../base/notice-page';
 import { language, texts } from '../../base/texts';
 
@@ -51,8 +52,8 @@ export function reportText(
   ].join(' ');
   const tables = tablesOf(run, report, stories).filter((table) => table.length > 1);
   if (format === 'md') return `${[`# ${plain(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
-  const head = `<meta charset="utf-8"><title>${escapeHtml(title)}</title><style>${STYLE}</style>`;
-  const body = `<h1>${escapeHtml(title)}</h1><p>${escapeHtml(summary)}</p>${picture}${tables.map(htmlOf).join('')}`;
+  const head = `<meta charset="utf-8"><title>${asHtml(title)}</title><style>${STYLE}</style>`;
+  const body = `<h1>${asHtml(title)}</h1><p>${asHtml(summary)}</p>${picture}${tables.map(htmlOf).join('')}`;
   return `<!doctype html><html lang="${language}">${head}${body}</html>\n`;
 }
 
@@ -106,12 +107,16 @@ function markdownOf(table: Table): string {
 
 /** A drill may be somebody else's: its texts must be neither markup nor commands to a terminal. */
 function plain(text: string): string {
-  return text.replace(/\p{Cc}/gu, ' ').replace(/[\\|<[`*_]/g, '\\$&');
+  return visibleText(text.replace(/\p{Cc}/gu, ' ')).replace(/[\\|<[`*_]/g, '\\$&');
+}
+
+function asHtml(text: string): string {
+  return escapeHtml(visibleText(text));
 }
 
 function htmlOf([titles = [], ...rows]: Table): string {
   const rowOf = (cells: readonly string[], tag: string) =>
-    `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
+    `<tr>${cells.map((cell) => `<${tag}>${asHtml(cell)}</${tag}>`).join('')}</tr>`;
   return `<table>${rowOf(titles, 'th')}${rows.map((row) => rowOf(row, 'td')).join('')}</table>`;
 }
 

@@ -95,13 +95,15 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       expect(notes).toEqual([{ kind: 'expected', what: 'no-writes', isMet: false }]);
     }));
 
-  it('a report in JSON has no character that controls a terminal', () =>
+  it('a report has no character that controls a terminal or reorders text', () =>
     withGround(etcd, async (ground) => {
       const title = 'a\u009b\u202e😀';
       const { drill } = await runDrill(ground, { ...(await doing({ heal: 'all' })), title }, 3);
       const json = drill.report('json') ?? '';
       expect(json).toMatch(/^[\n -~]+$/);
       expect(JSON.parse(json)).toMatchObject({ title });
+      for (const format of ['md', 'html'] as const)
+        expect(drill.report(format)).toMatch(/^[^\u009b\u202e]+$/);
     }));
 
   it('a drill neither reports nor stops a workload that the user started in place of its own', () =>
