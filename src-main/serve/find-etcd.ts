@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { dataFolderPath } from '../base/files/data-folder';
-import { isOfAnotherUser } from '../base/files/owner';
+import { isOfAnotherUser, mayBePlanted } from '../base/files/owner';
 import { readRegular } from '../base/files/regular-file';
 import { runProgram } from '../base/programs/run';
 import { findEtcds } from '../toolchain/find';
@@ -31,7 +31,8 @@ async function find(): Promise<void> {
 /** `SettingsStore` would set a damaged file aside, and the window could then not tell the user. */
 async function chosenEtcd(data: string): Promise<string | null> {
   const file = join(data, 'settings.json');
-  if ((await isOfAnotherUser(data)) || (await isOfAnotherUser(file))) return null;
+  if ((await mayBePlanted(file)) || (await isOfAnotherUser(data)) || (await isOfAnotherUser(file)))
+    return null;
   return v.parse(v.object({ etcdPath: v.string() }), JSON.parse(await readRegular(file))).etcdPath;
 }
 

@@ -2,7 +2,7 @@ import type { EtcdInstall } from '@shared/contract/toolchain';
 import { constants } from 'node:fs';
 import { access, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
-import { isOfAnotherUser, isPlanted } from '../base/files/owner';
+import { isOfAnotherUser, mayBePlanted } from '../base/files/owner';
 import { withHome } from '../base/files/typed-path';
 import type { Prober } from './probe';
 import { unusable } from './probe';
@@ -64,11 +64,11 @@ export async function homesIn(folder: string): Promise<string[]> {
   return homes;
 }
 
-/** The first executable with that name on PATH that is not planted (see `isPlanted`); null when there is none. */
+/** The first executable with that name on PATH; null when there is none. Skips one that another user may have planted. */
 export async function programOnPath(name: string, searchPath: string): Promise<string | null> {
   for (const folder of foldersOf(searchPath)) {
     const path = join(folder, name);
-    if ((await isExecutable(path)) && !(await isPlanted(path))) return path;
+    if ((await isExecutable(path)) && !(await mayBePlanted(path))) return path;
   }
   return null;
 }
@@ -131,7 +131,7 @@ async function candidate(
  * the like are one program that acts by the name it is called with. Keeps a planted link too, so that it is refused.
  */
 async function resolveLinks(path: string): Promise<string> {
-  if (await isPlanted(path)) return path;
+  if (await mayBePlanted(path)) return path;
   const target = await realpath(path).catch(() => path);
   return basename(target) === basename(path) ? target : path;
 }

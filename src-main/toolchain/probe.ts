@@ -4,7 +4,7 @@ import type { Stats } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { errorText, Failure } from '../base/failure';
 import { refuseForeign } from '../base/files/own-folder';
-import { isPlanted } from '../base/files/owner';
+import { mayBePlanted } from '../base/files/owner';
 import { openRegular } from '../base/files/regular-file';
 import { onDisk } from '../base/files/file-failure';
 import { RunError, type RunProgram } from '../base/programs/run';
@@ -57,7 +57,7 @@ export class Prober {
   async version(path: string): Promise<Version> {
     const stamp = stampOf(await statFile(path));
     refuseForeign(path);
-    if (await isPlanted(path)) throw unusable(path, { kind: 'planted' });
+    if (await mayBePlanted(path)) throw unusable(path, { kind: 'planted' });
     const known = this.#known.get(path);
     if (known?.stamp === stamp) return known.version;
     await this.#checkHeader(path);

@@ -57,6 +57,13 @@ it.each([
   expect(await find(chosen)).toMatchObject({ runs: 0, problem: PLANTED });
 });
 
+it('a planted etcd does not run when it is gone just while its owner is checked', async () => {
+  vi.mocked(lstat).mockImplementation((path) =>
+    path === at('etcd') ? Promise.reject(new Error('ENOENT')) : Promise.resolve(lstatSync(path)),
+  );
+  expect(await find('etcd')).toMatchObject({ runs: 0, problem: PLANTED });
+});
+
 it('an etcd in a folder that is not shared runs, whoever owns it', async () => {
   giveAway('release/etcd', 'release/etcdctl');
   expect(await find('release')).toMatchObject({ runs: 1, problem: null, etcdctl: at('release/etcdctl') });

@@ -11,34 +11,35 @@ const MOST_LINKS = 40;
  * it is missing, and on Windows.
  */
 export async function isOfAnotherUser(path: string): Promise<boolean> {
-  const owner = (await lstat(path).catch(() => null))?.uid ?? 0;
-  return owner !== 0 && owner !== process.getuid?.();
+  return isForeign((await lstat(path).catch(() => null))?.uid ?? 0);
 }
 
 /**
  * Whether the absolute path of a program leads through a file, folder or link that another user has put into a shared folder such
- * as /tmp. What belongs to the owner of the shared folder does not count. False on Windows.
+ * as /tmp. What belongs to the owner of that folder does not count. Also true when a part is missing, because its owner may have
+ * moved it away for a moment. False on Windows.
  */
-export async function isPlanted(program: string): Promise<boolean> {
-  if (!process.getuid) return false;
-  const parts = program.split(sep);
-  let [folder, links]: [string, number] = [sep, 0];
-  for (let part = parts.shift(); part !== undefined && links <= MOST_LINKS; part = parts.shift()) {
+export async function mayBePlanted(program: string): Promise<boolean> {
+  return process.getuid !== undefined && hasPlantedPart(program.split(sep)).catch(() => true);
+}
+
+async function hasPlantedPart(parts: string[]): Promise<boolean> {
+  let folder: string = sep;
+  let links = 0;
+  for (let part = parts.shift(); part !== undefined; part = parts.shift()) {
     const path = join(folder, part);
-    if (await isGuest(path)) return true;
-    const target = await readlink(path).catch(() => null);
-    if (target === null) folder = path;
-    else {
-      links++;
+    const [entry, parent] = await Promise.all([lstat(path), stat(dirname(path))]);
+    if (parent.mode & SHARED && isForeign(entry.uid) && entry.uid !== parent.uid) return true;
+    if (entry.isSymbolicLink()) {
+      if (++links > MOST_LINKS) return true;
+      const target = await readlink(path);
       parts.unshift(...target.split(sep));
       if (isAbsolute(target)) folder = sep;
-    }
+    } else folder = path;
   }
   return false;
 }
 
-async function isGuest(path: string): Promise<boolean> {
-  const folder = await stat(dirname(path)).catch(() => null);
-  if (!folder || !(folder.mode & SHARED) || !(await isOfAnotherUser(path))) return false;
-  return (await lstat(path).catch(() => null))?.uid !== folder.uid;
+function isForeign(owner: number): boolean {
+  return owner !== 0 && owner !== process.getuid?.();
 }

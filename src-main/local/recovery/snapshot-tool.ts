@@ -4,7 +4,7 @@ import { dirname, extname, join } from 'node:path';
 import { compareMinors } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
-import { isPlanted } from '../../base/files/owner';
+import { mayBePlanted } from '../../base/files/owner';
 import { RunError, runProgram } from '../../base/programs/run';
 import { hasMoreEntries, readBolt } from '../data/bolt';
 import { databaseOf } from '../data/data-says';
@@ -82,7 +82,7 @@ export class SnapshotTool {
   }
 
   async #run(file: string, size: number, ...flags: readonly string[]): Promise<string> {
-    if (await isPlanted(this.#path))
+    if (await mayBePlanted(this.#path))
       throw new Failure('ETCD_UNUSABLE', { path: this.#path, reason: { kind: 'planted' } });
     const environment = { ...nodeEnvironment(process.env, this.#version), ETCDCTL_API: '3' };
     const options = {
