@@ -107,7 +107,8 @@ export class ConnectionLeases implements Disposable {
   }
 
   #open() {
-    const book = new LeaseBook({ source: this.source, clock: this.clock });
+    const gone = (id: bigint) => this.#keepAlives.get(id)?.hurry();
+    const book = new LeaseBook({ source: this.source, clock: this.clock, gone });
     const changed = () => this.#changed();
     const first = book.phase.onChange(() => {
       const phase = book.phase.value;

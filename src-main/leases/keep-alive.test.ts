@@ -114,6 +114,20 @@ it('an answer with only the time that is left is not a renewal', async () => {
   expect(keepAlive.state).toMatchObject({ kind: 'trying', failure: { code: 'LEASE_NOT_RENEWED' } });
 });
 
+it('a lease does not count as kept once its time has passed without an answer', async () => {
+  source.latencyMs = 60_000;
+  await pass(5900);
+  expect(keepAlive.state.kind).toBe('kept');
+  await pass(200);
+  expect(keepAlive.state).toMatchObject({ kind: 'trying', failure: { code: 'LEASE_RENEWAL_UNANSWERED' } });
+});
+
+it('a shorter lease that has taken its ID is not kept alive', async () => {
+  source.add(1n, 5);
+  await pass(2100);
+  expect(keepAlive.state).toMatchObject({ kind: 'ended', failure: { code: 'LEASE_NOT_FOUND' } });
+});
+
 it('another history ends the renewals at once', async () => {
   vi.spyOn(source, 'keepAlive').mockRejectedValue(
     new Failure('OTHER_CLUSTER', { endpoint: 'e', action: 'LeaseKeepAlive' }),

@@ -1,18 +1,22 @@
 import { isAccessDenied } from '@shared/contract/base/refusals';
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { KeepAliveState } from '@shared/contract/leases';
 import { causeText, Failure, failureOf } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
+import { Listeners } from '../base/listeners';
 import { Backoff, refusedWait } from '../base/pace/backoff';
 import { rest } from '../base/pace/rest';
 import type { Log } from '../base/log';
 import { renewUntilAnswered } from '../etcd/calls/lease';
 import { hexId } from '../etcd/ids';
+import type { Meant } from '../etcd/meant';
 import type { Asked } from './expiry';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
 
 /** The shortest pause between attempts while nobody answers; a short lease has little time. Milliseconds. */
 const AGAIN_MS = 200;
+const UNANSWERED: FailureValue = { code: 'LEASE_RENEWAL_UNANSWERED', data: {} };
 
 export interface KeepAliveOptions {
   readonly source: LeaseSource;
@@ -36,6 +40,7 @@ export interface KeepAliveOptions {
 export class KeepAlive implements Disposable {
   readonly #options: KeepAliveOptions;
   readonly #end = new AbortController();
+  readonly #hurried = new Listeners();
   #state: KeepAliveState;
 
   constructor(options: KeepAliveOptions) {
@@ -46,6 +51,11 @@ export class KeepAlive implements Disposable {
 
   get state(): KeepAliveState {
     return this.#state;
+  }
+
+  /** Renews at once. Call it when the lease seems to be gone, so that the renewals end before somebody reuses its ID. */
+  hurry(): void {
+    this.#hurried.tell();
   }
 
   dispose(): void {
@@ -62,14 +72,11 @@ export class KeepAlive implements Disposable {
     await this.#pause(renewalWait(ttl));
     const backoff = new Backoff();
     while (!signal.aborted) {
-      const { source, id, clock, renewed, log } = this.#options;
+      const { id, clock, renewed, log } = this.#options;
       const askedAt = clock();
       try {
-        const renew = (over: AbortSignal) => source.keepAlive(id, over, meant);
-        const answered = await renewUntilAnswered(renew, renewalWait(ttl), signal);
+        ttl = await this.#renew(ttl, meant);
         if (isAborted(signal)) return;
-        if (answered < ttl) throw new Failure('LEASE_NOT_RENEWED', { seconds: answered });
-        ttl = answered;
         renewed(ttl, { askedAt, answeredAt: clock() });
         [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
         this.#set({ kind: 'kept', renewedAt: now() });
@@ -89,14 +96,39 @@ export class KeepAlive implements Disposable {
           this.#set({ kind: 'ended', at: now(), failure: isGone && seconds >= ttl ? tooLate : failure });
           return;
         }
-        const since = this.#state.kind === 'trying' ? this.#state.since : now();
-        this.#set({ kind: 'trying', since, failure });
+        this.#noteTrying(failure);
         const waitMs = isRefused
           ? Math.min(refusedWait(refused++), leftMs / 2)
           : Math.min(backoff.next(), renewalWait(ttl) / 10);
         await this.#pause(Math.max(AGAIN_MS, waitMs));
       }
     }
+  }
+
+  /** Returns the new TTL. Throws LEASE_NOT_RENEWED, LEASE_NOT_FOUND also for a shorter lease with the same ID, and as the source. */
+  async #renew(ttl: number, meant: Meant): Promise<number> {
+    const { source, id } = this.#options;
+    const { signal } = this.#end;
+    // A renewal is sent after a third of the TTL, so the lease's time is up after two more.
+    const overdue = setTimeout(() => this.#noteTrying(UNANSWERED), 2 * renewalWait(ttl));
+    try {
+      const seconds = await renewUntilAnswered(
+        (over) => source.keepAlive(id, over, meant),
+        renewalWait(ttl),
+        signal,
+      );
+      if (seconds >= ttl) return seconds;
+      const { grantedTtl } = await source.timeToLive(id, { ...meant, keys: false, signal });
+      if (grantedTtl < ttl) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
+      throw new Failure('LEASE_NOT_RENEWED', { seconds });
+    } finally {
+      clearTimeout(overdue);
+    }
+  }
+
+  #noteTrying(failure: FailureValue): void {
+    const since = this.#state.kind === 'trying' ? this.#state.since : now();
+    this.#set({ kind: 'trying', since, failure });
   }
 
   /** A new password may save the lease, and another history should end it now, not minutes later. */
@@ -107,6 +139,7 @@ export class KeepAlive implements Disposable {
       this.#end.signal,
       (wake) => source.onReconnect(wake),
       (wake) => source.onOtherHistory(wake),
+      (wake) => this.#hurried.add(wake),
     );
   }
 

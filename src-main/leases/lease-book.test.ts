@@ -323,6 +323,18 @@ it('a lease that runs out in sight is remembered with its keys, and a revoked on
   expect(book.status.ranOut).toEqual([]);
 });
 
+it('a lease that ran out is forgotten when its ID is granted again', async () => {
+  source.add(1n, 3, ['a']);
+  open().look({}, [1n]);
+  await pass(3200);
+  source.leases.clear();
+  await pass(10_000);
+  expect(book.status.ranOut).toHaveLength(1);
+  source.add(1n, 600);
+  await pass(2000);
+  expect(book.status.ranOut).toEqual([]);
+});
+
 it('a short lease that is kept alive and then revoked is not said to have run out', async () => {
   source.add(1n, 2, ['a']);
   open().look({}, [1n]);

@@ -36,6 +36,8 @@ export interface LeaseBookOptions {
   readonly source: LeaseSource;
   /** Milliseconds, monotonic. */
   readonly clock: () => number;
+  /** Called for each lease that leaves the book. */
+  readonly gone?: (id: bigint) => void;
 }
 
 /**
@@ -57,6 +59,7 @@ export class LeaseBook implements Disposable {
   readonly #sights = new Map<object, readonly bigint[]>();
   #inSight: ReadonlySet<bigint> = new Set();
   readonly #listeners = new Listeners();
+  readonly #gone: LeaseBookOptions['gone'];
   readonly #end = new AbortController();
   /** The highest term that was seen. */
   #term = 0n;
@@ -73,7 +76,8 @@ export class LeaseBook implements Disposable {
   /** Set while the calls for the leases in sight fail: since when, and the latest of them. */
   #untold: { readonly since: number; readonly id: bigint; readonly error: unknown } | null = null;
 
-  constructor({ source, clock }: LeaseBookOptions) {
+  constructor({ source, clock, gone }: LeaseBookOptions) {
+    this.#gone = gone;
     this.#source = source;
     this.#clock = clock;
     this.#counter = new KeyCounter(source, clock);
@@ -269,6 +273,8 @@ export class LeaseBook implements Disposable {
     this.#leases.set(id, lease);
     this.#withoutTtl++;
     this.#ended.delete(lease);
+    const reused = hexId(id);
+    this.#ranOut = this.#ranOut.filter((each) => each.id !== reused);
     return lease;
   }
 
@@ -277,6 +283,7 @@ export class LeaseBook implements Disposable {
     lease.isGone = true;
     this.#leases.delete(id);
     this.#asks.delete(lease);
+    this.#gone?.(id);
     if (lease.grantedTtl === null) this.#withoutTtl--;
     // Out of sight, or while nobody answered, it may have been renewed and then revoked, or lost in a restore.
     const isWitnessed = this.#inSight.has(id) && this.#clock() - lease.heardAt <= WITNESSED_MS;

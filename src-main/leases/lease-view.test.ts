@@ -127,3 +127,13 @@ describe('a list of leases', () => {
     expect(source.listed).toBe(before);
   });
 });
+
+it('renewals end as soon as the lease is seen to be gone, before somebody reuses its ID', async () => {
+  const view = open();
+  leases.keepAlive(0x10n, 300);
+  await pass(1000);
+  source.leases.delete(0x10n);
+  await pass(5000);
+  expect(leases.keepAliveOf(0x10n)).toMatchObject({ kind: 'ended' });
+  await view.dispose();
+});

@@ -14,6 +14,7 @@ import LeaseField from './LeaseField.vue';
 
 const calls = fakeEngine.leases;
 fakeLive(calls.status);
+fakeLive(fakeEngine.members.watch);
 const { state: named } = fakeLive(calls.lease);
 const { rows, asked } = fakeList(calls);
 const shown: StorePart<typeof useConnection, 'ref'> = { ref: { kind: 'local', cluster: 'c1' } };

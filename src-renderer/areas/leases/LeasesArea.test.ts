@@ -165,6 +165,9 @@ describe('the list', () => {
     members.value = { rows: answers, leader: null, clusters: null, list: null, isProxied: false };
     await flushPromises();
     expect(view.text()).toContain('knows of no leader');
+    status.value = { ...noNews, phase: { kind: 'live' }, count: 2, keepAlives: [] };
+    await flushPromises();
+    expect(view.find('[role=toolbar]').text()).toContain('not up to date');
     members.value = null;
   });
 

@@ -1,4 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { LeasesStatus } from '@shared/contract/leases';
 import { leaseText } from '@shared/lease-id';
 import { defineStore } from 'pinia';
 import { computed, reactive, ref } from 'vue';
@@ -7,8 +8,11 @@ import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
 import { announceFailure, copyAnnounced } from '../../words/announce';
 import { useConnection } from '../../connection/current';
+import { useLostQuorum } from '../../members/lost-quorum';
 import { providePlaceParts } from '../../navigation/place-parts';
 import { readId } from './lease-id';
+
+type Failing = Extract<LeasesStatus['phase'], { kind: 'failing' }>;
 
 /** The leases of the window's connection: how they are listed, and the actions on them. */
 export const useLeases = defineStore('leases', () => {
@@ -18,8 +22,18 @@ export const useLeases = defineStore('leases', () => {
     () => connection.value,
     (to, signal) => engine.leases.status({ connection: to }, { signal }),
   );
+  const lostQuorum = useLostQuorum();
+  /** The engine's calls may wait for hung members long after the quorum is known to be lost. */
+  const leaderless = computed<Failing | null>((before) => {
+    const failure = lostQuorum.value;
+    return failure && (before ?? { kind: 'failing', since: new Date().toISOString(), failure });
+  });
+  const state = computed(() => {
+    const [now, phase] = [feed.state.value, leaderless.value];
+    return phase && now?.phase.kind === 'live' ? { ...now, phase } : now;
+  });
   const ended = computed(
-    () => feed.state.value?.keepAlives.filter(({ state }) => state.kind === 'ended') ?? [],
+    () => feed.state.value?.keepAlives.filter((each) => each.state.kind === 'ended') ?? [],
   );
 
   const search = ref('');
@@ -72,11 +86,11 @@ export const useLeases = defineStore('leases', () => {
 
   return {
     connection,
-    state: feed.state,
+    state,
     error: feed.error,
     stale: feed.stale,
     /** Whether the engine or all members are out of reach. */
-    isUnanswered: computed(() => feed.stale.value || feed.state.value?.phase.kind === 'failing'),
+    isUnanswered: computed(() => feed.stale.value || state.value?.phase.kind === 'failing'),
     ended,
     search,
     seenLeaderAt,

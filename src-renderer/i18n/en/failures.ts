@@ -246,6 +246,10 @@ export default {
     what: 'A lease with the ID {lease} already exists.',
     next: 'Choose another ID, or leave it empty to let etcd choose.',
   },
+  LEASE_RENEWAL_UNANSWERED: {
+    what: 'No member has answered the renewals, so the lease may have ended.',
+    next: 'Quorate keeps trying. Check under Cluster whether the members have a leader.',
+  },
   LEASE_NOT_RENEWED: {
     what: 'The server answered, but did not renew the lease: only {seconds} s are left.',
     next: 'Connect to the members directly. etcd’s gRPC proxy renews no leases while authentication is on.',

@@ -206,6 +206,8 @@ const single = {
   LEASE_TTL_TOO_LARGE: v.object({ seconds: v.number() }),
   /** A renewal was answered with less than the lease's TTL. */
   LEASE_NOT_RENEWED: v.object({ seconds: v.number() }),
+  /** No renewal was answered for as long as the lease lives. */
+  LEASE_RENEWAL_UNANSWERED: v.object({}),
   /** A lease of `ttl` seconds was gone when a renewal got through, `seconds` after the one before. */
   LEASE_RENEWED_TOO_LATE: v.object({ ttl: v.number(), seconds: v.number() }),
   /** More keys start with the text of a search for leases than are read for it. */
