@@ -122,10 +122,10 @@ it('a lease does not count as kept once its time has passed without an answer', 
   expect(keepAlive.state).toMatchObject({ kind: 'trying', failure: { code: 'LEASE_RENEWAL_UNANSWERED' } });
 });
 
-it('a shorter lease that has taken its ID is not kept alive', async () => {
-  source.add(1n, 5);
-  await pass(2100);
-  expect(keepAlive.state).toMatchObject({ kind: 'ended', failure: { code: 'LEASE_NOT_FOUND' } });
+it('a lease that has a shorter TTL under a new leader is renewed more often', async () => {
+  source.add(1n, 3);
+  await pass(5100);
+  expect([renewals, keepAlive.state.kind]).toEqual([4, 'kept']);
 });
 
 it('another history ends the renewals at once', async () => {

@@ -105,7 +105,7 @@ export class KeepAlive implements Disposable {
     }
   }
 
-  /** Returns the new TTL. Throws LEASE_NOT_RENEWED, LEASE_NOT_FOUND also for a shorter lease with the same ID, and as the source. */
+  /** Returns the new TTL. Throws LEASE_NOT_RENEWED, and as the source. */
   async #renew(ttl: number, meant: Meant): Promise<number> {
     const { source, id } = this.#options;
     const { signal } = this.#end;
@@ -118,8 +118,9 @@ export class KeepAlive implements Disposable {
         signal,
       );
       if (seconds >= ttl) return seconds;
+      // Each member raises a TTL to a minimum that follows its election timeout, so the same lease can get shorter.
       const { grantedTtl } = await source.timeToLive(id, { ...meant, keys: false, signal });
-      if (grantedTtl < ttl) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
+      if (seconds >= grantedTtl) return seconds;
       throw new Failure('LEASE_NOT_RENEWED', { seconds });
     } finally {
       clearTimeout(overdue);

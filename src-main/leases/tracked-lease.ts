@@ -57,7 +57,7 @@ export class TrackedLease implements AskState {
     return !isDeepStrictEqual(before, [this.keys, this.firstKey]);
   }
 
-  /** Nobody asks for it any more, so a renewal would go unnoticed. The granted TTL never changes. */
+  /** Nobody asks for it any more, so a renewal would go unnoticed. The granted TTL is kept. */
   forgetEnd(): void {
     this.askedAt = null;
     this.expiry = null;
