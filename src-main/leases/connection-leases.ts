@@ -7,7 +7,7 @@ import { type Log, silentLog } from '../base/log';
 import { Shared } from '../base/shared';
 import { hexId } from '../etcd/ids';
 import { type Asked, renewedExpiry } from './expiry';
-import { KeepAlive } from './keep-alive';
+import { KeepAlive, type KeepAliveOptions } from './keep-alive';
 import { LeaseBook } from './lease-book';
 import type { LeaseSource } from './source';
 
@@ -67,13 +67,18 @@ export class ConnectionLeases implements Disposable {
   }
 
   /** Keeps renewing a lease that was just renewed for `ttl` seconds. Calls `ended` when that is no longer possible. */
-  keepAlive(id: bigint, ttl: number, ended?: (failure: FailureValue) => void): void {
+  keepAlive(
+    id: bigint,
+    { ttl, askedAt }: Pick<KeepAliveOptions, 'ttl' | 'askedAt'>,
+    ended?: (failure: FailureValue) => void,
+  ): void {
     this.#keepAlives.get(id)?.dispose();
     const { source, clock, log } = this;
     const keepAlive = new KeepAlive({
       source,
       id,
       ttl,
+      askedAt,
       clock,
       renewed: (seconds, asked) => this.renewed(id, seconds, asked),
       changed: () => {

@@ -25,6 +25,7 @@ beforeEach(() => {
     source,
     id: 1n,
     ttl: 6,
+    askedAt: clock(),
     clock,
     renewed: () => renewals++,
     changed: () => told.push(keepAlive.state.kind),
@@ -64,6 +65,14 @@ it('a renewal that takes longer than a third of the lease still counts', async (
   vi.spyOn(source, 'keepAlive').mockImplementation((_id, signal) => pause(2500, signal).then(() => 6));
   await pass(4600);
   expect(renewals).toBe(1);
+});
+
+it('a slow round trip does not add to the time between renewals', async () => {
+  vi.spyOn(source, 'keepAlive').mockImplementation((_id, signal) => pause(4500, signal).then(() => 6));
+  await pass(6600);
+  told = [];
+  await pass(14_100);
+  expect(told).toEqual(['kept', 'kept', 'kept']);
 });
 
 it('a lease that etcd refuses to renew is taken up again when that is mended in time', async () => {

@@ -14,15 +14,16 @@ import type { Asked } from './expiry';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
 
-/** The shortest pause between attempts while nobody answers; a short lease has little time. Milliseconds. */
+/** The shortest pause between attempts; a short lease has little time. Milliseconds. */
 const AGAIN_MS = 200;
 const UNANSWERED: FailureValue = { code: 'LEASE_RENEWAL_UNANSWERED', data: {} };
 
 export interface KeepAliveOptions {
   readonly source: LeaseSource;
   readonly id: bigint;
-  /** The TTL in seconds, and when the caller renewed it, just before. */
+  /** The TTL in seconds, and when the caller sent the renewal that returned it. */
   readonly ttl: number;
+  readonly askedAt: number;
   /** Milliseconds, monotonic. */
   readonly clock: () => number;
   /** Called after each renewal. */
@@ -42,6 +43,8 @@ export class KeepAlive implements Disposable {
   readonly #end = new AbortController();
   readonly #hurried = new Listeners();
   #state: KeepAliveState;
+  /** Fires when the lease's time is up and no renewal has been answered. */
+  #overdue: NodeJS.Timeout | undefined;
 
   constructor(options: KeepAliveOptions) {
     this.#options = options;
@@ -60,16 +63,17 @@ export class KeepAlive implements Disposable {
 
   dispose(): void {
     this.#end.abort();
+    clearTimeout(this.#overdue);
   }
 
   async #keep(granted: number, signal: AbortSignal): Promise<void> {
     let ttl = granted;
-    let renewedAt = this.#options.clock();
+    let renewedAt = this.#options.askedAt;
     // By the time of day, because the monotonic clock stands still while the machine sleeps.
     let renewedOn = Date.now();
     let refused = 0;
     const meant = this.#options.source.present();
-    await this.#pause(renewalWait(ttl));
+    await this.#untilDue(ttl, renewedAt);
     const backoff = new Backoff();
     while (!signal.aborted) {
       const { id, clock, renewed, log } = this.#options;
@@ -80,7 +84,7 @@ export class KeepAlive implements Disposable {
         renewed(ttl, { askedAt, answeredAt: clock() });
         [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
         this.#set({ kind: 'kept', renewedAt: now() });
-        await this.#pause(renewalWait(ttl));
+        await this.#untilDue(ttl, renewedAt);
       } catch (error) {
         if (isAborted(signal)) return;
         const failure = failureOf(error);
@@ -109,22 +113,23 @@ export class KeepAlive implements Disposable {
   async #renew(ttl: number, meant: Meant): Promise<number> {
     const { source, id } = this.#options;
     const { signal } = this.#end;
-    // A renewal is sent after a third of the TTL, so the lease's time is up after two more.
-    const overdue = setTimeout(() => this.#noteTrying(UNANSWERED), 2 * renewalWait(ttl));
-    try {
-      const seconds = await renewUntilAnswered(
-        (over) => source.keepAlive(id, over, meant),
-        renewalWait(ttl),
-        signal,
-      );
-      if (seconds >= ttl) return seconds;
-      // Each member raises a TTL to a minimum that follows its election timeout, so the same lease can get shorter.
-      const { grantedTtl } = await source.timeToLive(id, { ...meant, keys: false, signal });
-      if (seconds >= grantedTtl) return seconds;
-      throw new Failure('LEASE_NOT_RENEWED', { seconds });
-    } finally {
-      clearTimeout(overdue);
-    }
+    const seconds = await renewUntilAnswered(
+      (over) => source.keepAlive(id, over, meant),
+      renewalWait(ttl),
+      signal,
+    );
+    if (seconds >= ttl) return seconds;
+    // Each member raises a TTL to a minimum that follows its election timeout, so the same lease can get shorter.
+    const { grantedTtl } = await source.timeToLive(id, { ...meant, keys: false, signal });
+    if (seconds >= grantedTtl) return seconds;
+    throw new Failure('LEASE_NOT_RENEWED', { seconds });
+  }
+
+  /** Called after a renewal. Counts from when it was sent, so that a slow link does not add to the wait. */
+  #untilDue(ttl: number, askedAt: number): Promise<void> {
+    const waitMs = renewalWait(ttl);
+    this.#overdue = setTimeout(() => this.#noteTrying(UNANSWERED), 3 * waitMs);
+    return this.#pause(Math.max(AGAIN_MS, askedAt + waitMs - this.#options.clock()));
   }
 
   #noteTrying(failure: FailureValue): void {
@@ -145,6 +150,7 @@ export class KeepAlive implements Disposable {
   }
 
   #set(state: KeepAliveState): void {
+    clearTimeout(this.#overdue);
     this.#state = state;
     this.#options.changed();
   }

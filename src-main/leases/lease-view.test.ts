@@ -130,7 +130,7 @@ describe('a list of leases', () => {
 
 it('renewals end as soon as the lease is seen to be gone, before somebody reuses its ID', async () => {
   const view = open();
-  leases.keepAlive(0x10n, 300);
+  leases.keepAlive(0x10n, { ttl: 300, askedAt: clock() });
   await pass(1000);
   source.leases.delete(0x10n);
   await pass(5000);

@@ -134,8 +134,9 @@ export class Leases implements Disposable {
   /** Renews the lease now and keeps renewing it. If the first renewal fails, throws and does not continue. */
   async keepAlive(connection: ConnectionRef, id: string, signal?: AbortSignal): Promise<void> {
     const renew = () => this.#renew(connection, id, signal);
+    const askedAt = this.#clock();
     const ttl = await this.#recorded(connection, keepAliveCommand(id), renew);
-    this.#of(connection).keepAlive(idOf(id), ttl, (failure) => {
+    this.#of(connection).keepAlive(idOf(id), { ttl, askedAt }, (failure) => {
       this.#ended.value = { count: this.#ended.value.count + 1, latest: { id, failure } };
     });
   }
