@@ -33,12 +33,13 @@ export async function findEtcd(root, env = process.env) {
 }
 
 /**
- * Runs a program of the build, and returns the last line that it printed.
+ * Runs a program of the build, and returns its line of JSON, or else its last line. Node may print warnings around it.
  * @param {string} root @param {string} name @param {string[]} args @param {NodeJS.ProcessEnv} env
  */
 async function runBuilt(root, name, args, env) {
   const { code, output } = await run(process.execPath, [join(root, 'out', 'main', name), ...args], { env });
-  return { code, line: output.split('\n').at(-1) ?? '' };
+  const lines = output.split('\n');
+  return { code, line: lines.findLast((line) => /^[[{]/.test(line)) ?? lines.at(-1) ?? '' };
 }
 
 /** @param {string} root */

@@ -173,7 +173,7 @@ describe('an etcd', () => {
     async (_, code, told, said, packages) => {
       const installer = `console.log(${JSON.stringify(JSON.stringify(told))}); process.exitCode = ${code};`;
       file('out/main/install-etcd.js', installer);
-      file('out/main/find-etcd.js', "console.log('[]');");
+      file('out/main/find-etcd.js', "console.log('[]\\nA warning');");
       const apt = file('bin/apt-get', `#!/bin/sh\necho "$@" >> "${folder}/apt"\n`, 0o755);
       const module = JSON.stringify(new URL('etcd.mjs', import.meta.url).href);
       const step = file(

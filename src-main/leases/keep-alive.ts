@@ -21,8 +21,9 @@ const UNANSWERED: FailureValue = { code: 'LEASE_RENEWAL_UNANSWERED', data: {} };
 export interface KeepAliveOptions {
   readonly source: LeaseSource;
   readonly id: bigint;
-  /** The TTL in seconds, and when the caller sent the renewal that returned it. */
+  /** In seconds, from the caller's renewal just before. */
   readonly ttl: number;
+  /** When that renewal was sent, by `clock`. */
   readonly askedAt: number;
   /** Milliseconds, monotonic. */
   readonly clock: () => number;
@@ -125,7 +126,7 @@ export class KeepAlive implements Disposable {
     throw new Failure('LEASE_NOT_RENEWED', { seconds });
   }
 
-  /** Called after a renewal. Counts from when it was sent, so that a slow link does not add to the wait. */
+  /** Called after a renewal. Starts `#overdue`, and waits from when it was sent, so that a slow link adds nothing. */
   #untilDue(ttl: number, askedAt: number): Promise<void> {
     const waitMs = renewalWait(ttl);
     this.#overdue = setTimeout(() => this.#noteTrying(UNANSWERED), 3 * waitMs);

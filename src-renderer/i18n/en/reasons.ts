@@ -34,7 +34,7 @@ export default {
     'relative-path': 'it is not an absolute path',
     missing: 'there is no such file',
     'no-file': 'it is not a file',
-    planted: 'it or a folder above it belongs to another user, in a place where anyone can create files',
+    planted: 'another user has put it, or a folder above it, into a shared folder such as /tmp',
     'no-program': 'it is not a program',
     'no-version': 'it does not print a version of etcd',
     cancelled: 'it was cancelled',
