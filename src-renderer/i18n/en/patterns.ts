@@ -92,6 +92,9 @@ export default {
     rollBackText: 'These keys change in one transaction.',
     deleted: 'deleted',
     keepsLease: 'The key keeps its lease, and is deleted when that ends.',
+    regainsLease:
+      'The key goes back on lease {lease}, and is deleted when that ends. If it has ended already, the key gets no lease.',
+    losesLease: 'The key loses its lease, so it no longer expires.',
     leaseEnded: 'If a key’s earlier lease has ended, a rollback brings the key back without a lease.',
     schema: 'The schema changed',
     canaryStarts: 'A trial on some apps began',

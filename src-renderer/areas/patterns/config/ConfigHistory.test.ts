@@ -9,6 +9,8 @@ import { useConfigEditor } from './editor';
 vi.mock('../../../rpc/engine', () => ({ engine: {} }));
 vi.mock('../../../connection/current', () => ({ useConnection: () => ({ isRemoved: () => false }) }));
 
+const UiDialog = { template: '<dialog><slot /><slot name="footer" /></dialog>' };
+
 it.each([
   ['a deleted key that had a lease may come back without it', 'config/', '7b', true],
   ['nothing about leases for a key that had none', 'config/', null, false],
@@ -32,7 +34,6 @@ it('a rollback first shows what it writes, and stays with that when the history 
   );
   const send = vi.fn();
   const editor = { ...useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state), send };
-  const UiDialog = { template: '<dialog><slot /><slot name="footer" /></dialog>' };
   const list = mount(ConfigHistory, {
     props: { editor, history: state.history },
     global: { stubs: { UiDialog } },
@@ -43,6 +44,25 @@ it('a rollback first shows what it writes, and stays with that when the history 
   expect(list.get('dialog').text()).toMatch(/bad → good.*keeps its lease/);
   await list.get('dialog button:last-child').trigger('click');
   expect(send.mock.calls).toMatchObject([[[{ name: 'a', value: 'good' }]]]);
+});
+
+it.each([
+  ['1f', null, 'goes back on lease 000000000000001f, and is deleted when that ends'],
+  [null, '1f', 'loses its lease'],
+])('a rollback to the lease %s from %s says that the key %s', async (earlier, lease, text) => {
+  setActivePinia(createPinia());
+  const keys = [{ name: 'a', service: '', before: 'good', after: 'bad', lease: earlier }];
+  const state = sampleSite(
+    [sampleEntry({ name: 'a', value: 'bad', lease })],
+    [{ revision: '3', at: 0, keys }],
+  );
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
+  const list = mount(ConfigHistory, {
+    props: { editor, history: state.history },
+    global: { stubs: { UiDialog } },
+  });
+  await list.get('button').trigger('click');
+  expect(list.get('dialog').text()).toContain(text);
 });
 
 it('an earlier change that added a setting can be rolled back, unless it was the first', () => {

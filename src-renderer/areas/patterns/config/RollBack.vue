@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { leaseText } from '@shared/lease-id';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -19,11 +20,13 @@ const emit = defineEmits<{ close: [] }>();
 /** The fewer keys change, the more of each value is shown. Characters. */
 const longest = computed(() => Math.max(60, Math.floor(1000 / edits.length)));
 
-const keepsLease = ({ value, lease, readLease }: Draft) =>
-  value !== null &&
-  lease === undefined &&
-  readLease !== undefined &&
-  !editor.prefix.startsWith(PLAYGROUND_PREFIX);
+/** What becomes of a key's lease; null when it has none before and after. */
+function leaseWarning({ value, lease, readLease }: Draft): string | null {
+  if (value === null || editor.prefix.startsWith(PLAYGROUND_PREFIX)) return null;
+  if (lease) return t('patterns.history.regainsLease', { lease: leaseText(lease) });
+  if (readLease === undefined) return null;
+  return t(lease === null ? 'patterns.history.losesLease' : 'patterns.history.keepsLease');
+}
 
 function confirm(): void {
   void editor.send(edits);
@@ -46,7 +49,7 @@ function confirm(): void {
           <span v-if="edit.value === null" class="text-danger">{{ t('patterns.history.deleted') }}</span>
           <KeyText v-else class="text-ink" :text="editor.briefly(edit.value, longest, edit.read)" />
         </p>
-        <p v-if="keepsLease(edit)" class="text-warn">{{ t('patterns.history.keepsLease') }}</p>
+        <p v-if="leaseWarning(edit)" class="text-warn">{{ leaseWarning(edit) }}</p>
       </li>
     </ul>
     <template #footer>
