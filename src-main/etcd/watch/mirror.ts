@@ -34,8 +34,8 @@ export type Keys = ReadonlyMap<string, KeyValue>;
 export interface MirrorFollower {
   /** All keys were read, at first or because events were missed. */
   listed(keys: Keys): void;
-  /** `kv` is null for a key that was deleted. */
-  changed(key: string, kv: KeyValue | null, revision: bigint): void;
+  /** `kv` is null for a key that was deleted. `isLate`: it happened while the watch was interrupted. */
+  changed(key: string, kv: KeyValue | null, revision: bigint, isLate: boolean): void;
 }
 
 /** Reads a small range, now or at `revision`. PREFIX_TOO_LARGE, and as `range` fails. */
@@ -144,7 +144,8 @@ export class Mirror implements Disposable {
         const whole = all.filter(({ kv }) => (kv?.modRevision ?? 0n) <= (session.revision ?? 0n));
         partial = all.slice(whole.length);
         const partialBytes = partial.reduce((sum, { kv }) => sum + sizeOf(kv), 0);
-        if (isOver || !this.#apply(whole) || isTooMuch(partial.length, partialBytes)) end();
+        if (isOver || !this.#apply(whole, session.resumedAt) || isTooMuch(partial.length, partialBytes))
+          end();
         else this.#listeners.tell();
       };
       const reconnects = this.#client.onReconnect(end);
@@ -161,7 +162,7 @@ export class Mirror implements Disposable {
   }
 
   /** Takes all events or, when they do not fit, none: half a transaction is a state that never existed. */
-  #apply(events: readonly Event[]): boolean {
+  #apply(events: readonly Event[], resumedAt: bigint): boolean {
     if (events.some(({ kv }) => kv && (hasLongKey(kv) || isTooMuch(0, sizeOf(kv))))) return false;
     const changes = events.flatMap(({ type, kv }) =>
       kv
@@ -183,7 +184,7 @@ export class Mirror implements Disposable {
       if (after) this.#keys.set(key, after);
       else this.#keys.delete(key);
       this.revision = revision;
-      this.#follower?.changed(key, after, revision);
+      this.#follower?.changed(key, after, revision, revision <= resumedAt);
     }
     return true;
   }

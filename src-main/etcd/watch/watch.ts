@@ -100,6 +100,7 @@ export class WatchSession implements Disposable {
   #inParts = false;
   /** The landmarks when it was interrupted; null while it is not. A listing may replace the lineage's own with those of another history. */
   #leftAt: readonly Landmark[] | null = null;
+  #resumedAt = 0n;
   /** False while a role refuses the wider range of `ownEnd`, but not the exact one. */
   #mayOwnRange = true;
   #unwantedFrom: Uint8Array | undefined;
@@ -126,6 +127,11 @@ export class WatchSession implements Disposable {
   get revision(): bigint | null {
     const { next } = this.#assembler;
     return next === 0n ? null : next - 1n;
+  }
+
+  /** Its member's revision when it last resumed after an interruption; 0 before that. Events up to there may be of any age. */
+  get resumedAt(): bigint {
+    return this.#resumedAt;
   }
 
   /** Ends the watch; the end of its client does the same. */
@@ -302,6 +308,7 @@ export class WatchSession implements Disposable {
       return true;
     }
     if (created) {
+      if (this.#leftAt) this.#resumedAt = revision;
       this.#leftAt = null;
       if (assembler.next === 0n) this.#client.lineage.reached(revision);
       assembler.created(revision);

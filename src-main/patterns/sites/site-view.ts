@@ -43,8 +43,8 @@ export class SiteView implements Disposable {
     this.#histories = client.lineage.onWentBack(() => (this.#wentBack = true));
     this.mirror = new Mirror(client, range, log, {
       listed: (keys) => this.#list(keys),
-      changed: (key, kv, revision) =>
-        this.#backlog.add({ key, kv, when: { revision: String(revision), at: Date.now() } }),
+      changed: (key, kv, revision, isLate) =>
+        this.#backlog.add({ key, kv, when: { revision: String(revision), at: isLate ? null : Date.now() } }),
     });
     this.#state = new LiveValue(this.#now());
     this.mirror.onChange(() => (this.#publishing ??= setTimeout(() => this.#publish(), restMs(this.mirror))));
@@ -78,7 +78,8 @@ export class SiteView implements Disposable {
   }
 
   #catchUp(): void {
-    for (const { key, kv, when } of this.#backlog.take()) {
+    const changes = this.#backlog.take();
+    for (const { key, kv, when } of changes) {
       const before = this.#entries.get(key);
       const isSameKey = before?.createRevision === String(kv?.createRevision);
       const after = kv ? this.#entryOf(key, kv, isSameKey ? before.since : when.at) : undefined;
@@ -86,6 +87,11 @@ export class SiteView implements Disposable {
       else this.#entries.delete(key);
       this.#note(when, before, after);
     }
+    if (changes.every(({ when }) => when.at !== null)) return;
+    // Of what has no time, it is only known that it happened before now.
+    this.#listed = { ...this.#listed, at: Date.now() };
+    const by = this.#holderOf(this.#inOrder());
+    if (by !== this.#held.by) this.#held = { by, since: null };
   }
 
   /** Whoever opens a configuration after a bad change wants to roll that one back. */

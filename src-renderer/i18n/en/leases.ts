@@ -49,7 +49,7 @@ export default {
     dismiss: 'Dismiss',
   },
   newLeader: {
-    title: 'Leases gained time at {at}, because a leader was elected.',
+    title: 'Leases gained time, because a leader was elected (noticed at {at}).',
     text: 'Only the leader counts leases down. A new one restarts each at its full time to live (or its last checkpoint) and adds a little, so the keys of a dead service stay longer. The list shows the new times.',
   },
   ranOut: {

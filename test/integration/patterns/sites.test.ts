@@ -14,6 +14,7 @@ import { storedLease } from '../../../src-main/patterns/sites/kubernetes-lease.f
 import { SiteView } from '../../../src-main/patterns/sites/site-view';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
+import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
 
 describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
@@ -21,9 +22,9 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
   const { signal } = new AbortController();
   let cluster: TestCluster;
   let client: EtcdClient;
-  const connect = (user: { name: string; password: string } | null = null) =>
+  const connect = (user: { name: string; password: string } | null = null, endpoints = cluster.endpoints) =>
     new EtcdClient({
-      endpoints: cluster.endpoints,
+      endpoints,
       credentials: openCredentials({ user, tls: null }),
       log: silentLog,
     });
@@ -67,8 +68,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     expect(mirror.keys.size).toBe(1);
   });
 
-  function look(site: Site) {
-    const own = connect();
+  function look(site: Site, own = connect()) {
     const view = new SiteView(own, site, silentLog);
     onTestFinished(() => [view, own].forEach((each) => each.dispose()));
     const shows = (isSo: (state: SiteState) => boolean) =>
@@ -269,6 +269,27 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       { lease: id.toString(16) },
       { value: 'of a lease that has ended', lease: null },
     ]);
+  });
+
+  it('what changed during an outage has no time, and what follows has one', async () => {
+    const proxy = await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0);
+    onTestFinished(() => proxy.dispose());
+    const { shows } = look({ pattern: 'election', prefix: 'outage/' }, connect(null, [proxy.url]));
+    await shows(({ status }) => status === 'live');
+    await set('outage/a', 'alice');
+    await shows(({ heldSince }) => heldSince !== null);
+    proxy.cut();
+    await shows(({ status }) => status === 'stale');
+    await set('outage/b', 'bob');
+    await deleteRange(client, { key: Buffer.from('outage/a') });
+    const healedAt = Date.now();
+    proxy.heal();
+    const late = await shows(({ history }) => history.length === 3);
+    expect(late).toMatchObject({ heldSince: null, entries: [{ who: 'bob', since: null }] });
+    expect(late.listedAt).toBeGreaterThanOrEqual(healedAt);
+    await set('outage/c', 'carol');
+    const { history } = await shows((state) => state.history.length === 4);
+    expect(history.map(({ at }) => at !== null)).toEqual([true, false, false, true]);
   });
 
   it('a rollback takes back the lease that its change attached', async () => {
