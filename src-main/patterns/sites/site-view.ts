@@ -86,12 +86,18 @@ export class SiteView implements Disposable {
       if (after) this.#entries.set(key, after);
       else this.#entries.delete(key);
       this.#note(when, before, after);
+      // The same holder may be back before the next state.
+      if (isSingleKey(this.#site)) this.#noteHolder(this.#inOrder(), when.at);
     }
     if (changes.every(({ when }) => when.at !== null)) return;
     // Of what has no time, it is only known that it happened before now.
     this.#listed = { ...this.#listed, at: Date.now() };
-    const by = this.#holderOf(this.#inOrder());
-    if (by !== this.#held.by) this.#held = { by, since: null };
+    this.#noteHolder(this.#inOrder(), null);
+  }
+
+  #noteHolder(entries: readonly SiteEntry[], since: number | null): void {
+    const by = this.#holderOf(entries);
+    if (by !== this.#held.by) this.#held = { by, since };
   }
 
   /** Whoever opens a configuration after a bad change wants to roll that one back. */
@@ -165,8 +171,7 @@ export class SiteView implements Disposable {
   #now(): SiteState {
     const { revision, isLive, failure } = this.mirror;
     const entries = this.#inOrder();
-    const by = this.#holderOf(entries);
-    if (by !== this.#held.by) this.#held = { by, since: Date.now() };
+    this.#noteHolder(entries, Date.now());
     return {
       status: revision === null ? 'loading' : isLive ? 'live' : 'stale',
       failure,

@@ -271,11 +271,27 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     ]);
   });
 
-  it('what changed during an outage has no time, and what follows has one', async () => {
+  async function electionBehindProxy(prefix: string) {
     const proxy = await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0);
     onTestFinished(() => proxy.dispose());
-    const { shows } = look({ pattern: 'election', prefix: 'outage/' }, connect(null, [proxy.url]));
+    const { shows } = look({ pattern: 'election', prefix }, connect(null, [proxy.url]));
     await shows(({ status }) => status === 'live');
+    return { proxy, shows };
+  }
+
+  it('a holder that was replaced during an outage has not led all the time', async () => {
+    const { proxy, shows } = await electionBehindProxy('single');
+    await set('single', 'alice');
+    await shows(({ heldSince }) => heldSince !== null);
+    proxy.cut();
+    await shows(({ status }) => status === 'stale');
+    for (const who of ['bob', 'alice']) await set('single', who);
+    proxy.heal();
+    expect(await shows(({ history }) => history.length === 3)).toMatchObject({ heldSince: null });
+  });
+
+  it('what changed during an outage has no time, and what follows has one', async () => {
+    const { proxy, shows } = await electionBehindProxy('outage/');
     await set('outage/a', 'alice');
     await shows(({ heldSince }) => heldSince !== null);
     proxy.cut();
