@@ -83,6 +83,20 @@ export async function checkLandmarks(
   return failures.find(gotNoAnswer) ?? null;
 }
 
+/**
+ * Waits until the only endpoint of a client has caught up with its cluster. With several endpoints, the others tell how far the
+ * cluster is. Costs a linearizable read of one key. Returns its failure when it got no answer, and null otherwise.
+ */
+export async function untilCaughtUp(
+  client: EtcdClient,
+  key: Uint8Array,
+  signal: AbortSignal,
+): Promise<Failure | null> {
+  if (client.endpoints.length > 1) return null;
+  const failure = await range(client, { key, keysOnly: true }, { signal }).then(() => null, asFailure);
+  return failure && gotNoAnswer(failure) ? failure : null;
+}
+
 function gotNoAnswer(failure: Failure): boolean {
   return ['unclear', 'elsewhere'].includes(verdictOf(failure));
 }

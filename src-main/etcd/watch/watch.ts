@@ -19,7 +19,7 @@ import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
-import { checkAhead, checkLandmarks, startIsCertain } from './watch-start';
+import { checkAhead, checkLandmarks, startIsCertain, untilCaughtUp } from './watch-start';
 import type { WatchAnswer } from './watch-response';
 import { isSurePromise, watchAt } from './watch-stay';
 
@@ -214,7 +214,10 @@ export class WatchSession implements Disposable {
       const isInThePast = this.revision !== null && this.revision < this.#client.lineage.newest;
       if (this.#leftAt || isInThePast) {
         const landmarks = [...new Set([...(this.#leftAt ?? []), ...this.#client.lineage.landmarks])];
-        const failure = await checkLandmarks(this.#client, found, this.#ended.signal, landmarks);
+        const { signal } = this.#ended;
+        const failure =
+          (await checkLandmarks(this.#client, found, signal, landmarks)) ??
+          (this.#leftAt && (await untilCaughtUp(this.#client, this.#range.key, signal)));
         if (failure) return { link, failure };
       }
       if (this.#ended.signal.aborted) return { link, failure: null };

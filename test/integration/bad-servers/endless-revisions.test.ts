@@ -1,3 +1,4 @@
+import { fromBinary } from '@bufbuild/protobuf';
 import { afterEach, expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
@@ -229,7 +230,8 @@ it('a check of an older member’s start that gets no answer is repeated, and cl
     [
       KV.method.range,
       (reply, request) => {
-        if (server.calls.get('Watch') === 1) reply.end({ code: 14, message: 'unavailable' });
+        const isCheck = fromBinary(KV.method.range.input, request).revision > 0n;
+        if (isCheck && server.calls.get('Watch') === 1) reply.end({ code: 14, message: 'unavailable' });
         else answering(encoded(KV.method.range.output, { header }))(reply, request);
       },
     ],

@@ -61,6 +61,24 @@ it('a watch does not resume while the check of its history gets no answer', asyn
   expect(server.calls.has('Watch')).toBe(false);
 });
 
+it('a watch resumes at its only endpoint once that member has caught up', async () => {
+  let catchUp = (): void => undefined;
+  const server = await LyingServer.start([
+    [Watch.method.watch, (reply) => reply.end({ code: 14, message: 'etcdserver: no leader' })],
+    [
+      KV.method.range,
+      (reply, request) => {
+        catchUp = () => answering(encoded(KV.method.range.output, { header }))(reply, request);
+      },
+    ],
+  ]);
+  watchOf(clientOf(server));
+  await until('it reads, or resumes', () => server.calls.has('Range') || server.calls.get('Watch') === 2);
+  expect(server.calls.get('Watch')).toBe(1);
+  catchUp();
+  await until('it resumes', () => server.calls.get('Watch') === 2);
+});
+
 it('a member that answers probes but no read does not get the next calls', async () => {
   const silent = () => LyingServer.start([[KV.method.range, () => undefined]]);
   const servers = await Promise.all([silent(), silent()]);
