@@ -136,7 +136,9 @@ describe('a server that lies about a user', () => {
         expect(read(500)).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' }),
       ),
     );
-    expect(server.calls.get('Authenticate')).toBe(1);
+    // The callers share one. Their timeouts cause one more: see `signInHere`.
+    await until('the timeouts are noticed', () => server.calls.get('Authenticate') !== 1);
+    expect(server.calls.get('Authenticate')).toBe(2);
   });
 
   it('by hashing for longer than any caller waits still signs the user in', async () => {
