@@ -7,16 +7,10 @@ import { delimiter, isAbsolute, join } from 'node:path';
  * @returns {string | null}
  */
 export function onPath(names, env = process.env) {
-  return names.map((name) => everyOnPath(name, env)[0]).find((file) => file !== undefined) ?? null;
-}
-
-/**
- * The absolute paths of all programs with that name on PATH, in order.
- * @param {string} name @param {NodeJS.ProcessEnv} [env]
- */
-function everyOnPath(name, env = process.env) {
   const folders = (env.PATH ?? '').split(delimiter).filter(isAbsolute);
-  return folders.map((folder) => join(folder, program(name))).filter(isProgram);
+  return (
+    names.flatMap((name) => folders.map((folder) => join(folder, program(name)))).find(isProgram) ?? null
+  );
 }
 
 /** A program's file name on this system. */
