@@ -31,11 +31,14 @@ it('the etcd in the settings comes first, then the newest download, then PATH', 
   expect(await find(onPath)).toMatchObject({ version: '3.4.0' });
 });
 
-it('an etcd that fails or is too old is skipped', async () => {
-  const unusable = [await file('broken/etcd', '#!/bin/sh\nexit 1\n'), await etcd('old', '3.3.27')];
-  expect(await find(...unusable)).toBeNull();
-  expect(await find(...unusable, await etcd('new', '3.10.1'))).toMatchObject({ version: '3.10.1' });
-});
+it.each(['3.4.0', '3.10.1', '4.0.0'])(
+  'an etcd that fails or is too old is skipped for %s',
+  async (version) => {
+    const unusable = [await file('broken/etcd', '#!/bin/sh\nexit 1\n'), await etcd('old', '3.3.27')];
+    expect(await find(...unusable)).toBeNull();
+    expect(await find(...unusable, await etcd('new', version))).toMatchObject({ version });
+  },
+);
 
 it('damaged settings stay in place, so that the window can report them', async () => {
   await file('data/settings.json', '{');
