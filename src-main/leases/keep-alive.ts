@@ -110,7 +110,7 @@ export class KeepAlive implements Disposable {
     }
   }
 
-  /** Returns the new TTL. Throws LEASE_NOT_RENEWED, and as the source. */
+  /** Returns the new TTL. Throws LEASE_NOT_RENEWED, and whatever the source throws. */
   async #renew(ttl: number, meant: Meant): Promise<number> {
     const { source, id } = this.#options;
     const { signal } = this.#end;
@@ -126,7 +126,7 @@ export class KeepAlive implements Disposable {
     throw new Failure('LEASE_NOT_RENEWED', { seconds });
   }
 
-  /** Called after a renewal. Starts `#overdue`, and waits from when it was sent, so that a slow link adds nothing. */
+  /** Waits for the next renewal, and starts `#overdue`. Counts from when the last one was sent, so a slow link does not stretch the interval. */
   #untilDue(ttl: number, askedAt: number): Promise<void> {
     const waitMs = renewalWait(ttl);
     this.#overdue = setTimeout(() => this.#noteTrying(UNANSWERED), 3 * waitMs);

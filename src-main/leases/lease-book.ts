@@ -287,7 +287,7 @@ export class LeaseBook implements Disposable {
     if (lease.grantedTtl === null) this.#withoutTtl--;
     // Out of sight, or while nobody answered, it may have been renewed and then revoked, or lost in a restore.
     const isWitnessed = this.#inSight.has(id) && this.#clock() - lease.heardAt <= WITNESSED_MS;
-    // An expiring lease has a TTL of 0 for a second or more, so a lease in sight is seen that way.
+    // etcd reports a TTL of 0 for at least a second before a lease expires, and leases in sight are polled every second.
     if (!isWitnessed || overdueAnswers === 0 || typeof keys !== 'number') return;
     const ranOut = { id: hexId(id), at: new Date().toISOString(), keys, firstKey };
     this.#ranOut = [ranOut, ...this.#ranOut].slice(0, KEPT_RAN_OUT);

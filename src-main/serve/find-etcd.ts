@@ -28,7 +28,7 @@ async function find(): Promise<void> {
   process.stdout.write(`${JSON.stringify(told)}\n`);
 }
 
-/** `SettingsStore` would set a damaged file aside, and the window could then not tell the user. */
+/** The etcd in the settings. Avoids `SettingsStore`, which would rename a damaged file before the window can report it. */
 async function chosenEtcd(data: string): Promise<string | null> {
   const file = join(data, 'settings.json');
   if ((await mayBePlanted(file)) || (await isOfAnotherUser(data)) || (await isOfAnotherUser(file)))

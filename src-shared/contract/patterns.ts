@@ -84,7 +84,7 @@ const siteState = v.object({
   status: v.picklist(['loading', 'live', 'stale']),
   failure: v.nullable(failureValue),
   clusterId: v.string(),
-  /** When the keys were last listed, or caught up after an outage. What has no time happened before that. */
+  /** When the keys were last listed, or caught up after an outage. A change without a time is older than this. */
   listedAt: time,
   /** In an election or a lock by create revision, so the holder is first; else by name. */
   entries: v.array(entry),

@@ -84,8 +84,8 @@ export async function checkLandmarks(
 }
 
 /**
- * Waits until the only endpoint of a client has caught up with its cluster. With several endpoints, the others tell how far the
- * cluster is. Costs a linearizable read of one key. Returns its failure when it got no answer, and null otherwise.
+ * Waits until the only endpoint of a client has caught up with its cluster. With several endpoints, the others report the
+ * cluster's revision. Costs a linearizable read of one key. Returns its failure when it got no answer, and null otherwise.
  */
 export async function untilCaughtUp(
   client: EtcdClient,

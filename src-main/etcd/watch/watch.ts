@@ -129,7 +129,7 @@ export class WatchSession implements Disposable {
     return next === 0n ? null : next - 1n;
   }
 
-  /** Its member's revision when it last resumed after an interruption; 0 before that. Events up to there may be of any age. */
+  /** The member's revision when the watch last resumed; 0 if it never did. Events up to that revision may be old. */
   get resumedAt(): bigint {
     return this.#resumedAt;
   }

@@ -86,11 +86,11 @@ export class SiteView implements Disposable {
       if (after) this.#entries.set(key, after);
       else this.#entries.delete(key);
       this.#note(when, before, after);
-      // The same holder may be back before the next state.
+      // The key may go to another holder and back before the next state is sent.
       if (isSingleKey(this.#site)) this.#noteHolder(this.#inOrder(), when.at);
     }
     if (changes.every(({ when }) => when.at !== null)) return;
-    // Of what has no time, it is only known that it happened before now.
+    // Changes from an outage have no time. We only know that they happened before now.
     this.#listed = { ...this.#listed, at: Date.now() };
     this.#noteHolder(this.#inOrder(), null);
   }
