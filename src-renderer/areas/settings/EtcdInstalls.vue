@@ -3,7 +3,6 @@ import { Copy, HardDriveDownload, RotateCw, Trash2 } from '@lucide/vue';
 import type { EtcdInstall } from '@shared/contract/toolchain';
 import { ref, shallowRef } from 'vue';
 import { t } from '../../i18n/text';
-import { failureSentence } from '../../i18n/failure-text';
 import { useColumns } from '../../lists/columns';
 import { useHeldList } from '../../lists/held-list';
 import { useFollowedRow } from '../../lists/followed-row';
@@ -15,7 +14,7 @@ import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { useToolchain } from '../../toolchain/toolchain';
 import { copyAnnounced } from '../../words/announce';
-import { columnsOfInstalls, type InstallColumn, installCell } from './install-columns';
+import { columnsOfInstalls, type InstallColumn, installCell, installProblem } from './install-columns';
 
 /** The etcd binaries that were found, in order of preference. */
 const toolchain = useToolchain();
@@ -149,7 +148,7 @@ async function remove(): Promise<void> {
       </div>
       <template v-for="install in toolchain.installs" :key="install.path">
         <p v-if="install.problem" class="text-sm break-words text-danger">
-          {{ t('toolchain.problem', { path: install.path, problem: failureSentence(install.problem) }) }}
+          {{ installProblem(install) }}
         </p>
       </template>
     </template>

@@ -1,4 +1,5 @@
 import type { EtcdInstall } from '@shared/contract/toolchain';
+import { failureSentence } from '../../i18n/failure-text';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { CopiedCell } from '../../lists/copies';
@@ -39,4 +40,12 @@ export function installCell(
     case 'path':
       return { text: install.path };
   }
+}
+
+/** What is wrong with an etcd, in a line that names its path once; null when nothing is. */
+export function installProblem({ path, problem }: Pick<EtcdInstall, 'path' | 'problem'>): string | null {
+  if (!problem) return null;
+  const sentence = failureSentence(problem);
+  const namesPath = 'path' in problem.data && problem.data.path === path;
+  return namesPath ? sentence : t('toolchain.problem', { path, problem: sentence });
 }
