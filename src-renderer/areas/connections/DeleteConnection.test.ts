@@ -61,3 +61,7 @@ it('says which leases end with the connection, since their keys are deleted then
 it('says nothing of leases where it keeps none alive', () => {
   expect(textWith(ended ? [ended] : [])).not.toContain('lease');
 });
+
+it('says that terminals keep their access', () => {
+  expect(textWith([])).toContain('its terminals keep their access until you close them');
+});
