@@ -300,3 +300,16 @@ it('breaks a long line for a screen reader, which is told only the first lines',
   await screen.show(new TextEncoder().encode('x'.repeat(450)), false);
   expect(told.split('\n').map(({ length }) => length)).toEqual([200, 200, 50]);
 });
+
+it('tells a screen reader of a tab as one space, which counts like any character', async () => {
+  let told = '';
+  const core = Reflect.get(made[0] ?? {}, '_core') as {
+    onA11yChar: xterm.IEvent<string>;
+    onA11yTab: xterm.IEvent<number>;
+  };
+  core.onA11yChar((char) => (told += char));
+  core.onA11yTab((columns) => (told += ' '.repeat(columns)));
+  screen.readable = true;
+  await screen.show(new TextEncoder().encode('\t\r'.repeat(250)), false);
+  expect(told.split('\n').map(({ length }) => length)).toEqual([200, 50]);
+});
