@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdir, mkdtemp, readdir, readFile, readlink, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -297,4 +298,25 @@ it('a file in a tar is refused when its header has a link path, on which the lib
       data: { reason: { kind: 'no-file', name: 'etcd' } },
     },
   );
+});
+
+it.skipIf(process.platform === 'win32')('Cancel ends an archive that unpacks to nothing', async () => {
+  const archive = join(folder, 'archive');
+  execFileSync('mkfifo', [archive]);
+  const cancel = new AbortController();
+  const emptyBlocks = Buffer.alloc(100_000, '000000ffff', 'hex');
+  function* endless() {
+    yield gzipSync('').subarray(0, 10);
+    for (let pieces = 0; ; pieces++) {
+      if (pieces === 10) cancel.abort();
+      yield emptyBlocks;
+    }
+  }
+  const release = releaseOf(supportedVersion('3.6.14'), LINUX, OFFICIAL_BASE);
+  await Promise.all([
+    expect(unpack(archive, release, LINUX, folder, cancel.signal)).rejects.toMatchObject({
+      code: 'CANCELLED',
+    }),
+    expect(writeFile(archive, endless())).rejects.toMatchObject({ code: 'EPIPE' }),
+  ]);
 });

@@ -176,7 +176,7 @@ async function untar(
     headers += text.length;
   });
   // The library would unpack a whole piece of the file at once, which can be thousands of times as large.
-  const file = createReadStream(archive);
+  const file = createReadStream(archive, { signal });
   const gunzip = createGunzip();
   file.on('error', (error) => gunzip.destroy(error));
   let bytes = 0;
