@@ -12,6 +12,7 @@ it.each([
   ['each scheme has its own', url, { http_proxy: 'http://proxy:3128' }, null],
   ['plain http', new URL('http://mirror/x'), { http_proxy: 'http://proxy:3128' }, 'http://proxy:3128'],
   ['loopback never', new URL('http://127.0.0.1:8000/x'), { http_proxy: 'http://proxy:3128' }, null],
+  ['a name like loopback', new URL('https://127.example/x'), { https_proxy: 'p:1' }, 'http://p:1'],
   ['IPv6 loopback never', new URL('http://[::1]:8000/x'), { http_proxy: 'http://proxy:3128' }, null],
   ['exempt by name', url, { https_proxy: 'p:1', no_proxy: 'intra, github.com' }, null],
   ['exempt by domain', url, { https_proxy: 'p:1', no_proxy: '.com' }, null],

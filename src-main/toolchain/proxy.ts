@@ -1,3 +1,4 @@
+import { isLoopback } from '@shared/loopback';
 import type { Environment } from '../base/programs/user-environment';
 
 /**
@@ -5,9 +6,7 @@ import type { Environment } from '../base/programs/user-environment';
  * of Go's net/http, and so etcdctl's: loopback addresses never use a proxy.
  */
 export function proxyFor(url: URL, environment: Environment): string | null {
-  const host = url.hostname.replace(/^\[|\]$/g, '').toLowerCase();
-  if (host === 'localhost' || host === '::1' || host.startsWith('127.')) return null;
-  if (isExempt(host, url, setting(environment, 'no_proxy'))) return null;
+  if (isLoopback(url.hostname) || isExempt(url, setting(environment, 'no_proxy'))) return null;
   const proxy = setting(environment, url.protocol === 'https:' ? 'https_proxy' : 'http_proxy');
   if (proxy === '') return null;
   return /^[a-z0-9]+:\/\//i.test(proxy) ? proxy : `http://${proxy}`;
@@ -17,7 +16,8 @@ export function proxyFor(url: URL, environment: Environment): string | null {
  * NO_PROXY is a list of `*`, `host`, `.domain` or `domain` (which includes its subdomains), each with an optional
  * port.
  */
-function isExempt(host: string, url: URL, list: string): boolean {
+function isExempt(url: URL, list: string): boolean {
+  const host = url.hostname.toLowerCase();
   const port = url.port || (url.protocol === 'https:' ? '443' : '80');
   return list
     .split(',')

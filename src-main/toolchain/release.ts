@@ -1,3 +1,4 @@
+import { isLoopback } from '@shared/loopback';
 import type { Target } from './target';
 import { targetText } from './target';
 import type { Version } from './version';
@@ -29,7 +30,7 @@ export function pinnedVersions(target: Target, knownSums: ReadonlyMap<string, st
 
 /** Whether nobody on the way can change what is downloaded from there: it is encrypted, or does not leave the machine. */
 export function isSafeBase({ protocol, hostname }: URL): boolean {
-  return protocol === 'https:' || /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
+  return protocol === 'https:' || isLoopback(hostname);
 }
 
 /** An address for people to read: without the user and password of a mirror, also when it is not a valid URL. */

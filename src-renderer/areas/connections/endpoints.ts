@@ -1,4 +1,5 @@
 import { endpointUrl, MAX_ENDPOINTS } from '@shared/contract/connections';
+import { isLoopback } from '@shared/loopback';
 import * as v from 'valibot';
 import { bareIpv4 } from './pasted/url';
 
@@ -90,8 +91,8 @@ export function anyInTheOpen(
   bare: 'http' | 'https' = anySecure(text) ? 'https' : 'http',
 ): boolean {
   return splitEndpoints(text)
-    .map((each) => urlOf(each, bare))
-    .some((each) => /^http:/i.test(each) && !/^http:\/\/(localhost|127\.[\d.]+|\[::1\])(:|\/|$)/i.test(each));
+    .map((each) => /^http:\/*(\[[^\]]*\]|[^:/]*)/i.exec(urlOf(each, bare))?.[1])
+    .some((host) => host !== undefined && !isLoopback(host));
 }
 
 /** Returns the most specific reason. */

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { Eye, Link, Minimize2 } from '@lucide/vue';
+import { isLoopback } from '@shared/loopback';
 import { computed, onScopeDispose, watch } from 'vue';
 import { nameOf } from '../../connection/choice';
 import { useConnection } from '../../connection/current';
@@ -37,7 +38,7 @@ if (!isAudience) {
 
 async function copyLink(): Promise<void> {
   const url = await engine.app.audienceLink();
-  const isNear = url !== null && /^(127\.|\[::1\])/.test(new URL(url).hostname);
+  const isNear = url !== null && isLoopback(new URL(url).hostname);
   await copyAnnounced(url ?? '', t(isNear ? 'members.stage.copiedNear' : 'members.stage.copied'));
 }
 </script>

@@ -1,3 +1,4 @@
+import { isLoopback } from '@shared/loopback';
 import { Scope, shellWords } from './shell-words';
 import type { Entry } from './yaml';
 
@@ -101,7 +102,7 @@ export function insideOf(endpoint: string, containers: Containers, place: string
 }
 
 function isOwn(host: string): boolean {
-  return /^(localhost|0\.0\.0\.0|127\.[\d.]+|\[::1?\])$/i.test(host);
+  return isLoopback(host) || host === '0.0.0.0' || host === '[::]';
 }
 
 /** With the variables that have a default replaced by it. */
