@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { pause } from '../base/live';
+import { numbersIn } from '../base/programs/proc';
 
 const run = promisify(execFile);
 /** How often to check whether all processes have ended. Milliseconds. */
@@ -46,17 +47,10 @@ function send(pid: number, signal: NodeJS.Signals): void {
 
 /** The living processes of the session, without zombies. */
 export async function sessionOf(leader: number, platform = process.platform): Promise<number[]> {
-  if (platform === 'linux') return linuxSession(leader);
+  if (platform === 'linux') return numbersIn('/proc', (pid) => isOfSession(statOf(pid), leader));
   if (platform === 'win32') return exists(leader) ? [leader] : [];
   const { stdout } = await run('ps', ['-A', '-o', 'pid=,ppid=,stat=']);
   return descendants(leader, parsePs(stdout));
-}
-
-function linuxSession(leader: number): number[] {
-  return readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
-    .filter((pid) => isOfSession(statOf(pid), leader))
-    .map(Number);
 }
 
 /** In `/proc/PID/stat`, field 6 is the session and field 3 the state; see proc(5). */
@@ -66,7 +60,7 @@ export function isOfSession(stat: string, leader: number): boolean {
   return fields[3] === String(leader) && fields[0] !== 'Z' && fields[0] !== 'X';
 }
 
-function statOf(pid: string): string {
+function statOf(pid: number): string {
   try {
     return readFileSync(`/proc/${pid}/stat`, 'latin1');
   } catch {

@@ -127,7 +127,7 @@ async function checkNode(node: LocalNode, { all, record, reserved, table }: Star
   const { clientPort, peerPort } = node.record;
   const taken = reserved && (await takenPort([clientPort, peerPort], { reserved }));
   if (!taken) return;
-  const holder = taken.by === null ? portHolder(taken.port) : null;
+  const holder = taken.by === null ? await portHolder(taken.port) : null;
   throw new Failure('NODE_PORT_TAKEN', { node: node.name, ...taken, pid: holder });
 }
 

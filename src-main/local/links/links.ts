@@ -105,7 +105,7 @@ export class Links implements Disposable {
         link.isReopening = false;
       } catch (error) {
         if (systemErrorCode(error) === 'EADDRINUSE' && !this.taken.has(port))
-          this.taken.set(port, portHolder(port));
+          this.taken.set(port, await portHolder(port));
         const reason = errorText(error);
         if (reason !== told) this.#options.log.warn('the links of a node are not open yet', { port, reason });
         told = reason;

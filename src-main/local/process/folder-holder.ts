@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { rowsOf } from '../../base/programs/proc';
 import { databaseOf } from '../data/data-says';
 import type { ProcessTable } from './process-table';
 import { hasArgument } from './process-entry';
@@ -43,8 +43,10 @@ async function namedHolder(
 async function lockHolder(file: string): Promise<number | null> {
   try {
     const { dev, ino } = statSync(file);
-    const locks = parseLocks(await readFile('/proc/locks', 'utf8'));
-    return locks.find((lock) => lock.inode === ino && lock.device === deviceName(dev))?.pid ?? null;
+    const [lock] = await rowsOf('/proc/locks', (row) =>
+      parseLocks(row).filter(({ inode, device }) => inode === ino && device === deviceName(dev)),
+    );
+    return lock?.pid ?? null;
   } catch {
     return null;
   }

@@ -20,7 +20,7 @@ it('who listens on a port is found where the system tells, and nobody else', asy
   await once(server, 'listening');
   const address = server.address();
   const port = typeof address === 'object' && address ? address.port : 0;
-  expect(portHolder(port)).toBe(process.platform === 'linux' ? process.pid : null);
+  expect(await portHolder(port)).toBe(process.platform === 'linux' ? process.pid : null);
   await new Promise((resolve) => server.close(resolve));
-  expect(portHolder(port)).toBeNull();
+  expect(await portHolder(port)).toBeNull();
 });

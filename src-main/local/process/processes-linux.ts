@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
+import { readFileSync, readlinkSync, statSync } from 'node:fs';
 import { systemErrorCode } from '../../base/failure';
+import { numbersIn } from '../../base/programs/proc';
 import type { ProcessEntry } from './process-entry';
 import type { ProcessTable } from './process-table';
 
@@ -10,7 +11,7 @@ const NOT_OURS: ReadonlySet<string> = new Set(['ENOENT', 'ESRCH', 'EACCES', 'EPE
 type ReadText = (path: string) => string;
 
 /**
- * /proc. It is memory, not disk, so it is read synchronously (about 50 µs a process): nothing else runs between a
+ * /proc. It is memory, not disk, so a process is read synchronously (about 50 µs): nothing else runs between a
  * look and the signal that follows it.
  */
 export class LinuxProcesses implements ProcessTable {
@@ -22,17 +23,11 @@ export class LinuxProcesses implements ProcessTable {
     this.#readText = readText;
   }
 
-  list(): Promise<readonly ProcessEntry[]> {
-    const pids = readdirSync('/proc')
-      .filter((name) => /^\d+$/.test(name))
-      .map(Number);
-    return Promise.resolve(
-      pids.flatMap((pid) => {
-        // Other users can have thousands of command lines of a megabyte each.
-        const command = this.#isOurs(pid) ? this.#read(pid, 'cmdline') : null;
-        return command?.includes('--data-dir=') ? (this.#entryOf(pid) ?? []) : [];
-      }),
-    );
+  async list(): Promise<readonly ProcessEntry[]> {
+    // Other users can have thousands of command lines of a megabyte each.
+    const isEtcd = (pid: number) =>
+      this.#isOurs(pid) && (this.#read(pid, 'cmdline') ?? '').includes('--data-dir=');
+    return (await numbersIn('/proc', isEtcd)).flatMap((pid) => this.#entryOf(pid) ?? []);
   }
 
   look(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessEntry>> {
