@@ -1,60 +1,22 @@
 import { cpSync, rmSync } from 'node:fs';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { losesDeletions } from '@shared/etcd/known-bugs';
 import { isFailure } from '../../../src-main/base/failure';
-import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import * as edits from '../../../src-main/keys/edits';
-import { Keyspace } from '../../../src-main/keys/keyspace';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
-import { etcdSource } from '../../../src-main/keys/source/etcd-source';
-import { LoggedWatch } from '../../../src-main/watch/logged-watch';
-import { sessionSource } from '../../../src-main/watch/session-feed';
-import { type ClusterOptions, etcdFolders, startCluster, twin } from '../../support/etcd/etcd';
+import { etcdFolders, twin } from '../../support/etcd/etcd';
+import { bytes, clientOf, keysOf, logOf, start, textsOf } from '../../support/etcd/histories';
+import { kept } from '../../support/for-test';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
 
-const bytes = (text: string) => new TextEncoder().encode(text);
-
-let store = new DisposableStore();
-afterEach(async () => {
-  await store.dispose();
-  store = new DisposableStore();
-});
-
-const clientOf = (endpoints: readonly string[]) => store.add(new EtcdClient({ endpoints, log: silentLog }));
-const keysOf = (client: EtcdClient) => store.add(new Keyspace(etcdSource(client, silentLog), silentLog));
-const textsOf = ({ keys: { index } }: Keyspace) =>
-  Array.from({ length: index.size }, (_, at) => Buffer.from(index.at(at)).toString());
-
 /** For a removal that nobody cancels. */
 const unwatched = () => ({ signal: new AbortController().signal, deleted: () => undefined });
-
-async function start(options: ClusterOptions) {
-  const cluster = store.add(await startCluster(options));
-  const [node] = cluster.nodes;
-  if (!node) throw new Error('A cluster without a node');
-  return { cluster, node };
-}
-
-async function logOf(client: EtcdClient, from: bigint) {
-  const { open } = sessionSource(client, silentLog);
-  const range = { kind: 'all' } as const;
-  const watch = store.add(new LoggedWatch({ id: 'w', range, from, open, changed: () => undefined }));
-  expect(await watch.taken).toBeNull();
-  const rows = () =>
-    Array.from({ length: watch.log.end - watch.log.first }, (_, at) => watch.log.entry(watch.log.first + at));
-  const markers = () => rows().flatMap((entry) => entry?.marker ?? []);
-  const keys = () =>
-    rows().flatMap((entry) =>
-      entry && !entry.marker ? [Buffer.from(entry.chunk.key(entry.index)).toString()] : [],
-    );
-  return { watch, markers, keys };
-}
 
 describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ folder, version }) => {
   it.each([
@@ -90,7 +52,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
 
   it('a watch ends when its endpoints turn out to be different clusters, and goes on in the chosen one', async () => {
     const [some, other] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
-    const proxy = store.add(await TcpProxy.open(other.node.clientPort));
+    const proxy = kept(await TcpProxy.open(other.node.clientPort));
     proxy.cut();
     const client = clientOf([some.node.clientUrl, proxy.url]);
     const { watch } = await logOf(client, 1n);
@@ -106,7 +68,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
 
   it('two addresses of one member are one cluster', async () => {
     const { node } = await start({ folder, size: 1 });
-    const proxy = store.add(await TcpProxy.open(node.clientPort));
+    const proxy = kept(await TcpProxy.open(node.clientPort));
     const client = clientOf([node.clientUrl, proxy.url]);
     for (let n = 0; n < 20; n++) await put(client, { key: bytes(`k${n}`), value: bytes('') });
     await node.kill();
@@ -129,7 +91,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     const keyspace = keysOf(client);
     await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
     expect(keyspace.keys.index.size).toBe(40);
-    const draft = store.add(keyspace.changesOf(bytes('old1')));
+    const draft = kept(keyspace.changesOf(bytes('old1')));
     const { watch, markers, keys } = await logOf(client, 42n);
 
     await node.kill();
@@ -154,70 +116,6 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     await until('the keys, too', () => textsOf(keyspace).includes('after'));
   });
 
-  describe('a restore that has passed the old revision is noticed', () => {
-    /** Two histories of one cluster ID that agree up to revision 3. The client reaches the old one. */
-    async function histories() {
-      const withKeys = async (...keys: string[]) => {
-        const { node } = await start({ folder, size: 1, flags: twin });
-        const direct = clientOf([node.clientUrl]);
-        for (const key of keys) await put(direct, { key: bytes(key), value: bytes('') });
-        return node;
-      };
-      const [old, restored] = await Promise.all([withKeys('a', 'z'), withKeys('a', 'z', 'new1', 'new2')]);
-      const proxy = store.add(await TcpProxy.open(old.clientPort));
-      return { restored, proxy, client: clientOf([proxy.url]) };
-    }
-    const lost = { key: bytes('lost'), value: bytes('') };
-    const marker = { kind: 'other-history', last: '4', revision: '5' };
-
-    it.each(['listed', 'put', 'deleted', 'put with another value'])('by a key that was %s', async (how) => {
-      const { restored, proxy, client } = await histories();
-      if (how === 'listed') await put(client, lost);
-      const keyspace = keysOf(client);
-      await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
-      if (how === 'put') await put(client, lost);
-      if (how === 'put with another value') await put(client, { key: bytes('new1'), value: bytes('old') });
-      if (how === 'deleted') await deleteRange(client, { key: bytes('a') });
-      await until('the tree has the change', () => keyspace.status.value.revision === '4');
-      const { markers } = await logOf(client, 5n);
-
-      proxy.cut();
-      proxy.heal();
-      await until('the watch resumes', () => markers().length > 1);
-      expect(markers()).toMatchObject([{ kind: 'started' }, { kind: 'resumed', complete: true }]);
-
-      proxy.redirect(restored.clientPort);
-      await until('the tree has the new keys', () => textsOf(keyspace).includes('new2'));
-      await until('the keys are live again', () => keyspace.status.value.phase.kind === 'live');
-      expect(textsOf(keyspace)).toEqual(['a', 'new1', 'new2', 'z']);
-      expect(markers()[2]).toEqual(marker);
-    });
-
-    it('by the tree alone, when the connection signs in again', async () => {
-      const { restored, proxy, client } = await histories();
-      await put(client, lost);
-      const { status } = keysOf(client);
-      await until('the keys are live', () => status.value.phase.kind === 'live');
-      proxy.redirect(restored.clientPort);
-      client.reconnect({});
-      await until('they are live again', () => status.value.phase.kind === 'live');
-      expect(client.lineage.epoch).toBe(1);
-      expect(status.value.relisted?.kind).not.toBe('reloaded');
-    });
-
-    it.each(['running', 'held back'])('at another endpoint, by a watch that is %s', async (how) => {
-      const { restored, client } = await histories();
-      const { watch, markers, keys } = await logOf(client, 4n);
-      const hold = how === 'held back' ? watch.holdBack() : null;
-      await put(client, lost);
-      await until('the log has the put', () => keys().includes('lost'));
-      client.reconnect({ endpoints: [restored.clientUrl] });
-      await hold?.dispose();
-      await until('the watch goes on', () => markers().length > 1);
-      expect(markers()[1]).toEqual(marker);
-    });
-  });
-
   it('another cluster behind the same address is told as such, and nothing of the first one is taken for its own', async () => {
     const [first, second] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
     for (const [{ node }, name] of [
@@ -227,11 +125,11 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
       const direct = clientOf([node.clientUrl]);
       for (let n = 0; n < 3; n++) await put(direct, { key: bytes(`${name}${n}`), value: bytes(name) });
     }
-    const proxy = store.add(await TcpProxy.open(first.node.clientPort));
+    const proxy = kept(await TcpProxy.open(first.node.clientPort));
     const client = clientOf([proxy.url]);
     const keyspace = keysOf(client);
     await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
-    const draft = store.add(keyspace.changesOf(bytes('a1')));
+    const draft = kept(keyspace.changesOf(bytes('a1')));
     const { watch, markers, keys } = await logOf(client, 5n);
 
     proxy.redirect(second.node.clientPort);
@@ -251,7 +149,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     const [first, second] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
     const direct = clientOf([second.node.clientUrl]);
     for (let n = 0; n < 3; n++) await put(direct, { key: bytes(`b${n}`), value: bytes('') });
-    const proxy = store.add(await TcpProxy.open(first.node.clientPort));
+    const proxy = kept(await TcpProxy.open(first.node.clientPort));
     const client = clientOf([proxy.url]);
     const keyspace = keysOf(client);
     const { watch, markers, keys } = await logOf(client, 2n);
@@ -276,7 +174,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     const [first, second] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
     for (const { node } of [first, second])
       await put(clientOf([node.clientUrl]), { key: bytes('k'), value: bytes('same') });
-    const proxy = store.add(await TcpProxy.open(first.node.clientPort));
+    const proxy = kept(await TcpProxy.open(first.node.clientPort));
     const client = clientOf([proxy.url]);
     const { current } = await edits.get(client, bytes('k'), null, { log: silentLog });
     if (!current) throw new Error('The key is not there');
@@ -308,7 +206,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     for (const { node } of [first, second])
       for (const key of ['f/1', 'f/2'])
         await put(clientOf([node.clientUrl]), { key: bytes(key), value: bytes('') });
-    const proxy = store.add(await TcpProxy.open(first.node.clientPort));
+    const proxy = kept(await TcpProxy.open(first.node.clientPort));
     const client = clientOf([proxy.url]);
     const counted = {
       prefix: bytes('f/'),
@@ -334,9 +232,9 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
 
   it('a new key is not written to another cluster that has taken the address since the last answer', async () => {
     const [first, second] = [await start({ folder, size: 1 }), await start({ folder, size: 1 })];
-    const proxy = store.add(await TcpProxy.open(first.node.clientPort));
+    const proxy = kept(await TcpProxy.open(first.node.clientPort));
     let now = 0;
-    const client = store.add(new EtcdClient({ endpoints: [proxy.url], log: silentLog, clock: () => now }));
+    const client = kept(new EtcdClient({ endpoints: [proxy.url], log: silentLog, clock: () => now }));
     await put(client, { key: bytes('first'), value: bytes('') });
     proxy.redirect(second.node.clientPort);
     // So long that the member is asked again before anything is written.
@@ -379,7 +277,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     'a deletion at the revision of a compaction is delivered or doubted, although the watch is then %s',
     async (then) => {
       const { cluster, node } = await start({ folder, size: 1 });
-      const proxy = store.add(await TcpProxy.open(node.clientPort));
+      const proxy = kept(await TcpProxy.open(node.clientPort));
       const direct = clientOf(cluster.endpoints);
       await put(direct, { key: bytes('a') });
       await deleteRange(direct, { key: bytes('a') });
@@ -398,7 +296,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
         wentBack: () => undefined,
       };
       const all = { key: bytes('a'), rangeEnd: bytes('z'), startRevision: 3n };
-      store.add(new WatchSession(clientOf([proxy.url]), all, listener, silentLog));
+      kept(new WatchSession(clientOf([proxy.url]), all, listener, silentLog));
       await until('the put has come', () => told.includes('event 4'));
       await compacting;
       expect(told).toEqual([losesDeletions(version) ? 'uncertain 3' : 'event 3', 'event 4']);
@@ -407,7 +305,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
 
   it('a deletion at the very revision of a compaction is not missed in silence', async () => {
     const { cluster, node } = await start({ folder, size: 1 });
-    const proxy = store.add(await TcpProxy.open(node.clientPort));
+    const proxy = kept(await TcpProxy.open(node.clientPort));
     const direct = clientOf(cluster.endpoints);
     for (const key of ['a', 'b']) await put(direct, { key: bytes(key), value: bytes('') });
     const client = clientOf([proxy.url]);

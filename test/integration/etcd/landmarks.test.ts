@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { deleteRange, put } from '../../../src-main/etcd/calls/kv';
+import { etcdFolders, twin } from '../../support/etcd/etcd';
+import { bytes, clientOf, keysOf, logOf, start, textsOf } from '../../support/etcd/histories';
+import { kept } from '../../support/for-test';
+import { TcpProxy } from '../../support/tcp-proxy';
+import { until } from '../../support/until';
+
+describe.each(etcdFolders())('etcd $version: a restore past the old revision is noticed', ({ folder }) => {
+  /** Two histories of one cluster ID that agree up to revision 3. The client reaches the old one. */
+  async function histories() {
+    const withKeys = async (...keys: string[]) => {
+      const { node } = await start({ folder, size: 1, flags: twin });
+      const direct = clientOf([node.clientUrl]);
+      for (const key of keys) await put(direct, { key: bytes(key), value: bytes('') });
+      return node;
+    };
+    const [old, restored] = await Promise.all([withKeys('a', 'z'), withKeys('a', 'z', 'new1', 'new2')]);
+    const proxy = kept(await TcpProxy.open(old.clientPort));
+    return { restored, proxy, client: clientOf([proxy.url]) };
+  }
+  const lost = { key: bytes('lost'), value: bytes('') };
+  const marker = { kind: 'other-history', last: '4', revision: '5' };
+
+  it.each(['listed', 'put', 'deleted', 'put with another value'])('by a key that was %s', async (how) => {
+    const { restored, proxy, client } = await histories();
+    if (how === 'listed') await put(client, lost);
+    const keyspace = keysOf(client);
+    await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
+    if (how === 'put') await put(client, lost);
+    if (how === 'put with another value') await put(client, { key: bytes('new1'), value: bytes('old') });
+    if (how === 'deleted') await deleteRange(client, { key: bytes('a') });
+    await until('the tree has the change', () => keyspace.status.value.revision === '4');
+    const { markers } = await logOf(client, 5n);
+
+    proxy.cut();
+    proxy.heal();
+    await until('the watch resumes', () => markers().length > 1);
+    expect(markers()).toMatchObject([{ kind: 'started' }, { kind: 'resumed', complete: true }]);
+
+    proxy.redirect(restored.clientPort);
+    await until('the tree has the new keys', () => textsOf(keyspace).includes('new2'));
+    await until('the keys are live again', () => keyspace.status.value.phase.kind === 'live');
+    expect(textsOf(keyspace)).toEqual(['a', 'new1', 'new2', 'z']);
+    expect(markers()[2]).toEqual(marker);
+  });
+
+  it('by the tree alone, when the connection signs in again', async () => {
+    const { restored, proxy, client } = await histories();
+    await put(client, lost);
+    const { status } = keysOf(client);
+    await until('the keys are live', () => status.value.phase.kind === 'live');
+    proxy.redirect(restored.clientPort);
+    client.reconnect({});
+    await until('they are live again', () => status.value.phase.kind === 'live');
+    expect(client.lineage.epoch).toBe(1);
+    expect(status.value.relisted?.kind).not.toBe('reloaded');
+  });
+
+  it.each(['running', 'held back'])('at another endpoint, by a watch that is %s', async (how) => {
+    const { restored, client } = await histories();
+    const { watch, markers, keys } = await logOf(client, 4n);
+    const hold = how === 'held back' ? watch.holdBack() : null;
+    await put(client, lost);
+    await until('the log has the put', () => keys().includes('lost'));
+    client.reconnect({ endpoints: [restored.clientUrl] });
+    await hold?.dispose();
+    await until('the watch goes on', () => markers().length > 1);
+    expect(markers()[1]).toEqual(marker);
+  });
+});
