@@ -9,6 +9,7 @@ import { range as readRange } from '../etcd/calls/kv';
 import { namingPermitted, withPermitted } from '../etcd/calls/grants';
 import { namingOldest } from '../etcd/watch/oldest-revision';
 import { WatchSession, type WatchState } from '../etcd/watch/watch';
+import { checkHistory } from '../etcd/watch/watch-start';
 import type { FeedListener, WatchSource } from './feed';
 
 const filtersFor = { all: [], put: [Filter.NODELETE], delete: [Filter.NOPUT] };
@@ -97,6 +98,7 @@ async function beginning(
   log: Log,
   signal: AbortSignal | undefined,
 ): Promise<bigint> {
+  await checkHistory(client, signal);
   const options = signal ? { signal } : {};
   const ask = async (revision: bigint) => {
     const { header } = await readRange(client, { key, revision, limit: 1n, keysOnly: true }, options);

@@ -17,6 +17,8 @@ export async function startSince(
   signal?: AbortSignal,
 ): Promise<Start> {
   const wanted = Date.now() - minutes * 60_000;
+  // This notices a restore, after which the times of the old history are forgotten.
+  await source.beginning(range, null, signal);
   const known = source.seenAround(wanted);
   const since = { kind: 'since', seen: new Date(known?.at ?? Date.now()).toISOString() } as const;
   try {

@@ -107,7 +107,7 @@ export class Mirror implements Disposable {
     while (!signal.aborted && !this.#client.disposed) {
       const startedAt = performance.now();
       try {
-        if (this.revision !== null) await checkHistory(this.#client, signal);
+        await checkHistory(this.#client, signal);
         const listing = await readKeys(this.#client, this.#range, { signal });
         if (this.#ended.signal.aborted) return;
         ({ keys: this.#keys, bytes: this.bytes, revision: this.revision } = listing);

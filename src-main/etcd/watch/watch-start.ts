@@ -101,8 +101,8 @@ function gotNoAnswer(failure: Failure): boolean {
   return ['unclear', 'elsewhere'].includes(verdictOf(failure));
 }
 
-/** As `checkLandmarks`, at any member. Call it before a listing, which replaces the landmarks. Fails as `range` does. */
-export async function checkHistory(client: EtcdClient, signal: AbortSignal): Promise<void> {
+/** As `checkLandmarks`, at any member. Call it before a listing or a new watch, which replace the landmarks. Fails as `range` does. */
+export async function checkHistory(client: EtcdClient, signal?: AbortSignal): Promise<void> {
   if (client.lineage.landmarks.length === 0) return;
   const check = async (link: EndpointLink, attempt: AbortSignal) => {
     const failure = await checkLandmarks(client, link, attempt);

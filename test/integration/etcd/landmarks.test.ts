@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
 import { deleteRange, put } from '../../../src-main/etcd/calls/kv';
+import { Mirror } from '../../../src-main/etcd/watch/mirror';
+import { sessionSource } from '../../../src-main/watch/session-feed';
+import { startSince } from '../../../src-main/watch/since';
 import { etcdFolders, twin } from '../../support/etcd/etcd';
 import { bytes, clientOf, keysOf, logOf, start, textsOf } from '../../support/etcd/histories';
 import { kept } from '../../support/for-test';
@@ -20,6 +24,7 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
     return { restored, proxy, client: clientOf([proxy.url]) };
   }
   const lost = { key: bytes('lost'), value: bytes('') };
+  const everything = { key: bytes('\0'), rangeEnd: bytes('\0') };
   const marker = { kind: 'other-history', last: '4', revision: '5' };
 
   it.each(['listed', 'put', 'deleted', 'put with another value'])('by a key that was %s', async (how) => {
@@ -67,5 +72,40 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
     await hold?.dispose();
     await until('the watch goes on', () => markers().length > 1);
     expect(markers()[1]).toEqual(marker);
+  });
+
+  it.each(['watch', 'site'])(
+    'by a watch that is held back, although a new %s reads there first',
+    async (what) => {
+      const { restored, proxy, client } = await histories();
+      const { watch, markers } = await logOf(client, 4n);
+      const hold = watch.holdBack();
+      await put(client, lost);
+      await until('it is held', () => watch.info.phase.kind === 'held');
+      proxy.redirect(restored.clientPort);
+
+      if (what === 'watch')
+        await logOf(client, await sessionSource(client, silentLog).beginning(everything, null));
+      else {
+        const site = kept(new Mirror(client, everything, silentLog));
+        await until('the site is live', () => site.isLive);
+      }
+      await put(clientOf([restored.clientUrl]), { key: bytes('new3'), value: bytes('') });
+      await until('a change there is seen', () => client.lineage.landmarks[0]?.modRevision === 6n);
+      await hold.dispose();
+      await until('the watch goes on', () => markers().length > 1);
+      expect(markers()[1]).toEqual(marker);
+    },
+  );
+
+  it('before a watch of the last minutes goes by the times of the old history', async () => {
+    const { restored, proxy, client } = await histories();
+    const { watch } = await logOf(client, 4n);
+    watch.holdBack();
+    await put(client, lost);
+    await until('it is held', () => watch.info.phase.kind === 'held');
+    proxy.redirect(restored.clientPort);
+    const since = await startSince(sessionSource(client, silentLog), everything, 5);
+    expect(since).toMatchObject({ from: '6', marker: { reach: 'unknown' } });
   });
 });
