@@ -1,5 +1,12 @@
 import { bytesEqual } from '@shared/bytes';
-import type { Guard, KeyFolder, KeyRange, KeysStatus, LeaseChoice } from '@shared/contract/keys';
+import type {
+  Guard,
+  KeyFolder,
+  KeyRange,
+  KeysStatus,
+  LeaseChoice,
+  PrefixRemovalScope,
+} from '@shared/contract/keys';
 import { signedLeaseId } from '@shared/lease-id';
 import { keptValue } from '../base/large-parts';
 import type { EtcdctlCommand } from '../base/recorder';
@@ -88,8 +95,8 @@ export function removeCommand(key: Uint8Array, guard: Guard): EtcdctlCommand {
 }
 
 /** Omits the window's check before it: `etcdctl txn` has no condition on a range. */
-export function removePrefixCommand(folder: KeyFolder): EtcdctlCommand {
-  return onFolder('del', [], folder);
+export function removePrefixCommand(folder: KeyFolder, scope: PrefixRemovalScope = 'all'): EtcdctlCommand {
+  return { ...onFolder('del', [], folder), ...(scope === 'existing' && { hindrance: 'keptNewer' }) };
 }
 
 function txn(condition: string, success: string, failure: string): EtcdctlCommand {

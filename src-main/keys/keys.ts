@@ -178,7 +178,7 @@ export class Keys implements Disposable {
     const { prefix, confirmed, scope } = removal;
     some(prefix);
     const client = this.#options.client(connection);
-    const action = { connection, area: 'keys', command: removePrefixCommand(removal) } as const;
+    const action = { connection, area: 'keys', command: removePrefixCommand(removal, scope) } as const;
     const { id } = this.#options.jobs.run({
       kind: 'removePrefix',
       about: { prefix: toText(prefix), ...(removal.within && { only: 'permitted' as const }) },

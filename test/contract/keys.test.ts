@@ -192,7 +192,10 @@ describe.each(transports)('keys over %s', (_name, serve) => {
       progress: { done: 3, total: 3, unit: 'keys' },
       status: { result: { deleted: 3, count: 1 } },
     });
-    expect(commands.entries.at(-1)?.line).toBe('etcdctl del --prefix large/');
+    expect(commands.entries.at(-1)).toMatchObject({
+      line: 'etcdctl del --prefix large/',
+      hindrance: 'keptNewer',
+    });
   });
 
   it('are noted when a user asks for them: a read, a count and a list, not what a window does by itself', async () => {

@@ -53,7 +53,7 @@ const result = computed(() => (row ? resultWords(row) : ''));
             >… {{ t('etcdctl.cut', { n: formatNumber(row.length) }) }}</span
           >
           <UiBadge v-if="row.hindrance" :data-hint="t(`etcdctl.hindrance.${row.hindrance}`)" tone="warn">{{
-            t('etcdctl.notRunnable')
+            t(row.hindrance === 'keptNewer' ? 'etcdctl.deletesMore' : 'etcdctl.notRunnable')
           }}</UiBadge>
           <span
             class="ml-auto flex shrink-0 gap-0.5"

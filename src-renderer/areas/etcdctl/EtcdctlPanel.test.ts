@@ -107,6 +107,15 @@ describe('the command log', () => {
     expect(button(0, 'The terminal is off')?.attributes('disabled')).toBeDefined();
   });
 
+  it('marks a line that deletes more than Quorate did, and does not type it', async () => {
+    rows.value = [row(0, { hindrance: 'keptNewer' })];
+    const { lines } = await show();
+    expect(lines()[0]?.text()).toContain('deletes newer keys too');
+    await lines()[0]?.trigger('dblclick');
+    await flushPromises();
+    expect(typed).not.toHaveBeenCalled();
+  });
+
   it('Enter and a double click type only what the button would, and otherwise say why', async () => {
     rows.value = [row(0, { hindrance: 'nul' }), row(1, { length: 20_000 }), row(2)];
     const { lines } = await show();
