@@ -25,8 +25,8 @@ import { useLeaseList } from './lease-list';
 import LeaseLine from './LeaseLine.vue';
 import LeaseNews from './LeaseNews.vue';
 import LeaseToolbar from './LeaseToolbar.vue';
-import RevokeLease from './RevokeLease.vue';
-import RevokeShown from './RevokeShown.vue';
+import RevokeLease from './revoke/RevokeLease.vue';
+import RevokeShown from './revoke/RevokeShown.vue';
 import { useLeases } from './store';
 
 /** The leases of one connection with their countdowns, and the details of the chosen one. */

@@ -1,9 +1,9 @@
 import { flushPromises, mount } from '@vue/test-utils';
 import { expect, it, vi } from 'vitest';
-import { fakeEngine } from '../../rpc/fake-engine.fixture';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import RevokeShown from './RevokeShown.vue';
 
-vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
+vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 
 const { mark, countMarked, revokeMarked } = fakeEngine.leases;
 

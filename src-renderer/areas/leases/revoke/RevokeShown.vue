@@ -2,18 +2,18 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isIdSearch } from '@shared/lease-id';
 import { computed, ref, useId, watch } from 'vue';
-import KubernetesWarning from '../../connection/KubernetesWarning.vue';
-import { t } from '../../i18n/text';
-import { useAttempt } from '../../actions/attempt';
-import NamespaceWarning from '../../members/NamespaceWarning.vue';
-import { engine } from '../../rpc/engine';
-import UiFailure from '../../ui/UiFailure.vue';
-import UiButton from '../../ui/buttons/UiButton.vue';
-import UiField from '../../ui/form/UiField.vue';
-import UiTextInput from '../../ui/form/UiTextInput.vue';
-import { useFirstField } from '../../ui/form/first-field';
-import UiDialog from '../../ui/overlays/UiDialog.vue';
-import { formatNumber } from '../../words/format';
+import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
+import { t } from '../../../i18n/text';
+import { useAttempt } from '../../../actions/attempt';
+import NamespaceWarning from '../../../members/NamespaceWarning.vue';
+import { engine } from '../../../rpc/engine';
+import UiFailure from '../../../ui/UiFailure.vue';
+import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiField from '../../../ui/form/UiField.vue';
+import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import { useFirstField } from '../../../ui/form/first-field';
+import UiDialog from '../../../ui/overlays/UiDialog.vue';
+import { formatNumber } from '../../../words/format';
 
 /** Revokes the leases that a list shows when this opens, once the user has typed their number. */
 const { connection, list, search } = defineProps<{
