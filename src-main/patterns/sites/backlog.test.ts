@@ -5,7 +5,7 @@ import { Backlog } from './backlog';
 
 /** Writes two keys in turn, six times. */
 function backlogOf(bytes: number) {
-  const backlog = new Backlog();
+  const backlog = new Backlog(() => true);
   const kv = create(KeyValueSchema, { value: new Uint8Array(bytes) });
   for (let revision = 1; revision <= 6; revision++)
     backlog.add({ key: revision % 2 ? 'a' : 'b', kv, when: { revision: String(revision), at: 0 } });
@@ -20,4 +20,20 @@ it('small changes are all kept, in order', () => {
 
 it('large changes are summed up, and say so', () => {
   expect(backlogOf(500_000)).toEqual(['a5 sum', 'b5 sum', 'b6']);
+});
+
+it('many small changes are summed up, without the keys that came and went', () => {
+  const backlog = new Backlog((key) => key === 'shown');
+  const kv = create(KeyValueSchema);
+  const when = { revision: '2', at: 0 };
+  backlog.add({ key: 'shown', kv: null, when });
+  backlog.add({ key: 'new', kv, when });
+  for (let n = 0; n < 50_000; n++)
+    for (const each of [kv, null]) backlog.add({ key: `${n}`, kv: each, when });
+  const changes = backlog.take();
+  expect(changes.length).toBeLessThanOrEqual(3000);
+  expect(changes.slice(0, 2)).toEqual([
+    { key: 'shown', kv: null, when: { ...when, isSum: true } },
+    { key: 'new', kv, when: { ...when, isSum: true } },
+  ]);
 });

@@ -3,6 +3,8 @@ import type { When } from './history';
 
 /** Twice what a site holds, and far more than its history keeps. */
 const MOST_BYTES = 2 * 2 ** 20;
+/** Three times the keys of a site: merged changes can have all of them deleted, and as many new ones. */
+const MOST_CHANGES = 3000;
 
 export interface Change {
   readonly key: string;
@@ -12,20 +14,25 @@ export interface Change {
 }
 
 /**
- * The changes of a site that are not shown yet. Converting values to text is slow. So when the changes get too large,
+ * The changes of a site that are not shown yet. Converting values to text is slow. So when the changes get too large or too many,
  * only the latest one of each key is kept, and they are merged into one.
  */
 export class Backlog {
   #changes: Change[] = [];
   #bytes = 0;
 
+  /** `isShown`: whether the site had a key before these changes. */
+  constructor(private readonly isShown: (key: string) => boolean) {}
+
   add(change: Change): void {
     this.#changes.push(change);
     this.#bytes += change.key.length + (change.kv?.value.length ?? 0);
-    if (this.#bytes <= MOST_BYTES) return;
+    if (this.#bytes <= MOST_BYTES && this.#changes.length <= MOST_CHANGES) return;
     const latest = new Map(this.take().map((each) => [each.key, each]));
     const when = { ...change.when, isSum: true };
-    this.#changes = [...latest.values()].map((each) => ({ ...each, when }));
+    this.#changes = [...latest.values()]
+      .filter(({ key, kv }) => kv !== null || this.isShown(key))
+      .map((each) => ({ ...each, when }));
   }
 
   /** Empties it. The oldest change comes first. */

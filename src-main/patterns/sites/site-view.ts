@@ -26,7 +26,7 @@ export class SiteView implements Disposable {
   readonly #prefixBytes: number;
   readonly #state: LiveValue<SiteState>;
   readonly #histories: Disposable;
-  readonly #backlog = new Backlog();
+  readonly #backlog = new Backlog((key) => this.#entries.has(key));
   #history = new History();
   /** Whether the cluster has another history than at the last listing. */
   #wentBack = false;
