@@ -25,6 +25,13 @@ export function kibOf(ranges: readonly KeyRange[]): number {
   return Math.ceil(ranges.reduce((sum, { key, rangeEnd }) => sum + key.length + rangeEnd.length, 0) / 1024);
 }
 
+/** Whether a request for [`from`, `end`) asks for a key; without an end it asks for one, and \0 is no end. */
+export function isWithin(key: Uint8Array, from: Uint8Array, end: Uint8Array): boolean {
+  if (end.length === 0) return Buffer.compare(key, from) === 0;
+  const isOpen = end.length === 1 && end[0] === 0;
+  return Buffer.compare(key, from) >= 0 && (isOpen || Buffer.compare(key, end) < 0);
+}
+
 /** The parts of ranges (merged, in order) that are in `range`. */
 export function within(range: KeyRange, ranges: readonly KeyRange[]): KeyRange[] {
   return common([range], ranges);

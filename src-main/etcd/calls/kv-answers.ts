@@ -10,6 +10,7 @@ import type {
 } from '../gen/kv_pb';
 import { KV, RangeRequest_SortOrder } from '../gen/kv_pb';
 import { COUNT_LIMIT, MOST_FIELDS, MOST_OTHER_FIELDS } from '../limits';
+import { isWithin } from '../ranges';
 import { checkedOutput } from '../links/answer';
 
 /**
@@ -68,13 +69,6 @@ function checkRange(
 
 function checkCount(count: bigint): void {
   if (count < 0n || count > BigInt(Number.MAX_SAFE_INTEGER)) throw new Damaged('count');
-}
-
-/** Whether a request for [`from`, `end`) asks for a key; without an end it asks for one, and \0 is no end. */
-function isWithin(key: Uint8Array, from: Uint8Array, end: Uint8Array): boolean {
-  if (end.length === 0) return Buffer.compare(key, from) === 0;
-  const isOpen = end.length === 1 && end[0] === 0;
-  return Buffer.compare(key, from) >= 0 && (isOpen || Buffer.compare(key, end) < 0);
 }
 
 function checkTxn({ header, succeeded, responses }: TxnResponse, { success, failure }: TxnRequest): void {

@@ -6,8 +6,8 @@ const RUN = 256;
 /** The end of a range that is almost the same as another one. */
 export interface OwnEnd {
   readonly rangeEnd: Uint8Array;
-  /** Set when it is wider: the first key that was not asked for. A role may then refuse the range. */
-  readonly unwantedFrom?: Uint8Array;
+  /** Whether it has more keys than were asked for. A role may then refuse the range. */
+  readonly isWider?: true;
 }
 
 /**
@@ -24,5 +24,5 @@ export function ownEnd(key: Uint8Array, rangeEnd: Uint8Array): OwnEnd {
   const last = end.at(-1) ?? 0;
   if (last > 0) return { rangeEnd: marked([...end.subarray(0, -1), last - 1], 0xff) };
   const isEndless = rangeEnd.length === 1;
-  return isEndless ? { rangeEnd: marked([], 0xff) } : { rangeEnd: marked(end, 0), unwantedFrom: end };
+  return isEndless ? { rangeEnd: marked([], 0xff) } : { rangeEnd: marked(end, 0), isWider: true };
 }

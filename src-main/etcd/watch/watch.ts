@@ -17,6 +17,7 @@ import type { EndpointLink } from '../links/endpoint-link';
 import type { Landmark, WentBack } from '../links/lineage';
 import { type Completed, EventAssembler } from './event-assembler';
 import { range } from '../calls/kv';
+import { isWithin } from '../ranges';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
 import { checkAhead, checkLandmarks, startIsCertain, untilCaughtUp } from './watch-start';
@@ -103,7 +104,6 @@ export class WatchSession implements Disposable {
   #resumedAt = 0n;
   /** False while a role refuses the wider range of `ownEnd`, but not the exact one. */
   #mayOwnRange = true;
-  #unwantedFrom: Uint8Array | undefined;
   /** A watch can be behind before it counts as open, and stays behind when it starts again. */
   #behind: bigint | null = null;
   /** The check of the stay's start, while it runs. */
@@ -226,7 +226,6 @@ export class WatchSession implements Disposable {
       const { signal } = this.#staying;
       const { key, rangeEnd = new Uint8Array(0), prevKv = false, filters = [] } = this.#range;
       const own = isProxy && this.#mayOwnRange ? ownEnd(key, rangeEnd) : { rangeEnd };
-      this.#unwantedFrom = own.unwantedFrom;
       const startRevision = this.#assembler.next;
       const { lineage, health } = this.#client;
       const failure = await watchAt({
@@ -253,8 +252,8 @@ export class WatchSession implements Disposable {
         signal,
       });
       if (failure?.code !== 'PERMISSION_DENIED') return { link, failure };
-      this.#mayOwnRange = !own.unwantedFrom;
-      return { link, failure: own.unwantedFrom ? null : failure };
+      this.#mayOwnRange = !own.isWider;
+      return { link, failure: own.isWider ? null : failure };
     } catch (error) {
       return { link, failure: asFailure(error) };
     } finally {
@@ -338,6 +337,7 @@ export class WatchSession implements Disposable {
     const asked = lineage.ask();
     lineage.reached(last);
     const from = this.#assembler.next;
+    const { key, rangeEnd = new Uint8Array(0) } = this.#range;
     let batch: Event[] = [];
     let bytes = 0;
     const give = (next: bigint) => {
@@ -351,7 +351,8 @@ export class WatchSession implements Disposable {
         if (this.#client.disposed) return;
         const revision = event.kv?.modRevision ?? 0n;
         if (revision < from) continue;
-        if (this.#unwantedFrom && event.kv && Buffer.compare(event.kv.key, this.#unwantedFrom) >= 0) continue;
+        // `ownEnd` can widen the range, and a server can send any key.
+        if (event.kv && !isWithin(event.kv.key, key, rangeEnd)) continue;
         // The event's own revision may have begun in this batch.
         if (batch.length === BATCH_EVENTS || bytes > BATCH_BYTES) {
           give(batch.at(-1)?.kv?.modRevision ?? from);
