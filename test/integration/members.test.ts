@@ -11,6 +11,7 @@ import type { TestCluster } from '../support/etcd/etcd';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';
 import { planLearner } from '../support/etcd/learner';
 import { encoded, LyingServer } from '../support/etcd/lying-server';
+import { kept } from '../support/for-test';
 import { until } from '../support/until';
 
 const INTERVAL_MS = 250;
@@ -409,3 +410,16 @@ async function etcdctlStatuses(cluster: TestCluster): Promise<unknown[]> {
     };
   });
 }
+
+it('members that all advertise one address are told apart, and are asked at their endpoints', async () => {
+  const flags = ['--advertise-client-urls=http://127.0.0.1:1'];
+  const cluster = kept(await startCluster({ size: 3, flags }));
+  const observer = kept(new MemberObserver({ intervalMs: () => INTERVAL_MS, log: silentLog }));
+  observer.setEndpoints(cluster.endpoints.map((url) => ({ url, name: '', running: true })));
+  await expect
+    .poll(() => observer.state.value.rows.map(({ name, endpoint, failure }) => [name, endpoint, failure]), {
+      timeout: 20_000,
+    })
+    .toEqual(cluster.nodes.map(({ name, clientUrl }) => [name, clientUrl, null]));
+  expect(votersOf(observer.state.value)).toHaveLength(3);
+});
