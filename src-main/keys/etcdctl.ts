@@ -94,7 +94,7 @@ export function removeCommand(key: Uint8Array, guard: Guard): EtcdctlCommand {
   return txn(held(key, guard), operation('del', [], [key]), operation('get', [], [key]));
 }
 
-/** Omits the window's check before it: `etcdctl txn` has no condition on a range. */
+/** The line has no guard and cannot spare newer keys, because `etcdctl txn` has no condition on a range. */
 export function removePrefixCommand(folder: KeyFolder, scope: PrefixRemovalScope = 'all'): EtcdctlCommand {
   return { ...onFolder('del', [], folder), ...(scope === 'existing' && { hindrance: 'keptNewer' }) };
 }

@@ -10,8 +10,8 @@ import type {
 } from '../gen/kv_pb';
 import { KV, RangeRequest_SortOrder } from '../gen/kv_pb';
 import { COUNT_LIMIT, MOST_FIELDS, MOST_OTHER_FIELDS } from '../limits';
-import { isWithin } from '../ranges';
 import { checkedOutput } from '../links/answer';
+import { isWithin } from '../ranges';
 
 /**
  * Calls of KV whose answers are checked against their requests. What a server says of a key that was not asked for is

@@ -3,7 +3,7 @@ import type { When } from './history';
 
 /** Twice what a site holds, and far more than its history keeps. */
 const MOST_BYTES = 2 * 2 ** 20;
-/** Three times the keys of a site: merged changes can have all of them deleted, and as many new ones. */
+/** Three times what a site holds. A merge leaves two thirds at most: every old key deleted, and as many new keys. */
 const MOST_CHANGES = 3000;
 
 export interface Change {

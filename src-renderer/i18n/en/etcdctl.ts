@@ -22,7 +22,7 @@ export default {
     leadingDash: 'etcdctl mistakes a watched key that starts with a dash for an option.',
     cut: 'A value of more than 64 KiB was not kept in this log: the line has only its start.',
     keptNewer:
-      'Quorate deleted only the keys that existed at the count. This line would delete newer keys too.',
+      'Quorate deleted only the keys that existed when it counted them. This line would delete newer keys too.',
   },
   cut: '{n} characters',
   copy: 'Copy command',
