@@ -66,7 +66,7 @@ export class Silence implements Disposable {
     if (this.#stalling) this.expectEvents(true);
   }
 
-  /** Ends a stream through the proxy after a sleep, because the proxy keeps it open across a restore. Returns whether it did. */
+  /** Ends a stream through the proxy after a sleep, because its queue may then hold events from before and after a restore. Returns whether it did. */
   endIfSlept(): boolean {
     const { link, isProxy, end } = this.#options;
     const ends = isProxy && Date.now() - this.#steppedAt > SLEPT_MS;

@@ -97,7 +97,8 @@ export async function untilCaughtUp(
   return failure && gotNoAnswer(failure) ? failure : null;
 }
 
-function gotNoAnswer(failure: Failure): boolean {
+/** Whether a read failed without etcd's own answer, and so proves nothing. */
+export function gotNoAnswer(failure: Failure): boolean {
   return ['unclear', 'elsewhere'].includes(verdictOf(failure));
 }
 

@@ -20,6 +20,7 @@ import { range } from '../calls/kv';
 import { isWithin } from '../ranges';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
+import { ProxyGuard } from './proxy-guard';
 import { checkAhead, checkLandmarks, startIsCertain, untilCaughtUp } from './watch-start';
 import type { WatchAnswer } from './watch-response';
 import { isSurePromise, watchAt } from './watch-stay';
@@ -102,6 +103,8 @@ export class WatchSession implements Disposable {
   /** The landmarks when it was interrupted; null while it is not. A listing may replace the lineage's own with those of another history. */
   #leftAt: readonly Landmark[] | null = null;
   #resumedAt = 0n;
+  /** The last revision that the listener was told is uncertain. */
+  #uncertainAt = 0n;
   /** False while a role refuses the wider range of `ownEnd`, but not the exact one. */
   #mayOwnRange = true;
   /** A watch can be behind before it counts as open, and stays behind when it starts again. */
@@ -144,6 +147,7 @@ export class WatchSession implements Disposable {
   /** Continues in the other history. */
   #wentBack(told: WentBack): void {
     this.#leftAt = null;
+    this.#uncertainAt = 0n;
     const { next } = this.#assembler;
     if (next === 0n) return;
     this.#log.warn('a watch continues in another history', { next: String(next), revision: String(told.to) });
@@ -228,6 +232,7 @@ export class WatchSession implements Disposable {
       const own = isProxy && this.#mayOwnRange ? ownEnd(key, rangeEnd) : { rangeEnd };
       const startRevision = this.#assembler.next;
       const { lineage, health } = this.#client;
+      const guard = isProxy ? new ProxyGuard(this.#client, found, key, signal) : null;
       const failure = await watchAt({
         link: found,
         isProxy,
@@ -243,7 +248,7 @@ export class WatchSession implements Disposable {
         },
         health,
         stalls: this.#stalls,
-        take: (response) => this.#take(response, found, startRevision),
+        take: (response) => this.#take(response, found, startRevision, guard),
         lineage,
         covered: () => this.#assembler.next - 1n,
         confirm: (confirming) => range(this.#client, { key, keysOnly: true }, { signal: confirming }),
@@ -293,14 +298,25 @@ export class WatchSession implements Disposable {
       // A stay that has ended has taken nothing, so the next one checks the same start.
       if (signal.aborted) return;
       this.#opening = null;
-      if (!isCertain) this.#listener.uncertain(start);
+      if (!isCertain) this.#tellUncertain(start);
       open();
     });
     this.#opening = { caughtUp, done };
   }
 
-  /** True when the member sends nothing more, because the next revisions were compacted. */
-  *#take(response: WatchAnswer, link: EndpointLink, start: bigint): Generator<unknown, boolean> {
+  #tellUncertain(revision: bigint): void {
+    if (revision === this.#uncertainAt) return;
+    this.#uncertainAt = revision;
+    this.#listener.uncertain(revision);
+  }
+
+  /** True when the watch must start again: the next revisions were compacted, or the guard got no answer. */
+  *#take(
+    response: WatchAnswer,
+    link: EndpointLink,
+    start: bigint,
+    guard: ProxyGuard | null,
+  ): Generator<unknown, boolean> {
     const { created, canceled, compactRevision, events, revision } = response;
     const assembler = this.#assembler;
     if (canceled) {
@@ -319,6 +335,11 @@ export class WatchSession implements Disposable {
     if (this.#opening && (events || !created)) {
       if (events) this.#opening.caughtUp.abort();
       yield this.#opening.done;
+    }
+    if (!created && guard?.doubts(revision)) {
+      const finding = yield guard.check(assembler.next);
+      if (finding === 'unanswered') return true;
+      if (finding === 'uncertain') this.#tellUncertain(assembler.next);
     }
     if (events) yield* this.#handOut(assembler.take(response), link.endpoint);
     else if (!created && isSurePromise(response, link)) {
