@@ -16,6 +16,8 @@ export async function startProxy(
 ): Promise<string> {
   const address = `127.0.0.1:${(await freePorts(1)).join()}`;
   const flags = [`--endpoints=${endpoints.join()}`, `--listen-addr=${address}`];
+  // On 3.5 and 3.6, the gRPC proxy exits after 5 s unless it reaches itself at the address that it advertises.
+  if (kind === 'grpc-proxy') flags.push(`--advertise-client-url=${address}`);
   const proxy = spawn(join(folder, 'etcd'), [kind, 'start', ...flags], { env: cleanEnv(), stdio: 'ignore' });
   const ended = once(proxy, 'exit');
   onTestFinished(async () => {
