@@ -11,6 +11,19 @@ it('the keys of one revision are one change, and a put of the same value is none
   expect(history.changes).toEqual([{ revision: '2', at: 1, keys: [key('a'), key('b')] }]);
 });
 
+it('a key that changes twice in a merged change keeps its first value and lease', () => {
+  const history = new History();
+  const when = { revision: '9', at: 1 };
+  history.add({ ...when, isSum: true }, { ...key('a', 'between'), lease: 'first' });
+  history.add({ ...when, isSum: true }, key('b', 'between'));
+  history.add(when, { ...key('a'), before: 'between', lease: 'second' });
+  history.add(when, { ...key('b', 'old'), before: 'between' });
+  expect(history.changes).toEqual([{ ...when, isSum: true, keys: [{ ...key('a'), lease: 'first' }] }]);
+
+  history.add(when, { ...key('a', 'old'), before: 'new' });
+  expect(history.changes).toEqual([]);
+});
+
 it.each([
   [1, 100],
   [100_000, 2],

@@ -13,7 +13,9 @@ export class History {
   #size = 0;
 
   get changes(): SiteChange[] {
-    return this.#changes.map(({ when, keys }) => ({ ...when, keys: [...keys.values()] }));
+    return this.#changes.flatMap(({ when, keys }) =>
+      keys.size > 0 ? { ...when, keys: [...keys.values()] } : [],
+    );
   }
 
   /** Keys of one revision become one change. Does nothing when the key reads as it did before. */
@@ -26,7 +28,10 @@ export class History {
       this.#changes.unshift(change);
     }
     const size = JSON.stringify(key).length;
-    change.keys.set(key.name, key);
+    // Changes that were merged in the middle of a revision share it with the rest of that revision.
+    const { before, lease = key.lease } = change.keys.get(key.name) ?? key;
+    if (before === key.after) change.keys.delete(key.name);
+    else change.keys.set(key.name, { ...key, before, lease });
     change.size += size;
     this.#size += size;
     while (this.#changes.length > (this.#size > MOST_TEXT ? 1 : MOST_CHANGES))
