@@ -15,6 +15,7 @@ import { Drill } from '../drills/drill';
 import { builtIn, readDrillFile } from '../drills/library';
 import { readDrill } from '../drills/read-drill';
 import { type Ground, openGround } from '../ground';
+import { chosenEtcd } from '../settings/chosen-etcd';
 import { SettingsStore } from '../settings/settings';
 import { homesIn } from '../toolchain/find';
 import { headlessHost } from './host';
@@ -32,6 +33,7 @@ const options = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
+const isPath = (etcd: string) => /[/\\]/.test(etcd);
 const tell = (line: string) => process.stderr.write(`${String(shown(line, true))}\n`);
 
 async function main(parts: DisposableStore, signal: AbortSignal): Promise<number> {
@@ -85,34 +87,26 @@ async function isWritable(file: string): Promise<boolean> {
   );
 }
 
-/** Finds the etcds that the app has installed, too, but leaves its data folder alone. */
-async function temporaryGround(parts: DisposableStore, etcd: string | undefined): Promise<Ground> {
+/** Finds the etcds that the app would find, but leaves its data folder alone. */
+async function temporaryGround(parts: DisposableStore, etcd = ''): Promise<Ground> {
   const dataFolder = await mkdtemp(join(tmpdir(), 'quorate-'));
   parts.defer(() => rm(dataFolder, { recursive: true, force: true }));
   // Drills that run at the same time must not all try the same ports first.
   process.env['QUORATE_FIRST_PORT'] ??= String(12_000 + (process.pid % 400) * 20);
-  const folders = [
-    ...(etcd && /[/\\]/.test(etcd) ? [dirname(resolve(etcd))] : []),
-    ...(await homesIn(join(dataFolderPath(), 'etcd'))),
-  ];
-  const path = [...folders, process.env['PATH']].join(delimiter);
+  const own = isPath(etcd) ? resolve(etcd) : await chosenEtcd(dataFolderPath());
+  const settings = new SettingsStore(dataFolder, silentLog);
+  settings.update({ etcdPath: own });
+  const path = [...(await homesIn(join(dataFolderPath(), 'etcd'))), process.env['PATH']].join(delimiter);
   return openGround(
-    {
-      dataFolder,
-      settings: new SettingsStore(dataFolder, silentLog),
-      host: headlessHost(__dirname, false),
-      log: silentLog,
-      path,
-    },
+    { dataFolder, settings, host: headlessHost(__dirname, false), log: silentLog, path },
     parts,
   );
 }
 
 function etcdOf({ toolchain }: Ground, wanted = ''): string {
   const usable = toolchain.state.value.installs.filter(({ problem }) => problem === null);
-  const found = usable.find(
-    ({ path, version }) =>
-      wanted === '' || path === resolve(wanted) || `${version ?? ''}.`.startsWith(`${wanted}.`),
+  const found = usable.find(({ source, version }) =>
+    isPath(wanted) ? source === 'settings' : wanted === '' || `${version ?? ''}.`.startsWith(`${wanted}.`),
   );
   if (!found)
     throw new Error(

@@ -1,9 +1,7 @@
 import { join } from 'node:path';
-import * as v from 'valibot';
 import { dataFolderPath } from '../base/files/data-folder';
-import { isOfAnotherUser, mayBePlanted } from '../base/files/owner';
-import { readRegular } from '../base/files/regular-file';
 import { runProgram } from '../base/programs/run';
+import { chosenEtcd } from '../settings/chosen-etcd';
 import { findEtcds } from '../toolchain/find';
 import { Prober } from '../toolchain/probe';
 import { targetOf } from '../toolchain/target';
@@ -16,7 +14,7 @@ async function find(): Promise<void> {
   const { env, platform, arch } = process;
   const data = dataFolderPath();
   const places = {
-    etcdPath: await chosenEtcd(data).catch(() => null),
+    etcdPath: await chosenEtcd(data),
     folder: join(data, 'etcd'),
     searchPath: env['PATH'] ?? '',
     suffix: platform === 'win32' ? '.exe' : '',
@@ -26,14 +24,6 @@ async function find(): Promise<void> {
   const found = await findEtcds(places, prober);
   const told = found.map(({ path, version, problem }) => ({ path, version, problem: problem?.code ?? null }));
   process.stdout.write(`${JSON.stringify(told)}\n`);
-}
-
-/** The etcd in the settings. Avoids `SettingsStore`, which would rename a damaged file before the window can report it. */
-async function chosenEtcd(data: string): Promise<string | null> {
-  const file = join(data, 'settings.json');
-  if ((await mayBePlanted(file)) || (await isOfAnotherUser(data)) || (await isOfAnotherUser(file)))
-    return null;
-  return v.parse(v.object({ etcdPath: v.string() }), JSON.parse(await readRegular(file))).etcdPath;
 }
 
 void find();

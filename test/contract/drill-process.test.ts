@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TestHome } from '../support/app/home';
@@ -70,6 +70,24 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     expect(stderr).toContain(text);
     expect(stderr).not.toMatch(/^1\//m);
     expect(code).toBe(2);
+  });
+
+  it('finds the etcd in the settings', async () => {
+    const etcdPath = join(home.folder, 'etcd');
+    writeFileSync(etcdPath, '#!/bin/sh\necho "etcd Version: 3.6.99"\n', { mode: 0o755 });
+    mkdirSync(home.data, { recursive: true });
+    writeFileSync(join(home.data, 'settings.json'), JSON.stringify({ etcdPath }));
+    const { stderr } = await drill('kill-leader', '--etcd', '2.3').ended;
+    expect(stderr).toContain('(found: 3.6.99');
+  });
+
+  it('takes an etcd by the path of a link to it', async () => {
+    const { folder, version } = firstEtcd();
+    symlinkSync(join(folder, 'etcd'), join(home.folder, 'etcd'));
+    const script = '{ title: T, about: A, steps: [{ title: S, say: S, do: [expect: writes] }] }';
+    writeFileSync(join(home.folder, 'own.yaml'), script);
+    const { stdout } = await drill('own.yaml', '--etcd', './etcd', '--json').ended;
+    expect(JSON.parse(stdout)).toMatchObject({ etcd: version });
   });
 
   it('stops its nodes at Ctrl+C, also one that is paused', async () => {

@@ -34,7 +34,7 @@ export const drill = {
 Runs a drill on a temporary cluster, and prints its report as Markdown.
 
   --nodes N        3 to 9 nodes, in place of the drill's own number
-  --etcd VERSION   an etcd on PATH or installed by Quorate, such as 3.6; or the path of one
+  --etcd VERSION   an etcd on PATH or in Quorate’s settings, such as 3.6; or the path of one
   --json           print the report as JSON (with "npm run --silent", nothing else is on stdout)
   --html FILE      also write the report with its timeline as one HTML file
   --record FILE    also write a recording, to open under Replay
