@@ -39,6 +39,19 @@ it('by mouse, a Kubernetes object is saved', async () => {
   await expect.poll(() => fieldsOf('/registry/namespaces/default')).toContain('Asleep');
 });
 
+it('“Collapse all” also closes the folders above the keyboard’s row', async () => {
+  await view.goTo('key', '/registry/pods/default/web-0');
+  await view.pick('More', 'Show the open key in the tree');
+  const open = page.getByRole('treeitem', { expanded: true });
+  await page.getByRole('treeitem', { name: '/registry/pods/default/web-0', exact: true }).click();
+  await view.pick('More', 'Collapse all');
+  await expect.poll(() => open.count()).toBe(0);
+  // The tree shows a new key only after it has done all that was asked before.
+  await cluster.etcdctl(['put', 'zz', '']);
+  await page.getByRole('treeitem', { name: 'zz' }).waitFor();
+  expect(await open.count()).toBe(0);
+});
+
 it('by mouse, an edit is formatted and merged', async () => {
   await cluster.etcdctl(['put', 'a.yaml', 'a: 1\n']);
   await view.goTo('key', 'a.yaml');

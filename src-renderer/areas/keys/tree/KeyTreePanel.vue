@@ -102,6 +102,13 @@ async function expandAll(path: Uint8Array | null): Promise<void> {
   showToast({ tone: 'info', title, text: t('keys.toolbar.leftHint') });
 }
 
+function collapseAll(): void {
+  // The keyboard follows its path, and would open the folders above it again.
+  const { cursor } = view;
+  cursor.value = null;
+  void tree.collapseAll(null);
+}
+
 /** How long a newly written key may take to appear in the tree. Milliseconds. */
 const APPEARS_WITHIN_MS = 3000;
 const RETRY_MS = 60;
@@ -170,7 +177,7 @@ defineExpose({
       @reveal="revealOpen"
       @reload="reload"
       @expand-all="expandAll(null)"
-      @collapse-all="tree.collapseAll(null)"
+      @collapse-all="collapseAll"
       @enter="focus"
     />
     <div v-if="stopped" class="shrink-0 p-2"><StoppedCluster :cluster="stopped" /></div>
