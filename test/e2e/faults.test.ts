@@ -89,6 +89,15 @@ describe('the links of a cluster', () => {
     await mouse.up();
     await faults().getByText('Split: ').waitFor();
     await healed();
+
+    // A card that is pulled far selects no text on its way.
+    const card = await view.card('n2').boundingBox();
+    await mouse.move((card?.x ?? 0) + 45, (await middleOf('n2')).y);
+    await mouse.down();
+    await mouse.move(1000, 560, { steps: 15 });
+    expect(await app.page.evaluate('String(getSelection())')).toBe('');
+    await app.page.keyboard.press('Escape');
+    await mouse.up();
   });
 
   it('are slowed down one by one in the table of links', async () => {

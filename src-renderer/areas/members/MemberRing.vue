@@ -190,7 +190,7 @@ function nameOf({ name, node, role, term }: MemberView): string {
     >
       <div
         data-ring
-        class="relative touch-none"
+        class="relative touch-none select-none"
         :style="{ width: `${layout.area.width}px`, height: `${layout.area.height}px` }"
         @pointerdown="onPointerdown"
       >
