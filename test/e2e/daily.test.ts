@@ -70,7 +70,7 @@ describe('a day with a cluster', () => {
     await theirs.save();
     await theirs.saved();
     await keys.save();
-    const conflict = app.page.getByRole('dialog', { name: 'Someone else changed this key' });
+    const conflict = app.page.getByRole('dialog', { name: 'This key was changed meanwhile' });
     await conflict.waitFor();
     expect(await etcdctl('get', KEY, '--print-value-only')).toBe('red\n');
     await conflict.getByRole('button', { name: 'Keep mine' }).click();

@@ -204,7 +204,7 @@ export default {
     invalidHexEnd: 'One digit is missing in line {line}, column {column}: a byte has two.',
   },
   changed: {
-    title: 'Someone else changed this key at revision {revision}',
+    title: 'This key was changed at revision {revision}',
     text: 'Your edit is based on revision {base}. Nothing was overwritten.',
     textNew: 'You started your edit before this key existed. Nothing was overwritten.',
     history: 'The cluster has another history now',
@@ -254,8 +254,8 @@ export default {
     create: 'Create anyway',
   },
   conflict: {
-    title: 'Someone else changed this key',
-    titleDeleted: 'Someone else deleted this key',
+    title: 'This key was changed meanwhile',
+    titleDeleted: 'This key was deleted meanwhile',
     text: 'Nothing was saved. Choose which value to keep.',
     theirs: 'Theirs, revision {revision}',
     theirsDeleted: 'Theirs: deleted',

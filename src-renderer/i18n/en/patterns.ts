@@ -55,7 +55,7 @@ export default {
   atLeast: 'at least {time}',
   before: 'before {time}',
   waiting: 'Nobody is waiting. | {n} is waiting. | {n} are waiting.',
-  flapping: '{who} is flapping: it left {n} times in the last 5 minutes.',
+  flapping: '{who} is flapping: it left at least {n} times in the last 5 minutes.',
   place: { election: 'Leader', lock: 'Holder', waits: 'Waits ({n})' },
   column: {
     service: 'Service',
@@ -121,7 +121,7 @@ export default {
     undo: 'Undo the edit of {name}',
     remove: 'Delete {name}',
     removed: 'Deleted when you save',
-    theirs: 'Somebody else changed this meanwhile. It is now: {value}',
+    theirs: 'This was changed meanwhile. It is now: {value}',
     otherCluster: 'The cluster was restored or replaced meanwhile. The value is now: {value}',
     losesLease: 'It had a lease. Your value would be saved without one.',
     takesLease: 'It has a new lease. Your value would be deleted when that lease ends.',

@@ -42,8 +42,8 @@ export default {
     acknowledged: 'up to {n}/s',
     failed: 'failed operations up to {n}/s',
     latency: 'Latency',
-    p50: 'half within {time}',
-    p99: '99 % within {time} (log scale)',
+    p50: 'p50 up to {time}',
+    p99: 'p99 up to {time} (log scale)',
   },
   phase: {
     down: 'Down',

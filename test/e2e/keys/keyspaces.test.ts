@@ -82,7 +82,7 @@ it('Patroni: exact numbers, a masked password, a pinned leader, and updates that
   await value.says('pg-2');
   for (const key of ['Control+z', 'End', '!']) await value.editor.press(key);
   await cluster.etcdctl(['put', leader, 'pg-3']);
-  await value.says('Someone else changed this key');
+  await value.says('This key was changed');
   expect(await value.editor.innerText()).toBe('pg-2!');
   await view.click('Discard');
   expect(await keys.row(leader).getAttribute('data-index')).toBe(String(place));

@@ -24,7 +24,7 @@ const there = (modRevision: string, clusterId = 'a1'): KeyState => ({
 const absent = (revision: string): KeyState => ({ kind: 'absent', last: base, revision });
 
 it.each<[string, KeyState, RegExp]>([
-  ['was changed', there('12'), /^Someone else changed this key at revision 12/],
+  ['was changed', there('12'), /^This key was changed at revision 12/],
   ['was deleted', absent('12'), /^This key was deleted while you were editing it/],
   ['is at an earlier revision', there('3'), /another history now.* is at revision 3 now/],
   ['is of another cluster', there('12', 'b2'), /another history now.* is at revision 12 now/],

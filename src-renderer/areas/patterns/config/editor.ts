@@ -182,7 +182,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     shown: (name: string) => (draftOf(name) ?? { value: saved(name) }).value,
     /** Stays guarded by the revision that the first edit began with. */
     set: (name: string, value: string | null) => keep({ ...(draftOf(name) ?? editOf(name, value)), value }),
-    /** Whether somebody else has changed the key since the edit began. */
+    /** Whether the key has changed since the edit began. A save whose outcome is unknown may have done that, too. */
     isOvertaken: (draft: Draft) =>
       !busy.value && (draft.modRevision !== editOf(draft.name, null).modRevision || isOfOtherHistory(draft)),
     isOfOtherHistory,

@@ -32,7 +32,10 @@ export function summaryOf(site: Site, { entries, heldSince, listedAt }: SiteStat
   return isSingleKey(site) ? held : inTurn([held, t('patterns.waiting', {}, entries.length - 1)]);
 }
 
-/** The instances that keep leaving, the worst first. They count by address, since go-zero and Kratos come back with another key. */
+/**
+ * The instances that keep leaving, the worst first. They count by address, since go-zero and Kratos come back with another key.
+ * The history is bounded, so each count is a minimum.
+ */
 export function flappingIn(
   history: readonly SiteChange[],
   now: number,
