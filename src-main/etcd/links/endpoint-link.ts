@@ -40,6 +40,7 @@ export class EndpointLink implements Disposable {
   #late: { readonly action: string; readonly until: number } | null = null;
   #version = '';
   #isLearner = false;
+  #probesWithoutLeader = 0;
   /** Whether a probe is already scheduled after a lost connection. */
   #isResting = false;
   #probe: Promise<boolean> | null = null;
@@ -82,6 +83,11 @@ export class EndpointLink implements Disposable {
   /** The version of its etcd, such as 3.6.14; empty when it has not told. */
   get version(): string {
     return this.#version;
+  }
+
+  /** How many of the latest probes in a row got a status that names no leader. A member refuses such a probe, but a proxy does not. */
+  get probesWithoutLeader(): number {
+    return this.#probesWithoutLeader;
   }
 
   /** Whether its member is a learner, by its latest status. */
@@ -161,9 +167,10 @@ export class EndpointLink implements Disposable {
 
   async #ask(): Promise<boolean> {
     try {
-      const { version, isLearner } = await this.call(() => this.#status());
+      const { version, isLearner, leader } = await this.call(() => this.#status());
       this.#version = shown(version);
       this.#isLearner = isLearner;
+      this.#probesWithoutLeader = leader === 0n ? this.#probesWithoutLeader + 1 : 0;
     } catch (error) {
       if (!isFailure(error) || !showsLife(error)) throw error;
       // Newer servers show their status to users only, but they check for a leader before they check the

@@ -1,16 +1,10 @@
 import { losesDeletions } from '@shared/etcd/known-bugs';
-import { Allowance } from '../../base/allowance';
-import { pause } from '../../base/live';
 import { range } from '../calls/kv';
 import { asFailure } from '../failures';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
-import { checkLandmarks, gotNoAnswer } from './watch-start';
-
-/** How many checks may run back to back, and the pause before each further one, in milliseconds. */
-const [CHECKS_AT_ONCE, CHECK_EVERY_MS] = [10, 50];
-/** How often the history is checked whether or not events arrive. Milliseconds. */
-const POLL_MS = 3000;
+import { ProxyHistory } from './proxy-history';
+import { gotNoAnswer } from './watch-start';
 
 /** `uncertain`: the deletions of the next revision may be lost. `unanswered`: nothing is proven. */
 export type Finding = 'sound' | 'uncertain' | 'unanswered';
@@ -18,10 +12,10 @@ export type Finding = 'sound' | 'uncertain' | 'unanswered';
 /**
  * Guards one stream through etcd's gRPC proxy. When the proxy loses its member, it resumes the watch without a word. So any
  * response may be the first after a restore or a compaction, and the checks of a watch that resumes are made before its events
- * count. One check covers all revisions that the cluster has reached by then. The client's lineage learns of another history.
+ * count. One check covers all revisions that the cluster has reached by then.
  */
 export class ProxyGuard {
-  readonly #checks = new Allowance(CHECKS_AT_ONCE, CHECK_EVERY_MS);
+  readonly #history: ProxyHistory;
   #checkedUpTo = 0n;
 
   /** Works until `signal` aborts. `key` is one that the user may read. */
@@ -31,7 +25,7 @@ export class ProxyGuard {
     private readonly key: Uint8Array,
     private readonly signal: AbortSignal,
   ) {
-    void this.#poll();
+    this.#history = ProxyHistory.of(client, link, signal);
   }
 
   /** Whether a response with that revision in its header must wait for `check`. */
@@ -39,17 +33,14 @@ export class ProxyGuard {
     return revision > this.#checkedUpTo;
   }
 
-  /** Checks a watch that wants revision `next`. Reads up to two keys, or four where etcd `losesDeletions`. Never fails. */
-  async check(next: bigint): Promise<Finding> {
-    const { client, link, signal } = this;
-    const restMs = this.#checks.spend();
-    if (restMs > 0) await pause(restMs, signal);
-    const [failure, finding] = await Promise.all([
-      checkLandmarks(client, link, signal),
-      next > 1n && losesDeletions(link.version) ? this.#checkDeletions(next) : ('sound' as const),
-    ]);
-    this.#checkedUpTo = client.lineage.newest;
-    return failure ? 'unanswered' : finding;
+  /**
+   * Checks such a response to a watch that wants revision `next`. Where etcd `losesDeletions`, that reads up to two keys more than
+   * the check of the history. Never fails.
+   */
+  async check(revision: bigint, next: bigint): Promise<Finding> {
+    if (revision > this.#history.checkedUpTo && !(await this.#history.check())) return 'unanswered';
+    this.#checkedUpTo = this.#history.checkedUpTo;
+    return next > 1n && losesDeletions(this.link.version) ? this.#checkDeletions(next) : 'sound';
   }
 
   /** Only a compaction at exactly that revision is a risk. The proxy reports a later one if it resumes after it. */
@@ -65,19 +56,10 @@ export class ProxyGuard {
   /** Fails when the read gets no answer. */
   async #isCompacted(revision: bigint): Promise<boolean> {
     const { client, key, signal } = this;
+    await this.#history.turnToRead(signal);
     const read = range(client, { key, revision, keysOnly: true }, { signal });
     const failure = await read.then(() => null, asFailure);
     if (failure && gotNoAnswer(failure)) throw failure;
     return failure?.code === 'REVISION_COMPACTED';
-  }
-
-  /** A restored cluster may have no event to send. */
-  async #poll(): Promise<void> {
-    const { client, link, signal } = this;
-    await pause(POLL_MS, signal);
-    while (!signal.aborted) {
-      await checkLandmarks(client, link, signal);
-      await pause(POLL_MS, signal);
-    }
   }
 }

@@ -14,6 +14,8 @@ const CREATED_MS = 3000;
 const STALLED_MS = 15_000;
 /** A check that is this late shows that the app did not run meanwhile. */
 const SLEPT_MS = 5000;
+/** A proxy's members answer in turn, so one status without a leader says little about the member that serves the stream. */
+const LEADERLESS_PROBES = 3;
 const DAY_MS = 86_400_000;
 
 /** How often one watch has stalled. Each stall doubles the next wait, because the member may just be slow to send a large revision. */
@@ -36,7 +38,7 @@ export interface SilenceOptions {
 /**
  * Decides when a silent watch stream is dead. Usually it just has nothing to say. It is dead when:
  *
- * - its member fails a probe;
+ * - its member fails a probe, or several probes through a proxy find no leader;
  * - it gets no first response although a later read does. After a restore, a member waits for ever for the Raft index in an old
  *   token, and the read signs in again;
  * - it is behind and brings nothing, as when a load balancer has lost the stream but not the connection. While
@@ -107,9 +109,10 @@ export class Silence implements Disposable {
   }
 
   async #probe(): Promise<void> {
-    const { link, end } = this.#options;
+    const { link, isProxy, end } = this.#options;
     try {
-      if (!(await link.probe())) end(new Failure('NO_LEADER', { endpoint: link.endpoint }));
+      if (!(await link.probe()) || (isProxy && link.probesWithoutLeader >= LEADERLESS_PROBES))
+        end(new Failure('NO_LEADER', { endpoint: link.endpoint }));
     } catch (error) {
       if (isFailure(error)) end(error);
     }

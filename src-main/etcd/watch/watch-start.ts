@@ -7,6 +7,7 @@ import type { EndpointLink } from '../links/endpoint-link';
 import { verdictOf } from '../verdict';
 import { fromOwnStore, range } from '../calls/kv';
 import { kvCalls } from '../calls/kv-answers';
+import { isOverLimit } from '../calls/value-pages';
 
 /** The start of a watch at a member. */
 export interface WatchStart {
@@ -50,6 +51,8 @@ export async function startIsCertain(
 
 /** A member reads one key from its own store within this time, or longer on a slow link. Milliseconds. */
 const LANDMARK_MS = 2000;
+/** More than the key and the value of any landmark, with the rest of an answer. */
+const LANDMARK_BYTES = 16_384;
 
 /**
  * Tells the client's lineage when the member lacks a landmark. That reveals a restored cluster that has already passed
@@ -64,13 +67,23 @@ export async function checkLandmarks(
 ): Promise<Failure | null> {
   const { lineage } = client;
   const asked = lineage.ask();
-  const options = { signal, deadlineMs: client.limitMs(LANDMARK_MS), stretches: true };
+  const options = {
+    signal,
+    deadlineMs: client.limitMs(LANDMARK_MS),
+    stretches: true,
+    mostBytes: LANDMARK_BYTES,
+  };
   const failures: Failure[] = [];
   const checks = landmarks.map(async (landmark) => {
     const { kind, key, value, modRevision: revision } = landmark;
-    const request = { key, revision, keysOnly: !value, ...fromOwnStore() };
-    const answer = await link.channel
-      .unary(kvCalls.range, request, options)
+    const read = (keysOnly: boolean) =>
+      link.channel.unary(kvCalls.range, { key, revision, keysOnly, ...fromOwnStore() }, options);
+    const answer = await read(!value)
+      .catch((error: unknown) => {
+        // Such a long value is not the landmark's. An answer without it shows that, too.
+        if (value && isOverLimit(error)) return read(true);
+        throw error;
+      })
       .catch((error: unknown) => void failures.push(asFailure(error)));
     const found = answer?.kvs[0]?.modRevision ?? 0n;
     // A server that ignores the revision proves nothing either.

@@ -337,7 +337,7 @@ export class WatchSession implements Disposable {
       yield this.#opening.done;
     }
     if (!created && guard?.doubts(revision)) {
-      const finding: unknown = yield guard.check(assembler.next);
+      const finding: unknown = yield guard.check(revision, assembler.next);
       if (finding === 'unanswered') return true;
       if (finding === 'uncertain') this.#tellUncertain(assembler.next);
     }

@@ -50,6 +50,18 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
     expect(markers()[2]).toEqual(marker);
   });
 
+  it('by a key whose value is far longer in the restored cluster', async () => {
+    const { restored, proxy, client } = await histories();
+    const { markers, keys } = await logOf(client, 4n);
+    for (const key of ['new1', 'new2']) await put(client, { key: bytes(key), value: bytes('') });
+    await put(client, { key: bytes('long'), value: bytes('short') });
+    await until('the log has the put', () => keys().includes('long'));
+    await put(clientOf([restored.clientUrl]), { key: bytes('long'), value: new Uint8Array(100_000) });
+    proxy.redirect(restored.clientPort);
+    await until('the watch goes on', () => markers().length > 1);
+    expect(markers()[1]).toMatchObject({ kind: 'other-history' });
+  });
+
   it('by the tree alone, when the connection signs in again', async () => {
     const { restored, proxy, client } = await histories();
     await put(client, lost);

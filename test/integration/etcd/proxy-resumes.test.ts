@@ -1,8 +1,10 @@
+import { isMessage } from '@bufbuild/protobuf';
 import { losesDeletions } from '@shared/etcd/known-bugs';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
+import { RangeRequestSchema } from '../../../src-main/etcd/gen/kv_pb';
 import type { EtcdClient } from '../../../src-main/etcd/links/client';
-import { etcdFolders, twin } from '../../support/etcd/etcd';
+import { etcdFolders, firstEtcd, twin } from '../../support/etcd/etcd';
 import { bytes, clientOf, keysOf, logOf, start, textsOf } from '../../support/etcd/histories';
 import { startProxy } from '../../support/etcd/proxies';
 import { kept } from '../../support/for-test';
@@ -63,4 +65,34 @@ describe.each(etcdFolders())('etcd $version: the gRPC proxy resumes a watch by i
     const told = markers().filter(({ kind }) => kind === 'uncertain');
     expect(told).toEqual(losesDeletions(version) ? [{ kind: 'uncertain', revision: '4' }] : []);
   });
+});
+
+it('forty watches through the proxy share their checks', async () => {
+  const { node } = await start({ size: 1 });
+  const client = clientOf([`http://${await startProxy(firstEtcd().folder, 'grpc-proxy', [node.clientUrl])}`]);
+  const logs = await Promise.all(Array.from({ length: 40 }, () => logOf(client, 2n)));
+  const putAndSee = async (key: string) => {
+    await put(client, { key: bytes(key), value: bytes('landmark') });
+    await until('all have the put', () => logs.every(({ keys }) => keys().includes(key)));
+  };
+  await putAndSee('a');
+  const heard = vi.spyOn(client.lineage, 'heard');
+  await putAndSee('b');
+  const checks = heard.mock.calls.filter(
+    ([, , , request]) => isMessage(request, RangeRequestSchema) && !request.keysOnly,
+  );
+  expect(checks.length).toBeGreaterThan(0);
+  expect(checks.length).toBeLessThan(10);
+});
+
+it('keys through the proxy are not live while its member has no leader', async () => {
+  const { cluster, node } = await start({ size: 3 });
+  const client = clientOf([`http://${await startProxy(firstEtcd().folder, 'grpc-proxy', [node.clientUrl])}`]);
+  const { status } = keysOf(client);
+  await until('the keys are live', () => status.value.phase.kind === 'live');
+  const others = cluster.nodes.filter((each) => each !== node);
+  await Promise.all(others.map((each) => each.kill()));
+  await until('they are not', () => status.value.phase.kind !== 'live');
+  for (const each of others) each.start();
+  await until('they are live again', () => status.value.phase.kind === 'live');
 });

@@ -1,0 +1,88 @@
+import { Allowance } from '../../base/allowance';
+import { pause } from '../../base/live';
+import type { EtcdClient } from '../links/client';
+import type { EndpointLink } from '../links/endpoint-link';
+import { checkLandmarks } from './watch-start';
+
+/** How many checks may run back to back, and the pause before each further one, in milliseconds. */
+const [CHECKS_AT_ONCE, CHECK_EVERY_MS] = [10, 50];
+/** The same for the reads that single watches add. */
+const [READS_AT_ONCE, READ_EVERY_MS] = [100, 5];
+/** How often the history is checked whether or not events arrive. Milliseconds. */
+const POLL_MS = 3000;
+
+const open = new WeakMap<EndpointLink, ProxyHistory>();
+
+/**
+ * Checks the landmarks through one gRPC proxy, once for all watches there: a tree can have a hundred. The client's lineage learns
+ * of another history.
+ */
+export class ProxyHistory {
+  readonly #checks = new Allowance(CHECKS_AT_ONCE, CHECK_EVERY_MS);
+  readonly #reads = new Allowance(READS_AT_ONCE, READ_EVERY_MS);
+  readonly #ended = new AbortController();
+  #users = 0;
+  #checked = { epoch: -1, upTo: 0n };
+  #last: Promise<unknown> = Promise.resolve();
+  /** The check that has not begun yet. */
+  #next: Promise<boolean> | null = null;
+
+  private constructor(
+    private readonly client: EtcdClient,
+    private readonly link: EndpointLink,
+  ) {
+    void this.#poll();
+  }
+
+  /** The one of that link. It works until the signal of each caller has aborted. */
+  static of(client: EtcdClient, link: EndpointLink, signal: AbortSignal): ProxyHistory {
+    const history = open.get(link) ?? new ProxyHistory(client, link);
+    open.set(link, history);
+    history.#users++;
+    signal.addEventListener('abort', () => {
+      if (--history.#users > 0) return;
+      open.delete(link);
+      history.#ended.abort();
+    });
+    return history;
+  }
+
+  /** The revision that the cluster had reached at the last check of its present history. */
+  get checkedUpTo(): bigint {
+    return this.#checked.epoch === this.client.lineage.epoch ? this.#checked.upTo : 0n;
+  }
+
+  /** Waits for a check that begins after this call, and returns whether it got an answer. Reads up to two keys. Never fails. */
+  check(): Promise<boolean> {
+    this.#next ??= this.#last.then(() => this.#run());
+    this.#last = this.#next;
+    return this.#next;
+  }
+
+  /** Waits until one watch may add a read of its own. */
+  async turnToRead(signal: AbortSignal): Promise<void> {
+    const restMs = this.#reads.spend();
+    if (restMs > 0) await pause(restMs, signal);
+  }
+
+  async #run(): Promise<boolean> {
+    const { client, link } = this;
+    const { signal } = this.#ended;
+    const restMs = this.#checks.spend();
+    if (restMs > 0) await pause(restMs, signal);
+    this.#next = null;
+    if (await checkLandmarks(client, link, signal)) return false;
+    this.#checked = { epoch: client.lineage.epoch, upTo: client.lineage.newest };
+    return true;
+  }
+
+  /** A restored cluster may have no event to send. */
+  async #poll(): Promise<void> {
+    const { signal } = this.#ended;
+    await pause(POLL_MS, signal);
+    while (!signal.aborted) {
+      await this.check();
+      await pause(POLL_MS, signal);
+    }
+  }
+}
