@@ -70,7 +70,8 @@ export async function refuseDamaged(file: string): Promise<void> {
 
 async function matchesChecksum(file: string): Promise<boolean> {
   const { size } = await stat(file);
-  if (!hasChecksum(size)) return true;
+  // Any other size means that bytes were cut off or added.
+  if (!hasChecksum(size)) return size % SECTOR === 0;
   const start = size - CHECKSUM;
   const computed = createHash('sha256');
   for await (const part of createReadStream(file, { end: start - 1 })) computed.update(part as Buffer);

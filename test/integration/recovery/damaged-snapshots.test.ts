@@ -24,9 +24,13 @@ describe.each(etcdFolders())('a damaged snapshot of etcd $version', (etcd) => {
   });
   afterAll(() => fixture.dispose());
 
-  it('whose checksum is wrong is refused as soon as it is read', async () => {
+  it.each([
+    ['is wrong', 32],
+    ['is cut off in the middle', 22],
+    ['has a byte after it', 33],
+  ])('whose checksum %s is refused as soon as it is read', async (_, length) => {
     const altered = `${file}.altered`;
-    await writeFile(altered, Buffer.concat([whole, Buffer.alloc(32)]));
+    await writeFile(altered, Buffer.concat([whole, Buffer.alloc(length)]));
     await expect(clusters.lookAtSnapshot(id, altered)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
   });
 
