@@ -19,9 +19,19 @@ it('a key that changes twice in a merged change keeps its first value and lease'
   history.add(when, { ...key('a'), before: 'between', lease: 'second' });
   history.add(when, { ...key('b', 'old'), before: 'between' });
   expect(history.changes).toEqual([{ ...when, isSum: true, keys: [{ ...key('a'), lease: 'first' }] }]);
+});
 
-  history.add(when, { ...key('a', 'old'), before: 'new' });
+it('a key that comes and goes in a merged change leaves no change', () => {
+  const history = new History();
+  history.add({ revision: '9', at: 1 }, { ...key('a'), before: null });
+  history.add({ revision: '9', at: 1 }, { ...key('a'), before: 'new', after: null, lease: '1' });
   expect(history.changes).toEqual([]);
+});
+
+it('a put of the same value on another lease is a change', () => {
+  const history = new History();
+  history.add({ revision: '2', at: 1 }, { ...key('a', 'old'), lease: null });
+  expect(history.changes).toHaveLength(1);
 });
 
 it.each([

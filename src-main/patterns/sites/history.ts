@@ -6,6 +6,10 @@ const [MOST_CHANGES, MOST_TEXT] = [100, 2 ** 18];
 export type When = Omit<SiteChange, 'keys'>;
 type ChangedKey = SiteChange['keys'][number];
 
+/** Whether a key has the same value and the same lease as before. */
+const isUnchanged = ({ before, after, lease }: ChangedKey) =>
+  before === after && (after === null || lease === undefined);
+
 /** The latest changes of a site. */
 export class History {
   /** The newest first. */
@@ -18,9 +22,9 @@ export class History {
     );
   }
 
-  /** Keys of one revision become one change. Does nothing when the key reads as it did before. */
+  /** Keys of one revision become one change. Does nothing when the key is as it was before. */
   add(when: When, key: ChangedKey): void {
-    if (key.before === key.after) return;
+    if (isUnchanged(key)) return;
     let [change] = this.#changes;
     // No real revision is so large here, but a server could send one without an end.
     if (change?.when.revision !== when.revision || change.size > 32 * MOST_TEXT) {
@@ -30,8 +34,9 @@ export class History {
     const size = JSON.stringify(key).length;
     // Changes that were merged in the middle of a revision share it with the rest of that revision.
     const { before, lease = key.lease } = change.keys.get(key.name) ?? key;
-    if (before === key.after) change.keys.delete(key.name);
-    else change.keys.set(key.name, { ...key, before, lease });
+    const merged = { ...key, before, lease };
+    if (isUnchanged(merged)) change.keys.delete(key.name);
+    else change.keys.set(key.name, merged);
     change.size += size;
     this.#size += size;
     while (this.#changes.length > (this.#size > MOST_TEXT ? 1 : MOST_CHANGES))

@@ -127,13 +127,14 @@ export class SiteView implements Disposable {
 
   #note(when: When, before?: SiteEntry, after?: SiteEntry): void {
     const { name = '', service = '' } = after ?? before ?? {};
-    const part = this.#site.pattern === 'config' ? 'value' : 'who';
+    const isConfig = this.#site.pattern === 'config';
+    const part = isConfig ? 'value' : 'who';
     this.#history.add(when, {
       name,
       service,
       before: before?.[part] ?? null,
       after: after?.[part] ?? null,
-      lease: before?.lease === after?.lease ? undefined : before?.lease,
+      lease: isConfig && before?.lease !== after?.lease ? before?.lease : undefined,
     });
   }
 

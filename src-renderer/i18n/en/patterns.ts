@@ -83,6 +83,8 @@ export default {
     revision: 'Revision {revision}',
     upTo: 'Up to rev {revision}',
     sum: 'This may be several changes.',
+    partial: 'Changes from before you opened this may be missing, even recent deletions.',
+    leaseOnly: 'its lease changed',
     more: 'and {n} more',
     none: 'not set',
     blank: 'empty',

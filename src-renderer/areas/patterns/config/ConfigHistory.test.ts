@@ -81,3 +81,22 @@ it('an earlier change that added a setting can be rolled back, unless it was the
   const list = mount(ConfigHistory, { props: { editor, history: state.history } });
   expect(list.findAll('li').map((row) => row.find('button').exists())).toEqual([true, false]);
 });
+
+it.each([
+  [null, true],
+  [0, false],
+])(
+  'a change of only a lease is named, and a change at %s says whether others may be missing',
+  (at, isSaid) => {
+    setActivePinia(createPinia());
+    const keys = [{ name: 'port', service: '', before: '1', after: '1', lease: null }];
+    const state = sampleSite(
+      [sampleEntry({ name: 'port', value: '1', lease: '1f' })],
+      [{ revision: '3', at, keys }],
+    );
+    const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
+    const list = mount(ConfigHistory, { props: { editor, history: state.history } });
+    expect(list.text()).toContain('port: its lease changed');
+    expect(list.text().includes('may be missing')).toBe(isSaid);
+  },
+);

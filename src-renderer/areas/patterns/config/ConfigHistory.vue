@@ -78,6 +78,9 @@ const changes = computed(() =>
           t(after === null ? 'patterns.history.canaryEnds' : 'patterns.history.canaryStarts')
         }}</template>
         <template v-else-if="name === SCHEMA">{{ t('patterns.history.schema') }}</template>
+        <template v-else-if="before === after"
+          ><KeyText :text="shortened(name, 60)" one-line />: {{ t('patterns.history.leaseOnly') }}</template
+        >
         <template v-else
           ><KeyText :text="shortened(name, 60)" one-line />:
           <KeyText :text="editor.briefly(before, 16, after)" one-line /> →
@@ -89,6 +92,9 @@ const changes = computed(() =>
       </p>
       <p v-if="reversal && mayLoseLease" class="text-xs text-ink-faint">
         {{ t('patterns.history.leaseEnded') }}
+      </p>
+      <p v-if="at === null && revision === changes.at(-1)?.revision" class="pt-2 text-xs text-ink-faint">
+        {{ t('patterns.history.partial') }}
       </p>
     </li>
     <li v-if="changes.length === 0" class="text-ink-muted">{{ t('patterns.history.empty') }}</li>
