@@ -1,4 +1,5 @@
-import { access, constants, copyFile, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
+import { access, constants, lstat, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -8,6 +9,7 @@ import { shown } from '@shared/visible-text';
 import * as v from 'valibot';
 import { errorText } from '../base/failure';
 import { dataFolderPath } from '../base/files/data-folder';
+import { openRegular } from '../base/files/regular-file';
 import { DisposableStore } from '../base/lifecycle';
 import { silentLog } from '../base/log';
 import { texts } from '../base/texts';
@@ -61,10 +63,10 @@ async function main(parts: DisposableStore, signal: AbortSignal): Promise<number
   process.stdout.write(drill.report(values.json ? 'json' : 'md') ?? '');
   if (values.record && cluster) {
     const { path } = await ground.recordings.save({ kind: 'local', cluster: cluster.id }, script.title);
-    await copyFile(path, values.record);
+    await save(values.record, createReadStream(path));
   }
   if (phase.kind !== 'ended') return NOT_RUN;
-  if (values.html) await writeFile(values.html, drill.report('html') ?? '');
+  if (values.html) await save(values.html, drill.report('html') ?? '');
   return phase.report.outcome === 'held' ? HELD : NOT_HELD;
 }
 
@@ -76,15 +78,25 @@ async function scriptOf(name: string): Promise<DrillOrder['script']> {
   return script;
 }
 
-/** Creates nothing, so a drill that cannot run leaves no empty file behind. */
+/**
+ * Creates nothing, so a drill that cannot run leaves no empty file behind. Refuses a pipe, which could block for ever, and a link,
+ * which another user may have put there.
+ */
 async function isWritable(file: string): Promise<boolean> {
-  const found = await stat(file).catch(() => null);
-  if (found?.isDirectory()) return false;
+  const found = await lstat(file).catch(() => null);
+  if (found && !found.isFile()) return false;
   // The final slash makes the check fail for a parent that is not a folder.
-  return access(found ? file : `${dirname(file)}/`, constants.W_OK).then(
+  const paths = [`${dirname(file)}/`, ...(found ? [file] : [])];
+  return Promise.all(paths.map((path) => access(path, constants.W_OK))).then(
     () => true,
     () => false,
   );
+}
+
+/** Makes a new file, also when a link or a pipe has taken that name during the drill. */
+async function save(file: string, content: Parameters<typeof writeFile>[1]): Promise<void> {
+  const handle = await openRegular(file, 'replace');
+  await writeFile(handle, content).finally(() => handle.close());
 }
 
 /** Finds the etcds that the app would find, but leaves its data folder alone. */

@@ -72,6 +72,20 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     expect(code).toBe(2);
   });
 
+  it('writes through no link, whether it is there at the start or appears later', async () => {
+    const [own, report] = [join(home.folder, 'own'), join(home.folder, 'a.html')];
+    writeFileSync(own, 'mine');
+    const running = drill('kill-leader', '--html', 'a.html');
+    await until('the drill runs', () => running.said.stderr.includes('1/'), { deadlineMs: 60_000 });
+    symlinkSync(own, report);
+    expect((await drill('kill-leader', '--record', 'a.html').ended).stderr).toContain(
+      'cannot write “a.html”',
+    );
+    await running.ended;
+    expect(readFileSync(own, 'utf8')).toBe('mine');
+    expect(readFileSync(report, 'utf8')).toContain('Killed');
+  });
+
   it('finds the etcd in the settings', async () => {
     const etcdPath = join(home.folder, 'etcd');
     writeFileSync(etcdPath, '#!/bin/sh\necho "etcd Version: 3.6.99"\n', { mode: 0o755 });
