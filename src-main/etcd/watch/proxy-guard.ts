@@ -25,7 +25,7 @@ export class ProxyGuard {
     private readonly key: Uint8Array,
     private readonly signal: AbortSignal,
   ) {
-    this.#history = ProxyHistory.of(client, link, signal);
+    this.#history = ProxyHistory.of(client, link, key, signal);
   }
 
   /** Whether a response with that revision in its header must wait for `check`. */
@@ -38,7 +38,7 @@ export class ProxyGuard {
    * the check of the history. Never fails.
    */
   async check(revision: bigint, next: bigint): Promise<Finding> {
-    if (revision > this.#history.checkedUpTo && !(await this.#history.check())) return 'unanswered';
+    if (revision > this.#history.checkedUpTo && !(await this.#history.check(this.key))) return 'unanswered';
     this.#checkedUpTo = this.#history.checkedUpTo;
     return next > 1n && losesDeletions(this.link.version) ? this.#checkDeletions(next) : 'sound';
   }

@@ -1,8 +1,10 @@
 import { Allowance } from '../../base/allowance';
 import { pause } from '../../base/live';
+import { fromOwnStore } from '../calls/kv';
+import { kvCalls } from '../calls/kv-answers';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
-import { checkLandmarks } from './watch-start';
+import { checkLandmarks, smallRead } from './watch-start';
 
 /** How many checks may run back to back, and the pause before each further one, in milliseconds. */
 const [CHECKS_AT_ONCE, CHECK_EVERY_MS] = [10, 50];
@@ -30,13 +32,14 @@ export class ProxyHistory {
   private constructor(
     private readonly client: EtcdClient,
     private readonly link: EndpointLink,
+    private key: Uint8Array,
   ) {
     void this.#poll();
   }
 
   /** The one of that link. It works until the signal of each caller has aborted. */
-  static of(client: EtcdClient, link: EndpointLink, signal: AbortSignal): ProxyHistory {
-    const history = open.get(link) ?? new ProxyHistory(client, link);
+  static of(client: EtcdClient, link: EndpointLink, key: Uint8Array, signal: AbortSignal): ProxyHistory {
+    const history = open.get(link) ?? new ProxyHistory(client, link, key);
     open.set(link, history);
     history.#users++;
     signal.addEventListener('abort', () => {
@@ -52,8 +55,12 @@ export class ProxyHistory {
     return this.#checked.epoch === this.client.lineage.epoch ? this.#checked.upTo : 0n;
   }
 
-  /** Waits for a check that begins after this call, and returns whether it got an answer. Reads up to two keys. Never fails. */
-  check(): Promise<boolean> {
+  /**
+   * Waits for a check that begins after this call, and returns whether it got an answer. `key` is one that the user may read.
+   * Reads up to three keys. Never fails.
+   */
+  check(key: Uint8Array): Promise<boolean> {
+    this.key = key;
     this.#next ??= this.#last.then(() => this.#run());
     this.#last = this.#next;
     return this.#next;
@@ -71,8 +78,14 @@ export class ProxyHistory {
     const restMs = this.#checks.spend();
     if (restMs > 0) await pause(restMs, signal);
     this.#next = null;
-    if (await checkLandmarks(client, link, signal)) return false;
-    this.#checked = { epoch: client.lineage.epoch, upTo: client.lineage.newest };
+    // The landmarks may be compacted, or there may be none. So a read of its own finds out how far the cluster is.
+    const request = { key: this.key, keysOnly: true, ...fromOwnStore() };
+    const [failure, now] = await Promise.all([
+      checkLandmarks(client, link, signal),
+      link.channel.unary(kvCalls.range, request, smallRead(client, signal)).catch(() => null),
+    ]);
+    if (failure) return false;
+    this.#checked = { epoch: client.lineage.epoch, upTo: now?.header?.revision ?? client.lineage.newest };
     return true;
   }
 
@@ -81,7 +94,7 @@ export class ProxyHistory {
     const { signal } = this.#ended;
     await pause(POLL_MS, signal);
     while (!signal.aborted) {
-      await this.check();
+      await this.check(this.key);
       await pause(POLL_MS, signal);
     }
   }

@@ -19,6 +19,7 @@ it.each([
     stalls: { count },
     ask: vi.fn(),
     confirm: vi.fn(),
+    missesEvents: vi.fn(),
     end,
   });
   onTestFinished(() => {

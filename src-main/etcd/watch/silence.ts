@@ -1,5 +1,6 @@
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
+import { pause } from '../../base/live';
 import type { EndpointLink } from '../links/endpoint-link';
 import { STRETCHED_MS } from '../patience';
 
@@ -12,6 +13,8 @@ const DOUBT_AFTER_MS = 3000;
 const CREATED_MS = 3000;
 /** How long a watch that is behind waits on an idle connection, the first time. */
 const STALLED_MS = 15_000;
+/** The longest wait before a quiet stream through a proxy is tested again. */
+const RETEST_MS = 240_000;
 /** A check that is this late shows that the app did not run meanwhile. */
 const SLEPT_MS = 5000;
 /** A proxy's members answer in turn, so one status without a leader says little about the member that serves the stream. */
@@ -32,6 +35,8 @@ export interface SilenceOptions {
   readonly ask: () => void;
   /** Makes a linearizable read. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
+  /** Whether another stream brings events that this one does not. Never fails. */
+  readonly missesEvents: (signal: AbortSignal) => Promise<boolean>;
   readonly end: (failure: Failure) => void;
 }
 
@@ -42,7 +47,7 @@ export interface SilenceOptions {
  * - it gets no first response although a later read does. After a restore, a member waits for ever for the Raft index in an old
  *   token, and the read signs in again;
  * - it is behind and brings nothing, as when a load balancer has lost the stream but not the connection. While
- *   the connection carries data, it gets as long as a stretched call.
+ *   the connection carries data, it gets as long as a stretched call. Through a proxy, another stream must show that there are events.
  */
 export class Silence implements Disposable {
   readonly #options: SilenceOptions;
@@ -81,7 +86,13 @@ export class Silence implements Disposable {
     void this.#stalling?.dispose();
     this.#stalling = null;
     clearTimeout(this.#dripping);
-    if (!areOwed || this.#options.isProxy) return;
+    if (!areOwed) return;
+    if (this.#options.isProxy) {
+      const testing = new AbortController();
+      this.#stalling = { dispose: () => testing.abort() };
+      void this.#endIfDropped(testing.signal);
+      return;
+    }
     const { link, stalls } = this.#options;
     const afterMs = STALLED_MS * 2 ** stalls.count;
     const stall = (waitedMs: number) => {
@@ -115,6 +126,15 @@ export class Silence implements Disposable {
         end(new Failure('NO_LEADER', { endpoint: link.endpoint }));
     } catch (error) {
       if (isFailure(error)) end(error);
+    }
+  }
+
+  /** The proxy says nothing when etcd refuses to resume its watch, as with a token that has expired. */
+  async #endIfDropped(signal: AbortSignal): Promise<void> {
+    const isOver = () => signal.aborted;
+    for (let afterMs = STALLED_MS; !isOver(); afterMs = Math.min(2 * afterMs, RETEST_MS)) {
+      await pause(afterMs, signal);
+      if (!isOver() && (await this.#options.missesEvents(signal)) && !isOver()) this.#endAsLate(afterMs);
     }
   }
 

@@ -2,6 +2,7 @@ import { bytesEqual } from '@shared/bytes';
 import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { asFailure } from '../failures';
+import type { ChannelCallOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
 import { verdictOf } from '../verdict';
@@ -54,6 +55,11 @@ const LANDMARK_MS = 2000;
 /** More than the key and the value of any landmark, with the rest of an answer. */
 const LANDMARK_BYTES = 16_384;
 
+/** The options of a read of one key, with a short value at most, from a member's own store. */
+export function smallRead(client: EtcdClient, signal: AbortSignal): ChannelCallOptions {
+  return { signal, deadlineMs: client.limitMs(LANDMARK_MS), stretches: true, mostBytes: LANDMARK_BYTES };
+}
+
 /**
  * Tells the client's lineage when the member lacks a landmark. That reveals a restored cluster that has already passed
  * the old revision. Costs a read of one key for each, which needs no leader. A read that etcd refuses proves nothing, as after a
@@ -67,12 +73,7 @@ export async function checkLandmarks(
 ): Promise<Failure | null> {
   const { lineage } = client;
   const asked = lineage.ask();
-  const options = {
-    signal,
-    deadlineMs: client.limitMs(LANDMARK_MS),
-    stretches: true,
-    mostBytes: LANDMARK_BYTES,
-  };
+  const options = smallRead(client, signal);
   const failures: Failure[] = [];
   const checks = landmarks.map(async (landmark) => {
     const { kind, key, value, modRevision: revision } = landmark;

@@ -42,6 +42,8 @@ export interface Stay {
   readonly covered: () => bigint;
   /** Makes a linearizable read. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
+  /** See `SilenceOptions`. */
+  readonly missesEvents: (signal: AbortSignal) => Promise<boolean>;
   /** Whether the watch was behind when its last stay ended. */
   readonly wasBehind: boolean;
   /** The watch is behind that revision, or no longer (null). */
@@ -112,8 +114,8 @@ export async function watchAt({
     );
     store.add(stream);
     const ask = () => stream.send({ requestUnion: { case: 'progressRequest', value: {} } });
-    const { lineage, covered, confirm, stalls, isProxy, wasBehind } = stay;
-    const silence = store.add(new Silence({ link, isProxy, stalls, ask, confirm, end }));
+    const { lineage, covered, confirm, missesEvents, stalls, isProxy, wasBehind } = stay;
+    const silence = store.add(new Silence({ link, isProxy, stalls, ask, confirm, missesEvents, end }));
     const tell = (behind: bigint | null) => {
       // etcd can take minutes to split a revision into parts.
       silence.expectEvents(behind !== null && !request.fragment);

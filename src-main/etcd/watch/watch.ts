@@ -78,6 +78,8 @@ export type WatchState =
  */
 const BATCH_EVENTS = 256;
 const BATCH_BYTES = 2 ** 20;
+/** A new watch brings its first old events within this time, or longer on a slow link. Milliseconds. */
+const SECOND_WATCH_MS = 2000;
 
 /**
  * A watch that outlives its member. It continues at another member, at the revision after the last one delivered,
@@ -252,6 +254,7 @@ export class WatchSession implements Disposable {
         lineage,
         covered: () => this.#assembler.next - 1n,
         confirm: (confirming) => range(this.#client, { key, keysOnly: true }, { signal: confirming }),
+        missesEvents: (testing) => this.#missesEvents(testing),
         wasBehind: this.#behind !== null,
         behind: (revision) => this.#tellBehind(revision),
         signal,
@@ -265,6 +268,18 @@ export class WatchSession implements Disposable {
       // A check of this stay's start may still run.
       this.#staying.abort();
     }
+  }
+
+  /** Whether a second watch gets events from this one's next revision on. Costs that watch for a moment. */
+  async #missesEvents(signal: AbortSignal): Promise<boolean> {
+    let hasEvents = false;
+    const ignore = () => undefined;
+    const listener = { events: () => (hasEvents = true), gap: ignore, uncertain: ignore, wentBack: ignore };
+    const same = { ...this.#range, startRevision: this.#assembler.next, prevKv: false };
+    const second = new WatchSession(this.#client, same, listener, this.#log);
+    await pause(this.#client.limitMs(SECOND_WATCH_MS), signal);
+    second.dispose();
+    return hasEvents;
   }
 
   #tellBehind(behind: bigint | null): void {

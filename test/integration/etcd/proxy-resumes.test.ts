@@ -1,10 +1,16 @@
 import { isMessage } from '@bufbuild/protobuf';
 import { losesDeletions } from '@shared/etcd/known-bugs';
-import { describe, expect, it, vi } from 'vitest';
-import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { silentLog } from '../../../src-main/base/log';
+import { compact, deleteRange, put, range } from '../../../src-main/etcd/calls/kv';
+import { Auth } from '../../../src-main/etcd/gen/auth_pb';
 import { RangeRequestSchema } from '../../../src-main/etcd/gen/kv_pb';
-import type { EtcdClient } from '../../../src-main/etcd/links/client';
-import { etcdFolders, firstEtcd, twin } from '../../support/etcd/etcd';
+import { WatchCreateRequest_FilterType } from '../../../src-main/etcd/gen/watch_pb';
+import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { ProxyHistory } from '../../../src-main/etcd/watch/proxy-history';
+import { WatchSession } from '../../../src-main/etcd/watch/watch';
+import { etcdFolders, firstEtcd, isLast, twin } from '../../support/etcd/etcd';
 import { bytes, clientOf, keysOf, logOf, start, textsOf } from '../../support/etcd/histories';
 import { startProxy } from '../../support/etcd/proxies';
 import { kept } from '../../support/for-test';
@@ -85,6 +91,25 @@ it('forty watches through the proxy share their checks', async () => {
   expect(checks.length).toBeLessThan(10);
 });
 
+it('one check covers a run of events, also for a filtered watch, which leaves no landmarks', async () => {
+  const { node } = await start({ size: 1 });
+  const address = await startProxy(firstEtcd().folder, 'grpc-proxy', [node.clientUrl]);
+  const link = kept(await TcpProxy.open(Number(address.split(':')[1])));
+  const client = clientOf([link.url]);
+  const puts = { key: bytes('a'), filters: [WatchCreateRequest_FilterType.NODELETE] };
+  const listener = { events: vi.fn(), gap: vi.fn(), uncertain: vi.fn(), wentBack: vi.fn() };
+  const watch = kept(new WatchSession(client, puts, listener, silentLog));
+  await until('the watch is open', () => watch.state.value.kind === 'open');
+  const check = vi.spyOn(ProxyHistory.prototype, 'check');
+  onTestFinished(() => check.mockRestore());
+  const direct = clientOf([node.clientUrl]);
+  link.hold();
+  await putEach(direct, ...Array.from({ length: 100 }, () => 'a'));
+  link.heal();
+  await until('all puts are there', () => watch.revision === 101n);
+  expect(check.mock.calls.length).toBeLessThan(10);
+});
+
 it('keys through the proxy are not live while its member has no leader', async () => {
   const { cluster, node } = await start({ size: 3 });
   const client = clientOf([`http://${await startProxy(firstEtcd().folder, 'grpc-proxy', [node.clientUrl])}`]);
@@ -96,3 +121,36 @@ it('keys through the proxy are not live while its member has no leader', async (
   for (const each of others) each.start();
   await until('they are live again', () => status.value.phase.kind === 'live');
 });
+
+it(
+  'a watch that the proxy has failed to resume is behind, and is opened again',
+  { timeout: 120_000 },
+  async () => {
+    const { folder, version } = etcdFolders().find(isLast) ?? firstEtcd();
+    const { cluster, node } = await start({ folder, size: 1 });
+    await cluster.etcdctl(['user', 'add', 'root:secret']);
+    await cluster.etcdctl(['user', 'grant-role', 'root', 'root']);
+    await cluster.etcdctl(['auth', 'enable']);
+    const asRoot = (...args: string[]) => cluster.etcdctl(['--user=root:secret', ...args]);
+    const backend = kept(await TcpProxy.open(node.clientPort));
+    const endpoints = [`http://${await startProxy(folder, 'grpc-proxy', [backend.url])}`];
+    const credentials = openCredentials({ user: { name: 'root', password: 'secret' }, tls: null });
+    const client = kept(new EtcdClient({ endpoints, credentials, log: silentLog }));
+    const { watch, keys } = await logOf(client, 2n);
+    // The token of the watch is no longer valid, and the proxy resumes with it.
+    await client.call(Auth.method.userChangePassword, { name: 'root', password: 'secret' });
+    backend.cut();
+    backend.heal();
+    await asRoot('put', 'after', '');
+    await until('the put is known', () =>
+      range(client, { key: bytes('after') }).then(
+        () => true,
+        () => false,
+      ),
+    );
+    await until('the watch is behind', () => watch.info.phase.kind === 'behind');
+    // The proxy of 3.4 opens no other watch from then on.
+    if (version.startsWith('3.4.')) return;
+    await until('the log has it', () => keys().includes('after'), { deadlineMs: 60_000 });
+  },
+);
