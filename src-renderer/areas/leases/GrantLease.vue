@@ -89,14 +89,15 @@ async function submit(): Promise<void> {
     const [at, isKept] = [connection, keep.value];
     const clearSent = forms.clearLater(formName);
     const granted = await engine.leases.grant({ connection: at, ttl: seconds, id: wanted }, sender);
-    if (isKept) await leases.keepAlive(granted.id, at);
+    const isLeftAlone = isKept && !(await leases.keepAlive(granted.id, at));
+    const lengthened =
+      granted.ttl === seconds ? undefined : t('leases.grant.lengthened', { time: formatSeconds(seconds) });
     open.value = false;
     clearSent();
     showToast({
-      tone: 'ok',
+      tone: isLeftAlone ? 'warn' : 'ok',
       title: t('leases.grant.done', { id: leaseText(granted.id), time: formatSeconds(granted.ttl) }),
-      text:
-        granted.ttl === seconds ? undefined : t('leases.grant.lengthened', { time: formatSeconds(seconds) }),
+      text: isLeftAlone ? t('leases.grant.notKept') : lengthened,
     });
     emit('granted', granted.id);
   });

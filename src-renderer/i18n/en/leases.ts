@@ -123,6 +123,8 @@ export default {
     },
     submit: 'Grant',
     done: 'Lease {id} granted for {time}',
+    notKept:
+      'The first renewal failed, so Quorate is not keeping it alive. Choose “Keep alive” before it expires.',
     lengthened: 'You asked for {time}, but etcd grants nothing shorter than an election takes.',
   },
   revoke: {
