@@ -10,6 +10,11 @@ it('a drill cannot make its nodes keep their whole Raft log', async () => {
   expect((await readDrill(yaml)).problems).toMatchObject([{ kind: 'value', field: 'snapshotCount' }]);
 });
 
+it('a drill cannot fill the memory with large values', async () => {
+  const yaml = 'title: T\nabout: A\nworkload: { valueBytes: 16384 }\nsteps: [{ title: T, say: S }]';
+  expect((await readDrill(yaml)).problems).toMatchObject([{ kind: 'value', field: 'valueBytes' }]);
+});
+
 it('a drill has 2,000 actions at most, counting its repeats', async () => {
   const step = '\n  - { title: T, say: S, repeat: 100, do: [{ heal: all }] }';
   const problems = async (steps: number) =>

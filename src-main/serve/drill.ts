@@ -9,9 +9,11 @@ import { shown } from '@shared/visible-text';
 import * as v from 'valibot';
 import { errorText } from '../base/failure';
 import { dataFolderPath } from '../base/files/data-folder';
+import { mayBePlanted } from '../base/files/owner';
 import { openRegular } from '../base/files/regular-file';
 import { DisposableStore } from '../base/lifecycle';
 import { silentLog } from '../base/log';
+import { PRIVATE_FILE } from '../base/private';
 import { texts } from '../base/texts';
 import { Drill } from '../drills/drill';
 import { builtIn, readDrillFile } from '../drills/library';
@@ -63,7 +65,7 @@ async function main(parts: DisposableStore, signal: AbortSignal): Promise<number
   process.stdout.write(drill.report(values.json ? 'json' : 'md') ?? '');
   if (values.record && cluster) {
     const { path } = await ground.recordings.save({ kind: 'local', cluster: cluster.id }, script.title);
-    await save(values.record, createReadStream(path));
+    await save(values.record, createReadStream(path), PRIVATE_FILE);
   }
   if (phase.kind !== 'ended') return NOT_RUN;
   if (values.html) await save(values.html, drill.report('html') ?? '');
@@ -79,12 +81,12 @@ async function scriptOf(name: string): Promise<DrillOrder['script']> {
 }
 
 /**
- * Creates nothing, so a drill that cannot run leaves no empty file behind. Refuses a pipe, which could block for ever, and a link,
- * which another user may have put there.
+ * Creates nothing, so a drill that cannot run leaves no empty file behind. Refuses a pipe, which could block for ever, a link,
+ * and a folder that another user may have planted.
  */
 async function isWritable(file: string): Promise<boolean> {
   const found = await lstat(file).catch(() => null);
-  if (found && !found.isFile()) return false;
+  if ((found && !found.isFile()) || (await mayBePlanted(resolve(dirname(file))))) return false;
   // The final slash makes the check fail for a parent that is not a folder.
   const paths = [`${dirname(file)}/`, ...(found ? [file] : [])];
   return Promise.all(paths.map((path) => access(path, constants.W_OK))).then(
@@ -93,9 +95,10 @@ async function isWritable(file: string): Promise<boolean> {
   );
 }
 
-/** Makes a new file, also when a link or a pipe has taken that name during the drill. */
-async function save(file: string, content: Parameters<typeof writeFile>[1]): Promise<void> {
-  const handle = await openRegular(file, 'replace');
+/** Makes a new file, also when a link or a pipe has taken that name during the drill. A private file stays private. */
+async function save(file: string, content: Parameters<typeof writeFile>[1], mode = 0o666): Promise<void> {
+  const before = await lstat(file).catch(() => null);
+  const handle = await openRegular(file, 'replace', before?.isFile() ? before.mode & mode : mode);
   await writeFile(handle, content).finally(() => handle.close());
 }
 

@@ -107,7 +107,8 @@ export const drillWorkload = v.strictObject({
   perSecond: v.optional(plan.perSecond.wrapped, 50),
   readPercent: v.optional(plan.readPercent, 30),
   keys: v.optional(plan.keys, 50),
-  valueBytes: v.optional(plan.valueBytes, 64),
+  /** Each node keeps its latest writes in memory: 16 KiB at the highest rate took 100 MB a second. */
+  valueBytes: v.optional(v.pipe(plan.valueBytes, v.maxValue(1024)), 64),
   clients: v.optional(plan.clients, 9),
   seed: v.optional(plan.seed, 1),
 });

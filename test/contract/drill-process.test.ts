@@ -1,6 +1,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  lchownSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TestHome } from '../support/app/home';
@@ -29,6 +38,7 @@ function drill(...args: readonly string[]) {
 describe('a drill without a window', { timeout: 120_000 }, () => {
   it('exits with 0 when the promises held, and prints only its report', async () => {
     const etcd = firstEtcd().version;
+    writeFileSync(join(home.folder, 'a.html'), '', { mode: 0o600 });
     const { code, stdout } = await drill(
       'kill-leader',
       '--nodes',
@@ -44,6 +54,8 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     expect(JSON.parse(stdout)).toMatchObject({ outcome: 'held', etcd, operations: { lost: 0 } });
     expect(code).toBe(0);
     expect(readdirSync(home.folder)).toEqual(expect.arrayContaining(['a.html', 'a.quorate']));
+    for (const name of ['a.html', 'a.quorate'])
+      expect(statSync(join(home.folder, name)).mode & 0o077).toBe(0);
     expect(readFileSync(join(home.folder, 'a.html'), 'utf8')).toMatch(
       /Killed (n\d)\..*took over from \1.*\1 \(leader, term \d+\) was killed at .*No acknowledged write was lost\./,
     );
@@ -85,6 +97,20 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     expect(readFileSync(own, 'utf8')).toBe('mine');
     expect(readFileSync(report, 'utf8')).toContain('Killed');
   });
+
+  it.runIf(process.getuid?.() === 0)(
+    'writes into no folder behind a link that another user has planted',
+    async () => {
+      const shared = join(home.folder, 'shared');
+      mkdirSync(shared);
+      chmodSync(shared, 0o1777);
+      symlinkSync(home.folder, join(shared, 'out'));
+      lchownSync(join(shared, 'out'), 65_534, 65_534);
+      expect((await drill('kill-leader', '--html', 'shared/out/a.html').ended).stderr).toContain(
+        'cannot write',
+      );
+    },
+  );
 
   it('finds the etcd in the settings', async () => {
     const etcdPath = join(home.folder, 'etcd');

@@ -46,7 +46,7 @@ Built in: ${ids.join(', ')}`,
   notFound: (name: string) =>
     `“${name}” is neither a built-in drill nor a file that can be read. See --help.`,
   notWritable: (file: string) =>
-    `Quorate cannot write “${file}”. Choose a regular file, not a link, in an existing, writable folder.`,
+    `Quorate cannot write “${file}”. Choose a regular file, not a link, in an existing folder of your own.`,
   noEtcd: (wanted: string, found: readonly string[]) =>
     `There is no etcd ${wanted} (found: ${found.join(', ') || 'none'}). Put one on PATH, or install one in Quorate’s settings.`,
   problem: ({ kind, line, field, detail }: DrillProblem) =>
