@@ -10,14 +10,14 @@ import type { Live } from '../../base/live';
 import { LiveValue, pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import { asFailure } from '../failures';
-import { type Event, Event_EventType } from '../gen/mvcc_pb';
+import type { Event } from '../gen/mvcc_pb';
 import type { WatchCreateRequest_FilterType } from '../gen/watch_pb';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
 import type { Landmark, WentBack } from '../links/lineage';
-import { type Completed, EventAssembler } from './event-assembler';
+import { EventAssembler } from './event-assembler';
+import { handOut } from './hand-out';
 import { range } from '../calls/kv';
-import { isWithin } from '../ranges';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
 import { ProxyGuard } from './proxy-guard';
@@ -72,12 +72,6 @@ export type WatchState =
   /** The user is unknown or may not read the range, or a revision is too large. Lasts until that is fixed. */
   | { readonly kind: 'failed'; readonly failure: FailureValue };
 
-/**
- * How many events a listener gets in one call, and with how many bytes of keys and values, until it is full. It takes them in about
- * a millisecond, which may come on top of a slice.
- */
-const BATCH_EVENTS = 256;
-const BATCH_BYTES = 2 ** 20;
 /** A new watch brings its first old events within this time, or longer on a slow link. Milliseconds. */
 const SECOND_WATCH_MS = 2000;
 
@@ -356,56 +350,15 @@ export class WatchSession implements Disposable {
       if (finding === 'unanswered') return true;
       if (finding === 'uncertain') this.#tellUncertain(assembler.next);
     }
-    if (events) yield* this.#handOut(assembler.take(response), link.endpoint);
+    const take = (batch: readonly Event[]) => this.#listener.events(batch, link.endpoint);
+    if (events)
+      yield* handOut(assembler.take(response), { client: this.#client, assembler, range: this.#range, take });
     else if (!created && isSurePromise(response, link)) {
       const before = assembler.next;
       assembler.progress(revision);
       if (assembler.next > before) this.#client.lineage.reached(assembler.next - 1n);
     }
     return false;
-  }
-
-  /** Hands out the events that a response completes, in batches. */
-  *#handOut(completed: Completed | null, endpoint: string): Generator<'long' | undefined, void> {
-    const last = completed?.runs.at(-1)?.last;
-    if (!completed || last === undefined) return;
-    const { lineage } = this.#client;
-    const asked = lineage.ask();
-    lineage.reached(last);
-    const from = this.#assembler.next;
-    const { key, rangeEnd = new Uint8Array(0) } = this.#range;
-    let batch: Event[] = [];
-    let bytes = 0;
-    const give = (next: bigint) => {
-      this.#assembler.handedOut(next);
-      if (batch.length > 0) this.#listener.events(batch, endpoint);
-      [batch, bytes] = [[], 0];
-    };
-    for (const run of completed.runs) {
-      for (const event of run) {
-        yield;
-        if (this.#client.disposed) return;
-        const revision = event.kv?.modRevision ?? 0n;
-        if (revision < from) continue;
-        // `ownEnd` can widen the range, and a server can send any key.
-        if (event.kv && !isWithin(event.kv.key, key, rangeEnd)) continue;
-        // The event's own revision may have begun in this batch.
-        if (batch.length === BATCH_EVENTS || bytes > BATCH_BYTES) {
-          give(batch.at(-1)?.kv?.modRevision ?? from);
-          yield 'long';
-        }
-        batch.push(event);
-        bytes +=
-          (event.kv?.key.length ?? 0) + (event.kv?.value.length ?? 0) + (event.prevKv?.value.length ?? 0);
-      }
-    }
-    if (this.#client.disposed) return;
-    // Only the last event is sure to hold: a transaction can delete what it has put, and a filter would hide that.
-    const { type, kv } = batch.at(-1) ?? {};
-    const kind = type === Event_EventType.PUT ? 'put' : 'delete';
-    if (kv && !this.#range.filters?.length)
-      lineage.saw(asked, { kind, key: kv.key, modRevision: kv.modRevision, value: kv.value });
-    give(completed.next);
   }
 }
 
