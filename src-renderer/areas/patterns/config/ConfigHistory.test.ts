@@ -1,4 +1,5 @@
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { CANARY, SCHEMA } from '@shared/patterns/config';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
@@ -100,3 +101,12 @@ it.each([
     expect(list.text().includes('may be missing')).toBe(isSaid);
   },
 );
+
+it.each([CANARY, SCHEMA])('a new lease on %s is not shown as a new trial or schema', (name) => {
+  setActivePinia(createPinia());
+  const keys = [{ name, service: '', before: '{}', after: '{}', lease: null }];
+  const state = sampleSite([], [{ revision: '3', at: 0, keys }]);
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
+  const list = mount(ConfigHistory, { props: { editor, history: state.history } });
+  expect(list.text()).toContain('its lease changed');
+});

@@ -74,13 +74,13 @@ const changes = computed(() =>
         :key="name"
         class="truncate text-ink-muted"
       >
-        <template v-if="name === CANARY">{{
+        <template v-if="before === after"
+          ><KeyText :text="shortened(name, 60)" one-line />: {{ t('patterns.history.leaseOnly') }}</template
+        >
+        <template v-else-if="name === CANARY">{{
           t(after === null ? 'patterns.history.canaryEnds' : 'patterns.history.canaryStarts')
         }}</template>
         <template v-else-if="name === SCHEMA">{{ t('patterns.history.schema') }}</template>
-        <template v-else-if="before === after"
-          ><KeyText :text="shortened(name, 60)" one-line />: {{ t('patterns.history.leaseOnly') }}</template
-        >
         <template v-else
           ><KeyText :text="shortened(name, 60)" one-line />:
           <KeyText :text="editor.briefly(before, 16, after)" one-line /> →
