@@ -95,7 +95,7 @@ async function isWritable(file: string): Promise<boolean> {
   );
 }
 
-/** Makes a new file, also when a link or a pipe has taken that name during the drill. A private file stays private. */
+/** Always creates a new file, in case a link or a pipe has taken its name during the drill. A private file stays private. */
 async function save(file: string, content: Parameters<typeof writeFile>[1], mode = 0o666): Promise<void> {
   const before = await lstat(file).catch(() => null);
   const handle = await openRegular(file, 'replace', before?.isFile() ? before.mode & mode : mode);

@@ -70,7 +70,7 @@ describe('a day with a cluster', () => {
     await theirs.save();
     await theirs.saved();
     await keys.save();
-    const conflict = app.page.getByRole('dialog', { name: 'This key was changed meanwhile' });
+    const conflict = app.page.getByRole('dialog', { name: 'This key was changed in the meantime' });
     await conflict.waitFor();
     expect(await etcdctl('get', KEY, '--print-value-only')).toBe('red\n');
     await conflict.getByRole('button', { name: 'Keep mine' }).click();

@@ -10,9 +10,9 @@ import { gotNoAnswer } from './watch-start';
 export type Finding = 'sound' | 'uncertain' | 'unanswered';
 
 /**
- * Guards one stream through etcd's gRPC proxy. When the proxy loses its member, it resumes the watch without a word. So any
- * response may be the first after a restore or a compaction, and the checks of a watch that resumes are made before its events
- * count. One check covers all revisions that the cluster has reached by then.
+ * Guards one stream through etcd's gRPC proxy. When the proxy loses its member, it silently resumes the watch. So any
+ * response may be the first after a restore or a compaction, and its events wait for the same checks as a resumed
+ * watch. One check covers all revisions that the cluster has reached by then.
  */
 export class ProxyGuard {
   readonly #history: ProxyHistory;
@@ -34,8 +34,8 @@ export class ProxyGuard {
   }
 
   /**
-   * Checks such a response to a watch that wants revision `next`. Where etcd `losesDeletions`, that reads up to two keys more than
-   * the check of the history. Never fails.
+   * Checks such a response to a watch that wants revision `next`. Where etcd `losesDeletions`, this costs up to two
+   * extra reads. Never fails.
    */
   async check(revision: bigint, next: bigint): Promise<Finding> {
     if (revision > this.#history.checkedUpTo && !(await this.#history.check(this.key))) return 'unanswered';

@@ -8,7 +8,7 @@ import { checkLandmarks, smallRead } from './watch-start';
 
 /** How many checks may run back to back, and the pause before each further one, in milliseconds. */
 const [CHECKS_AT_ONCE, CHECK_EVERY_MS] = [10, 50];
-/** The same for the reads that single watches add. */
+/** The same for the extra reads of individual watches. */
 const [READS_AT_ONCE, READ_EVERY_MS] = [100, 5];
 /** How often the history is checked whether or not events arrive. Milliseconds. */
 const POLL_MS = 3000;
@@ -16,8 +16,8 @@ const POLL_MS = 3000;
 const open = new WeakMap<EndpointLink, ProxyHistory>();
 
 /**
- * Checks the landmarks through one gRPC proxy, once for all watches there: a tree can have a hundred. The client's lineage learns
- * of another history.
+ * Checks the landmarks through one gRPC proxy, once for all watches there: a tree can have a hundred. It tells the client's
+ * lineage when the history has changed.
  */
 export class ProxyHistory {
   readonly #checks = new Allowance(CHECKS_AT_ONCE, CHECK_EVERY_MS);
@@ -37,7 +37,7 @@ export class ProxyHistory {
     void this.#poll();
   }
 
-  /** The one of that link. It works until the signal of each caller has aborted. */
+  /** Returns the link's shared instance, which runs until every caller's signal has aborted. */
   static of(client: EtcdClient, link: EndpointLink, key: Uint8Array, signal: AbortSignal): ProxyHistory {
     const history = open.get(link) ?? new ProxyHistory(client, link, key);
     open.set(link, history);
@@ -66,7 +66,7 @@ export class ProxyHistory {
     return this.#next;
   }
 
-  /** Waits until one watch may add a read of its own. */
+  /** Waits until a watch may make an extra read. */
   async turnToRead(signal: AbortSignal): Promise<void> {
     const restMs = this.#reads.spend();
     if (restMs > 0) await pause(restMs, signal);
@@ -78,7 +78,7 @@ export class ProxyHistory {
     const restMs = this.#checks.spend();
     if (restMs > 0) await pause(restMs, signal);
     this.#next = null;
-    // The landmarks may be compacted, or there may be none. So a read of its own finds out how far the cluster is.
+    // The landmarks may be compacted, or there may be none. So an extra read gets the cluster's revision.
     const request = { key: this.key, keysOnly: true, ...fromOwnStore() };
     const [failure, now] = await Promise.all([
       checkLandmarks(client, link, signal),

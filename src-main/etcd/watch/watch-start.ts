@@ -55,7 +55,7 @@ const LANDMARK_MS = 2000;
 /** More than the key and the value of any landmark, with the rest of an answer. */
 const LANDMARK_BYTES = 16_384;
 
-/** The options of a read of one key, with a short value at most, from a member's own store. */
+/** Options for reading one key and at most a short value from a member's own store. */
 export function smallRead(client: EtcdClient, signal: AbortSignal): ChannelCallOptions {
   return { signal, deadlineMs: client.limitMs(LANDMARK_MS), stretches: true, mostBytes: LANDMARK_BYTES };
 }
@@ -81,7 +81,7 @@ export async function checkLandmarks(
       link.channel.unary(kvCalls.range, { key, revision, keysOnly, ...fromOwnStore() }, options);
     const answer = await read(!value)
       .catch((error: unknown) => {
-        // Such a long value is not the landmark's. An answer without it shows that, too.
+        // No landmark has such a long value. A read of the key alone gets the header that `lacks` needs.
         if (value && isOverLimit(error)) return read(true);
         throw error;
       })

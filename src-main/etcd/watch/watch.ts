@@ -264,7 +264,7 @@ export class WatchSession implements Disposable {
     }
   }
 
-  /** Whether a second watch gets events from this one's next revision on. Costs that watch for a moment. */
+  /** Whether a second watch gets events from this one's next revision on. Keeps that watch open for a moment. */
   async #missesEvents(signal: AbortSignal): Promise<boolean> {
     let hasEvents = false;
     const ignore = () => undefined;

@@ -254,8 +254,8 @@ export default {
     create: 'Create anyway',
   },
   conflict: {
-    title: 'This key was changed meanwhile',
-    titleDeleted: 'This key was deleted meanwhile',
+    title: 'This key was changed in the meantime',
+    titleDeleted: 'This key was deleted in the meantime',
     text: 'Nothing was saved. Choose which value to keep.',
     theirs: 'Theirs, revision {revision}',
     theirsDeleted: 'Theirs: deleted',

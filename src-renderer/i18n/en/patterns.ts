@@ -123,7 +123,7 @@ export default {
     undo: 'Undo the edit of {name}',
     remove: 'Delete {name}',
     removed: 'Deleted when you save',
-    theirs: 'This was changed meanwhile. It is now: {value}',
+    theirs: 'This was changed in the meantime. It is now: {value}',
     otherCluster: 'The cluster was restored or replaced meanwhile. The value is now: {value}',
     losesLease: 'It had a lease. Your value would be saved without one.',
     takesLease: 'It has a new lease. Your value would be deleted when that lease ends.',

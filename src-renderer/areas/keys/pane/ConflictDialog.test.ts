@@ -71,7 +71,9 @@ describe('a key that two people changed', () => {
 
   it('shows both sides, and what keeping mine would overwrite', () => {
     const { wrapper, side } = show('mine', keyValue('theirs', '1204'));
-    expect(wrapper.get('[role="dialog"]').attributes('aria-label')).toBe('This key was changed meanwhile');
+    expect(wrapper.get('[role="dialog"]').attributes('aria-label')).toBe(
+      'This key was changed in the meantime',
+    );
     expect(wrapper.text()).toContain('Nothing was saved.');
     expect([side('Theirs, revision 1,204'), side('Yours')]).toEqual(['theirs', 'mine']);
     expect(wrapper.text()).toContain(
@@ -105,7 +107,9 @@ describe('a key that two people changed', () => {
 
   it('says that keeping mine creates a key that was deleted', () => {
     const { wrapper, side } = show('mine', null);
-    expect(wrapper.get('[role="dialog"]').attributes('aria-label')).toBe('This key was deleted meanwhile');
+    expect(wrapper.get('[role="dialog"]').attributes('aria-label')).toBe(
+      'This key was deleted in the meantime',
+    );
     expect(side('Theirs: deleted')).toBe('');
     expect(wrapper.text()).toContain('“Keep mine” creates the key again');
   });

@@ -103,7 +103,7 @@ async function expandAll(path: Uint8Array | null): Promise<void> {
 }
 
 function collapseAll(): void {
-  // The keyboard follows its path, and would open the folders above it again.
+  // Otherwise the tree would reopen the folders above the focused row.
   const { cursor } = view;
   cursor.value = null;
   void tree.collapseAll(null);
