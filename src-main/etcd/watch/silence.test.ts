@@ -15,11 +15,10 @@ it.each([
   const end = vi.fn();
   const silence = new Silence({
     link,
-    isProxy: false,
+    proxy: null,
     stalls: { count },
     ask: vi.fn(),
     confirm: vi.fn(),
-    missesEvents: vi.fn(),
     end,
   });
   onTestFinished(() => {

@@ -1,8 +1,8 @@
 import { Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
-import { pause } from '../../base/live';
 import type { EndpointLink } from '../links/endpoint-link';
 import { STRETCHED_MS } from '../patience';
+import type { ProxyGuard } from './proxy-guard';
 
 /** The check interval, in milliseconds; the next three times are rounded to it. */
 const STEP_MS = 1000;
@@ -13,12 +13,8 @@ const DOUBT_AFTER_MS = 3000;
 const CREATED_MS = 3000;
 /** How long a watch that is behind waits on an idle connection, the first time. */
 const STALLED_MS = 15_000;
-/** The longest wait before a quiet stream through a proxy is tested again. */
-const RETEST_MS = 240_000;
 /** A check that is this late shows that the app did not run meanwhile. */
 const SLEPT_MS = 5000;
-/** A proxy's members answer in turn, so one status without a leader says little about the member that serves the stream. */
-const LEADERLESS_PROBES = 3;
 const DAY_MS = 86_400_000;
 
 /** How often one watch has stalled. Each stall doubles the next wait, because the member may just be slow to send a large revision. */
@@ -28,26 +24,24 @@ export interface Stalls {
 
 export interface SilenceOptions {
   readonly link: EndpointLink;
-  /** Whether the endpoint is etcd's gRPC proxy. It reports no progress, so a quiet watch only seems to be behind. */
-  readonly isProxy: boolean;
+  /** Null unless the endpoint is etcd's gRPC proxy. */
+  readonly proxy: ProxyGuard | null;
   readonly stalls: Stalls;
   /** Asks the stream for a sign of life. */
   readonly ask: () => void;
   /** Makes a linearizable read. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
-  /** Whether another stream brings events that this one does not. Never fails. */
-  readonly missesEvents: (signal: AbortSignal) => Promise<boolean>;
   readonly end: (failure: Failure) => void;
 }
 
 /**
  * Decides when a silent watch stream is dead. Usually it just has nothing to say. It is dead when:
  *
- * - its member fails a probe, or several probes through a proxy find no leader;
+ * - its member fails a probe, or has no leader;
  * - it gets no first response although a later read does. After a restore, a member waits for ever for the Raft index in an old
  *   token, and the read signs in again;
  * - it is behind and brings nothing, as when a load balancer has lost the stream but not the connection. While
- *   the connection carries data, it gets as long as a stretched call. Through a proxy, another stream must show that there are events.
+ *   the connection carries data, it gets as long as a stretched call. Through a proxy, the `ProxyGuard` decides.
  */
 export class Silence implements Disposable {
   readonly #options: SilenceOptions;
@@ -75,8 +69,8 @@ export class Silence implements Disposable {
 
   /** Ends a stream through the proxy after a sleep, because its queue may then hold events from before and after a restore. Returns whether it did. */
   endIfSlept(): boolean {
-    const { link, isProxy, end } = this.#options;
-    const ends = isProxy && Date.now() - this.#steppedAt > SLEPT_MS;
+    const { link, proxy, end } = this.#options;
+    const ends = proxy !== null && Date.now() - this.#steppedAt > SLEPT_MS;
     if (ends) end(new Failure('ENDPOINT_UNREACHABLE', { endpoint: link.endpoint, reason: { kind: 'lost' } }));
     return ends;
   }
@@ -87,13 +81,11 @@ export class Silence implements Disposable {
     this.#stalling = null;
     clearTimeout(this.#dripping);
     if (!areOwed) return;
-    if (this.#options.isProxy) {
-      const testing = new AbortController();
-      this.#stalling = { dispose: () => testing.abort() };
-      void this.#endIfDropped(testing.signal);
+    const { link, proxy, stalls } = this.#options;
+    if (proxy) {
+      this.#stalling = proxy.whenDropped(STALLED_MS, (waitedMs) => this.#endAsLate(waitedMs));
       return;
     }
-    const { link, stalls } = this.#options;
     const afterMs = STALLED_MS * 2 ** stalls.count;
     const stall = (waitedMs: number) => {
       stalls.count++;
@@ -120,21 +112,12 @@ export class Silence implements Disposable {
   }
 
   async #probe(): Promise<void> {
-    const { link, isProxy, end } = this.#options;
+    const { link, proxy, end } = this.#options;
     try {
-      if (!(await link.probe()) || (isProxy && link.probesWithoutLeader >= LEADERLESS_PROBES))
+      if (!(await link.probe()) || proxy?.lacksLeader)
         end(new Failure('NO_LEADER', { endpoint: link.endpoint }));
     } catch (error) {
       if (isFailure(error)) end(error);
-    }
-  }
-
-  /** The proxy says nothing when etcd refuses to resume its watch, as with a token that has expired. */
-  async #endIfDropped(signal: AbortSignal): Promise<void> {
-    const isOver = () => signal.aborted;
-    for (let afterMs = STALLED_MS; !isOver(); afterMs = Math.min(2 * afterMs, RETEST_MS)) {
-      await pause(afterMs, signal);
-      if (!isOver() && (await this.#options.missesEvents(signal)) && !isOver()) this.#endAsLate(afterMs);
     }
   }
 

@@ -15,6 +15,7 @@ import type { Lineage } from '../links/lineage';
 import type { EtcdStream } from '../links/stream';
 import { subjectOf } from '../subject';
 import { Lag } from './lag';
+import type { ProxyGuard } from './proxy-guard';
 import { Silence, type Stalls } from './silence';
 import { SkipGuard } from './skip-guard';
 import { UnfinishedRevision } from './unfinished-revision';
@@ -29,8 +30,8 @@ const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
 
 export interface Stay {
   readonly link: EndpointLink;
-  /** Whether the endpoint is etcd's gRPC proxy. */
-  readonly isProxy: boolean;
+  /** Null unless the endpoint is etcd's gRPC proxy. */
+  readonly proxy: ProxyGuard | null;
   readonly request: MessageInitShape<typeof WatchCreateRequestSchema>;
   /** Changes whenever any call learns how an endpoint is; those findings count here, too. */
   readonly health: Live<unknown>;
@@ -42,8 +43,6 @@ export interface Stay {
   readonly covered: () => bigint;
   /** Makes a linearizable read. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
-  /** See `SilenceOptions`. */
-  readonly missesEvents: (signal: AbortSignal) => Promise<boolean>;
   /** Whether the watch was behind when its last stay ended. */
   readonly wasBehind: boolean;
   /** The watch is behind that revision, or no longer (null). */
@@ -114,8 +113,8 @@ export async function watchAt({
     );
     store.add(stream);
     const ask = () => stream.send({ requestUnion: { case: 'progressRequest', value: {} } });
-    const { lineage, covered, confirm, missesEvents, stalls, isProxy, wasBehind } = stay;
-    const silence = store.add(new Silence({ link, isProxy, stalls, ask, confirm, missesEvents, end }));
+    const { lineage, covered, confirm, stalls, proxy, wasBehind } = stay;
+    const silence = store.add(new Silence({ link, proxy, stalls, ask, confirm, end }));
     const tell = (behind: bigint | null) => {
       // etcd can take minutes to split a revision into parts.
       silence.expectEvents(behind !== null && !request.fragment);

@@ -72,9 +72,6 @@ export type WatchState =
   /** The user is unknown or may not read the range, or a revision is too large. Lasts until that is fixed. */
   | { readonly kind: 'failed'; readonly failure: FailureValue };
 
-/** A new watch brings its first old events within this time, or longer on a slow link. Milliseconds. */
-const SECOND_WATCH_MS = 2000;
-
 /**
  * A watch that outlives its member. It continues at another member, at the revision after the last one delivered,
  * so that no event is missed or repeated. It notices within four seconds that a member hangs or has lost its
@@ -228,10 +225,11 @@ export class WatchSession implements Disposable {
       const own = isProxy && this.#mayOwnRange ? ownEnd(key, rangeEnd) : { rangeEnd };
       const startRevision = this.#assembler.next;
       const { lineage, health } = this.#client;
-      const guard = isProxy ? new ProxyGuard(this.#client, found, key, signal) : null;
+      const openCopy = (heard: () => void) => this.#openCopy(heard);
+      const guard = isProxy ? new ProxyGuard(this.#client, found, key, openCopy, signal) : null;
       const failure = await watchAt({
         link: found,
-        isProxy,
+        proxy: guard,
         // etcd takes a time that grows with the square of a revision's events to send it in parts: 70 s for 300,000.
         request: {
           key,
@@ -248,7 +246,6 @@ export class WatchSession implements Disposable {
         lineage,
         covered: () => this.#assembler.next - 1n,
         confirm: (confirming) => range(this.#client, { key, keysOnly: true }, { signal: confirming }),
-        missesEvents: (testing) => this.#missesEvents(testing),
         wasBehind: this.#behind !== null,
         behind: (revision) => this.#tellBehind(revision),
         signal,
@@ -264,16 +261,12 @@ export class WatchSession implements Disposable {
     }
   }
 
-  /** Whether a second watch gets events from this one's next revision on. Keeps that watch open for a moment. */
-  async #missesEvents(signal: AbortSignal): Promise<boolean> {
-    let hasEvents = false;
+  /** Watches the same range from this watch's next revision on. */
+  #openCopy(heard: () => void): Disposable {
     const ignore = () => undefined;
-    const listener = { events: () => (hasEvents = true), gap: ignore, uncertain: ignore, wentBack: ignore };
+    const listener = { events: heard, gap: ignore, uncertain: ignore, wentBack: ignore };
     const same = { ...this.#range, startRevision: this.#assembler.next, prevKv: false };
-    const second = new WatchSession(this.#client, same, listener, this.#log);
-    await pause(this.#client.limitMs(SECOND_WATCH_MS), signal);
-    second.dispose();
-    return hasEvents;
+    return new WatchSession(this.#client, same, listener, this.#log);
   }
 
   #tellBehind(behind: bigint | null): void {
