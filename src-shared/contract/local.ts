@@ -172,6 +172,8 @@ export const snapshotFile = v.object({
   etcd: v.nullable(v.string()),
   /** Whether a restore raises the revisions above all that clients have seen; otherwise they go back to `revision`. */
   raises: v.boolean(),
+  /** Whether it ends with a checksum, which matches. A node's own database has none. */
+  hasChecksum: v.boolean(),
   /** Whether authentication is on in it. Then only root can let the other nodes join. */
   hasAuth: v.boolean(),
   /** Whether an alarm is raised in it. A restore keeps the alarm. */

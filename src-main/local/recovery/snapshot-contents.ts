@@ -29,6 +29,8 @@ export interface SnapshotContents {
   readonly size: number;
   /** The newest minor version of etcd that its data needs, such as `3.5`; null when it is too young to say. */
   readonly minor: string | null;
+  /** Whether the file ends with a checksum. */
+  readonly hasChecksum: boolean;
   /** Whether authentication is on. */
   readonly hasAuth: boolean;
   /** Whether an alarm is raised. A restore keeps it. */
@@ -131,6 +133,7 @@ async function read(file: string): Promise<SnapshotContents> {
     keys: keys.size,
     size: boltSize(file),
     minor: minorIn(file),
+    hasChecksum: hasChecksum((await stat(file)).size),
     hasAuth: hasAuthIn(file),
     hasAlarm,
   };

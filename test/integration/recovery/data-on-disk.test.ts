@@ -45,7 +45,8 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     for (let count = 0; count < 5; count++) await etcdctl('put', 'key', 'x'.repeat(100_000));
     await clusters.stop(id);
     const [database] = await clusters.databases(id);
-    const { size } = await clusters.lookAtSnapshot(id, database?.file ?? '');
+    const { size, hasChecksum } = await clusters.lookAtSnapshot(id, database?.file ?? '');
+    expect(hasChecksum).toBe(false);
     expect(database?.size).toBe(size);
     await clusters.start(id);
     await allNodes(clusters, id, 'up');

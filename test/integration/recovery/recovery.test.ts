@@ -130,6 +130,7 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
       expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({
         revision: '4',
         keys: 1,
+        hasChecksum: true,
         etcd: etcd.version.slice(0, 3),
       });
       await clusters.restore(id, file);

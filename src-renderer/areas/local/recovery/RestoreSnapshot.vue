@@ -114,6 +114,7 @@ async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
           :lost="words.lost"
           :busy="isBusy"
         >
+          <p v-if="found?.hasChecksum === false">{{ t('local.recovery.snapshot.noChecksum') }}</p>
           <p v-if="words.hasAuth" class="text-warn">{{ words.hasAuth }}</p>
           <p v-if="found?.hasAlarm" class="text-warn">{{ t('local.recovery.snapshot.hasAlarm') }}</p>
           <p v-if="words.isTooLarge" class="text-warn">{{ words.isTooLarge }}</p>

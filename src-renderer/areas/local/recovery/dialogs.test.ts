@@ -217,6 +217,7 @@ it('keeps telling what a restore loses while it runs', async () => {
   fakeEngine.local.lookAtSnapshot.mockResolvedValue({
     ...file,
     raises: true,
+    hasChecksum: false,
     hasAuth: false,
     hasAlarm: true,
     isDowngrading: false,
@@ -232,6 +233,7 @@ it('keeps telling what a restore loses while it runs', async () => {
   await dialog.setProps({ revision: '1000000005' });
   expect(dialog.text()).toContain('777');
   expect(dialog.text()).toContain('saved during an alarm');
+  expect(dialog.text()).toContain('has no checksum');
   expect(dialog.text()).toContain('but the cluster’s quota is 2 GiB');
 });
 

@@ -83,6 +83,7 @@ export default {
       'This file was saved during a downgrade. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
     goesBack:
       'Revisions continue after {revision}. Restart clients that watch keys: they would silently miss changes.',
+    noChecksum: 'This file has no checksum, so damaged keys or values would go unnoticed.',
     hasAuth:
       'Authentication is on in this file. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
     hasAlarm: 'This file was saved during an alarm. The restored cluster refuses writes until you disarm it.',
