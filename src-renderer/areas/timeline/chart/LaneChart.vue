@@ -11,7 +11,7 @@ import { formatClockMs } from '../../../words/format';
 import { around, type Domain, moved, zoomed } from './domain';
 import { draw, heightOf, namesWidth } from './draw';
 import { useLatest } from './latest';
-import { Sheet } from './sheet';
+import { AXIS, Sheet } from './sheet';
 
 /**
  * What each node was over time, one lane a node. The wheel zooms about the pointer, a drag moves, and so do the keys; a drag with
@@ -41,6 +41,7 @@ const emit = defineEmits<{
 
 const zoom = computed(() => scale.value * magnified);
 const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
+const axis = useTemplateRef<HTMLCanvasElement>('axis');
 const size = useElementSize(useTemplateRef<HTMLElement>('frame'));
 const nothing: Picture = { lanes: [], marks: [], silences: [], clients: null };
 /** What is narrower than this is merged with its neighbours. Px. */
@@ -51,6 +52,7 @@ const answer = useLatest(
 );
 const picture = computed(() => answer.value ?? nothing);
 const height = computed(() => heightOf(picture.value));
+const scrolls = computed(() => height.value - size.value.height > 1);
 const left = computed(() => namesWidth(picture.value));
 const nodes = () => picture.value.lanes.map(({ node }) => node);
 watch(
@@ -62,7 +64,7 @@ const range = shallowRef<Domain | null>(null);
 
 let waiting: number | null = null;
 const repaint = () => (waiting ??= requestAnimationFrame(paint));
-watch([picture, domain, () => cursor, range, size, zoom], repaint, { immediate: true });
+watch([picture, domain, () => cursor, range, size, zoom, axis], repaint, { immediate: true });
 onScopeDispose(onTheme(repaint));
 onScopeDispose(() => cancelAnimationFrame(waiting ?? 0));
 
@@ -77,10 +79,19 @@ function paint(): void {
   context.setTransform(sharp, 0, 0, sharp, 0, 0);
   const sheet = new Sheet(context, getComputedStyle(canvas.value), domain.value, left.value, width);
   draw(sheet, picture.value, cursor);
+  copyAxis(canvas.value, Math.round(AXIS * sharp));
   if (!range.value) return;
   const from = sheet.xOf(range.value.from);
   context.globalAlpha = 0.25;
   sheet.use('accent').fillRect(from, 0, sheet.xOf(range.value.to) - from, height.value);
+}
+
+/** The copy stays in sight while the lanes scroll. `rows` is its height in device pixels. */
+function copyAxis(chart: HTMLCanvasElement, rows: number): void {
+  if (!axis.value) return;
+  axis.value.width = chart.width;
+  axis.value.height = rows;
+  axis.value.getContext('2d')?.drawImage(chart, 0, rows - chart.height);
 }
 
 const clockOf = (at: number) => formatClockMs(isoOf(Math.max(0, at)));
@@ -169,6 +180,13 @@ function onKey(event: KeyboardEvent): void {
       @pointercancel="start = range = null"
       @dblclick="emit('all')"
       @keydown="onKey"
+    ></canvas>
+    <canvas
+      v-if="scrolls"
+      ref="axis"
+      class="pointer-events-none sticky bottom-0 block w-full bg-surface"
+      :style="{ height: `${AXIS}px`, marginTop: `-${AXIS}px` }"
+      aria-hidden="true"
     ></canvas>
   </div>
 </template>
