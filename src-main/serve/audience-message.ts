@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { WebSocket } from 'ws';
+import { digitStringsIn } from '@shared/values/json';
 import { audienceTurn } from '../rpc/audience-turn';
 import type { Gate } from './unanswered';
 
@@ -12,6 +13,9 @@ const REGEXP = 5;
 /** How many messages of one socket may wait for their turn. A window has up to 20 calls, and can abort each. */
 const MOST_WAITING = 64;
 
+/** A call of our window has a few IDs. The library's `JSON.parse` can take seconds for hundreds of chosen ones. */
+const MOST_DIGIT_STRINGS = 8;
+
 const input = v.looseObject({
   meta: v.optional(v.array(v.looseTuple([v.pipe(v.number(), v.notValue(REGEXP))]))),
 });
@@ -22,6 +26,7 @@ const call = v.strictObject({
 });
 const message = v.pipe(
   v.string(),
+  v.check((text) => digitStringsIn(text) <= MOST_DIGIT_STRINGS),
   v.parseJson(),
   v.union([
     v.strictObject({ i: v.string(), p: call }),

@@ -60,6 +60,10 @@ it.each([
   ['a regular expression', '{"i":"1","p":{"u":"/app/hello","b":{"json":"/a/","meta":[[5]]}}}'],
   ['an event, which would wait in memory for a reader', '{"i":"1","t":3,"p":{"e":"message","d":[{},{}]}}'],
   ['what is not JSON, which would be printed on the terminal', '\x1b[2J'],
+  [
+    'many strings of digits, which can collide in V8',
+    JSON.stringify({ i: '1', p: { u: '/large', b: { json: Array.from({ length: 9 }, (_, n) => `${n}`) } } }),
+  ],
   ['a request without a procedure', '{"i":"1","p":{}}'],
   ['a request with headers', '{"i":"1","p":{"u":"/large","h":{"content-type":"multipart/form-data"}}}'],
 ])('somebody in the audience is dropped for %s', async (_, message) => {

@@ -40,6 +40,11 @@ export function isJson(text: string): boolean {
   }
 }
 
+/** How many strings of a JSON text could collide in `JSON.parse`. For a text that a library will parse. */
+export function digitStringsIn(text: string): number {
+  return text.match(DIGITS)?.length ?? 0;
+}
+
 function marked(text: string): string {
   if (text.length > LONGEST_NAME && hasLongName(text)) throw new RangeError('name');
   return text.replace(DIGITS, `"${MARK}`);
