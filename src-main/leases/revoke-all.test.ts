@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { Failure } from '../base/failure';
 import { revokeAll } from './revoke-all';
 
@@ -44,17 +44,27 @@ it.each([
   expect(seen.revoked).toBeLessThanOrEqual(58);
 });
 
-it('a revocation that a dying leader swallows twice is sent again', async () => {
+it('a revocation without an answer is not sent again, because its ID may be another lease by then', async () => {
   let attempts = 0;
   const { seen, ended } = revoking(() => {
-    if (++attempts <= 2)
-      throw new Failure('OUTCOME_UNKNOWN', { action: 'LeaseRevoke', endpoint: 'x', because: [] });
+    attempts++;
+    throw new Failure('OUTCOME_UNKNOWN', { action: 'LeaseRevoke', endpoint: 'x', because: [] });
   });
-  await ended;
-  expect(seen.revoked).toBe(200);
+  await expect(ended).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+  expect(attempts).toBe(1);
+  expect(seen).toEqual({ revoked: 199, told: 199 });
 });
 
-it('a revocation without an answer stays unknown, also when its retry and the others are cancelled', async () => {
+it('no more are sent when none gets an answer', async () => {
+  const revoke = vi.fn(() =>
+    Promise.reject(new Failure('OUTCOME_UNKNOWN', { action: 'LeaseRevoke', endpoint: 'x', because: [] })),
+  );
+  const report = { signal: new AbortController().signal, step: () => undefined, progress: () => undefined };
+  await expect(revokeAll(ids, revoke, report)).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+  expect(revoke.mock.calls.length).toBeLessThan(40);
+});
+
+it('a revocation without an answer stays unknown, also when the others are cancelled', async () => {
   const abort = new AbortController();
   const revoke = async (id: bigint) => {
     if (abort.signal.aborted) throw new Failure('CANCELLED', { action: 'LeaseRevoke' });

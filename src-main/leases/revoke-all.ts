@@ -5,12 +5,13 @@ import type { JobReport } from '../jobs/running-job';
 
 /** Each revocation is a Raft proposal of its own; those under way together share a write to disk. */
 const AT_A_TIME = 8;
-/** A dying leader can swallow two attempts: one sent to it, and one that a follower forwards to it. */
-const ATTEMPTS = 4;
+/** A dying leader can swallow two rounds: one sent to it, and one that a follower forwards to it. Many more mean an outage. */
+const MOST_UNANSWERED = 4 * AT_A_TIME;
 
 /**
  * Calls `revoke` for each lease. After a failure or a cancel it sends no more, waits for those that were sent, and
- * throws: so its progress says how many are gone. It throws OUTCOME_UNKNOWN when more may be gone.
+ * throws: so its progress says how many are gone. A revocation without an answer is never repeated, because somebody may have
+ * granted the same ID again. The other leases are still revoked, and then it throws OUTCOME_UNKNOWN.
  */
 export async function revokeAll(
   ids: readonly bigint[],
@@ -24,10 +25,10 @@ export async function revokeAll(
 
   async function work(): Promise<void> {
     for (const id of waiting) {
-      if (errors.length > 0) return;
+      if (errors.length >= MOST_UNANSWERED || !errors.every(isUnknown)) return;
       try {
         signal.throwIfAborted();
-        await untilKnown(() => revoke(id));
+        await revoke(id);
         count++;
       } catch (error) {
         if (isGone(error)) count++;
@@ -44,19 +45,6 @@ export async function revokeAll(
   await Promise.all(Array.from({ length: AT_A_TIME }, work));
   if (errors.length > 0) throw errors.find(isUnknown) ?? errors[0];
   return { count };
-}
-
-/** Repeats a revocation whose outcome is unknown, because revoking twice does no harm. */
-async function untilKnown(revoke: () => Promise<void>, attempt = 1): Promise<void> {
-  try {
-    await revoke();
-  } catch (error) {
-    if (!isUnknown(error) || attempt === ATTEMPTS) throw error;
-    await untilKnown(revoke, attempt + 1).catch((later: unknown) => {
-      // A failed retry says nothing about the earlier attempt.
-      throw isGone(later) ? later : error;
-    });
-  }
 }
 
 function isUnknown(error: unknown): boolean {

@@ -90,7 +90,7 @@ export default {
       failed: 'Revoking stopped after {progress}. The list shows what is left.',
       cancelled: 'Revoking was cancelled after {progress}. The rest is still there.',
       cutShort: 'Revoking leases was cut short. Some of them may still be there.',
-      step: { revoking: 'Revoking the leases that were counted; newer ones are kept' },
+      step: { revoking: 'Revoking the leases that were counted' },
     },
     removePrefix: {
       running: 'Deleting the keys that start with {prefix}',

@@ -146,7 +146,7 @@ export default {
   revokeShown: {
     open: 'Revoke listed…',
     title: 'Revoke the listed leases?',
-    text: 'They end now, and every key attached to them is deleted, whether or not it matches a search. Leases granted from now on are kept.',
+    text: 'They end now, and every key attached to them is deleted, whether or not it matches a search. Leases granted from now on are kept, unless they reuse one of these IDs.',
     all: 'No lease is left. | This revokes the only lease in the list. | No search is set, so this revokes all {n} leases in the list.',
     counting: 'Counting the attached keys…',
     keys: 'No key is attached now. | This deletes 1 key. | This deletes {n} keys.',

@@ -83,8 +83,15 @@ describe.each(etcdFolders())('thousands of leases on etcd $version', (etcd) => {
     const job = leases.revokeMarked('list');
     await leader.kill();
     await until('the job has ended', () => !jobs.isRunning(job));
-    expect(jobs.state.value.jobs[0]?.status).toEqual(expect.objectContaining({ state: 'done' }));
     const alive = cluster.endpoints.filter((each) => each !== leader.clientUrl);
+    // The revocations that the leader swallowed are not repeated.
+    const listed = (await cluster.etcdctl(['lease', 'list'], alive)).match(/^[\da-f]{16}$/gm) ?? [];
+    const left = listed.filter((each) => BigInt(`0x${each}`) <= COUNT && BigInt(`0x${each}`) % 10n === 3n);
+    const status = jobs.state.value.jobs[0]?.status;
+    if (left.length > 0 || status?.state !== 'done')
+      expect(status).toMatchObject({ trouble: { failure: { code: 'OUTCOME_UNKNOWN' } } });
+    expect(left.length).toBeLessThan(32);
+    for (const each of left) await cluster.etcdctl(['lease', 'revoke', each], alive);
     expect(await cluster.etcdctl(['get', '/services/3/', '--prefix'], alive)).toBe('/services/3/later\nx\n');
     await until('the others are left', () => rest.view.length === COUNT - COUNT / 10 + 1);
     await until('the new leader is told', () => rest.leases.status(connection).value.newLeaderAt);
