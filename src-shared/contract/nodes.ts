@@ -26,6 +26,8 @@ export const trouble = v.picklist([
   /** etcd 3.6 and later refuse data with keys of the v2 API. */
   'v2-keys',
   'downgrade-enabled',
+  /** etcd 3.6 panics while it replays the changes of the members. Its database is not affected. */
+  'members-unreadable',
   /** Another program has the port where the other nodes would reach it. */
   'peer-port-taken',
   'no-answer',

@@ -62,9 +62,10 @@ export class Membership {
     const members = await this.#members.list();
     // The user may have chosen these ports to keep etcd's default port free.
     const lowest = Math.min(...nodes.map(({ record }) => record.clientPort));
+    const former = nodes.flatMap(({ record }) => record.formerPeerPorts ?? []);
     const port = await findPortsNear(lowest, {
       count: 2,
-      reserved: reserved(portsElsewhere(members, nodes)),
+      reserved: reserved([...portsElsewhere(members, nodes), ...former]),
     });
     const name = unusedName([...nodes, ...members], this.#cluster.folder);
     await this.#alone(name, 'joining', async () => {

@@ -43,7 +43,10 @@ export class Moves {
     });
   }
 
-  /** Throws PORT_TAKEN, NODE_DATA_GONE, NODE_NOT_JOINED, NODE_STILL_MOVING, DISK_FULL or MEMBERS_NEED_USER when a node cannot move there. */
+  /**
+   * Throws PORT_TAKEN, PEER_PORT_USED_BEFORE, NODE_DATA_GONE, NODE_NOT_JOINED, NODE_STILL_MOVING, DISK_FULL or MEMBERS_NEED_USER when
+   * a node cannot move there.
+   */
   async refuse(node: LocalNode, clientPort: number): Promise<void> {
     const { refuseLastCopy, refuseUnusableEtcd, reserved, save } = this.#cluster;
     const own = [node.record.clientPort, node.record.peerPort];
@@ -53,6 +56,10 @@ export class Moves {
     await checkPorts(
       ports.filter((port) => !own.includes(port)),
       { reserved: new Map([...taken].filter(([port]) => port !== node.record.movedFrom)) },
+    );
+    refuseFormerPeerPort(
+      clientPort + 1,
+      this.#cluster.nodes.filter((each) => each !== node),
     );
     // A node that is still to join has nothing to lose, and a taken port may be what keeps it from joining.
     if (node.lives || !node.record.joins) await refuseLastCopy(node);
@@ -142,6 +149,11 @@ export class Moves {
         });
     }
   }
+}
+
+function refuseFormerPeerPort(port: number, others: readonly LocalNode[]): void {
+  const former = others.find(({ record }) => record.formerPeerPorts?.includes(port));
+  if (former) throw new Failure('PEER_PORT_USED_BEFORE', { port, node: former.name });
 }
 
 /** No quorum needs such a node, and its join tells the members its ports. */

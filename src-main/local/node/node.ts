@@ -256,6 +256,7 @@ export class LocalNode {
       clientPort,
       peerPort,
       movedFrom: known === peerPort ? undefined : known,
+      formerPeerPorts: [...new Set([...(this.#record.formerPeerPorts ?? []), known])],
     };
     if (lackedPort(this.#ended)) this.#keep({ kind: 'stopped' });
     this.#tell();

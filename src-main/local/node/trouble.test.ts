@@ -35,6 +35,15 @@ describe('the reason why a process ended', () => {
     expect(reasonOf([line]).trouble).toBe('other');
   });
 
+  it('is not its version when etcd only failed to update its storage version earlier', () => {
+    const line = JSON.stringify({
+      level: 'error',
+      msg: 'failed to update storage version',
+      error: 'cannot create migration plan: version "3.5.0" is not supported',
+    });
+    expect(reasonOf([line, 'panic: something else']).trouble).toBe('other');
+  });
+
   it('is its v2 keys when etcd 3.6 refuses them', () => {
     const detail = 'detected disallowed v2 WAL for stage --v2-deprecation=write-only';
     expect(reasonOf([`{"level":"panic","msg":"${detail}"}`])).toEqual({

@@ -76,6 +76,11 @@ const nodeRecord = v.object({
   isRemoved: v.optional(v.literal(true)),
   /** It got other ports, and the members still look for it at this peer port. Missing once they were told. */
   movedFrom: v.optional(port),
+  /**
+   * The peer ports that its member has left; no other node may get them. Once the member is removed, etcd 3.6 skips its moves when
+   * it replays the log. It then sees two members at one address, and panics at every start (seen with 3.6.16).
+   */
+  formerPeerPorts: v.optional(v.array(port)),
   /** When the copy of its data was made that lies beside it; missing without one. */
   copiedAt: v.optional(at),
   /** The program that the process was seen to run when the binary is a script. */

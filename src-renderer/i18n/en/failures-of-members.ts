@@ -113,6 +113,10 @@ export default {
     what: 'The members do not know the new ports of {node} yet. If another node moved now, they might never find each other again.',
     next: 'Start the cluster, wait until {node} is up, and try again. If it is a learner and is up already, choose “Replace…” in its menu. If most nodes cannot start, end the programs that have their ports, or choose “Recover from one node…” and pick the node with the latest data.',
   },
+  PEER_PORT_USED_BEFORE: {
+    what: 'Port {port} was the peer port of {node}. If another member took it, etcd 3.6 could fail to start later.',
+    next: 'Choose another port.',
+  },
   MEMBERS_NEED_USER: {
     what: 'The cluster has authentication on, so only its user root may change its members.',
     next: 'While the cluster runs, open a terminal and type: etcdctl --user root auth disable. Then try again. To switch it on again, type: etcdctl auth enable.',

@@ -37,6 +37,8 @@ export const localFailures = {
   REMOVAL_UNCONFIRMED: v.object({ node: v.string() }),
   /** The members do not know the node's new ports yet, so no other node may get new ones. */
   NODE_STILL_MOVING: v.object({ node: v.string() }),
+  /** Another node of the cluster had that peer port before. */
+  PEER_PORT_USED_BEFORE: v.object({ port: v.number(), node: v.string() }),
   /** The cluster has authentication on, where only root may change its members; for its own clusters the app has no user. */
   MEMBERS_NEED_USER: v.object({ endpoint: v.string() }),
   /** The cluster has a quorum, so a recovery could only lose writes. */

@@ -32,7 +32,10 @@ watch(open, () => {
   failed.value = null;
 });
 watch(port, () => (failed.value = null));
-const isTaken = computed(() => failureOf(failed.value)?.code === 'PORT_TAKEN');
+const isTaken = computed(() => {
+  const code = failureOf(failed.value)?.code;
+  return code === 'PORT_TAKEN' || code === 'PEER_PORT_USED_BEFORE';
+});
 const goodPort = computed(() => (isWhole(port.value, LOWEST, HIGHEST) ? port.value : null));
 const rejoins = computed(() => {
   const hasVote = members.state?.list?.some((member) => member.node === node.name && !member.isLearner);

@@ -68,6 +68,10 @@ export default {
     what: 'Its data has keys of the old v2 API, and etcd 3.6 and later do not start with them.',
     next: 'Go back to etcd 3.5 in the cluster’s menu: “Change etcd…”. To update without the v2 keys, save a snapshot with 3.5 and restore it first: it has only the v3 keys.',
   },
+  'members-unreadable': {
+    what: 'etcd cannot replay the membership changes in its log. With 3.6, that can happen after a member took another member’s former peer port.',
+    next: 'Choose “Restore a snapshot…” in the cluster’s menu, and pick the node database with the highest index.',
+  },
   'downgrade-enabled': {
     what: 'etcd 3.5 does not start while a downgrade to 3.4 is enabled.',
     next: 'Stop the cluster and start it with etcd 3.6 (“Change etcd…” in its menu). Then open a terminal and type: etcdctl downgrade cancel',
