@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { stat } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { SnapshotFile } from '@shared/contract/local';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
@@ -14,6 +14,7 @@ import type { ClusterRecord } from '../record/record';
 import { asideOf, forgetEmpty, keepUndone, putAside, takeBack, unusedStamp } from './aside';
 import { hasQuorum } from './quorum';
 import { contentsOf, refuseDamaged } from './snapshot-contents';
+import { fingerprintOf, withCopy } from './snapshot-copy';
 import { SnapshotTool } from './snapshot-tool';
 
 /** The first node reads all of its database, and then waits for up to two election timeouts of 50 s at most. Milliseconds. */
@@ -109,6 +110,7 @@ export class Recovery {
   /** What a snapshot file holds. Throws as `fromSnapshot`. */
   async look(file: string): Promise<SnapshotFile> {
     const fingerprint = await fingerprintOf(file);
+    await this.#refuseUnreadable(file);
     const { revision, minor, ...contents } = await this.#checked(file);
     const { etcd } = this.#cluster.record();
     const raises = await new SnapshotTool(etcd).raises();
@@ -119,7 +121,7 @@ export class Recovery {
   /**
    * Goes on with a snapshot file, or with the database of a data folder. All later writes are not in the cluster any more.
    * Throws SNAPSHOT_IN_USE, SNAPSHOT_UNUSABLE, SNAPSHOT_OF_OTHER_VERSION, and SNAPSHOT_CHANGED when the file no longer
-   * has the `fingerprint` that `look` gave. Then no node was stopped.
+   * has the `fingerprint` that `look` gave. Then no node was stopped. Needs room for a copy of the file while it runs.
    */
   async fromSnapshot(file: string, fingerprint?: string): Promise<void> {
     const { during, nodes, record, roleOf } = this.#cluster;
@@ -128,11 +130,15 @@ export class Recovery {
     const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
     if (!first) return;
     await during('starting', async (signal) => {
-      const { revision } = await this.#checked(file);
-      const made = await this.#make(file, revision, first, new SnapshotTool(record().etcd));
+      await this.#refuseUnreadable(file);
+      refuseGoneCluster(dirname(first.folder));
+      const seen = { file, fingerprint: fingerprint ?? (await fingerprintOf(file)) };
+      const own = join(dirname(first.folder), 'restoring.db');
+      const made = await withCopy(seen, own, async () => {
+        const { revision } = await this.#checked(own);
+        return this.#make(own, revision, first, new SnapshotTool(record().etcd));
+      });
       try {
-        if (fingerprint !== undefined && fingerprint !== (await fingerprintOf(file)))
-          throw new Failure('SNAPSHOT_CHANGED', { path: file });
         await this.#cluster.refuseUnstartable();
         await this.#begin(first, signal, () => move(made, first.dataFolder));
       } catch (error) {
@@ -169,12 +175,16 @@ export class Recovery {
     return BigInt(this.#cluster.record().raisedTo ?? 0);
   }
 
-  /** The contents of a file that this cluster can be restored from. */
-  async #checked(file: string): ReturnType<typeof contentsOf> {
+  /** Refuses a folder, and a database that an etcd still writes to. */
+  async #refuseUnreadable(file: string): Promise<void> {
     const isFolder = (await stat(file).catch(() => null))?.isDirectory() ?? false;
     if (isFolder) throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     const pid = await this.#cluster.writerOf(file);
     if (pid !== null) throw new Failure('SNAPSHOT_IN_USE', { path: file, pid });
+  }
+
+  /** The contents of a file that this cluster can be restored from. */
+  async #checked(file: string): ReturnType<typeof contentsOf> {
     const [written, { version }] = [minorIn(file), this.#cluster.record().etcd];
     const { kind } = updateOf(written, version);
     if (written !== null && (kind === 'older' || kind === 'stepwise'))
@@ -275,10 +285,4 @@ async function served(node: LocalNode): Promise<void> {
   if (state.kind === 'exited' && state.reason?.trouble === 'disk-full')
     throw new Failure('DISK_FULL', { path: node.folder });
   throw new Failure('RECOVERY_UNDONE', { node: node.name });
-}
-
-/** Empty when the file cannot be found. */
-async function fingerprintOf(file: string): Promise<string> {
-  const found = await stat(file).catch(() => null);
-  return found ? `${found.ino} ${found.size} ${found.mtimeMs}` : '';
 }

@@ -1,8 +1,9 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { circle, PAGE } from '../../../src-main/local/data/bolt-pages.fixture';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { SnapshotTool } from '../../../src-main/local/recovery/snapshot-tool';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, LocalFixture, plan } from '../../support/local-clusters';
 
@@ -41,10 +42,26 @@ describe.each(etcdFolders())('a damaged snapshot of etcd $version', (etcd) => {
     for (const { index } of whole.toString('latin1').matchAll(/members\0/g))
       damaged.writeBigUInt64LE(own, index + 'members'.length);
     await writeFile(file, damaged);
-    const refusal = { code: 'SNAPSHOT_UNUSABLE', data: { reason: null } };
+    const refusal = { code: 'SNAPSHOT_UNUSABLE', data: { path: file, reason: null } };
     await expect(clusters.lookAtSnapshot(id, file)).rejects.toMatchObject(refusal);
     await expect(clusters.restore(id, file)).rejects.toMatchObject(refusal);
     await writeFile(file, whole);
     expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ keys: 0 });
+  });
+
+  it('that takes the place of the file after its check is not restored', async () => {
+    const [checked, other] = [`${file}.checked`, `${file}.other`];
+    await writeFile(checked, whole);
+    await writeFile(other, Buffer.alloc(whole.length));
+    // The tool is asked this between the check and the restore.
+    const raises = vi.spyOn(SnapshotTool.prototype, 'raises').mockImplementation(async () => {
+      await rename(other, checked);
+      return false;
+    });
+    onTestFinished(() => raises.mockRestore());
+    await clusters.restore(id, checked);
+    expect(raises).toHaveBeenCalledOnce();
+    await allNodes(clusters, id, 'up');
+    expect(await readdir(clusters.folderOf(id, null))).not.toContain('restoring.db');
   });
 });
