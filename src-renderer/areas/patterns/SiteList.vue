@@ -79,11 +79,12 @@ const status = computed(() => {
             aria-hidden="true"
           />{{ t(`patterns.name.${pattern}`) }}
         </p>
+        <!-- Only rows in sight are laid out: 600 prefixes in many scripts would take a second. -->
         <button
           v-for="choice in choices"
           :key="choice.prefix ?? ''"
           type="button"
-          class="block min-h-7 w-full border-l-2 py-0.5 pr-2 pl-[34px] text-left hover:bg-hover focus-visible:-outline-offset-2"
+          class="block min-h-7 w-full border-l-2 py-0.5 pr-2 pl-[34px] text-left [contain-intrinsic-block-size:auto_2.25rem] [content-visibility:auto] hover:bg-hover focus-visible:-outline-offset-2"
           :class="isSame(choice, sites.known.chosen) ? 'border-accent bg-hover' : 'border-transparent'"
           :aria-current="isSame(choice, sites.known.chosen)"
           :data-hint="choice.prefix ?? undefined"
