@@ -81,3 +81,30 @@ it('thirty remote members in trouble share the fast calls of five', async () => 
   expect(30 * get.mock.calls.length).toBeLessThan(5.5 * (3000 / 25));
   probe.dispose();
 });
+
+it('a member in trouble is asked every two seconds, however long the interval is', async () => {
+  const get = vi.fn(() => Promise.reject(new Failure('NO_LEADER', { endpoint: 'a' })));
+  const probe = probeOf(get, { clock: () => performance.now(), refreshMs: () => 60_000 });
+  probe.update({ url: probe.url, name: 'n1', running: true });
+  await vi.advanceTimersByTimeAsync(11_000);
+  get.mockClear();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(get).toHaveBeenCalledTimes(5);
+  probe.dispose();
+});
+
+it('a shorter interval applies before the longer one has run out', async () => {
+  let refreshMs = 60_000;
+  const probe = probeOf(() => Promise.reject(new Failure('AUTH_REQUIRED', { endpoint: 'a' })), {
+    clock: () => performance.now(),
+    refreshMs: () => refreshMs,
+  });
+  const ask = vi.spyOn(probe, 'ask');
+  probe.update({ url: probe.url, name: 'n1', running: true });
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(ask).toHaveBeenCalledTimes(1);
+  refreshMs = 1000;
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(ask).toHaveBeenCalledTimes(2);
+  probe.dispose();
+});

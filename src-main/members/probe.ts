@@ -20,6 +20,9 @@ import { memberStatus } from './status';
 /** On a link without delay, a member that does not answer within this time counts as not answering. Milliseconds. */
 const STATUS_DEADLINE_MS = 1000;
 
+/** However long the interval is, a member in trouble is asked this often, and a new interval applies this soon. Milliseconds. */
+const LONGEST_WAIT_MS = 2000;
+
 /** What a probe needs from its owner. */
 export interface ProbeOwner {
   readonly clock: Clock;
@@ -112,13 +115,17 @@ export class MemberProbe implements Disposable {
     const fastMs = this.#trouble.isRecent ? FAST_MS : this.owner.hurriedMs();
     const now = this.owner.clock();
     const shares = this.owner.isLocal ? 1 : Math.max(1, this.owner.endpoints() / FAST_ENDPOINTS);
-    const delay = delayMs(this.#latest, now, fastMs && fastMs * shares, this.owner.refreshMs());
+    const intervalMs = Math.min(this.owner.refreshMs(), isSettled(this.#row) ? Infinity : LONGEST_WAIT_MS);
+    const delay = delayMs(this.#latest, now, fastMs && fastMs * shares, intervalMs);
     const poll = () => {
       if (fastMs !== null && !this.owner.isLocal)
         this.#restsUntil = this.owner.clock() + this.#fastCalls.spend();
       void this.ask();
     };
-    this.#timer = setTimeout(poll, Math.max(delay, this.#restsUntil - now));
+    this.#timer =
+      delay > LONGEST_WAIT_MS
+        ? setTimeout(() => this.schedule(), LONGEST_WAIT_MS)
+        : setTimeout(poll, Math.max(delay, this.#restsUntil - now));
   }
 
   dispose(): void {
