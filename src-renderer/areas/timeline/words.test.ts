@@ -17,7 +17,15 @@ it.each<[text: string, what: Happening]>([
   ['is at least 1,200 entries behind', { kind: 'lags', entries: 1200 }],
   ['is killed', { kind: 'ends', how: 'killed' }],
 ])('a node %s', (text, what) => {
-  expect(wordsOf({ node: 'n1', what })).toBe(text);
+  expect(wordsOf({ node: 'n1', what, line: null })).toBe(text);
+});
+
+it('only a log line tells of an election; a status shows who is the leader', () => {
+  const what = { kind: 'became', role: 'leader', term: '3' } as const;
+  expect(['became leader at term 3', null].map((line) => wordsOf({ node: 'n1', what, line }))).toEqual([
+    'becomes the leader in term 3',
+    'is the leader in term 3',
+  ]);
 });
 
 it.each<[text: string, fact: Fact]>([

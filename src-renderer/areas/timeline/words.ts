@@ -5,11 +5,14 @@ import { formatNumber } from '../../words/format';
 import { playgroundText } from '../../words/playground';
 
 /** What happened to a node, as the rest of a sentence that begins with its name. */
-export function wordsOf({ node, what }: Pick<Moment, 'node' | 'what'>): string {
+export function wordsOf({ node, what, line }: Pick<Moment, 'node' | 'what' | 'line'>): string {
   const say = (key: TextKey, more = {}) => t(key, { ...what, ...more });
   switch (what.kind) {
     case 'became':
-      return say(`timeline.what.became.${what.role}`);
+      // A status shows a role, but not since when the node has had it.
+      return line === null && (what.role === 'leader' || what.role === 'follower')
+        ? say(`timeline.what.seenAs.${what.role}`)
+        : say(`timeline.what.became.${what.role}`);
     case 'lost':
       return say(what.peer === node ? 'timeline.what.leadsNoMore' : 'timeline.what.lost');
     case 'asks':

@@ -67,6 +67,7 @@ export default {
       candidate: 'stands for election in term {term}',
       leader: 'becomes the leader in term {term}',
     },
+    seenAs: { follower: 'is a follower in term {term}', leader: 'is the leader in term {term}' },
     follows: 'follows {peer} in term {term}',
     lost: 'no longer follows {peer}',
     leadsNoMore: 'no longer leads',
