@@ -19,7 +19,7 @@ export interface Context {
 export interface Format {
   /** The language of what it decodes to; null when that can be any bytes. */
   readonly language: Language | null;
-  /** Whether many encodings stand for the same content, so that another one loses nothing. */
+  /** Whether many encodings stand for the same content, so that an edit may be saved in another one. */
   readonly compresses?: true;
   /**
    * A quick look. `certain`: it says so itself, by a magic number for example. `likely`: it is taken if all of it decodes.

@@ -43,7 +43,8 @@ export default {
     'one-way': 'Read-only: Quorate cannot write “{format}”. You can edit the stored bytes.',
     inexact:
       'Read-only: saving as {format} would also change bytes that you did not edit. You can edit the stored bytes.',
-    recompressed: 'Saving compresses the value again, with the default settings of {format}.',
+    recompressed:
+      'Saving compresses the value again, with the default settings of {format}. Header fields, such as a file name, are not kept.',
   },
   misfit: 'Nothing was saved: this cannot be written as {format}.',
   misfitAt: 'Nothing was saved: line {line}, column {column} cannot be written as {format}.',
