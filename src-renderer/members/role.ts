@@ -107,16 +107,16 @@ export function serves(role: NodeRole): boolean {
 }
 
 /**
- * What the member at one of so many endpoints does, in a cluster of so many voters (null while that is not known), which may
+ * What the member at one of so many endpoints does, in a cluster of so many members (null while that is not known), which may
  * not all be among them. As `roleHintOf`.
  */
 export function endpointHintOf(
   role: NodeRole,
   endpoints: number,
-  voters: number | null,
+  members: number | null,
 ): NodeRole | 'leaderAlone' | 'leaderOnlyEndpoint' {
   if (role !== 'leader' || endpoints !== 1) return role;
-  return voters === 1 ? 'leaderAlone' : 'leaderOnlyEndpoint';
+  return members === 1 ? 'leaderAlone' : 'leaderOnlyEndpoint';
 }
 
 /** What a member with this role does, in a cluster of so many members: the part of the key below `members.roleHint`. */

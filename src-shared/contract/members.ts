@@ -173,6 +173,11 @@ export function votersOf(state: MembersState | null): readonly ListedMember[] | 
   return state?.list?.filter(({ isLearner }) => !isLearner) ?? null;
 }
 
+/** The listed members of a local cluster that none of its nodes runs. */
+export function outsideOf(state: MembersState | null): readonly ListedMember[] {
+  return state?.list?.filter(({ node }) => node === null) ?? [];
+}
+
 /** A write that was not sent yet, because its cluster has no leader. */
 const heldWrite = v.object({
   id: v.string(),

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { votersOf } from '@shared/contract/members';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
@@ -11,7 +10,7 @@ import UiFailure from '../../ui/UiFailure.vue';
 const { view } = defineProps<{ view: RemoteMember }>();
 const members = useMembers();
 const roleHint = computed(() =>
-  endpointHintOf(view.role, members.state?.rows.length ?? 0, votersOf(members.state)?.length ?? null),
+  endpointHintOf(view.role, members.state?.rows.length ?? 0, members.state?.list?.length ?? null),
 );
 </script>
 

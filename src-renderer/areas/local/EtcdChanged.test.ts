@@ -61,6 +61,14 @@ describe('a cluster whose etcd was changed', () => {
     expect(show([stopped], { etcdBefore, version: '3.5.30' }).text()).not.toContain('downgrade cancel');
   });
 
+  it('names members outside Quorate, which hold up the change', () => {
+    const learner = { memberId: 'ff', name: '', isLearner: true };
+    for (const node of [null, 'n2']) {
+      members.state.value = { ...sampleMembers(), list: [{ ...learner, node }] };
+      expect(show([stopped]).text().includes('etcdctl member remove')).toBe(node === null);
+    }
+  });
+
   it('does not blame the new etcd for a node that ended before the change', () => {
     const changed = (etcdChangedAt: string) => show([exited], { etcdBefore, etcdChangedAt }).text();
     expect(changed('2026-11-28T01:00:01.000Z')).toContain('to finish the change');

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Undo2 } from '@lucide/vue';
 import { withoutRemoved } from '@shared/contract/nodes';
-import { awaitsDowngrade } from '@shared/contract/members';
+import { awaitsDowngrade, outsideOf } from '@shared/contract/members';
 import { isDataGone, isRunning } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
 import { formatList } from '../../i18n/list';
@@ -58,6 +58,7 @@ async function goBack(): Promise<void> {
   <div v-if="cluster && before" class="shrink-0 px-3 pt-3">
     <UiBanner tone="warn" :title="title" :text="t('local.etcd.backText', named)">
       <p v-if="isDowngrading" class="mt-1">{{ t('local.etcd.downgrading') }}</p>
+      <p v-if="outsideOf(members.state).length > 0" class="mt-1">{{ t('local.etcd.outside', named) }}</p>
       <UiFailure v-if="failure" class="mt-2" :error="failure" />
       <template #actions>
         <UiButton size="sm" :icon="Undo2" :busy="clusters.busy(`etcd ${cluster.id}`)" @click="goBack">

@@ -1,5 +1,6 @@
 import { CircleAlert, Crown, Hourglass, Moon, ShieldAlert, ShieldCheck, ShieldX, Vote } from '@lucide/vue';
 import type { Cluster, LeaderChange } from '@shared/contract/local';
+import { type MembersState, outsideOf } from '@shared/contract/members';
 import { isAlive, isRunning } from '@shared/local/running';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
@@ -155,6 +156,23 @@ export function movedLines({ nodes }: Cluster, quorum: Quorum): readonly StoryLi
     const text = t('local.quorum.moved', { node: name, port: String(movedFrom - 1) });
     return { icon: CircleAlert, tone: 'text-warn', text };
   });
+}
+
+/** Tells of members that were added by hand: the quorum leaves out learners, and any such member can hold up a change of etcd. */
+export function outsideLines(cluster: Cluster, members: MembersState | null): readonly StoryLine[] {
+  const outside = outsideOf(members);
+  if (cluster.busy !== null || !isRunning(cluster) || outside.length === 0) return [];
+  const learners = outside.filter(({ isLearner }) => isLearner).length;
+  const lines: StoryLine[] = [];
+  if (learners > 0)
+    lines.push({ icon: null, tone: 'text-ink-muted', text: t('local.quorum.learnersOutside', {}, learners) });
+  if (cluster.etcdBefore)
+    lines.push({
+      icon: CircleAlert,
+      tone: 'text-warn',
+      text: t('local.etcd.outside', { version: cluster.version }),
+    });
+  return lines;
 }
 
 /** What brings a lost quorum back, or why no start can. */

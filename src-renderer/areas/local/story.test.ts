@@ -16,7 +16,7 @@ import {
 } from '../../members/sample';
 import { quorumState } from '../../members/quorum';
 import { settled, tellStory } from './story';
-import { movedLines, notJoinedLines, useStoryLines } from './story-lines';
+import { movedLines, notJoinedLines, outsideLines, useStoryLines } from './story-lines';
 
 const change: LeaderChange = {
   leader: 'n1',
@@ -78,6 +78,15 @@ describe('the story of a cluster', () => {
       '2 nodes are running but do not answer. Check their logs.',
     ]);
     expect(tell(sampleCluster([up, killed, killed]), { ...leaderless, rows }).kind).toBe('no-leader');
+  });
+
+  it('tells of a learner that was added by hand, and that it holds up a change of etcd', () => {
+    const members = { ...sampleMembers(), list: [{ memberId: 'ff', name: '', isLearner: true, node: null }] };
+    const said = (part: Partial<Cluster>) =>
+      outsideLines(sampleCluster([up], part), members).map(({ text }) => text);
+    expect(said({})).toEqual(['1 learner runs outside Quorate, or not at all']);
+    const etcdBefore = { version: '3.5.30', path: '/opt/etcd' };
+    expect(said({ etcdBefore, version: '3.6.16' })[1]).toContain('must run etcd 3.6.16 too');
   });
 
   it('claims nothing of nodes that run until their answers are known', () => {

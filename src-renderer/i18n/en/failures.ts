@@ -84,7 +84,7 @@ export default {
   },
   ETCD_STEPWISE: {
     what: 'The data of this cluster was written by etcd {written}; etcd {version} cannot take it over in one step.',
-    next: 'etcd updates one minor version at a time. First run the cluster with {first} (or a later patch), each time until all nodes are up. If you enabled a downgrade, run “etcdctl downgrade cancel” in its terminal. Then change to {version}.',
+    next: 'etcd updates one minor version at a time. First run the cluster with {first} (or a later patch), each time until all nodes are up. Update or remove members that you added with etcdctl. If you enabled a downgrade, run “etcdctl downgrade cancel” in its terminal. Then change to {version}.',
   },
   CLUSTER_RUNNING: {
     what: 'The cluster “{name}” is running.',

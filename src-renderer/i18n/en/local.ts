@@ -163,6 +163,8 @@ export default {
     assumed: 'Authentication hides the member list, so only Quorate’s own nodes are counted',
     untold:
       '{n} more member runs outside Quorate, or not at all | {n} more members run outside Quorate, or not at all',
+    learnersOutside:
+      '{n} learner runs outside Quorate, or not at all | {n} learners run outside Quorate, or not at all',
   },
 
   /** The same while some nodes that run do not reach the others. */

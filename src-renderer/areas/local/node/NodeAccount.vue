@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { PlugZap, ScrollText } from '@lucide/vue';
-import { votersOf } from '@shared/contract/members';
 import { computed } from 'vue';
 import { failureText } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
@@ -23,9 +22,7 @@ const clusters = useClusters();
 const { possible, run, menu } = useNodeActions();
 
 const members = useMembers();
-const size = computed(() =>
-  Math.max(clusters.current?.nodes.length ?? 0, votersOf(members.state)?.length ?? 0),
-);
+const size = computed(() => Math.max(clusters.current?.nodes.length ?? 0, members.state?.list?.length ?? 0));
 const roleHint = computed(() => roleHintOf(view.role, size.value));
 /** How far a node is that joined just now. */
 const votesSoon = computed(() => {

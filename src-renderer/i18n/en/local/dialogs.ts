@@ -81,6 +81,8 @@ export default {
     flagTo: '{from} becomes {to}',
     flagGone: '{from} is removed: nothing replaces it',
     notYet: 'Start all nodes of {name} to finish the change to etcd {version}',
+    outside:
+      'Members outside Quorate must run etcd {version} too before the change can finish. Update them, or remove them with “etcdctl member remove”.',
     replaceFirst: 'Start {name} and choose “Replace…” on {nodes} to finish the change to etcd {version}',
     failed: '{name} does not run with etcd {version}',
     backText: 'The cluster last ran well with etcd {before}, which can still read its data.',
