@@ -408,7 +408,8 @@ export class LocalCluster implements Disposable {
   async #drop(node: LocalNode): Promise<void> {
     this.#nodes.splice(this.#nodes.indexOf(node), 1);
     this.#nodeChanged();
-    await this.#saver.save();
+    // The node is gone whether or not that can be saved now.
+    await this.#saver.keepSaved();
     await this.links.forget(node);
   }
 

@@ -55,6 +55,14 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     await until('the kill is saved', async () => (await record()).includes('"crashed"'));
   });
 
+  it('does not call a removal failed that only cannot be saved yet', async () => {
+    await create(3);
+    await unsaved(() => clusters.removeNode(id, 'n3'));
+    expect(names()).toEqual(['n1', 'n2']);
+    const record = () => readFile(join(fixture.folder, id, 'cluster.json'), 'utf8');
+    await until('the removal is saved', async () => !(await record()).includes('"name": "n3"'));
+  });
+
   it('leaves no node behind when adding it is refused', async () => {
     await create(1);
     await unsaved(() => expect(clusters.addNode(id, true)).rejects.toThrow());
