@@ -122,8 +122,11 @@ export class Keys implements Disposable {
 
   /** `unsent` takes the write back while it was not sent; so does that of `remove` and `removePrefix`. */
   put(connection: ConnectionRef, action: PutAction, unsent?: AbortSignal): Promise<PutResult> {
-    return this.#do(connection, { command: putCommand(action), on: one(action.key) }, (client) =>
-      edits.put(client, action, { unsent }),
+    return this.#do(
+      connection,
+      { command: putCommand(action), on: one(action.key) },
+      (client) => edits.put(client, action, { unsent }),
+      isNoConflict,
     );
   }
 
@@ -133,8 +136,11 @@ export class Keys implements Disposable {
     guard: Guard,
     unsent?: AbortSignal,
   ): Promise<RemoveResult> {
-    return this.#do(connection, { command: removeCommand(key, guard), on: one(key) }, (client) =>
-      edits.remove(client, key, guard, { unsent }),
+    return this.#do(
+      connection,
+      { command: removeCommand(key, guard), on: one(key) },
+      (client) => edits.remove(client, key, guard, { unsent }),
+      isNoConflict,
     );
   }
 
@@ -148,8 +154,11 @@ export class Keys implements Disposable {
 
   /** Changes several keys of a folder in one guarded transaction. */
   writeSubtree(connection: ConnectionRef, edit: SubtreeEdit, unsent?: AbortSignal) {
-    return this.#do(connection, { command: writeSubtreeCommand(edit), on: whole(edit) }, (client) =>
-      writeSubtree(client, edit, { unsent }),
+    return this.#do(
+      connection,
+      { command: writeSubtreeCommand(edit), on: whole(edit) },
+      (client) => writeSubtree(client, edit, { unsent }),
+      ({ saved }) => saved,
     );
   }
 
@@ -216,6 +225,10 @@ export class Keys implements Disposable {
     const named = () => namingPermitted(client, on, () => run(client));
     return recorded(this.#options.recorder, { connection, area: 'keys', command }, named, isDone);
   }
+}
+
+function isNoConflict({ kind }: PutResult | RemoveResult): boolean {
+  return kind !== 'conflict';
 }
 
 function one(key: Uint8Array): KeyRange {

@@ -135,7 +135,12 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     if (saved.kind !== 'saved') throw new Error('not saved');
     await until('the other window hears of it', () => change.value);
     expect(change.value).toEqual({ kind: 'put', revision: saved.revision });
+    const logged = commands.total;
     const refused = await put(two, text('app/a'), 'second', guard);
+    expect(await two.keys.remove({ connection, key: text('app/a'), guard })).toMatchObject({
+      kind: 'conflict',
+    });
+    expect(commands.total).toBe(logged);
     expect(refused).toMatchObject({ kind: 'conflict', current: { modRevision: saved.revision } });
     expect(refused.kind === 'conflict' && refused.current?.value).toEqual(text('first'));
   });

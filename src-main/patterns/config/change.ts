@@ -71,7 +71,12 @@ export async function changeConfig(
     ),
   };
   const action = { connection, area: 'keys', command: commandOf(guarded, writes) } as const;
-  const { succeeded, header } = await recorded(commands, action, () => txn(client, request, options));
+  const { succeeded, header } = await recorded(
+    commands,
+    action,
+    () => txn(client, request, options),
+    (answer) => answer.succeeded,
+  );
   return succeeded ? { kind: 'saved', revision: String(header?.revision) } : { kind: 'conflict' };
 }
 

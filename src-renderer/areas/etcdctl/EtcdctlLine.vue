@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Check, Copy, SquareTerminal, X } from '@lucide/vue';
+import { Check, CircleQuestionMark, Copy, SquareTerminal, X } from '@lucide/vue';
 import type { CommandRow } from '@shared/contract/etcdctl';
 import { visibleLine } from '@shared/visible-text';
 import { computed } from 'vue';
@@ -38,7 +38,12 @@ const result = computed(() => (row ? resultWords(row) : ''));
             :tabindex="row.failure && active ? 0 : undefined"
             :aria-label="result"
           >
-            <X v-if="row.failure" class="inline size-3.5 text-danger" aria-hidden="true" />
+            <CircleQuestionMark
+              v-if="row.failure?.code === 'OUTCOME_UNKNOWN'"
+              class="inline size-3.5 text-warn"
+              aria-hidden="true"
+            />
+            <X v-else-if="row.failure" class="inline size-3.5 text-danger" aria-hidden="true" />
             <Check v-else class="inline size-3.5 text-ok" aria-hidden="true" />
           </span>
         </span>

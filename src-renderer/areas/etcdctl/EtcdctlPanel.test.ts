@@ -74,6 +74,13 @@ describe('the command log', () => {
     expect(lines()[0]?.text()).toContain('etcdctl put k v0');
   });
 
+  it('does not call a write failed that may have taken effect', async () => {
+    const data = { endpoint: 'a', action: 'Put', because: [] };
+    rows.value = [row(0, { failure: { code: 'OUTCOME_UNKNOWN', data } })];
+    const { lines } = await show();
+    expect(lines()[0]?.get('[role="img"]').attributes('aria-label')).toMatch(/^It is not known/);
+  });
+
   it('tells keyboard users why the command in the active row failed', async () => {
     const { lines } = await show();
     const outcome = () => lines()[1]?.get('[aria-label^="Failed: "]');

@@ -25,7 +25,9 @@ export function useCommandColumns(): ListColumns<CommandColumn> {
 
 /** How a command ended, as a sentence. */
 export function resultWords({ failure }: CommandRow): string {
-  return failure ? t('etcdctl.failed', { what: failureText(failure).what }) : t('etcdctl.ok');
+  if (!failure) return t('etcdctl.ok');
+  const { what } = failureText(failure);
+  return failure.code === 'OUTCOME_UNKNOWN' ? what : t('etcdctl.failed', { what });
 }
 
 /** A cell as it is copied; a long command has only its start. */

@@ -33,7 +33,7 @@ export default {
   noTerminal: 'The terminal is off',
   empty: {
     title: 'No commands yet',
-    text: 'Each action you take in this window is listed here as the etcdctl command that does the same.',
+    text: 'When one etcdctl command does the same as your action in this window, it is listed here.',
     noMatch: 'No commands match',
     noMatchText: 'The filter may hide some.',
     clear: 'Clear filter',
