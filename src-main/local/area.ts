@@ -74,8 +74,8 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     recoverFrom: os.recoverFrom.handler(({ input }) => clusters.recoverFrom(input.cluster, input.node)),
     databases: os.databases.handler(({ input }) => clusters.databases(input.cluster)),
     savedEntries: os.savedEntries.handler(({ input }) => clusters.savedEntries(input.cluster)),
-    lookAtSnapshot: os.lookAtSnapshot.handler(({ input }) =>
-      clusters.lookAtSnapshot(input.cluster, input.file),
+    lookAtSnapshot: os.lookAtSnapshot.handler(({ input, signal }) =>
+      clusters.lookAtSnapshot(input.cluster, input.file, signal),
     ),
     restore: os.restore.handler(({ input }) =>
       clusters.restore(input.cluster, input.file, input.fingerprint),

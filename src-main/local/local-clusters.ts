@@ -325,8 +325,8 @@ export class LocalClusters implements Disposable {
     await cluster.recovery.fromNode(cluster.node(node));
   }
 
-  lookAtSnapshot(cluster: string, file: string): Promise<SnapshotFile> {
-    return this.#cluster(cluster).recovery.look(withHome(file));
+  lookAtSnapshot(cluster: string, file: string, signal?: AbortSignal): Promise<SnapshotFile> {
+    return this.#cluster(cluster).recovery.look(withHome(file), signal);
   }
 
   async restore(cluster: string, file: string, fingerprint?: string): Promise<void> {

@@ -45,8 +45,10 @@ export class Breather {
     return performance.now() > this.#deadline;
   }
 
-  async breathe(): Promise<void> {
+  /** Rejects with the reason of `signal` when that has aborted. */
+  async breathe(signal?: AbortSignal): Promise<void> {
     await new Promise((resolve) => setImmediate(resolve));
+    signal?.throwIfAborted();
     this.#deadline = performance.now() + SLICE_MS;
   }
 }
@@ -72,10 +74,8 @@ export async function inSlices(signal: AbortSignal | undefined, step: Step): Pro
 }
 
 async function rest(breather: Breather, signal: AbortSignal | undefined, step: Step): Promise<void> {
-  do {
-    await breather.breathe();
-    signal?.throwIfAborted();
-  } while (!isDone(breather, step));
+  do await breather.breathe(signal);
+  while (!isDone(breather, step));
 }
 
 /** Works for one slice; true when the work is done. */

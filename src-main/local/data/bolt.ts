@@ -17,6 +17,8 @@ const BRANCH = 0x01;
 const LEAF = 0x02;
 /** A page with all that belongs to it is at most this large here: what is looked for is small. Bytes. */
 const MOST_BYTES = 16 * 1024 * 1024;
+/** What is read without a rest, at most. A sparse file can claim any size, so that is no limit. Bytes. */
+const MOST_AT_ONCE = 3 * MOST_BYTES;
 /** A value that is read by its key is at most this large, since callers parse it. Versions and members take a few hundred bytes. */
 export const MOST_VALUE_BYTES = 64 * 1024;
 /** A bucket's value begins with the ID of its root page and a sequence number. */
@@ -47,7 +49,7 @@ type Entry = readonly [key: Buffer, value: Buffer, isBucket: boolean];
 export function readBolt(path: string, bucket: string, key: string): Buffer | null {
   const descriptor = openRegularSync(path, 'read');
   try {
-    const pageAt = pagesOf(descriptor);
+    const pageAt = pagesOf(descriptor, MOST_AT_ONCE);
     const page = bucketPage(pageAt, bucket);
     const value = page && search(pageAt, page, Buffer.from(key));
     if (value && value.length > MOST_VALUE_BYTES) throw new BoltDamaged();
@@ -57,12 +59,15 @@ export function readBolt(path: string, bucket: string, key: string): Buffer | nu
   }
 }
 
-/** Each key of such a bucket with its value, in order; views that are valid until the next one. Throws as `readBolt`. */
-export function* boltEntries(path: string, bucket: string): Generator<Entry> {
+/**
+ * Each key of such a bucket with its value, in order; views that are valid until the next one. Throws as `readBolt`, also after
+ * reading `mostBytes`. Only a caller that rests between entries may raise that limit.
+ */
+export function* boltEntries(path: string, bucket: string, mostBytes = MOST_AT_ONCE): Generator<Entry> {
   const descriptor = openRegularSync(path, 'read');
   try {
-    const pageAt = pagesOf(descriptor);
-    const page = bucketPage(pageAt, bucket);
+    const page = bucketPage(pagesOf(descriptor, MOST_AT_ONCE), bucket);
+    const pageAt = pagesOf(descriptor, mostBytes);
     if (page) yield* entriesUnder(pageAt, page);
   } finally {
     closeSync(descriptor);
@@ -128,7 +133,7 @@ function orderCheck(): OrderCheck {
 
 /** As `pagesOf`, but each page can be read once, and none that bbolt may overwrite. Takes a byte of memory for each page. */
 function checkedPagesOf(descriptor: number): PageAt {
-  const pageAt = pagesOf(descriptor);
+  const pageAt = pagesOf(descriptor, Infinity);
   const { pages, root, freelist } = newestMeta(descriptor, fstatSync(descriptor).size);
   const taken = new Uint8Array(pages).fill(1, 0, Number(META_PAGES));
   const take = (id: number) => {
@@ -150,7 +155,7 @@ function checkedPagesOf(descriptor: number): PageAt {
   return checked;
 }
 
-function pagesOf(descriptor: number): PageAt {
+function pagesOf(descriptor: number, mostBytes: number): PageAt {
   const { size } = fstatSync(descriptor);
   const { pageSize, root, freelist, pages } = newestMeta(descriptor, size);
   // bbolt takes memory for each page. Free ones at the end may never have been written.
@@ -158,7 +163,7 @@ function pagesOf(descriptor: number): PageAt {
   // bbolt frees as many pages as the freelist's header claims.
   if (freelist !== NO_FREELIST) readPage(descriptor, { id: freelist, pageSize, size });
   // A tree has each page once; in that of a damaged file they may lead in circles, or overlap.
-  let left = size;
+  let left = Math.min(size, mostBytes);
   return (id = root) => {
     const page = readPage(descriptor, { id, pageSize, size });
     left -= page.length;
@@ -309,7 +314,14 @@ function childAt(branch: Buffer, index: number): readonly [firstKey: Buffer, id:
 }
 
 /** Whoever takes the entries can rest between them: only a leaf that is a whole tree may be empty. */
-function* entriesUnder(pageAt: PageAt, page: Buffer, check?: OrderCheck, level = 0): Generator<Entry> {
+function* entriesUnder(
+  pageAt: PageAt,
+  page: Buffer,
+  check?: OrderCheck,
+  above: readonly Buffer[] = [],
+): Generator<Entry> {
+  const [level, path] = [above.length, [...above, page]];
+  if (path.reduce((bytes, { length }) => bytes + length, 0) > MOST_AT_ONCE) throw new BoltDamaged();
   const flags = page.readUInt16LE(8);
   const count = page.readUInt16LE(10);
   if ((flags !== LEAF && flags !== BRANCH) || level === DEEPEST) throw new BoltDamaged();
@@ -328,7 +340,7 @@ function* entriesUnder(pageAt: PageAt, page: Buffer, check?: OrderCheck, level =
       left -= first.length;
       if (left < 0) throw new BoltDamaged();
       check?.(first, BRANCH);
-      yield* entriesUnder(pageAt, pageAt(next), check, level + 1);
+      yield* entriesUnder(pageAt, pageAt(next), check, path);
     }
   }
 }

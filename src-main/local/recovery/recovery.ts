@@ -13,7 +13,7 @@ import { untilServing } from '../node/until-serving';
 import type { ClusterRecord } from '../record/record';
 import { asideOf, forgetEmpty, keepUndone, putAside, takeBack, unusedStamp } from './aside';
 import { hasQuorum } from './quorum';
-import { contentsOf, refuseDamaged } from './snapshot-contents';
+import { contentsOf, refuseDamaged, refusePadded } from './snapshot-contents';
 import { fingerprintOf, withCopy } from './snapshot-copy';
 import { SnapshotTool } from './snapshot-tool';
 
@@ -108,10 +108,10 @@ export class Recovery {
   }
 
   /** What a snapshot file holds. Throws as `fromSnapshot`. */
-  async look(file: string): Promise<SnapshotFile> {
+  async look(file: string, signal?: AbortSignal): Promise<SnapshotFile> {
     const fingerprint = await fingerprintOf(file);
     await this.#refuseUnreadable(file);
-    const { revision, minor, ...contents } = await this.#checked(file);
+    const { revision, minor, ...contents } = await this.#checked(file, signal);
     const { etcd } = this.#cluster.record();
     const raises = await new SnapshotTool(etcd).raises();
     const isDowngrading = minor !== null && compareMinors(minor, etcd.version) < 0 && goesDownTo(minor, file);
@@ -121,7 +121,8 @@ export class Recovery {
   /**
    * Goes on with a snapshot file, or with the database of a data folder. All later writes are not in the cluster any more.
    * Throws SNAPSHOT_IN_USE, SNAPSHOT_UNUSABLE, SNAPSHOT_OF_OTHER_VERSION, and SNAPSHOT_CHANGED when the file no longer
-   * has the `fingerprint` that `look` gave. Then no node was stopped. Needs room for a copy of the file while it runs.
+   * has the `fingerprint` that `look` gave. Throws CANCELLED when a stop comes before the new data is ready. In all these cases
+   * nothing has changed. Needs room for a copy of the file while it runs.
    */
   async fromSnapshot(file: string, fingerprint?: string): Promise<void> {
     const { during, nodes, record, roleOf } = this.#cluster;
@@ -131,12 +132,15 @@ export class Recovery {
     if (!first) return;
     await during('starting', async (signal) => {
       await this.#refuseUnreadable(file);
+      await refusePadded(file);
       refuseGoneCluster(dirname(first.folder));
       const seen = { file, fingerprint: fingerprint ?? (await fingerprintOf(file)) };
       const own = join(dirname(first.folder), 'restoring.db');
-      const made = await withCopy(seen, own, async () => {
-        const { revision } = await this.#checked(own);
-        return this.#make(own, revision, first, new SnapshotTool(record().etcd));
+      const made = await withCopy(seen, own, signal, async () => {
+        const { revision } = await this.#checked(own, signal);
+        return this.#make(own, revision, first, new SnapshotTool(record().etcd, signal));
+      }).catch((cause: unknown) => {
+        throw signal.aborted ? new Failure('CANCELLED', { action: 'restore' }, { cause }) : cause;
       });
       try {
         await this.#cluster.refuseUnstartable();
@@ -184,13 +188,13 @@ export class Recovery {
   }
 
   /** The contents of a file that this cluster can be restored from. */
-  async #checked(file: string): ReturnType<typeof contentsOf> {
+  async #checked(file: string, signal?: AbortSignal): ReturnType<typeof contentsOf> {
     const [written, { version }] = [minorIn(file), this.#cluster.record().etcd];
     const { kind } = updateOf(written, version);
     if (written !== null && (kind === 'older' || kind === 'stepwise'))
       throw new Failure('SNAPSHOT_OF_OTHER_VERSION', { path: file, written, version });
-    await refuseDamaged(file);
-    const contents = await contentsOf(file);
+    await refuseDamaged(file, signal);
+    const contents = await contentsOf(file, signal);
     if (contents.revision < 0n || contents.revision > MOST_RESTORED)
       throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     return contents;

@@ -1,10 +1,18 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { collect } from '../../../test/support/garbage';
 import { longestTurn } from '../../../test/support/blocks';
-import { leaf as leafOf, PAGE, withBucket, withLarge } from '../data/bolt-pages.fixture';
+import {
+  circle,
+  fileOf,
+  leaf as leafOf,
+  meta,
+  PAGE,
+  withBucket,
+  withLarge,
+} from '../data/bolt-pages.fixture';
 import { contentsOf, refuseDamaged } from './snapshot-contents';
 
 let folder: string;
@@ -42,6 +50,23 @@ it('millions of revisions without a key do not hold the event loop', async () =>
     expect(await contentsOf(file)).toMatchObject({ revision: 5n, keys: 0 });
   });
   expect(turn).toBeLessThan(0.2);
+});
+
+it('reading ends when nobody waits for it any more', async () => {
+  const file = join(folder, 'snapshot.db');
+  writeFileSync(file, withLarge(tree));
+  await expect(contentsOf(file, AbortSignal.abort('closed'))).rejects.toBe('closed');
+});
+
+it('a chain of huge pages in a sparse file is refused, instead of read at once', async () => {
+  const file = join(folder, 'snapshot.db');
+  const bucket = Buffer.alloc(16);
+  bucket.writeBigUInt64LE(3n);
+  const chain = [4n, 5n, 6n, 7n].map((next) => circle(next, 4095));
+  const last = leafOf('\0'.repeat(17), Buffer.from('\n\x01a'));
+  writeFileSync(file, fileOf([meta(7n, 2n), meta(8n, 2n), leafOf('key', bucket), ...chain, last]));
+  truncateSync(file, 2 ** 27);
+  await expect(contentsOf(file)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
 });
 
 /** 250 keys of 112 KiB, which differ at their ends, and the deletion of the first. */

@@ -47,6 +47,9 @@ const [SECTOR, CHECKSUM] = [512, 32];
 /** A node lists all alarms in its status, and a status with very many is refused. A member raises two at most. */
 const MOST_ALARMS = 50;
 
+/** bbolt grows a file ahead of its pages by this much, and on Windows to twice their size. Bytes. */
+const GROWTH = 16 * 2 ** 20;
+
 /** Whether a file of so many bytes ends with a checksum. A copy of a member's database does not. */
 export function hasChecksum(size: number): boolean {
   return size % SECTOR === CHECKSUM;
@@ -54,39 +57,52 @@ export function hasChecksum(size: number): boolean {
 
 /**
  * Reads what etcd's database holds. Takes as long as reading the file, and up to 200 bytes of memory a key. Nobody may write to
- * the file meanwhile. Throws SNAPSHOT_UNUSABLE.
+ * the file meanwhile. Throws SNAPSHOT_UNUSABLE, and the reason of `signal`.
  */
-export function contentsOf(file: string): Promise<SnapshotContents> {
-  return orUnusable(file, read(file));
+export function contentsOf(file: string, signal?: AbortSignal): Promise<SnapshotContents> {
+  return orUnusable(file, () => read(file, signal), signal);
+}
+
+/** Throws SNAPSHOT_UNUSABLE unless a file is a database of about its size. A sparse file of 20 kB can claim terabytes. */
+export function refusePadded(file: string): Promise<void> {
+  return orUnusable(file, async () => {
+    if ((await stat(file)).size > 2 * (boltSize(file) + GROWTH)) throw new BoltDamaged();
+  });
 }
 
 /**
  * Throws SNAPSHOT_UNUSABLE unless a database matches its checksum and its pages form a tree. etcd and its tools trust the pages:
  * where they lead in a circle, etcdutl takes 1 GB more every few seconds. Takes as long as reading the file twice.
  */
-export async function refuseDamaged(file: string): Promise<void> {
-  await orUnusable(file, walk(file));
-  if (!(await orUnusable(file, matchesChecksum(file))))
+export async function refuseDamaged(file: string, signal?: AbortSignal): Promise<void> {
+  await refusePadded(file);
+  await orUnusable(file, () => walk(file, signal), signal);
+  if (!(await orUnusable(file, () => matchesChecksum(file, signal), signal)))
     throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
 }
 
-async function matchesChecksum(file: string): Promise<boolean> {
+async function matchesChecksum(file: string, signal?: AbortSignal): Promise<boolean> {
   const { size } = await stat(file);
   // Any other size means that bytes were cut off or added.
   if (!hasChecksum(size)) return size % SECTOR === 0;
   const start = size - CHECKSUM;
   const computed = createHash('sha256');
-  for await (const part of createReadStream(file, { end: start - 1 })) computed.update(part as Buffer);
+  for await (const part of createReadStream(file, { end: start - 1, signal }))
+    computed.update(part as Buffer);
   return computed.digest().equals(await buffer(createReadStream(file, { start, end: size - 1 })));
 }
 
-async function walk(file: string): Promise<void> {
+async function walk(file: string, signal?: AbortSignal): Promise<void> {
   const breather = new Breather();
   if (hasMoreEntries(file, 'alarm', MOST_ALARMS)) throw new BoltDamaged();
   const entries = allBoltEntries(file);
-  while (!entries.next().done) if (breather.isDue) await breather.breathe();
+  try {
+    while (!entries.next().done) if (breather.isDue) await breather.breathe(signal);
+  } finally {
+    entries.return(undefined);
+  }
   for (const [key, member] of boltEntries(file, 'members')) {
-    if (breather.isDue) await breather.breathe();
+    if (breather.isDue) await breather.breathe(signal);
     if (idOf(member) !== key.toString('latin1')) throw new BoltDamaged();
   }
 }
@@ -101,23 +117,24 @@ function idOf(member: Buffer): string | null {
   return names.some(({ length }) => length === 'id'.length) ? null : BigInt(id).toString(16);
 }
 
-async function orUnusable<T>(file: string, reading: Promise<T>): Promise<T> {
+async function orUnusable<T>(file: string, read: () => Promise<T>, signal?: AbortSignal): Promise<T> {
   try {
-    return await reading;
+    return await read();
   } catch (error) {
+    signal?.throwIfAborted();
     const failure = fileFailure(error, file, 'read');
     if (isFailure(failure)) throw failure;
     throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null }, { cause: error });
   }
 }
 
-async function read(file: string): Promise<SnapshotContents> {
+async function read(file: string, signal?: AbortSignal): Promise<SnapshotContents> {
   const breather = new Breather();
   const keys = new Set<string>();
   // A compaction may have removed the last entries.
   let revision = readBolt(file, 'meta', 'finishedCompactRev')?.readBigUInt64BE(0) ?? 1n;
-  for (const [at, entry] of boltEntries(file, 'key')) {
-    if (breather.isDue) await breather.breathe();
+  for (const [at, entry] of boltEntries(file, 'key', Infinity)) {
+    if (breather.isDue) await breather.breathe(signal);
     const own = at.readBigUInt64BE(0);
     if (own > revision) revision = own;
     const key = keyIn(entry);

@@ -1,5 +1,6 @@
 import type { Stats } from 'node:fs';
-import { stat, writeFile } from 'node:fs/promises';
+import { stat, statfs, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { Failure, isFailure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
 import { openRegular } from '../../base/files/regular-file';
@@ -15,16 +16,18 @@ export async function fingerprintOf(file: string): Promise<string> {
 /**
  * Runs `use` on a private copy of a snapshot at `copy`, and deletes the copy afterwards. Another user may be able to swap the file
  * itself between its check and its restore. Failures about the copy's contents name `file`. Throws SNAPSHOT_CHANGED unless the file
- * still has `fingerprint` once it is copied, and as `fileFailure`.
+ * still has `fingerprint` once it is copied, DISK_FULL without room for the copy and its restore, and as `fileFailure`.
  */
 export async function withCopy<T>(
   { file, fingerprint }: { file: string; fingerprint: string },
   copy: string,
+  signal: AbortSignal,
   use: () => Promise<T>,
 ): Promise<T> {
   await erase(copy);
   try {
-    if ((await copyTo(copy, file)) !== fingerprint) throw new Failure('SNAPSHOT_CHANGED', { path: file });
+    if ((await copyTo(copy, file, signal)) !== fingerprint)
+      throw new Failure('SNAPSHOT_CHANGED', { path: file });
     return await use();
   } catch (error) {
     throw isFailure(error) ? naming(file, copy, error) : error;
@@ -34,12 +37,14 @@ export async function withCopy<T>(
 }
 
 /** Returns the fingerprint of what it copied. It stops at the size that the file had, even if the file keeps growing. */
-async function copyTo(copy: string, file: string): Promise<string> {
+async function copyTo(copy: string, file: string, signal: AbortSignal): Promise<string> {
   const source = await onDisk(file, 'read', () => openRegular(file, 'read'));
   try {
     const { size } = await source.stat();
+    const disk = await statfs(dirname(copy)).catch(() => null);
+    if (disk && disk.bavail * disk.bsize < 2 * size) throw new Failure('DISK_FULL', { path: dirname(copy) });
     const parts = source.createReadStream({ end: size, autoClose: false, highWaterMark: 2 ** 20 });
-    await onDisk(copy, 'write', () => writeFile(copy, parts, { flag: 'wx', mode: PRIVATE_FILE }));
+    await onDisk(copy, 'write', () => writeFile(copy, parts, { flag: 'wx', mode: PRIVATE_FILE, signal }));
     return fingerprintIn(await source.stat());
   } finally {
     await source.close();

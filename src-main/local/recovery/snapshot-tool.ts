@@ -38,8 +38,11 @@ export class SnapshotTool {
   readonly #path: string;
   readonly #version: string;
 
-  /** Throws ETCD_UNUSABLE when the tool is missing. */
-  constructor({ path, executable, version }: ClusterRecord['etcd']) {
+  /** `signal` ends the tool. Throws ETCD_UNUSABLE when the tool is missing. */
+  constructor(
+    { path, executable, version }: ClusterRecord['etcd'],
+    private readonly signal = new AbortController().signal,
+  ) {
     const name = `${compareMinors(version, '3.6') < 0 ? 'etcdctl' : 'etcdutl'}${extname(path)}`;
     const places = [path, executable].map((each) => join(dirname(each), name));
     const [first = name] = places;
@@ -88,7 +91,7 @@ export class SnapshotTool {
     const options = {
       environment,
       timeoutMs: LIMIT_MS,
-      signal: new AbortController().signal,
+      signal: this.signal,
       isTied: true,
       memoryBytes: memoryFor(size),
     };

@@ -1,4 +1,4 @@
-import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rename, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { circle, PAGE } from '../../../src-main/local/data/bolt-pages.fixture';
@@ -49,6 +49,15 @@ describe.each(etcdFolders())('a damaged snapshot of etcd $version', (etcd) => {
     expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ keys: 0 });
   });
 
+  it('that is far larger than its pages is refused before it is read or copied', async () => {
+    const padded = `${file}.padded`;
+    await writeFile(padded, whole);
+    await truncate(padded, 2 ** 26);
+    const refusal = { code: 'SNAPSHOT_UNUSABLE', data: { path: padded } };
+    await expect(clusters.lookAtSnapshot(id, padded)).rejects.toMatchObject(refusal);
+    await expect(clusters.restore(id, padded)).rejects.toMatchObject(refusal);
+  });
+
   it('that takes the place of the file after its check is not restored', async () => {
     const [checked, other] = [`${file}.checked`, `${file}.other`];
     await writeFile(checked, whole);
@@ -62,6 +71,14 @@ describe.each(etcdFolders())('a damaged snapshot of etcd $version', (etcd) => {
     await clusters.restore(id, checked);
     expect(raises).toHaveBeenCalledOnce();
     await allNodes(clusters, id, 'up');
+    expect(await readdir(clusters.folderOf(id, null))).not.toContain('restoring.db');
+  });
+
+  it('is not restored when the cluster is stopped while the file is copied', async () => {
+    await writeFile(file, whole);
+    const restored = expect(clusters.restore(id, file)).rejects.toMatchObject({ code: 'CANCELLED' });
+    await clusters.stop(id);
+    await restored;
     expect(await readdir(clusters.folderOf(id, null))).not.toContain('restoring.db');
   });
 });

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { type Cluster, quotaOf, type SnapshotFile } from '@shared/contract/local';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
 import PathField from '../../../app/PathField.vue';
 import { t } from '../../../i18n/text';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import { failureOf } from '../../../rpc/failure';
-import type { Outcome } from '../../../rpc/outcome';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
@@ -30,10 +29,19 @@ const file = ref('');
 /** What is in the file, once it was read. */
 const found = shallowRef<SnapshotFile | null>(null);
 const failed = shallowRef<unknown>(null);
-watch([open, file], () => {
-  found.value = null;
-  failed.value = null;
-});
+/** Reading a large file takes minutes, so it ends when nobody waits for it any more. */
+let reading = new AbortController();
+watch(
+  [open, file],
+  () => {
+    reading.abort();
+    reading = new AbortController();
+    found.value = null;
+    failed.value = null;
+  },
+  { flush: 'sync' },
+);
+onUnmounted(() => reading.abort());
 
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 const reached = asBefore(() => revision, isBusy);
@@ -66,9 +74,12 @@ const words = computed(() => {
 const isDone = computed(() => isRecovered(failed.value));
 
 async function look(): Promise<void> {
-  const path = file.value;
-  found.value = await valueOf(clusters.lookAtSnapshot(cluster.id, path));
-  if (path !== file.value) found.value = null;
+  const { signal } = reading;
+  failed.value = null;
+  const outcome = await clusters.lookAtSnapshot(cluster.id, file.value, signal);
+  if (signal.aborted) return;
+  found.value = outcome.ok ? outcome.value : null;
+  if (!outcome.ok) failed.value = outcome.error;
 }
 function choose(database: string): void {
   file.value = database;
@@ -76,17 +87,11 @@ function choose(database: string): void {
 }
 async function confirm(): Promise<void> {
   if (!found.value) return;
-  await valueOf(clusters.restore(cluster.id, file.value, found.value.fingerprint));
+  failed.value = null;
+  const outcome = await clusters.restore(cluster.id, file.value, found.value.fingerprint);
+  if (!outcome.ok) failed.value = outcome.error;
   if (failureOf(failed.value)?.code === 'SNAPSHOT_CHANGED') found.value = null;
   if (failed.value === null) open.value = false;
-}
-/** Shows why it failed instead. */
-async function valueOf<T>(action: Promise<Outcome<T>>): Promise<T | null> {
-  failed.value = null;
-  const outcome = await action;
-  if (outcome.ok) return outcome.value;
-  failed.value = outcome.error;
-  return null;
 }
 </script>
 

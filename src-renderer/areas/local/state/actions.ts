@@ -116,8 +116,14 @@ export function actions({ busy, act, run, select }: Runner) {
     /** Brings a cluster back from one node; see the contract. */
     recoverFrom: (cluster: string, node: string) =>
       act(`member ${cluster}`, () => engine.local.recoverFrom({ cluster, node })),
-    lookAtSnapshot: (cluster: string, file: string) =>
-      act(`look ${cluster}`, () => engine.local.lookAtSnapshot({ cluster, file })),
+    /** Reads a snapshot file. The value is null after `signal` has ended that, which is no failure to tell of. */
+    lookAtSnapshot: (cluster: string, file: string, signal: AbortSignal) =>
+      act(`look ${cluster}`, () =>
+        engine.local.lookAtSnapshot({ cluster, file }, { signal }).catch((error: unknown) => {
+          if (signal.aborted) return null;
+          throw error;
+        }),
+      ),
     /** Brings a cluster back from a snapshot file; see the contract. */
     restore: (cluster: string, file: string, fingerprint: string) =>
       act(`member ${cluster}`, () => engine.local.restore({ cluster, file, fingerprint })),

@@ -65,6 +65,17 @@ describe('the store of clusters', () => {
     for (const { id } of toasts.value) dismissToast(id);
   });
 
+  it('says nothing when closing the dialog ends the reading of a snapshot', async () => {
+    const signal = AbortSignal.abort();
+    calls.lookAtSnapshot.mockRejectedValue(signal.reason);
+    const clusters = useClusters();
+    clusters.asking = { about: 'restore', cluster: 'running' };
+    const read = clusters.lookAtSnapshot('running', '/snapshot.db', signal);
+    clusters.asking = null;
+    await read;
+    expect(toasts.value).toEqual([]);
+  });
+
   it('does not call a restore failed that took place', async () => {
     calls.restore.mockRejectedValue({ code: 'RECOVERED_IN_PART', data: { node: 'n1' } });
     const clusters = useClusters();
