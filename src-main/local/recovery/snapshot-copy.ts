@@ -7,6 +7,12 @@ import { openRegular } from '../../base/files/regular-file';
 import { PRIVATE_FILE } from '../../base/private';
 import { erase } from '../data/folders';
 
+/** A file, and its fingerprint at the time it was checked. */
+interface SeenFile {
+  readonly file: string;
+  readonly fingerprint: string;
+}
+
 /** Changes when the file is written or replaced. Empty when the file cannot be found. */
 export async function fingerprintOf(file: string): Promise<string> {
   const found = await stat(file).catch(() => null);
@@ -15,37 +21,41 @@ export async function fingerprintOf(file: string): Promise<string> {
 
 /**
  * Runs `use` on a private copy of a snapshot at `copy`, and deletes the copy afterwards. Another user may be able to swap the file
- * itself between its check and its restore. Failures about the copy's contents name `file`. Throws SNAPSHOT_CHANGED unless the file
- * still has `fingerprint` once it is copied, DISK_FULL without room for the copy and its restore, and as `fileFailure`.
+ * itself between its check and its restore. Failures about the copy's contents name the original. Throws SNAPSHOT_CHANGED unless the
+ * fingerprint matches before and after copying, DISK_FULL without room for the copy and its restore, and as `fileFailure`.
  */
 export async function withCopy<T>(
-  { file, fingerprint }: { file: string; fingerprint: string },
+  seen: SeenFile,
   copy: string,
   signal: AbortSignal,
   use: () => Promise<T>,
 ): Promise<T> {
   await erase(copy);
   try {
-    if ((await copyTo(copy, file, signal)) !== fingerprint)
-      throw new Failure('SNAPSHOT_CHANGED', { path: file });
+    await copyTo(copy, seen, signal);
     return await use();
   } catch (error) {
-    throw isFailure(error) ? naming(file, copy, error) : error;
+    throw isFailure(error) ? naming(seen.file, copy, error) : error;
   } finally {
     await erase(copy);
   }
 }
 
-/** Returns the fingerprint of what it copied. It stops at the size that the file had, even if the file keeps growing. */
-async function copyTo(copy: string, file: string, signal: AbortSignal): Promise<string> {
+/** Stops at the file's original size, even if it keeps growing. */
+async function copyTo(copy: string, { file, fingerprint }: SeenFile, signal: AbortSignal): Promise<void> {
   const source = await onDisk(file, 'read', () => openRegular(file, 'read'));
+  const unchanged = async () => {
+    const stats = await source.stat();
+    if (fingerprintIn(stats) !== fingerprint) throw new Failure('SNAPSHOT_CHANGED', { path: file });
+    return stats;
+  };
   try {
-    const { size } = await source.stat();
+    const { size } = await unchanged();
     const disk = await statfs(dirname(copy)).catch(() => null);
     if (disk && disk.bavail * disk.bsize < 2 * size) throw new Failure('DISK_FULL', { path: dirname(copy) });
     const parts = source.createReadStream({ end: size, autoClose: false, highWaterMark: 2 ** 20 });
     await onDisk(copy, 'write', () => writeFile(copy, parts, { flag: 'wx', mode: PRIVATE_FILE, signal }));
-    return fingerprintIn(await source.stat());
+    await unchanged();
   } finally {
     await source.close();
   }
