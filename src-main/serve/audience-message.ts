@@ -13,7 +13,7 @@ const REGEXP = 5;
 /** How many messages of one socket may wait for their turn. A window has up to 20 calls, and can abort each. */
 const MOST_WAITING = 64;
 
-/** A call of our window has a few IDs. The library's `JSON.parse` can take seconds for hundreds of chosen ones. */
+/** Our window's calls carry only a few IDs. The library's `JSON.parse` can take seconds for hundreds of chosen ones. */
 const MOST_DIGIT_STRINGS = 8;
 
 const input = v.looseObject({

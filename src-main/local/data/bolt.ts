@@ -17,7 +17,7 @@ const BRANCH = 0x01;
 const LEAF = 0x02;
 /** A page with all that belongs to it is at most this large here: what is looked for is small. Bytes. */
 const MOST_BYTES = 16 * 1024 * 1024;
-/** What is read without a rest, at most. A sparse file can claim any size, so that is no limit. Bytes. */
+/** The most that is read without yielding to the event loop. The file's size is no limit, because it may be sparse. Bytes. */
 const MOST_AT_ONCE = 3 * MOST_BYTES;
 /** A value that is read by its key is at most this large, since callers parse it. Versions and members take a few hundred bytes. */
 export const MOST_VALUE_BYTES = 64 * 1024;
@@ -61,7 +61,7 @@ export function readBolt(path: string, bucket: string, key: string): Buffer | nu
 
 /**
  * Each key of such a bucket with its value, in order; views that are valid until the next one. Throws as `readBolt`, also after
- * reading `mostBytes`. Only a caller that rests between entries may raise that limit.
+ * reading `mostBytes`. Only a caller that yields between entries may raise that limit.
  */
 export function* boltEntries(path: string, bucket: string, mostBytes = MOST_AT_ONCE): Generator<Entry> {
   const descriptor = openRegularSync(path, 'read');

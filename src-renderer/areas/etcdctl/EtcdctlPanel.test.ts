@@ -74,7 +74,7 @@ describe('the command log', () => {
     expect(lines()[0]?.text()).toContain('etcdctl put k v0');
   });
 
-  it('does not call a write failed that may have taken effect', async () => {
+  it('does not mark a write as failed when it may have taken effect', async () => {
     const data = { endpoint: 'a', action: 'Put', because: [] };
     rows.value = [row(0, { failure: { code: 'OUTCOME_UNKNOWN', data } })];
     const { lines } = await show();

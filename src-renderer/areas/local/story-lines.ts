@@ -158,7 +158,7 @@ export function movedLines({ nodes }: Cluster, quorum: Quorum): readonly StoryLi
   });
 }
 
-/** Tells of members that were added by hand: the quorum leaves out learners, and any such member can hold up a change of etcd. */
+/** Reports members that were added by hand: the quorum leaves out learners, and any such member can hold up a change of etcd. */
 export function outsideLines(cluster: Cluster, members: MembersState | null): readonly StoryLine[] {
   const outside = outsideOf(members);
   if (cluster.busy !== null || !isRunning(cluster) || outside.length === 0) return [];

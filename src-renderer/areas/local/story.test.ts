@@ -80,7 +80,7 @@ describe('the story of a cluster', () => {
     expect(tell(sampleCluster([up, killed, killed]), { ...leaderless, rows }).kind).toBe('no-leader');
   });
 
-  it('tells of a learner that was added by hand, and that it holds up a change of etcd', () => {
+  it('reports a learner that was added by hand, and says that it holds up a change of etcd', () => {
     const members = { ...sampleMembers(), list: [{ memberId: 'ff', name: '', isLearner: true, node: null }] };
     const said = (part: Partial<Cluster>) =>
       outsideLines(sampleCluster([up], part), members).map(({ text }) => text);

@@ -20,7 +20,7 @@ it.each<[text: string, what: Happening]>([
   expect(wordsOf({ node: 'n1', what, line: null })).toBe(text);
 });
 
-it('only a log line tells of an election; a status shows who is the leader', () => {
+it('only a log line proves an election; a status just shows who leads', () => {
   const what = { kind: 'became', role: 'leader', term: '3' } as const;
   expect(['became leader at term 3', null].map((line) => wordsOf({ node: 'n1', what, line }))).toEqual([
     'becomes the leader in term 3',

@@ -9,7 +9,7 @@ export function wordsOf({ node, what, line }: Pick<Moment, 'node' | 'what' | 'li
   const say = (key: TextKey, more = {}) => t(key, { ...what, ...more });
   switch (what.kind) {
     case 'became':
-      // A status shows a role, but not since when the node has had it.
+      // A status shows a role, but not when the node took it.
       return line === null && (what.role === 'leader' || what.role === 'follower')
         ? say(`timeline.what.seenAs.${what.role}`)
         : say(`timeline.what.became.${what.role}`);

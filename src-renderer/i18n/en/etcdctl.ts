@@ -33,7 +33,7 @@ export default {
   noTerminal: 'The terminal is off',
   empty: {
     title: 'No commands yet',
-    text: 'When one etcdctl command does the same as your action in this window, it is listed here.',
+    text: 'Your actions in this window are listed here as etcdctl commands, where such a command exists.',
     noMatch: 'No commands match',
     noMatchText: 'The filter may hide some.',
     clear: 'Clear filter',

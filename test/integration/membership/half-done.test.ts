@@ -55,7 +55,7 @@ describe.each(etcdFolders().filter(isLast))('a change of the members with etcd $
     await until('the kill is saved', async () => (await record()).includes('"crashed"'));
   });
 
-  it('does not call a removal failed that only cannot be saved yet', async () => {
+  it('completes a removal even when the record cannot be saved yet', async () => {
     await create(3);
     await unsaved(() => clusters.removeNode(id, 'n3'));
     expect(names()).toEqual(['n1', 'n2']);

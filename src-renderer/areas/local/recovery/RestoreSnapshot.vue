@@ -29,7 +29,7 @@ const file = ref('');
 /** What is in the file, once it was read. */
 const found = shallowRef<SnapshotFile | null>(null);
 const failed = shallowRef<unknown>(null);
-/** Reading a large file takes minutes, so it ends when nobody waits for it any more. */
+/** Reading a large file takes minutes, so it is aborted when the dialog closes or the path changes. */
 let reading = new AbortController();
 watch(
   [open, file],

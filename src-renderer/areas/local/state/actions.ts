@@ -116,7 +116,7 @@ export function actions({ busy, act, run, select }: Runner) {
     /** Brings a cluster back from one node; see the contract. */
     recoverFrom: (cluster: string, node: string) =>
       act(`member ${cluster}`, () => engine.local.recoverFrom({ cluster, node })),
-    /** Reads a snapshot file. The value is null after `signal` has ended that, which is no failure to tell of. */
+    /** Reads a snapshot file. Gives null instead of a failure when `signal` aborts, so that no toast appears. */
     lookAtSnapshot: (cluster: string, file: string, signal: AbortSignal) =>
       act(`look ${cluster}`, () =>
         engine.local.lookAtSnapshot({ cluster, file }, { signal }).catch((error: unknown) => {
