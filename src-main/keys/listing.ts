@@ -37,8 +37,7 @@ export async function list(
 
   const breathe = async () => {
     keys.tell();
-    await breather.breathe();
-    signal.throwIfAborted();
+    await breather.breathe(signal);
   };
   const clearRest = async (reconcile: Reconcile) => {
     while (!reconcile.clearRest()) if (breather.isDue) await breathe();

@@ -42,10 +42,7 @@ async function countKeys(entries: Iterable<Entry>, matches: Matcher | null, sign
   const tallies = new Map<string, Tally>();
   const breather = new Breather();
   for (const entry of entries) {
-    if (breather.isDue) {
-      await breather.breathe();
-      signal?.throwIfAborted();
-    }
+    if (breather.isDue) await breather.breathe(signal);
     if (entry.marker || matches?.(entry) === false) continue;
     const name = mapKey(entry.chunk.key(entry.index), ROW_BYTES);
     const tally = tallies.get(name) ?? { entry, changes: 0, deletions: 0 };
