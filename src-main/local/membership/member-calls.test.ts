@@ -24,3 +24,20 @@ it.each([
   const failure = new Failure('QUORUM_NEEDS_NODE', { node: 'n1', left: 1, needed: 2 });
   expect(new MemberCalls(cluster).mayPass(failure, leaving)).toBe(waits);
 });
+
+it.each([
+  ['serves', true, { ...running, serves: true }, []],
+  ['runs but knows no leader yet', true, running, []],
+  ['is down but still has to join', true, { ...running, process: null, record: { joins: 'voter' } }, []],
+  ['is down', false, { ...running, process: null }, []],
+  ['is paused', false, { ...running, process: { pausedSince: 'now' } }, []],
+  ['is cut off', false, running, [cutOff('n3')]],
+])('a join waits for the members to connect when one %s: %s', (_, waits, member, faults) => {
+  const joining = { name: 'n1' } as unknown as LocalNode;
+  const cluster = {
+    nodes: [joining, { ...running, name: 'n2', serves: true }, member],
+    links: { faults },
+  } as unknown as MembersOf;
+  const failure = new Failure('MEMBERS_NOT_CONNECTED', { endpoint: 'http://127.0.0.1:2379' });
+  expect(new MemberCalls(cluster).mayPass(failure, joining)).toBe(waits);
+});

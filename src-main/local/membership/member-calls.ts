@@ -62,38 +62,46 @@ export class MemberCalls {
         return;
       } catch (error) {
         if (!isFailure(error) || !this.mayPass(error, node)) throw error;
-        if (performance.now() > until) throw this.#blamed(error, members);
+        if (performance.now() > until) throw this.#blamed(error, node, members);
         await pause(AGAIN_MS);
       }
     }
   }
 
   /** Why the members are not connected although all nodes serve: the one that is missing is none of them. */
-  #blamed(failure: Failure, members: readonly NamedMember[]): Failure {
+  #blamed(failure: Failure, node: LocalNode, members: readonly NamedMember[]): Failure {
     const other = members.find((member) => isElsewhere(member, this.#cluster.nodes));
-    return isUnconnected(failure) && other ? awayElsewhere(other, failure) : failure;
+    const allServe = this.#others(node).every(({ serves, record }) => serves || record.joins);
+    return isUnconnected(failure) && other && allServe ? awayElsewhere(other, failure) : failure;
   }
 
   /** Whether a change of that node may work in a moment. The next try finds out what the failed one has changed. */
   mayPass(failure: Failure, node: LocalNode): boolean {
-    const others = withoutRemoved(this.#cluster.nodes).filter((each) => each !== node);
-    // One that is still to join is no member that has to be connected.
-    if (isUnconnected(failure)) return others.every(({ serves, record }) => serves || record.joins);
+    const others = this.#others(node);
     const { value } = failure;
-    // The nodes that are missing may only be starting, or may not have heard of a new leader yet.
-    if (value.code === 'QUORUM_NEEDS_NODE') return this.#votesAmong(others) >= value.data.needed;
+    if (isUnconnected(failure)) {
+      // One that is still to join is no member that has to be connected.
+      const members = others.filter(({ record }) => !record.joins);
+      return members.every(({ serves }) => serves) || this.#canFollow(members) === members.length;
+    }
+    if (value.code === 'QUORUM_NEEDS_NODE') {
+      const voters = others.filter(({ record }) => !record.isLearner && !record.diskFails);
+      return this.#canFollow(voters) >= value.data.needed;
+    }
     // A follower that passed the change on to a dead leader may give up before we do.
     const isUnavailable = value.code === 'ETCD_ERROR' && value.data.code === 'UNAVAILABLE';
     return (isUnavailable || ofElections.has(failure.code)) && others.some(({ lives }) => lives);
   }
 
-  /** How many of these nodes are running voters that can follow one leader. */
-  #votesAmong(nodes: readonly LocalNode[]): number {
-    const voters = nodes
-      .filter((node) => runs(node) && !node.record.isLearner && !node.record.diskFails)
-      .map(({ name }) => name);
+  #others(node: LocalNode): readonly LocalNode[] {
+    return withoutRemoved(this.#cluster.nodes).filter((each) => each !== node);
+  }
+
+  /** How many of these nodes run and can follow one leader. They may still be starting, or may not have heard of a new leader yet. */
+  #canFollow(nodes: readonly LocalNode[]): number {
+    const running = nodes.filter(runs).map(({ name }) => name);
     const faults = this.#cluster.links.faults.map(({ fault }) => fault);
-    return reachOf(faults, voters).following;
+    return reachOf(faults, running).following;
   }
 
   /**
