@@ -1,5 +1,3 @@
-import { RPCLink as PortLink } from '@orpc/client/message-port';
-import { RPCLink as SocketLink } from '@orpc/client/websocket';
 import { PAGE_SCHEME, PORT_MESSAGE } from '@shared/port';
 import {
   COUNTERSIGN_ITEM,
@@ -12,7 +10,7 @@ import {
 import { LinkLost } from './failure';
 import { PageSocket } from './page-socket';
 import type { Transport } from './session';
-import { wire } from './wire';
+import { linkOver } from './wire';
 
 const CONNECT_LIMIT_MS = 5000;
 
@@ -28,7 +26,7 @@ function connectPort(): Transport {
   const { port1, port2 } = new MessageChannel();
   window.postMessage(PORT_MESSAGE, location.origin, [port2]);
   const onClose = closeOf(port1);
-  const link = new PortLink({ ...wire, port: port1 });
+  const link = linkOver(port1, (message) => port1.postMessage(message));
   port1.start();
   return { link, onClose, close: () => port1.close() };
 }
@@ -57,7 +55,7 @@ async function connectSocket(): Promise<Transport> {
     throw new LinkLost((await isUnauthorized(key)) ? 'unauthorized' : 'unreachable');
   }
   return {
-    link: new SocketLink({ websocket: socket, ...wire }),
+    link: linkOver(socket, (message) => socket.send(message)),
     onClose,
     close: () => socket.close(),
     queuePing: () => socket.queuePing(),

@@ -1,5 +1,8 @@
+import { RPCLink } from '@orpc/client/message-port';
 import { type Base64, portableBase64 } from '@shared/base64';
 import { wireWith } from '@shared/contract/base/bytes';
+import { parseJson } from '@shared/values/json';
+import type { Transport } from './session';
 
 /** Since Chrome 140. */
 interface NativeBytes {
@@ -42,8 +45,26 @@ export function newSender(): Sender {
   return { context: { sender: `${THIS_WINDOW}/${++senders}` } };
 }
 
-/** What the page's link needs to carry bytes, and to say who makes a call. */
-export const wire = {
-  ...wireWith(pageBase64()),
-  headers: ({ context }: Sender) => ({ sender: context.sender ?? THIS_WINDOW }),
-};
+/** A MessagePort or a WebSocket. */
+interface Channel {
+  addEventListener(type: 'message' | 'close', listener: (event: object) => void): void;
+}
+
+/**
+ * Calls the engine over a channel. Its messages carry other people's keys and values, so `parseJson` reads them.
+ * Only the library's link for ports takes messages that are already parsed, so sockets use it too.
+ */
+export function linkOver(channel: Channel, send: (message: string) => void): Transport['link'] {
+  const on = (type: string, listener: (event?: { data: unknown }) => void) => {
+    if (type === 'close') channel.addEventListener(type, () => listener());
+    else
+      channel.addEventListener('message', (event) => {
+        if ('data' in event) listener({ data: parseJson(String(event.data)) });
+      });
+  };
+  return new RPCLink({
+    ...wireWith(pageBase64()),
+    headers: ({ context }: Sender) => ({ sender: context.sender ?? THIS_WINDOW }),
+    port: { on, postMessage: send },
+  });
+}

@@ -1,10 +1,8 @@
 import { MessageChannel } from 'node:worker_threads';
 import { createORPCClient } from '@orpc/client';
-import { RPCLink as PortLink } from '@orpc/client/message-port';
-import { RPCLink as SocketLink } from '@orpc/client/websocket';
 import type { ContractRouterClient } from '@orpc/contract';
 import { RPCHandler } from '@orpc/server/message-port';
-import { wire } from '../../src-renderer/rpc/wire';
+import { linkOver } from '../../src-renderer/rpc/wire';
 import type { contract } from '@shared/contract/contract';
 import { keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
 import { WebSocket } from 'ws';
@@ -39,7 +37,7 @@ export const messagePort: Transport = (router) => {
     const { port1, port2 } = new MessageChannel();
     handler.upgrade(port1, callContext());
     port1.start();
-    const client: Client = createORPCClient(new PortLink({ port: port2, ...wire }));
+    const client: Client = createORPCClient(linkOver(port2, (message) => port2.postMessage(message)));
     port2.start();
     const link = { client, drop: () => port2.close() };
     links.add(link);
@@ -96,9 +94,7 @@ export async function clientOver(socket: WebSocket): Promise<Client> {
     socket.once('open', resolve);
     socket.once('error', reject);
   });
-  // The package's socket behaves like the browser's but has other types.
-  const websocket = socket as unknown as globalThis.WebSocket;
-  return createORPCClient(new SocketLink({ websocket, ...wire }));
+  return createORPCClient(linkOver(socket, (message) => socket.send(message)));
 }
 
 export const transports: readonly (readonly [name: string, serve: Transport])[] = [
