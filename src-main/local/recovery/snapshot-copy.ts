@@ -1,8 +1,9 @@
 import type { Stats } from 'node:fs';
-import { stat, statfs, writeFile } from 'node:fs/promises';
+import { stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Failure, isFailure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
+import { freeBytes } from '../../base/files/free-space';
 import { openRegular } from '../../base/files/regular-file';
 import { PRIVATE_FILE } from '../../base/private';
 import { erase } from '../data/folders';
@@ -51,8 +52,7 @@ async function copyTo(copy: string, { file, fingerprint }: SeenFile, signal: Abo
   };
   try {
     const { size } = await unchanged();
-    const disk = await statfs(dirname(copy)).catch(() => null);
-    if (disk && disk.bavail * disk.bsize < 2 * size) throw new Failure('DISK_FULL', { path: dirname(copy) });
+    if ((await freeBytes(dirname(copy))) < 2 * size) throw new Failure('DISK_FULL', { path: dirname(copy) });
     const parts = source.createReadStream({ end: size, autoClose: false, highWaterMark: 2 ** 20 });
     await onDisk(copy, 'write', () => writeFile(copy, parts, { flag: 'wx', mode: PRIVATE_FILE, signal }));
     await unchanged();

@@ -1,8 +1,9 @@
-import { access, stat, statfs } from 'node:fs/promises';
+import { access, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { EventFilter, FileInfo, FilePurpose } from '@shared/contract/watch';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
+import { freeBytes } from '../../base/files/free-space';
 import type { Disposable } from '../../base/lifecycle';
 import { Breather } from '../../base/pace/slices';
 import type { Entry } from '../log/event-log';
@@ -127,10 +128,7 @@ export class LogFile implements Disposable {
     if (this.#written < this.#checkAt) return;
     this.#checkAt = this.#written + UNCHECKED;
     const { path } = this.#info;
-    // The file may have been moved, and some network drives report no size.
-    const disk = await statfs(dirname(path)).catch(() => null);
-    if (disk && disk.blocks > 0 && disk.bavail * disk.bsize < RESERVE)
-      throw new Failure('DISK_NEARLY_FULL', { path });
+    if ((await freeBytes(dirname(path))) < RESERVE) throw new Failure('DISK_NEARLY_FULL', { path });
   }
 
   /** A file that was deleted or replaced takes writes and loses them. One that was only moved still has a link. */
