@@ -166,8 +166,8 @@ export const snapshotFile = v.object({
   revision: v.string(),
   /** The database's size, which etcd compares with its quota. The file may be larger. Bytes. */
   size: v.number(),
-  /** How many keys there are at that revision. */
-  keys: v.number(),
+  /** How many keys there are at that revision; null when there were too many to count. */
+  keys: v.nullable(v.number()),
   /** The minor version of etcd that wrote it, such as `3.5`; null when it does not say. */
   etcd: v.nullable(v.string()),
   /** Whether a restore raises the revisions above all that clients have seen; otherwise they go back to `revision`. */

@@ -100,6 +100,20 @@ it('long keys are counted, but not kept', async () => {
   expect(Math.max(...used) - Math.min(...used)).toBeLessThan(10 * 2 ** 20);
 });
 
+it('stops counting keys above a bound, and still reads the last revision', async () => {
+  const file = join(folder, 'snapshot.db');
+  const entry = (key: string, at: number) =>
+    [
+      String.fromCharCode(at + 2)
+        .padStart(8, '\0')
+        .padEnd(17, '\0'),
+      Buffer.from(`\n\x01${key}`),
+    ] as const;
+  writeFileSync(file, withBucket('key', ['a', 'b', 'c', 'a'].map(entry)));
+  expect(await contentsOf(file, undefined, 3)).toMatchObject({ revision: 5n, keys: 3 });
+  expect(await contentsOf(file, undefined, 2)).toMatchObject({ revision: 5n, keys: null });
+});
+
 const numbers = (length: number) => Array.from({ length }, (_, at) => String(100 + at));
 
 it.each([

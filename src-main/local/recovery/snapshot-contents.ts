@@ -23,8 +23,8 @@ import { hasAuthIn, minorIn } from '../data/data-says';
 export interface SnapshotContents {
   /** The last one that it knows. */
   readonly revision: bigint;
-  /** How many keys there are at that revision. */
-  readonly keys: number;
+  /** How many keys there are at that revision; null when there were too many to count. */
+  readonly keys: number | null;
   /** See `boltSize`. */
   readonly size: number;
   /** The newest minor version of etcd that its data needs, such as `3.5`; null when it is too young to say. */
@@ -41,6 +41,8 @@ export interface SnapshotContents {
 const REVISION_BYTES = 17;
 /** A longer key is remembered by its hash. Bytes. */
 const KEPT_WHOLE = 128;
+/** Counting takes up to 200 bytes of memory a key, and a Set cannot hold more than 2^24. */
+const MOST_COUNTED = 1_000_000;
 /** A database has whole pages; `snapshot save` appends its SHA-256 to them. Bytes. */
 const [SECTOR, CHECKSUM] = [512, 32];
 
@@ -56,11 +58,15 @@ export function hasChecksum(size: number): boolean {
 }
 
 /**
- * Reads what etcd's database holds. Takes as long as reading the file, and up to 200 bytes of memory a key. Nobody may write to
- * the file meanwhile. Throws SNAPSHOT_UNUSABLE, and the reason of `signal`.
+ * Reads what etcd's database holds. Takes as long as reading the file. Nobody may write to the file meanwhile.
+ * Throws SNAPSHOT_UNUSABLE, and the reason of `signal`.
  */
-export function contentsOf(file: string, signal?: AbortSignal): Promise<SnapshotContents> {
-  return orUnusable(file, () => read(file, signal), signal);
+export function contentsOf(
+  file: string,
+  signal?: AbortSignal,
+  mostCounted = MOST_COUNTED,
+): Promise<SnapshotContents> {
+  return orUnusable(file, () => read(file, mostCounted, signal), signal);
 }
 
 /** Throws SNAPSHOT_UNUSABLE unless a file is a database of about its size. A sparse file of 20 kB can claim terabytes. */
@@ -128,9 +134,9 @@ async function orUnusable<T>(file: string, read: () => Promise<T>, signal?: Abor
   }
 }
 
-async function read(file: string, signal?: AbortSignal): Promise<SnapshotContents> {
+async function read(file: string, mostCounted: number, signal?: AbortSignal): Promise<SnapshotContents> {
   const breather = new Breather();
-  const keys = new Set<string>();
+  let keys: Set<string> | null = new Set();
   // A compaction may have removed the last entries.
   let revision = readBolt(file, 'meta', 'finishedCompactRev')?.readBigUInt64BE(0) ?? 1n;
   for (const [at, entry] of boltEntries(file, 'key', Infinity)) {
@@ -140,14 +146,15 @@ async function read(file: string, signal?: AbortSignal): Promise<SnapshotContent
     const key = keyIn(entry);
     // A restore that raised the revision left an entry without a key there.
     if (key === null) continue;
-    if (at.length === REVISION_BYTES) keys.add(key);
-    else if (at.toString('latin1', REVISION_BYTES) === 't') keys.delete(key);
+    if (at.length === REVISION_BYTES) keys?.add(key);
+    else if (at.toString('latin1', REVISION_BYTES) === 't') keys?.delete(key);
     else throw new BoltDamaged();
+    if (keys && keys.size > mostCounted) keys = null;
   }
   const hasAlarm = hasMoreEntries(file, 'alarm', 0);
   return {
     revision,
-    keys: keys.size,
+    keys: keys?.size ?? null,
     size: boltSize(file),
     minor: minorIn(file),
     hasChecksum: hasChecksum((await stat(file)).size),

@@ -53,7 +53,10 @@ const words = computed(() => {
   const quota = quotaOf(cluster.tuning);
   const isBehind = last !== null && BigInt(last) > BigInt(found.value.revision);
   return {
-    holds: t('local.recovery.snapshot.holds', { ...named, n: formatNumber(keys) }, keys),
+    holds:
+      keys === null
+        ? t('local.recovery.snapshot.uncounted', named)
+        : t('local.recovery.snapshot.holds', { ...named, n: formatNumber(keys) }, keys),
     needs: etcd && t('local.recovery.snapshot.needs', { version: etcd }),
     lost: isBehind
       ? t('local.recovery.snapshot.lostUpTo', { last: formatNumber(last) })

@@ -213,7 +213,7 @@ it('reads the disks again once a failed recovery has put the data back', async (
 
 it('keeps telling what a restore loses while it runs', async () => {
   setActivePinia(createPinia());
-  const file = { fingerprint: 'f', revision: '5', size: 3e9, keys: 1, etcd: null };
+  const file = { fingerprint: 'f', revision: '5', size: 3e9, keys: null, etcd: null };
   fakeEngine.local.lookAtSnapshot.mockResolvedValue({
     ...file,
     raises: true,
@@ -232,6 +232,7 @@ it('keeps telling what a restore loses while it runs', async () => {
   await dialog.findAll('button').at(-1)?.trigger('click');
   await dialog.setProps({ revision: '1000000005' });
   expect(dialog.text()).toContain('777');
+  expect(dialog.text()).toContain('Revision 5. There were too many keys to count.');
   expect(dialog.text()).toContain('saved during an alarm');
   expect(dialog.text()).toContain('has no checksum');
   expect(dialog.text()).toContain('but the cluster’s quota is 2 GiB');

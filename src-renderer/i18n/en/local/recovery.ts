@@ -74,6 +74,7 @@ export default {
       'Written by “etcdctl snapshot save”, or the file member/snap/db in the data folder of a stopped node.',
     look: 'Read the file',
     holds: '{n} key at revision {revision} | {n} keys at revision {revision}',
+    uncounted: 'Revision {revision}. There were too many keys to count.',
     needs: 'Its data needs etcd {version} or later.',
     begins: 'One node starts a new cluster with the snapshot’s data, as the only member.',
     lost: 'The cluster loses every write that is not in this file, even if it was acknowledged.',
