@@ -31,9 +31,11 @@ vi.mock('../../connection/remotes', () => ({ useRemotes: () => remotes }));
 vi.mock('../../connection/current', () => ({ useConnection: () => current }));
 vi.mock('./endpoint-test/connection-test', () => ({ useConnectionTest: () => test }));
 vi.mock('../../navigation/shown-area', () => ({ openArea }));
+vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
 fakeLive(fakeEngine.jobs.watch);
+const leases = fakeLive(fakeEngine.leases.status);
 
 /** Renders dialogs in place. */
 const plainDialog = {
@@ -99,6 +101,22 @@ describe('the dialog of a connection', () => {
     await field('Slowest round trip').setValue('2s');
     await button('Test')?.trigger('click');
     expect(alerts()).toEqual([expect.stringContaining('Type a whole number')]);
+  });
+
+  it('warns of the leases that it keeps alive once its endpoints change, but not for a new name', async () => {
+    leases.state.value = {
+      phase: { kind: 'live' },
+      count: 1,
+      keepAlives: [{ id: '1', state: { kind: 'kept', renewedAt: '2026-11-23T15:00:00.000Z' } }],
+      unread: 0,
+      newLeaderAt: null,
+      ranOut: [],
+    };
+    const { wrapper, field } = show(staging);
+    await field('Name').setValue('prod');
+    expect(wrapper.text()).not.toContain('lease');
+    await field('Endpoints').setValue('http://etcd-2:2379');
+    expect(wrapper.text()).toContain('Quorate keeps 1 lease alive here');
   });
 
   it('Enter saves and connects, and shows the cluster', async () => {

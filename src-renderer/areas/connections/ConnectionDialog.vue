@@ -16,6 +16,7 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import ConnectionFields from './ConnectionFields.vue';
+import KeptAlive from './KeptAlive.vue';
 import { useConnectionTest } from './endpoint-test/connection-test';
 import { leastUsedColour } from '../../connection/colour';
 import { useConnection } from '../../connection/current';
@@ -285,6 +286,7 @@ function askToDelete(): void {
           />
         </template>
       </ConnectionFields>
+      <KeptAlive v-if="connection && isTested(typed)" :id="connection.id" change="form" />
       <UiFailure v-if="failure" :error="failure" />
     </form>
     <template #footer>

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import type { RemoteConnection } from '@shared/contract/connections';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { ref, shallowRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { useRemotes } from '../../connection/remotes';
-import { engine } from '../../rpc/engine';
-import { useLiveOf } from '../../rpc/live';
+import KeptAlive from './KeptAlive.vue';
 
 /**
  * Asks before deleting a connection, because its password cannot be recovered, and leases that it keeps alive end with their
@@ -21,14 +20,6 @@ const remotes = useRemotes();
 const busy = ref(false);
 const failed = shallowRef<{ readonly error: unknown } | null>(null);
 watch(open, () => (failed.value = null));
-
-const leases = useLiveOf(
-  () => (open.value ? { kind: 'remote' as const, id: connection.id } : null),
-  (to, signal) => engine.leases.status({ connection: to }, { signal }),
-);
-const keptAlive = computed(
-  () => leases.state.value?.keepAlives.filter(({ state }) => state.kind !== 'ended').length ?? 0,
-);
 
 async function confirm(): Promise<void> {
   busy.value = true;
@@ -45,9 +36,7 @@ async function confirm(): Promise<void> {
     <ul class="mt-2 rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all">
       <li v-for="endpoint in connection.endpoints" :key="endpoint">{{ endpoint }}</li>
     </ul>
-    <p v-if="keptAlive > 0" class="mt-3 font-medium text-warn">
-      {{ t('connections.remove.keptAlive', {}, keptAlive) }}
-    </p>
+    <KeptAlive :id="connection.id" class="mt-3" change="remove" />
     <UnfinishedJobs class="mt-3" :keys="{ kind: 'remote', id: connection.id }" />
     <UiFailure v-if="failed" class="mt-3" :error="failed.error" />
     <template #footer>

@@ -63,6 +63,8 @@ export default {
     connect: 'Save and connect',
     delete: 'Delete…',
     saved: '{name} was saved',
+    keptAlive:
+      'Quorate keeps {n} lease alive here. If the connection no longer reaches this cluster, the lease ends and its keys are deleted. | Quorate keeps {n} leases alive here. If the connection no longer reaches this cluster, the leases end and their keys are deleted.',
     changedElsewhere: 'Another window has changed this connection.',
     changedElsewhereText: 'Fields you have not edited show the new settings.',
     restored: 'Your unsaved changes are back.',
