@@ -140,6 +140,10 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     expect(await two.keys.remove({ connection, key: text('app/a'), guard })).toMatchObject({
       kind: 'conflict',
     });
+    const changes = [{ key: text('app/a'), value: text('third'), modRevision: guard.modRevision }];
+    expect(await two.keys.writeSubtree({ connection, prefix: text('app/'), changes })).toEqual({
+      saved: false,
+    });
     expect(commands.total).toBe(logged);
     expect(refused).toMatchObject({ kind: 'conflict', current: { modRevision: saved.revision } });
     expect(refused.kind === 'conflict' && refused.current?.value).toEqual(text('first'));

@@ -316,11 +316,12 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     const edits = history.flatMap(({ keys }) =>
       keys.map(({ name, before, lease }) => ({ name, value: before, lease, modRevision })),
     );
-    const needs = { client, commands: { record: () => undefined }, lease: 0n, threads: null };
-    await changeConfig(
-      { connection: { kind: 'remote', id: '' }, prefix: 'leased/', clusterId, edits },
-      needs,
-    );
+    const record = vi.fn();
+    const needs = { client, commands: { record }, lease: 0n, threads: null };
+    const rollBack = () =>
+      changeConfig({ connection: { kind: 'remote', id: '' }, prefix: 'leased/', clusterId, edits }, needs);
+    expect([await rollBack(), await rollBack()]).toMatchObject([{ kind: 'saved' }, { kind: 'conflict' }]);
+    expect(record).toHaveBeenCalledOnce();
     const { entries } = await shows((state) => state.history.length === 2);
     expect(entries).toMatchObject([{ value: 'good', lease: null }]);
   });
