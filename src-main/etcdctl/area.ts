@@ -8,7 +8,7 @@ import { asCurl, asEtcdctl, asJson, curlNeeds } from './key-forms';
 
 interface Needs {
   readonly commands: CommandLog;
-  readonly connections: Pick<Connections, 'access'>;
+  readonly connections: Pick<Connections, 'access' | 'client'>;
 }
 
 /** Registers the area of the etcdctl log. */
@@ -21,7 +21,10 @@ export function etcdctlArea({ commands: log, connections }: Needs, os: Implement
     keyAs: os.keyAs.handler(async ({ input: { form, connection, of } }) => {
       if (form !== 'curl') return { text: form === 'json' ? asJson(of) : asEtcdctl(of), needs: null };
       const access = await connections.access(connection);
-      return { text: asCurl(of, access), needs: connection.kind === 'local' ? 'gateway' : curlNeeds(access) };
+      if (connection.kind !== 'local') return { text: asCurl(of, access), needs: curlNeeds(access) };
+      // The line takes the first endpoint, so the nodes that run come first.
+      const endpoints = [...connections.client(connection).endpoints, ...access.endpoints];
+      return { text: asCurl(of, { ...access, endpoints }), needs: 'gateway' };
     }),
   };
   return { router };
