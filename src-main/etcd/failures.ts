@@ -135,10 +135,10 @@ const problems: ReadonlyMap<string, ConnectionReason> = new Map([
 
 /** Why there is no connection; where that is unknown, the shortest part of gRPC's text that says it. */
 function connectionProblem(details: string): ConnectionReason {
-  if (details.startsWith(NO_WAY)) return { kind: 'said', detail: details.slice(NO_WAY.length) };
   const code = /\b(E[A-Z_]{3,})\b/.exec(details)?.[1];
   const known = code === undefined ? undefined : problems.get(code);
   if (known !== undefined) return known;
+  if (details.startsWith(NO_WAY)) return { kind: 'said', detail: details.slice(NO_WAY.length) };
   if (/Name resolution failed/i.test(details)) return { kind: 'host-not-found' };
   if (/Connection dropped|socket closed|Connection closed|Channel closed/i.test(details))
     return { kind: 'lost' };

@@ -19,6 +19,7 @@ import { nameIn, type Operation, Operations, valueOf, type WriteShape } from './
 import { isChangedByOther } from './other-clients';
 import type { Desk, Order, Progress } from './protocol';
 import { MOST_WRITTEN, roomAt, UNTOLD_ROOM } from './room';
+import { RunningNodes } from './running-nodes';
 import { Tally } from './tally';
 import { Trace } from './trace';
 
@@ -61,6 +62,7 @@ export function serveLoad(desk: Desk): void {
   desk.on('close', () => load?.end({ kind: 'stopped' }));
   desk.on('message', (request) => {
     if (request.kind === 'stop') load?.end(request.why);
+    else if (request.kind === 'running') load?.nodes?.set(request.endpoints);
     else {
       load = new Load(request.order, desk);
       void load.run();
@@ -78,6 +80,8 @@ interface Answer {
 
 /** Sends the operations of a workload, each once, and counts what becomes of them. */
 class Load {
+  /** Null for a remote cluster. */
+  readonly nodes: RunningNodes | null;
   readonly #order: Order;
   readonly #desk: Desk;
   readonly #client: EtcdClient;
@@ -105,10 +109,11 @@ class Load {
   #answerMs = PATIENCE_MS;
 
   constructor(order: Order, desk: Desk) {
-    const { id, plan, access, history } = order;
+    const { id, plan, access, running, history } = order;
     this.#order = order;
     this.#desk = desk;
-    this.#client = clientOf(access);
+    this.nodes = running && new RunningNodes(running);
+    this.#client = clientOf(access, this.nodes);
     // Further writes would cover up those that a restore has lost.
     const { lineage } = this.#client;
     lineage.onWentBack(() => this.end({ kind: 'other-history' }));
@@ -129,7 +134,7 @@ class Load {
     const { id, plan, access, isAudited } = this.#order;
     const { minutes, perSecond } = plan;
     const auditors = isAudited
-      ? new Auditors(clientOf(access), `${WORKLOAD_PREFIX}${id}/`, this.#writeShape)
+      ? new Auditors(clientOf(access, this.nodes), `${WORKLOAD_PREFIX}${id}/`, this.#writeShape)
       : null;
     const renewing = setInterval(() => void this.#renew(), RENEW_MS);
     await this.#prepare();
@@ -398,8 +403,9 @@ class Load {
   }
 }
 
-function clientOf({ endpoints, ...identity }: Order['access']): EtcdClient {
-  return new EtcdClient({ endpoints, credentials: openCredentials(identity), log: silentLog });
+function clientOf({ endpoints, ...identity }: Order['access'], nodes: RunningNodes | null): EtcdClient {
+  const credentials = openCredentials({ ...identity, ...(nodes && { route: nodes.route }) });
+  return new EtcdClient({ endpoints, credentials, log: silentLog });
 }
 
 function foundNothing({ operation, outcome, value }: HistoryLine): boolean {

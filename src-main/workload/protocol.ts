@@ -11,6 +11,8 @@ export interface Order {
   readonly isAudited: boolean;
   /** Where the clients go. */
   readonly access: Access;
+  /** For a local cluster: the endpoints whose nodes run. */
+  readonly running: readonly string[] | null;
   /** The database's quota, for members that do not report it. Bytes. */
   readonly quota: number;
   /** The lease that all keys are attached to; the thread keeps it alive. */
@@ -19,9 +21,11 @@ export interface Order {
   readonly history: string;
 }
 
-/** Sent once each, in this order. */
+/** `start` comes first. `running` replaces that of the order. */
 export type WorkloadRequest =
-  { readonly kind: 'start'; readonly order: Order } | { readonly kind: 'stop'; readonly why: WorkloadEnd };
+  | { readonly kind: 'start'; readonly order: Order }
+  | { readonly kind: 'running'; readonly endpoints: readonly string[] }
+  | { readonly kind: 'stop'; readonly why: WorkloadEnd };
 
 export interface Progress {
   readonly figures: WorkloadFigures;

@@ -13,6 +13,8 @@ export interface Ended {
 
 /** A workload under way. */
 export interface Loading {
+  /** Tells it which nodes of a local cluster run now. */
+  setRunning(endpoints: readonly string[]): void;
   /** Sends nothing more; it ends once the last operations are answered. */
   stop(why: WorkloadEnd): void;
   /** Ends it now. */
@@ -49,7 +51,12 @@ export function startLoad(order: Order, { thread, log, tell }: LoadOptions): Loa
   });
   void ended.then(close);
   worker.postMessage({ kind: 'start', order });
-  return { stop: (why) => worker.postMessage({ kind: 'stop', why }), kill: close, ended };
+  return {
+    setRunning: (endpoints) => worker.postMessage({ kind: 'running', endpoints }),
+    stop: (why) => worker.postMessage({ kind: 'stop', why }),
+    kill: close,
+    ended,
+  };
 }
 
 function deskHere(): MessagePort {

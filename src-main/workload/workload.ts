@@ -91,12 +91,13 @@ export class Workload implements Disposable {
   }
 
   async #start(plan: WorkloadPlan, { isAudited = false, ...options }: StartOptions): Promise<void> {
-    const { client, folder, quota } = this.#needs;
+    const { client, folder, quota, isLocal } = this.#needs;
     const access = await this.#accessOf(plan);
     const id = randomBytes(4).toString('hex');
     const history = placeForHistory(folder, id);
     const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS }, options);
-    this.#run({ id, plan, isAudited, access, quota: quota(), lease, history }, client());
+    const running = isLocal ? client().endpoints : null;
+    this.#run({ id, plan, isAudited, access, running, quota: quota(), lease, history }, client());
   }
 
   async #accessOf({ endpoints }: WorkloadPlan): Promise<Access> {
@@ -121,7 +122,10 @@ export class Workload implements Disposable {
     this.#mark({ kind: 'load-starts' });
     const loading = startLoad(order, { thread, log, tell });
     this.#loading = loading;
-    const redirects = client.onRedirect(() => void this.#stopIfRedirected(order.access, loading));
+    const redirects = client.onRedirect(() => {
+      if (order.running) loading.setRunning(client.endpoints);
+      void this.#stopIfRedirected(order.access, loading);
+    });
     void loading.ended.then(() => redirects.dispose());
     this.#ended = this.#afterwards(order.lease, client.lineage.clusterId, loading);
     if (this.#isDisposed) loading.kill();

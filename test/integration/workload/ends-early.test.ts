@@ -6,7 +6,7 @@ import { findPorts } from '../../../src-main/local/process/ports';
 import { roomAt } from '../../../src-main/workload/room';
 import { DEFAULT_QUOTA } from '../../../src-shared/contract/members';
 import { withGround } from '../../support/drills';
-import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { etcdFolders, planCluster, startCluster } from '../../support/etcd/etcd';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { allNodes, nodeOf, plan as clusterPlan } from '../../support/local-clusters';
 import { until } from '../../support/until';
@@ -127,6 +127,45 @@ it.for(newest)('a workload ends when most nodes of a local cluster have moved', 
     await clusters.moveNode(id, 'n2', port + 2);
     await until('it has ended', () => phase()?.kind === 'ended');
     expect(phase()).toMatchObject({ why: { kind: 'redirected' } });
+  });
+});
+
+it.for(newest)('a workload ignores another etcd at the port of a node that is down', async (etcd) => {
+  await withGround(etcd, async ({ clusters, workloads }) => {
+    const id = await clusters.create(clusterPlan(3));
+    await allNodes(clusters, id, 'up');
+    const workload = workloads.get({ kind: 'local', cluster: id });
+    const run = () => workload.state.value.run;
+    async function goesOn(): Promise<void> {
+      // It asks each endpoint once a second.
+      const goal = (run()?.figures?.acknowledged ?? 0) + 2 * plan.perSecond;
+      await until(
+        'it goes on, or ends',
+        () => (run()?.figures?.acknowledged ?? 0) > goal || run()?.phase.kind !== 'running',
+      );
+      await workload.stop();
+      expect(run()?.phase).toMatchObject({ why: { kind: 'stopped' }, check: { missing: 0 } });
+    }
+
+    await workload.start(plan);
+    const { clientUrl } = nodeOf(clusters, id, 'n1');
+    await clusters.stopNode(id, 'n1');
+    const flags = [`--listen-client-urls=${clientUrl}`, `--advertise-client-urls=${clientUrl}`];
+    const other = await planCluster({ size: 1, flags });
+    try {
+      other.node('n1').start();
+      await until('the other etcd answers', () =>
+        fetch(`${clientUrl}/health`).then(
+          ({ ok }) => ok,
+          () => false,
+        ),
+      );
+      await goesOn();
+      await workload.start(plan);
+      await goesOn();
+    } finally {
+      await other.dispose();
+    }
   });
 });
 
