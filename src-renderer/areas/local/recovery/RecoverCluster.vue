@@ -64,7 +64,9 @@ const hasAuth = computed(
     nodes.some(({ row }) => row?.hidStatus) &&
     !nodes.some(({ node, row }) => isAlive(node) && row?.status && !row.failure),
 );
-const reportedBy = ({ row }: NodeView) => BigInt(row?.status?.raftIndex ?? -1);
+/** How many entries a node has reported beyond those that it has saved. */
+const unsavedBy = (view: NodeView) =>
+  Math.max(0, Number(BigInt(view.row?.status?.raftIndex ?? 0) - indexOf(view)));
 /** The node with the most entries. Undefined when any choice would be a guess. */
 const best = computed(() => {
   if (isDisputed.value || isMixed.value) return undefined;
@@ -74,7 +76,7 @@ const best = computed(() => {
   return counted.toSorted(
     (a, b) =>
       Number(indexOf(b) - indexOf(a)) ||
-      Number(reportedBy(b) - reportedBy(a)) ||
+      unsavedBy(b) - unsavedBy(a) ||
       Number(isAlive(b.node)) - Number(isAlive(a.node)),
   )[0];
 });
@@ -97,16 +99,14 @@ function hintOf(view: NodeView): string {
   const index = formatNumber(indexOf(view));
   return t(isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex', { index });
 }
+/** Adds what keeps a node from the others, or from starting. */
+function withObstacle({ isCutOff, node: { state } }: NodeView, hint: string): string {
+  if (state.kind === 'failed' && state.failure.code === 'NODE_PORT_TAKEN')
+    return t('local.recovery.node.portTaken', { port: state.failure.data.port, hint });
+  return isCutOff ? t('local.recovery.node.cutOff', { hint }) : hint;
+}
 const options = asBefore(
-  () =>
-    nodes.map((view) => {
-      const hint = hintOf(view);
-      return {
-        value: view.name,
-        label: view.name,
-        hint: view.isCutOff ? t('local.recovery.node.cutOff', { hint }) : hint,
-      };
-    }),
+  () => nodes.map((view) => ({ value: view.name, label: view.name, hint: withObstacle(view, hintOf(view)) })),
   isBusy,
 );
 const isDowngrading = computed(() => {

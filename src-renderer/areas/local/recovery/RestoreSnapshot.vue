@@ -51,6 +51,7 @@ const words = computed(() => {
   const named = { revision: formatNumber(found.value.revision) };
   const last = reached.value;
   const quota = quotaOf(cluster.tuning);
+  const sizes = { size: formatUsed(size, quota), quota: formatQuota(quota) };
   const isBehind = last !== null && BigInt(last) > BigInt(found.value.revision);
   return {
     holds:
@@ -64,13 +65,11 @@ const words = computed(() => {
     hasAuth: hasAuth && cluster.nodes.length > 1 ? t('local.recovery.snapshot.hasAuth') : null,
     isDowngrading:
       isDowngrading && cluster.nodes.length > 1 ? t('local.recovery.snapshot.isDowngrading') : null,
+    // The compaction after a raise rewrites pages, and the old ones count until a defragmentation.
     isTooLarge:
-      size < quota
+      (raises ? 2 * size : size) < quota
         ? null
-        : t('local.recovery.snapshot.isTooLarge', {
-            size: formatUsed(size, quota),
-            quota: formatQuota(quota),
-          }),
+        : t(`local.recovery.snapshot.${size < quota ? 'mayOutgrow' : 'isTooLarge'}`, sizes),
     goesBack: raises ? null : t('local.recovery.snapshot.goesBack', named),
   };
 });

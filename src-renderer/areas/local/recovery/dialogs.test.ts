@@ -106,6 +106,15 @@ it('goes by the last answers among nodes that have saved the same', async () => 
   expect(dialog.text()).toContain('Recover from n2');
 });
 
+it('suggests a running node that has not answered yet, and says whose port is taken', async () => {
+  const failure = { code: 'NODE_PORT_TAKEN', data: { node: 'n2', port: 2381, by: null, pid: null } } as const;
+  const members = sampleMembers([sampleRow(0, { status: null }), sampleRow(1), sampleRow(2)]);
+  const cluster = sampleCluster([up, { kind: 'failed', at: killed.at, failure }, killed]);
+  const text = (await recoverDialog(cluster, members)).text();
+  expect(text).toContain('Recover from n1');
+  expect(text).toContain('n2port 2381 was in use at its last start; not running');
+});
+
 it('does not suggest a node whose data was deleted, although it was further', async () => {
   const gone = { ...killed, isDataGone: true } as const;
   const cluster = sampleCluster([gone, gone, up]);
@@ -236,6 +245,25 @@ it('keeps telling what a restore loses while it runs', async () => {
   expect(dialog.text()).toContain('saved during an alarm');
   expect(dialog.text()).toContain('has no checksum');
   expect(dialog.text()).toContain('but the cluster’s quota is 2 GiB');
+});
+
+it.each([
+  [2 ** 30, true, true],
+  [2 ** 30 - 1, true, false],
+  [2 ** 30, false, false],
+])('a snapshot of %i bytes, raised: %s, may outgrow 2 GiB: %s', async (size, raises, warns) => {
+  setActivePinia(createPinia());
+  const file = { fingerprint: 'f', revision: '5', size, keys: 1, etcd: null, raises };
+  const flags = { hasChecksum: true, hasAuth: false, hasAlarm: false, isDowngrading: false };
+  fakeEngine.local.lookAtSnapshot.mockResolvedValue({ ...file, ...flags });
+  fakeEngine.local.databases.mockResolvedValue([]);
+  const props = { open: true, cluster: sampleCluster([killed]), revision: null };
+  const dialog = mount(RestoreSnapshot, { props, global: { stubs: { UiDialog } } });
+  await dialog.get('input').setValue('snapshot.db');
+  await dialog.get('form').trigger('submit');
+  await flushPromises();
+  expect(dialog.text()).toContain('1 key at revision 5');
+  expect(dialog.text().includes('can double during the restore')).toBe(warns);
 });
 
 it.each(['data-older', 'data-corrupt'] as const)(

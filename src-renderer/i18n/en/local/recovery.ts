@@ -3,7 +3,7 @@ export default {
   stops:
     'All nodes stop. If you added a member with etcdctl, stop it yourself: it will not be in the new cluster, and would keep serving old data.',
   join: 'The others join as new members and copy its data.',
-  also: 'Recent versions of etcd raise the revision by a billion and compact the history. Quorate stops renewing this cluster’s leases, and drops changes that wait for a leader.',
+  also: 'Recent versions of etcd raise the revision by a billion and compact the history, which can double the database’s size. Quorate stops renewing this cluster’s leases, and drops changes that wait for a leader.',
   v2: 'The v2 API is enabled on this cluster. Only v3 keys go into the new cluster, so save any v2 keys first.',
   safe: 'Each node’s old data is kept beside its new data. If the first node does not start, every node gets its data back.',
   unsafe:
@@ -33,6 +33,7 @@ export default {
     removed: 'removed from the cluster; has none of the later writes',
     notJoined: 'has not finished joining; may lack some or all keys',
     lastIndex: 'not running; has saved entries up to {index}',
+    portTaken: 'port {port} was in use at its last start; {hint}',
     damaged: 'data damaged',
     corrupt: 'named by the CORRUPT alarm',
     disputed:
@@ -90,6 +91,8 @@ export default {
     hasAlarm: 'This file was saved during an alarm. The restored cluster refuses writes until you disarm it.',
     isTooLarge:
       'Its database is {size}, but the cluster’s quota is {quota}, so etcd will refuse writes. To raise the quota, stop the cluster and choose “Edit settings…”.',
+    mayOutgrow:
+      'Its database is {size} and can double during the restore, but the cluster’s quota is {quota}. If etcd then refuses writes, follow the steps in the alarm’s banner.',
     submit: 'Replace all keys',
   },
 };
