@@ -99,6 +99,11 @@ export function isNotPermitted(error: unknown): boolean {
   return /^(?:permission denied|user name is empty)$/.test(serverMessage(readError(error).details) ?? '');
 }
 
+/** Whether etcd refused a call because its member has no leader. */
+export function isLeaderless(error: unknown): boolean {
+  return serverMessage(readError(error).details) === 'no leader';
+}
+
 /** Whether a failed call never left this machine because there was no connection to send it on. */
 export function wasNeverSent(failure: Failure): boolean {
   if (failure.code !== 'ENDPOINT_UNREACHABLE') return false;

@@ -28,6 +28,7 @@ import { plainSecurity, type Security } from '../tls/security';
 import { failUnsent, showsLife } from '../verdict';
 import { checkedOutput, checkOf } from './answer';
 import type { ChannelCallOptions, OpenOptions } from './call-options';
+import { Leaderless } from './leaderless';
 import { Lineage } from './lineage';
 import { EtcdStream, type OpenStream, type StreamListener } from './stream';
 import { Wire } from './wire';
@@ -80,6 +81,7 @@ export class EtcdChannel implements Disposable {
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<OpenStream>();
   readonly #losses = new Allowance(LOSSES.burst, LOSSES.everyMs);
+  readonly #leaderless = new Leaderless(() => this.#wire.replaceIfLeaderless(this.patience.answerMs(TRY_MS)));
   #resting: Promise<unknown> | null = null;
   #measuring = false;
   #closed = false;
@@ -310,6 +312,7 @@ export class EtcdChannel implements Disposable {
       const call = this.#wire.unary(method, message, fields, (error, answer) => {
         signal?.removeEventListener('abort', cancel);
         this.#calls.delete(call);
+        this.#leaderless.note(error ?? answer);
         if (answer === undefined || error !== null) {
           // etcd 3.5 refuses each Status to a user who is not root, so that may be all that tells the round trip.
           if (isNotPermitted(error)) this.patience.heard(performance.now() - sentAt);

@@ -8,7 +8,7 @@ import type {
   Message,
   MessageShape,
 } from '@bufbuild/protobuf';
-import { isMessage, toBinary } from '@bufbuild/protobuf';
+import { create, isMessage, toBinary } from '@bufbuild/protobuf';
 import type { ClientDuplexStream, ClientOptions, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
 import {
   Client,
@@ -31,6 +31,7 @@ import { isNotPermitted, neverConnected, ranOutOfTime } from '../failures';
 import type { Route } from '../route';
 import { mayDiverge } from '../divergent-txn';
 import { TxnRequestSchema } from '../gen/kv_pb';
+import { Maintenance } from '../gen/maintenance_pb';
 import { rpcPath, writes } from '../rpcs';
 import type { Security } from '../tls/security';
 import { answerOf } from './answer';
@@ -40,6 +41,7 @@ import { grpcOptions, withValidServerName } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, freeFailedDials, limitDials } from './limited-dials';
 import { joinSmallFrames } from './small-frames';
 import { replacementFor } from './hung';
+import { standingBy } from './leaderless';
 import { ENDPOINT, meterConnections } from './http2/metering';
 import { CLOSING_MS, ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
 import { type Patience, STRETCHED_MS, type Traffic } from '../patience';
@@ -241,10 +243,31 @@ export class Wire implements Disposable {
     const isDialling = () => client.getChannel().getConnectivityState(false) === CONNECTING;
     const suspect = { isDialling, session: this.#sessions.get(client), isSilent };
     const other = await replacementFor(suspect, () => this.#open(), patience);
-    if (!other) return;
-    this.#failure = null;
-    this.#use(other);
-    this.#lost.tell();
+    if (other) this.#replace(other);
+  }
+
+  /**
+   * Replaces the connection if its member has no leader while that of a new one has; it then counts as lost. Costs one dial and
+   * at most two calls, each limited to `limitMs`. Never fails.
+   */
+  async replaceIfLeaderless(limitMs: number): Promise<void> {
+    const [client, other] = [this.#client, this.#open()];
+    const { status: method } = Maintenance.method;
+    const request = create(method.input);
+    const { path, encode, decode } = this.#admitted(method, request);
+    const isInUse = () => !this.#closed && client === this.#client;
+    const standingOf = (asked: Client) =>
+      new Promise((resolve) => {
+        const [fields, deadline] = [metadata({ token: null, needsLeader: true }), Date.now() + limitMs];
+        asked.makeUnaryRequest(path, encode, decode, request, fields, { deadline }, (error, answer) =>
+          resolve(error ?? answer),
+        );
+      }).then(standingBy);
+    // The old one is asked last, because an election may have ended meanwhile.
+    const isBetter =
+      (await standingOf(other)) === 'led' && isInUse() && (await standingOf(client)) === 'leaderless';
+    if (isBetter && isInUse()) this.#replace(other);
+    else other.close();
   }
 
   dispose(): void {
@@ -261,6 +284,12 @@ export class Wire implements Disposable {
       this.#use(this.#open());
     }
     return this.#client;
+  }
+
+  #replace(client: Client): void {
+    this.#failure = null;
+    this.#use(client);
+    this.#lost.tell();
   }
 
   #use(client: Client): void {

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
+import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
@@ -10,7 +11,7 @@ import { countPrefix, getAtMember, removePrefix } from '../../../src-main/keys/e
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { leaseSource } from '../../../src-main/leases/source';
 import { compactTo, presentRevision } from '../../../src-main/members/alarm-steps';
-import { firstEtcd, startCluster, twin } from '../../support/etcd/etcd';
+import { firstEtcd, startCluster, type TestCluster, twin } from '../../support/etcd/etcd';
 import { startProxy } from '../../support/etcd/proxies';
 import { putAll } from '../../support/etcd/put-all';
 import { TcpProxy } from '../../support/tcp-proxy';
@@ -52,6 +53,42 @@ it.each([
 
   client.reconnect({ endpoints: [proxy.url] });
   await expect(write()).resolves.toBeDefined();
+});
+
+it('behind a load balancer, connections leave a member without a leader, but only for one that has one', async () => {
+  const store = new DisposableStore();
+  onTestFinished(() => store.dispose());
+  const [cutOff, led] = await Promise.all(
+    [3, 1].map(async (size) => store.add(await startCluster({ size }))),
+  );
+  if (!cutOff || !led) throw new Error('no clusters');
+  const portOf = ({ endpoints }: TestCluster) => Number(new URL(endpoints[0] ?? '').port);
+  const proxy = store.add(await TcpProxy.open(portOf(cutOff)));
+  const [observer, caller] = [store.add(new EtcdChannel(proxy.url)), store.add(new EtcdChannel(proxy.url))];
+  let losses = 0;
+  for (const channel of [observer, caller]) channel.onLost(() => losses++);
+  const { status } = Maintenance.method;
+  const haveLeader = () =>
+    Promise.all([
+      observer.unary(status, {}).then(
+        ({ leader }) => leader !== 0n,
+        () => null,
+      ),
+      caller.unary(status, {}, { needsLeader: true }).then(
+        () => true,
+        () => false,
+      ),
+    ]);
+  await expect.poll(haveLeader).toEqual([true, true]);
+
+  for (const name of ['n2', 'n3']) await cutOff.node(name).kill();
+  await expect.poll(haveLeader).toEqual([false, false]);
+  for (let turn = 0; turn < 30; turn++) await Promise.all([haveLeader(), pause(100)]);
+  expect(losses).toBe(0);
+
+  proxy.balanceTo(portOf(led));
+  await expect.poll(haveLeader).toEqual([true, true]);
+  expect(losses).toBe(2);
 });
 
 it('a forwarded port that is switched back and forth leads to one cluster at a time', async () => {
