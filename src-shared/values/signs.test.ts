@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { shown } from '../visible-text';
 import { hasManySigns, SIGNS } from './signs';
 
 it.each([
@@ -39,6 +40,15 @@ it('every character that joins the letter before it can form a pile', () => {
       segmenter.segment(`a${each}`).containing(1)?.index === 0 && `a${each.repeat(11)}`.search(SIGNS) < 0,
   );
   expect(missed).toEqual([]);
+});
+
+it('so can every character that joins the one after it, in an editor and in a label', () => {
+  const segmenter = new Intl.Segmenter();
+  const runs = Array.from({ length: 0x20000 }, (_, point) => String.fromCodePoint(point))
+    .filter((each) => segmenter.segment(`${each}a`).containing(each.length)?.index === 0)
+    .map((each) => each.repeat(11));
+  expect(runs).toContain('\u070f'.repeat(11));
+  expect(runs.filter((run) => run.search(SIGNS) < 0 || shown(run) === run)).toEqual([]);
 });
 
 it.each(['jos\u00e9\u200d', '\u043c\u200c\u0438', '\u00e9\u{e0141}', '\u{1f3f4}\u{e0065}'])(

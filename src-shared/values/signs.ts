@@ -1,4 +1,4 @@
-import { FLAG_NAME } from '../visible-text';
+import { FLAG_NAME, PREPENDED } from '../visible-text';
 
 const CONTROL = String.raw`[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\u2800\ufff9-\ufffc]|\r(?!\n)`;
 /** Where an invisible character shapes the one before it. */
@@ -14,8 +14,8 @@ const SHAPING = [
 /** The pattern of one character that nobody would see. */
 export const UNSEEN = String.raw`${CONTROL}|\p{Default_Ignorable_Code_Point}(?<!${SHAPING})`;
 
-/** What joins the letter before it. The Thai and Lao vowel "am" does so without being a mark. */
-const JOINING = String.raw`[\p{M}\p{Grapheme_Extend}\p{Emoji_Modifier}\p{Default_Ignorable_Code_Point}\u0e33\u0eb3]`;
+/** What joins the letter before or after it. The Thai and Lao vowel "am" does so without being a mark. */
+const JOINING = String.raw`[\p{M}\p{Grapheme_Extend}\p{Emoji_Modifier}\p{Default_Ignorable_Code_Point}\u0e33\u0eb3${PREPENDED}]`;
 const MOST_ACCENTS = 10;
 /**
  * The pattern of a letter's accents after the first ten. Accents have no width, so all of them would be on the screen at once:
