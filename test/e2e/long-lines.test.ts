@@ -51,6 +51,16 @@ it.each(values)('a long value shows at once when it is %s', async (key, value) =
   await expect.poll(() => keys.value.innerText()).toContain('the next value');
 });
 
+it('the end and the start of one long line show after a jump', async () => {
+  await putAll(endpoint, [['one line', `START ${'hello world '.repeat(100_000)}END`]]);
+  await keys.open();
+  await keys.show('one line');
+  await keys.value.press('Control+End');
+  await expect.poll(() => keys.value.textContent()).toMatch(/hello world END$/);
+  await keys.value.press('Control+Home');
+  await expect.poll(() => keys.value.textContent()).toMatch(/^START hello world/);
+});
+
 it('of a letter with thousands of accents and joiners only the first are drawn, and a save keeps all', async () => {
   const piles = [
     '\u0301'.repeat(19_000),

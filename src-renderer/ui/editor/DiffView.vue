@@ -8,6 +8,7 @@ import { t } from '../../i18n/text';
 import { steadyHeights, stopCircles } from './diff/aligning';
 import { copiesFrom } from './diff/copying';
 import { forAnyDepth } from './any-depth';
+import { forgetGaps } from './gaps';
 import { useEditorPhrases } from './phrases';
 import { removesMuch, removesSigns } from './removed-lines';
 import { basics, reading } from './setup';
@@ -28,12 +29,9 @@ const { before, after, beforeLabel, afterLabel, layout, language, collapsed } = 
 const host = useTemplateRef<HTMLElement>('host');
 const phrases = useEditorPhrases();
 
-/**
- * Makes a new view draw its gaps again. CodeMirror draws a part of a long line, and a gap for the rest. But a new view gives the
- * gap no height, and so goes on to draw the whole line, for which a browser may need minutes. The gaps are not a public API.
- */
+/** A new view gives the gap in a long line no height, and so goes on to draw the whole line, for which a browser may need minutes. */
 function redrawGaps(view: EditorView): void {
-  Reflect.set(Object(Reflect.get(view, 'viewState')), 'lineGaps', []);
+  forgetGaps(view);
   view.dispatch({});
 }
 
