@@ -21,7 +21,7 @@ export interface Order {
   readonly history: string;
 }
 
-/** `start` comes first. `running` replaces that of the order. */
+/** `start` comes first. `running` updates the order's field of that name. */
 export type WorkloadRequest =
   | { readonly kind: 'start'; readonly order: Order }
   | { readonly kind: 'running'; readonly endpoints: readonly string[] }

@@ -80,7 +80,7 @@ export class MemberCalls {
     const others = this.#others(node);
     const { value } = failure;
     if (isUnconnected(failure)) {
-      // One that is still to join is no member that has to be connected.
+      // A node that has yet to join need not be connected.
       const members = others.filter(({ record }) => !record.joins);
       return members.every(({ serves }) => serves) || this.#canFollow(members) === members.length;
     }

@@ -65,11 +65,10 @@ const words = computed(() => {
     hasAuth: hasAuth && cluster.nodes.length > 1 ? t('local.recovery.snapshot.hasAuth') : null,
     isDowngrading:
       isDowngrading && cluster.nodes.length > 1 ? t('local.recovery.snapshot.isDowngrading') : null,
-    // The compaction after a raise rewrites pages, and the old ones count until a defragmentation.
-    isTooLarge:
-      (raises ? 2 * size : size) < quota
-        ? null
-        : t(`local.recovery.snapshot.${size < quota ? 'mayOutgrow' : 'isTooLarge'}`, sizes),
+    isTooLarge: size < quota ? null : t('local.recovery.snapshot.isTooLarge', sizes),
+    // Raising the revision compacts the history. That rewrites pages, and the old ones count until a defragmentation.
+    mayOutgrow:
+      raises && size < quota && 2 * size >= quota ? t('local.recovery.snapshot.mayOutgrow', sizes) : null,
     goesBack: raises ? null : t('local.recovery.snapshot.goesBack', named),
   };
 });
@@ -125,6 +124,7 @@ async function confirm(): Promise<void> {
           <p v-if="words.hasAuth" class="text-warn">{{ words.hasAuth }}</p>
           <p v-if="found?.hasAlarm" class="text-warn">{{ t('local.recovery.snapshot.hasAlarm') }}</p>
           <p v-if="words.isTooLarge" class="text-warn">{{ words.isTooLarge }}</p>
+          <p v-if="words.mayOutgrow" class="text-warn">{{ words.mayOutgrow }}</p>
           <p v-if="words.isDowngrading" class="text-warn">{{ words.isDowngrading }}</p>
           <p v-if="words.goesBack" class="text-warn">{{ words.goesBack }}</p>
         </RecoverySteps>
