@@ -19,7 +19,8 @@ export class Leaderless {
   /** Takes the answer or the gRPC error of each call. */
   note(outcome: unknown): void {
     const standing = standingBy(outcome);
-    if (standing === 'led') this.#since = null;
+    // A refused call may not have needed a leader, so it does not show that there is one.
+    if (standing === 'led' && !(outcome instanceof Error)) this.#since = null;
     if (standing !== 'leaderless' || this.#isTrying) return;
     this.#since ??= performance.now();
     if (performance.now() - this.#since < LASTING_MS) return;
