@@ -8,6 +8,16 @@ import type { MembersOf } from './members-of';
 const running = { name: 'n3', process: { pausedSince: null }, record: {} };
 const cutOff = (node: string): Pick<LastingFault, 'fault'> => ({ fault: { kind: 'cut-off', node } });
 
+/** Whether a change of n1 waits after `failure`, while n2 serves and n3 is `third`. */
+function mayPass(failure: Failure, third: object, faults: readonly object[]): boolean {
+  const changed = { ...running, name: 'n1' } as unknown as LocalNode;
+  const cluster = {
+    nodes: [changed, { ...running, name: 'n2', serves: true }, third],
+    links: { faults },
+  } as unknown as MembersOf;
+  return new MemberCalls(cluster).mayPass(failure, changed);
+}
+
 it.each([
   ['runs', true, running, []],
   ['is down', false, { ...running, process: null }, []],
@@ -16,13 +26,8 @@ it.each([
   ['is cut off', false, running, [cutOff('n3')]],
   ['runs while the leaving one is cut off', true, running, [cutOff('n1')]],
 ])('a removal waits for a needed node that %s: %s', (_, waits, needed, faults) => {
-  const leaving = { ...running, name: 'n1' } as unknown as LocalNode;
-  const cluster = {
-    nodes: [leaving, { ...running, name: 'n2' }, needed],
-    links: { faults },
-  } as unknown as MembersOf;
   const failure = new Failure('QUORUM_NEEDS_NODE', { node: 'n1', left: 1, needed: 2 });
-  expect(new MemberCalls(cluster).mayPass(failure, leaving)).toBe(waits);
+  expect(mayPass(failure, needed, faults)).toBe(waits);
 });
 
 it.each([
@@ -33,11 +38,6 @@ it.each([
   ['is paused', false, { ...running, process: { pausedSince: 'now' } }, []],
   ['is cut off', false, running, [cutOff('n3')]],
 ])('a join waits for the members to connect when one %s: %s', (_, waits, member, faults) => {
-  const joining = { name: 'n1' } as unknown as LocalNode;
-  const cluster = {
-    nodes: [joining, { ...running, name: 'n2', serves: true }, member],
-    links: { faults },
-  } as unknown as MembersOf;
   const failure = new Failure('MEMBERS_NOT_CONNECTED', { endpoint: 'http://127.0.0.1:2379' });
-  expect(new MemberCalls(cluster).mayPass(failure, joining)).toBe(waits);
+  expect(mayPass(failure, member, faults)).toBe(waits);
 });
