@@ -42,7 +42,7 @@ it('every character that joins the letter before it can form a pile', () => {
   expect(missed).toEqual([]);
 });
 
-it('so can every character that joins the one after it, in an editor and in a label', () => {
+it('a run of characters that join the next one is cut, in editors and in labels', () => {
   const segmenter = new Intl.Segmenter();
   const runs = Array.from({ length: 0x20000 }, (_, point) => String.fromCodePoint(point))
     .filter((each) => segmenter.segment(`${each}a`).containing(each.length)?.index === 0)

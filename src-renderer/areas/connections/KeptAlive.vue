@@ -4,7 +4,7 @@ import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
 
-/** Warns that a change of a connection can end the leases that Quorate keeps alive through it. Empty when there are none. */
+/** Warns that editing or deleting a connection can end the leases that Quorate keeps alive through it. Empty when there are none. */
 const { id, change } = defineProps<{ id: string; change: 'remove' | 'form' }>();
 
 const leases = useLiveOf(

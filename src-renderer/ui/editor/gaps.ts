@@ -5,7 +5,7 @@ export function forgetGaps(view: EditorView): void {
   Reflect.set(Object(Reflect.get(view, 'viewState')), 'lineGaps', []);
 }
 
-/** After a jump from one end of a long line to the other, CodeMirror takes the old gap for the new one, and so shows no text. */
+/** After a jump from one end of a long line to the other, CodeMirror reuses the old gap, which then hides the text. */
 export const gapsAfterJumps = ViewPlugin.define(() => ({ top: 0 }), {
   eventObservers: {
     scroll(_, view) {
