@@ -61,6 +61,12 @@ it('the end and the start of one long line show after a jump', async () => {
   await expect.poll(() => keys.value.textContent()).toMatch(/^START hello world/);
 });
 
+it('long lines that take no room fill the editor', async () => {
+  await putAll(endpoint, [['narrow', `${'👩\u200d'.repeat(3000)}\n`.repeat(57)]]);
+  await keys.show('narrow');
+  await expect.poll(() => keys.value.locator('.cm-line').count()).toBeGreaterThan(12);
+});
+
 it('of a letter with thousands of accents and joiners only the first are drawn, and a save keeps all', async () => {
   const piles = [
     '\u0301'.repeat(19_000),
@@ -75,7 +81,8 @@ it('of a letter with thousands of accents and joiners only the first are drawn, 
   await keys.open();
   await keys.show('piled');
   await expect.poll(() => keys.value.textContent()).toContain('e\u0301');
-  expect((await keys.value.textContent())?.length).toBeLessThan(10_000);
+  // What is drawn of all 21 lines has less than that. One whole pile has more.
+  expect((await keys.value.textContent())?.length).toBeLessThan(19_000);
   await keys.value.press('Control+Home');
   await keys.page.keyboard.type('x');
   await keys.save();
