@@ -171,6 +171,7 @@ export class EtcdChannel implements Disposable {
       message: (answer) => listener.message(answer as MessageShape<O>),
       ended: (error) => {
         this.user.renewAfter(error, token);
+        this.#leaderless.note(error);
         const failure = callFailure(error, { ...failed, deadlineMs: 0, cancelled: this.#closed });
         void this.#why(failure).then((explained) => listener.ended(explained));
       },

@@ -16,7 +16,7 @@ export class Leaderless {
   /** `tryAnother` never fails. */
   constructor(private readonly tryAnother: () => Promise<void>) {}
 
-  /** Takes the answer or the gRPC error of each call. */
+  /** Takes the answer or the gRPC error of each call, and the error of each stream. */
   note(outcome: unknown): void {
     const standing = standingBy(outcome);
     // A refused call may not have needed a leader, so it does not show that there is one.

@@ -6,6 +6,7 @@ import { put } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
+import { identify } from '../../../src-main/etcd/links/identify';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { countPrefix, getAtMember, removePrefix } from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
@@ -64,9 +65,10 @@ it('behind a load balancer, connections leave a member without a leader, but onl
   if (!cutOff || !led) throw new Error('no clusters');
   const portOf = ({ endpoints }: TestCluster) => Number(new URL(endpoints[0] ?? '').port);
   const proxy = store.add(await TcpProxy.open(portOf(cutOff)));
-  const [observer, caller] = [store.add(new EtcdChannel(proxy.url)), store.add(new EtcdChannel(proxy.url))];
+  const open = () => store.add(new EtcdChannel(proxy.url));
+  const [observer, caller, withoutStatus] = [open(), open(), open()];
   let losses = 0;
-  for (const channel of [observer, caller]) channel.onLost(() => losses++);
+  for (const channel of [observer, caller, withoutStatus]) channel.onLost(() => losses++);
   const { status } = Maintenance.method;
   const haveLeader = () =>
     Promise.all([
@@ -78,17 +80,18 @@ it('behind a load balancer, connections leave a member without a leader, but onl
         () => true,
         () => false,
       ),
+      identify(withoutStatus).then((id) => typeof id === 'bigint'),
     ]);
-  await expect.poll(haveLeader).toEqual([true, true]);
+  await expect.poll(haveLeader).toEqual([true, true, true]);
 
   for (const name of ['n2', 'n3']) await cutOff.node(name).kill();
-  await expect.poll(haveLeader).toEqual([false, false]);
+  await expect.poll(haveLeader).toEqual([false, false, false]);
   for (let turn = 0; turn < 30; turn++) await Promise.all([haveLeader(), pause(100)]);
   expect(losses).toBe(0);
 
   proxy.balanceTo(portOf(led));
-  await expect.poll(haveLeader).toEqual([true, true]);
-  expect(losses).toBe(2);
+  await expect.poll(haveLeader).toEqual([true, true, true]);
+  expect(losses).toBe(3);
 });
 
 it('a forwarded port that is switched back and forth leads to one cluster at a time', async () => {
