@@ -52,7 +52,7 @@ export class LocalCluster implements Disposable {
     stop: () => this.#runner.stop(),
     start: (node) => this.#runner.start([node]),
     startAlone: (node) => this.#runner.startAlone(node),
-    refuseUnstartable: () => this.#etcd.find().then(() => refuseHeldData(this.nodes, this.#around.table)),
+    refuseUnstartable: (first) => this.#runner.refuseUnstartable(first),
     refuseData: (minor) => refuseFor(minor, this.#record.etcd.version),
     writerOf: (file) => writerOf(file, this.#around.table),
   });

@@ -3,6 +3,8 @@ import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 import { folderHolder } from '../process/folder-holder';
 import { clusterArgument, portIn } from '../process/plan';
+import { portHolder } from '../process/port-holder';
+import { takenPort } from '../process/ports';
 import { flagValue, hasArgument } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import { portsOf } from '../record/ports-of';
@@ -19,6 +21,17 @@ export function mustLive(node: LocalNode): LocalNode {
 export function refuseOnWindows(action: HostAction): void {
   const { platform } = process;
   if (platform === 'win32') throw new Failure('UNSUPPORTED_HERE', { action, platform });
+}
+
+/** NODE_PORT_TAKEN when a port of the node is in use; otherwise null. `reserved` names our other running clusters by their ports. */
+export async function portTaken(
+  node: LocalNode,
+  reserved: ReadonlyMap<number, string>,
+): Promise<Failure | null> {
+  const taken = await takenPort([node.record.clientPort, node.record.peerPort], { reserved });
+  if (!taken) return null;
+  const pid = taken.by === null ? await portHolder(taken.port) : null;
+  return new Failure('NODE_PORT_TAKEN', { node: node.name, ...taken, pid });
 }
 
 /** Throws NODE_DATA_IN_USE when one of the nodes does not run, but some process has its data open. */

@@ -8,6 +8,7 @@ import type { Saver } from '../record/saver';
 import type { ChosenEtcd } from './chosen-etcd';
 import type { ClusterWatch } from './cluster-watch';
 import type { KeepRunning } from './keep-running';
+import { portTaken, refuseHeldData } from './refusals';
 import { startNodes } from './start-nodes';
 import { drainMs, stopNodes } from './stop-nodes';
 import type { ClusterSurroundings } from './surroundings';
@@ -51,6 +52,23 @@ export class Runner {
     }
     const [failure] = await this.launch(idle, this.#around.inUse());
     if (failure) throw failure;
+  }
+
+  /**
+   * Checks that the nodes could start again after a stop, beginning with `first`. Throws ETCD_GONE, ETCD_UNUSABLE,
+   * NODE_DATA_IN_USE, and NODE_PORT_TAKEN, which `first` then shows.
+   */
+  async refuseUnstartable(first: LocalNode): Promise<void> {
+    const { etcd, links, nodes, saver } = this.#cluster;
+    await etcd.find();
+    await refuseHeldData(nodes, this.#around.table);
+    if (first.lives) return;
+    await links.close(first);
+    const taken = await portTaken(first, this.#around.inUse());
+    if (!taken) return;
+    first.fail(taken);
+    void saver.keepSaved();
+    throw taken;
   }
 
   /** Starts a node that forgets the other members. */

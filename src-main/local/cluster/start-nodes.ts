@@ -8,15 +8,13 @@ import { isNew } from '../node/without-data';
 import { erase } from '../data/folders';
 import { CERTIFICATE_FOLDER } from '../process/peer-tls';
 import { type NodeStart, nodeArguments, nodeEnvironment } from '../process/plan';
-import { portHolder } from '../process/port-holder';
-import { takenPort } from '../process/ports';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord, ListensAt } from '../record/record';
 import { databaseOf, minorIn } from '../data/data-says';
 import { eraseBlankLog, missingData } from '../data/missing-data';
 import { refuseDataOfOthers, refuseMixedData, refuseTwin } from './foreign-data';
 import { joinedCluster } from './lost-data';
-import { refuseHeldData, refuseRunningCopy } from './refusals';
+import { portTaken, refuseHeldData, refuseRunningCopy } from './refusals';
 
 export interface StartOptions {
   /** All nodes of the cluster, also those that are not to be started. */
@@ -124,11 +122,8 @@ async function checkNode(node: LocalNode, { all, record, reserved, table }: Star
   refuseDataOfOthers(node, all);
   refuseTwin(node, all);
   refuseMixedData(node, all);
-  const { clientPort, peerPort } = node.record;
-  const taken = reserved && (await takenPort([clientPort, peerPort], { reserved }));
-  if (!taken) return;
-  const holder = taken.by === null ? await portHolder(taken.port) : null;
-  throw new Failure('NODE_PORT_TAKEN', { node: node.name, ...taken, pid: holder });
+  const taken = reserved && (await portTaken(node, reserved));
+  if (taken) throw taken;
 }
 
 function launchOf(record: ClusterRecord, node: LocalNode, start: Pick<NodeStart, 'joins' | 'alone'>) {

@@ -45,8 +45,8 @@ export interface Recovered {
   readonly start: (node: LocalNode) => Promise<void>;
   /** Starts a node that forgets the other members. */
   readonly startAlone: (node: LocalNode) => Promise<void>;
-  /** Throws ETCD_GONE, ETCD_UNUSABLE or NODE_DATA_IN_USE when the nodes could not start again. */
-  readonly refuseUnstartable: () => Promise<unknown>;
+  /** See `Runner.refuseUnstartable`. */
+  readonly refuseUnstartable: (first: LocalNode) => Promise<void>;
   /** Throws ETCD_DOWNGRADE or ETCD_STEPWISE for data of that version that the cluster's etcd must not have. */
   readonly refuseData: (minor: string | null) => void;
   /** The process that has the database of a data folder open; null for none, and for other files. */
@@ -76,7 +76,7 @@ export class Recovery {
     const { during, forgetAnswers, nodes, record, refuseData, startAlone, stop } = this.#cluster;
     await during('starting', async (signal) => {
       refuseWithoutData(node, nodes());
-      await this.#cluster.refuseUnstartable();
+      await this.#cluster.refuseUnstartable(node);
       if (await hasQuorum(nodes())) throw new Failure('RECOVERY_NOT_NEEDED', {});
       const tool = new SnapshotTool(record().etcd);
       await this.#begin(node, signal, async (aside) => {
@@ -143,7 +143,7 @@ export class Recovery {
         throw signal.aborted ? new Failure('CANCELLED', { action: 'restore' }, { cause }) : cause;
       });
       try {
-        await this.#cluster.refuseUnstartable();
+        await this.#cluster.refuseUnstartable(first);
         await this.#begin(first, signal, () => move(made, first.dataFolder));
       } catch (error) {
         // The snapshot was damaged, not the node's old data.

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { readdir, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -38,12 +39,14 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
     return clientPort;
   }
 
-  it('names the port of its first node', async () => {
+  it('names the port of its first node before it stops another', async () => {
     const port = await takePortOf('n1');
+    await clusters.startNode(id, 'n2');
     await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({
       value: { code: 'NODE_PORT_TAKEN', data: { node: 'n1', port } },
     });
-    expect(clusterOf(clusters, id).recoveryUndone).toBe(true);
+    expect(nodeOf(clusters, id, 'n2').state).toHaveProperty('pid');
+    expect(clusterOf(clusters, id).recoveryUndone).toBe(false);
   });
 
   it('restores a snapshot to a node that runs', async () => {
@@ -69,8 +72,9 @@ describe.each(etcdFolders().filter(isLast))('a hindered recovery, with etcd $ver
   });
 
   it('is still reported as undone after a restart of the app', async () => {
-    await takePortOf('n1');
-    await expect(clusters.recoverFrom(id, 'n1')).rejects.toThrow();
+    const log = join(nodeOf(clusters, id, 'n1').folder, 'data', 'member', 'wal');
+    for (const name of await readdir(log)) await writeFile(join(log, name), 'x'.repeat(4096));
+    await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'RECOVERY_UNDONE' });
     await fixture.close();
     expect(clusterOf(await fixture.open(), id).recoveryUndone).toBe(true);
   });
