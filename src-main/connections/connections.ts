@@ -16,15 +16,17 @@ export interface LocalConnections {
   shell(cluster: string, member: string | null): Promise<ConnectionShell>;
 }
 
+type Remotes = Pick<RemoteConnections, 'has' | 'client' | 'members' | 'access' | 'shell'>;
+
 /** Everything that a window can connect to, local or remote. NOT_FOUND when a connection does not exist. */
 export class Connections {
   readonly #local: LocalConnections;
-  readonly #remote: RemoteConnections;
+  readonly #remote: Remotes;
   readonly #held = new LiveValue<HeldWrites>([]);
   readonly #followed = new WeakSet<EtcdClient>();
   readonly #holding = new Map<EtcdClient, HeldWrites[number]>();
 
-  constructor(local: LocalConnections, remote: RemoteConnections) {
+  constructor(local: LocalConnections, remote: Remotes) {
     this.#local = local;
     this.#remote = remote;
   }
@@ -63,8 +65,13 @@ export class Connections {
     return ref.kind === 'local' ? this.#local.members(ref.cluster) : this.#remote.members(ref.id);
   }
 
-  /** What another thread needs to reach all of the cluster's endpoints as this connection does. PASSWORD_MISSING. */
+  /** What another thread or process needs to reach the endpoints that this connection's client uses now. PASSWORD_MISSING. */
   async access(ref: ConnectionRef): Promise<Access> {
+    return { ...(await this.accessToAll(ref)), endpoints: this.client(ref).endpoints };
+  }
+
+  /** As `access`, but also with the local nodes that are down. Another etcd may answer at their addresses. */
+  async accessToAll(ref: ConnectionRef): Promise<Access> {
     return ref.kind === 'local' ? this.#local.access(ref.cluster) : this.#remote.access(ref.id);
   }
 

@@ -83,7 +83,7 @@ export class RemoteConnections implements Disposable {
     return this.#get(id).members;
   }
 
-  /** See `Connections.access`. NOT_FOUND, PASSWORD_MISSING. */
+  /** See `Connections.accessToAll`. NOT_FOUND, PASSWORD_MISSING. */
   async access(id: string): Promise<Access> {
     const { record } = this.#get(id);
     const { endpoints, user, tls, roundTripMs } = record;

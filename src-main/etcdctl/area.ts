@@ -8,7 +8,7 @@ import { asCurl, asEtcdctl, asJson, curlNeeds } from './key-forms';
 
 interface Needs {
   readonly commands: CommandLog;
-  readonly connections: Pick<Connections, 'access' | 'client'>;
+  readonly connections: Pick<Connections, 'accessToAll' | 'client'>;
 }
 
 /** Registers the area of the etcdctl log. */
@@ -20,7 +20,7 @@ export function etcdctlArea({ commands: log, connections }: Needs, os: Implement
     line: os.line.handler(({ input }) => ({ line: log.entry(input.seq)?.line ?? null })),
     keyAs: os.keyAs.handler(async ({ input: { form, connection, of } }) => {
       if (form !== 'curl') return { text: form === 'json' ? asJson(of) : asEtcdctl(of), needs: null };
-      const access = await connections.access(connection);
+      const access = await connections.accessToAll(connection);
       if (connection.kind !== 'local') return { text: asCurl(of, access), needs: curlNeeds(access) };
       // The line takes the first endpoint, so the nodes that run come first.
       const endpoints = [...connections.client(connection).endpoints, ...access.endpoints];

@@ -91,11 +91,7 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
     const { connections, timelines, host, log } = this.#needs;
     if (host.threads === null) throw new Error('playgrounds need a build');
     const client = connections.client(this.#connection);
-    // The client has only the local nodes that run. At the address of another one, some other etcd may answer.
-    const accessNow = async () => ({
-      ...(await connections.access(this.#connection)),
-      endpoints: client.endpoints,
-    });
+    const accessNow = () => connections.access(this.#connection);
     const needs = {
       access: await accessNow(),
       accessNow,

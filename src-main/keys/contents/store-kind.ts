@@ -44,9 +44,7 @@ export async function storeKind(
   if (!(await isEmpty(client, revision, signal))) return 'other';
   const { version } = await client.call(Maintenance.method.status, {}, { signal });
   if (!/^3\.[0-5]\./.test(version)) return 'other';
-  // The client leaves out stopped nodes, whose addresses may lead to another etcd.
-  const asked = { ...(await access()), endpoints: client.endpoints };
-  return (await hasV2Keys(asked, client.limitMs(V2_ANSWER_MS), signal)) ? 'v2' : 'other';
+  return (await hasV2Keys(await access(), client.limitMs(V2_ANSWER_MS), signal)) ? 'v2' : 'other';
 }
 
 /** A count makes etcd walk all keys, so a store with more writes than this is taken to have some. */

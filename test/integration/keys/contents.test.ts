@@ -78,13 +78,6 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
     expect(await kind()).toBe('other');
     await (await fetch(`${cluster.node('n1').clientUrl}/v2/keys/routes?value=x`, { method: 'PUT' })).text();
     expect(await kind()).toBe(hasV2 ? 'v2' : 'other');
-    // The address of a node that is stopped may lead to another etcd.
-    const empty = await startCluster({ folder, size: 1 });
-    onTestFinished(() => empty.dispose());
-    const client = new EtcdClient({ endpoints: empty.endpoints, log: silentLog });
-    onTestFinished(() => client.dispose());
-    const all = { endpoints: [...empty.endpoints, ...cluster.endpoints], user: null, tls: null };
-    expect(await storeKind(client, () => Promise.resolve(all), new AbortController().signal)).toBe('other');
     await write(['/registry/namespaces/shop', 'of a service registry']);
     expect(await kind()).toBe('other');
     await write(['compact_rev_key', '12']);

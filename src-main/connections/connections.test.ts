@@ -1,0 +1,27 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { silentLog } from '../base/log';
+import { EtcdClient } from '../etcd/links/client';
+import { Connections } from './connections';
+
+const [down, running] = ['http://127.0.0.1:1', 'http://127.0.0.1:2'];
+
+function unused(): never {
+  throw new Error('not part of this test');
+}
+
+it('gives the address of a local node that is down only to a caller that asks for all', async () => {
+  const client = new EtcdClient({ endpoints: [running], log: silentLog });
+  onTestFinished(() => client.dispose());
+  const others = { has: unused, members: unused, shell: unused };
+  const connections = new Connections(
+    {
+      ...others,
+      client: () => client,
+      access: () => ({ endpoints: [down, running], user: null, tls: null }),
+    },
+    { ...others, client: unused, access: unused },
+  );
+  const local = { kind: 'local', cluster: 'demo' } as const;
+  expect((await connections.access(local)).endpoints).toEqual([running]);
+  expect((await connections.accessToAll(local)).endpoints).toEqual([down, running]);
+});
