@@ -161,7 +161,7 @@ export type LinkedFolder = v.InferOutput<typeof linkedFolder>;
 
 /** What a snapshot of etcd's data holds. */
 export const snapshotFile = v.object({
-  /** Changes when the file is written or replaced. */
+  /** Changes when the file is replaced, or written other than through a memory mapping. */
   fingerprint: v.string(),
   revision: v.string(),
   /** The database's size, which etcd compares with its quota. The file may be larger. Bytes. */

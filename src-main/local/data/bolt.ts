@@ -32,6 +32,8 @@ const NO_FREELIST = 2n ** 64n - 1n;
 const LAST_TRANSACTION = 2n ** 53n;
 /** With this count, a freelist has its real length in its first element. */
 const LONG_FREELIST = 0xffff;
+/** A check takes a byte of memory for each page. With etcd's usual page size these are 256 GiB; etcd advises 8 at most. */
+const MOST_PAGES = 2 ** 26;
 /** Levels of a tree, at most. One with ten million keys has five. */
 const DEEPEST = 32;
 
@@ -131,10 +133,11 @@ function orderCheck(): OrderCheck {
   };
 }
 
-/** As `pagesOf`, but each page can be read once, and none that bbolt may overwrite. Takes a byte of memory for each page. */
+/** As `pagesOf`, but each page can be read once, and none that bbolt may overwrite. */
 function checkedPagesOf(descriptor: number): PageAt {
   const pageAt = pagesOf(descriptor, Infinity);
   const { pages, root, freelist } = newestMeta(descriptor, fstatSync(descriptor).size);
+  if (pages > MOST_PAGES) throw new BoltDamaged();
   const taken = new Uint8Array(pages).fill(1, 0, Number(META_PAGES));
   const take = (id: number) => {
     if (taken[id] !== 0) throw new BoltDamaged();
@@ -148,7 +151,9 @@ function checkedPagesOf(descriptor: number): PageAt {
   };
   if (freelist === NO_FREELIST) return checked;
   const list = checked(freelist);
-  const at = (index: number) => Number(list.readBigUInt64LE(HEADER + 8 * index));
+  // Two million BigInts would block the event loop.
+  const at = (index: number) =>
+    list.readUInt32LE(HEADER + 8 * index) + 2 ** 32 * list.readUInt32LE(HEADER + 8 * index + 4);
   const count = list.readUInt16LE(10);
   const [from, to] = count === LONG_FREELIST ? [1, 1 + at(0)] : [0, count];
   for (let index = from; index < to; index++) take(at(index));

@@ -13,7 +13,7 @@ import { untilServing } from '../node/until-serving';
 import type { ClusterRecord } from '../record/record';
 import { asideOf, forgetEmpty, keepUndone, putAside, takeBack, unusedStamp } from './aside';
 import { hasQuorum } from './quorum';
-import { contentsOf, refuseDamaged, refusePadded } from './snapshot-contents';
+import { contentsOf, refuseDamaged, refuseWithoutRoom } from './snapshot-contents';
 import { fingerprintOf, withCopy } from './snapshot-copy';
 import { SnapshotTool } from './snapshot-tool';
 
@@ -110,7 +110,7 @@ export class Recovery {
   /** What a snapshot file holds. Throws as `fromSnapshot`. */
   async look(file: string, signal?: AbortSignal): Promise<SnapshotFile> {
     const fingerprint = await fingerprintOf(file);
-    await this.#refuseUnreadable(file);
+    await this.#refuseAtOnce(file);
     const { revision, minor, ...contents } = await this.#checked(file, signal);
     const { etcd } = this.#cluster.record();
     const raises = await new SnapshotTool(etcd).raises();
@@ -120,9 +120,9 @@ export class Recovery {
 
   /**
    * Goes on with a snapshot file, or with the database of a data folder. All later writes are not in the cluster any more.
-   * Throws SNAPSHOT_IN_USE, SNAPSHOT_UNUSABLE, SNAPSHOT_OF_OTHER_VERSION, and SNAPSHOT_CHANGED when the file no longer
+   * Throws SNAPSHOT_IN_USE, SNAPSHOT_NEEDS_ROOM, SNAPSHOT_UNUSABLE, SNAPSHOT_OF_OTHER_VERSION, and SNAPSHOT_CHANGED when the file no longer
    * has the `fingerprint` that `look` gave. Throws CANCELLED when a stop comes before the new data is ready. In all these cases
-   * nothing has changed. Needs room for a copy of the file while it runs.
+   * nothing has changed.
    */
   async fromSnapshot(file: string, fingerprint?: string): Promise<void> {
     const { during, nodes, record, roleOf } = this.#cluster;
@@ -131,8 +131,7 @@ export class Recovery {
     const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
     if (!first) return;
     await during('starting', async (signal) => {
-      await this.#refuseUnreadable(file);
-      await refusePadded(file);
+      await this.#refuseAtOnce(file);
       refuseGoneCluster(dirname(first.folder));
       const seen = { file, fingerprint: fingerprint ?? (await fingerprintOf(file)) };
       const own = join(dirname(first.folder), 'restoring.db');
@@ -179,12 +178,14 @@ export class Recovery {
     return BigInt(this.#cluster.record().raisedTo ?? 0);
   }
 
-  /** Refuses a folder, and a database that an etcd still writes to. */
-  async #refuseUnreadable(file: string): Promise<void> {
+  /** What can be refused without reading the whole file: a folder, a database that an etcd still writes to, and one that is too large. */
+  async #refuseAtOnce(file: string): Promise<void> {
     const isFolder = (await stat(file).catch(() => null))?.isDirectory() ?? false;
     if (isFolder) throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     const pid = await this.#cluster.writerOf(file);
     if (pid !== null) throw new Failure('SNAPSHOT_IN_USE', { path: file, pid });
+    const nodes = this.#cluster.nodes();
+    if (nodes[0]) await refuseWithoutRoom(file, dirname(nodes[0].folder), nodes.length);
   }
 
   /** The contents of a file that this cluster can be restored from. */

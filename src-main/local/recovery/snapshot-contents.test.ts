@@ -1,9 +1,12 @@
-import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdtempSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { collect } from '../../../test/support/garbage';
 import { longestTurn } from '../../../test/support/blocks';
+import { freeBytes } from '../../base/files/free-space';
+import { boltEntries, checksumOf } from '../data/bolt';
 import {
   circle,
   fileOf,
@@ -13,7 +16,10 @@ import {
   withBucket,
   withLarge,
 } from '../data/bolt-pages.fixture';
-import { contentsOf, refuseDamaged } from './snapshot-contents';
+import { contentsOf, refuseDamaged, refuseWithoutRoom } from './snapshot-contents';
+
+vi.mock('../../base/files/free-space', { spy: true });
+vi.mock('../data/bolt', { spy: true });
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'quorate-test-snapshot-'))));
@@ -163,3 +169,46 @@ it.each([
   writeFileSync(file, withBucket('auth', [['authEnabled', Buffer.from(value, 'hex')]]));
   expect(await contentsOf(file)).toMatchObject({ hasAuth });
 });
+
+/** A sparse file that is almost empty, but claims so many pages. */
+function claiming(pages: number): string {
+  const file = join(folder, 'sparse.db');
+  const metas = [7n, 8n].map((transaction) => {
+    const page = meta(transaction, 2n);
+    page.writeBigUInt64LE(BigInt(pages), 56);
+    page.writeBigUInt64LE(checksumOf(page), 72);
+    return page;
+  });
+  writeFileSync(file, Buffer.concat([...metas, withBucket('key', []).subarray(2 * PAGE)]));
+  truncateSync(file, pages * PAGE);
+  return file;
+}
+
+it('refuses a file that claims more pages than can be checked', async () => {
+  await expect(refuseDamaged(claiming(2 ** 26))).resolves.toBeUndefined();
+  await expect(refuseDamaged(claiming(2 ** 26 + 1))).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
+});
+
+it('asks for room for a database in each node, and for one more', async () => {
+  const file = claiming(2 ** 20 / PAGE);
+  vi.mocked(freeBytes).mockResolvedValue(3 * 2 ** 20);
+  await expect(refuseWithoutRoom(file, folder, 2)).resolves.toBeUndefined();
+  await expect(refuseWithoutRoom(file, folder, 3)).rejects.toMatchObject({
+    value: { code: 'SNAPSHOT_NEEDS_ROOM', data: { neededMiB: 4, freeMiB: 3 } },
+  });
+});
+
+it.skipIf(process.platform === 'win32')(
+  'does not wait for a pipe that takes the place of the file',
+  async () => {
+    const [file, pipe] = [claiming(8), join(folder, 'pipe')];
+    appendFileSync(file, Buffer.alloc(32));
+    execFileSync('mkfifo', [pipe]);
+    // The swap comes as late as it can: after the file's last check by name.
+    vi.mocked(boltEntries).mockImplementationOnce(function* () {
+      renameSync(pipe, file);
+      yield* [];
+    });
+    await expect(refuseDamaged(file)).rejects.toMatchObject({ code: 'PATH_TAKEN' });
+  },
+);

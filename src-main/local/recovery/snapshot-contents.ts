@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { buffer } from 'node:stream/consumers';
 import { parseJson } from '@shared/values/json';
 import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
+import { freeBytes } from '../../base/files/free-space';
+import { openRegular } from '../../base/files/regular-file';
 import { mapKey } from '../../base/memory/map-key';
 import { Breather } from '../../base/pace/slices';
 import { Damaged, Fields } from '../../etcd/fields';
@@ -69,8 +69,21 @@ export function contentsOf(
   return orUnusable(file, () => read(file, mostCounted, signal), signal);
 }
 
+/**
+ * Throws SNAPSHOT_NEEDS_ROOM unless the disk of `folder` has room for a database in each of so many nodes, and for one more on
+ * its way there. Also throws as `refusePadded`.
+ */
+export async function refuseWithoutRoom(file: string, folder: string, nodes: number): Promise<void> {
+  await refusePadded(file);
+  const size = await orUnusable(file, async () => Math.max((await stat(file)).size, boltSize(file)));
+  const [needed, free] = [(nodes + 1) * size, await freeBytes(folder)];
+  if (needed <= free) return;
+  const [neededMiB, freeMiB] = [Math.ceil(needed / 2 ** 20), Math.floor(free / 2 ** 20)];
+  throw new Failure('SNAPSHOT_NEEDS_ROOM', { path: file, folder, neededMiB, freeMiB });
+}
+
 /** Throws SNAPSHOT_UNUSABLE unless a file is a database of about its size. A sparse file of 20 kB can claim terabytes. */
-export function refusePadded(file: string): Promise<void> {
+function refusePadded(file: string): Promise<void> {
   return orUnusable(file, async () => {
     if ((await stat(file)).size > 2 * (boltSize(file) + GROWTH)) throw new BoltDamaged();
   });
@@ -88,14 +101,25 @@ export async function refuseDamaged(file: string, signal?: AbortSignal): Promise
 }
 
 async function matchesChecksum(file: string, signal?: AbortSignal): Promise<boolean> {
-  const { size } = await stat(file);
-  // Any other size means that bytes were cut off or added.
-  if (!hasChecksum(size)) return size % SECTOR === 0;
-  const start = size - CHECKSUM;
-  const computed = createHash('sha256');
-  for await (const part of createReadStream(file, { end: start - 1, signal }))
-    computed.update(part as Buffer);
-  return computed.digest().equals(await buffer(createReadStream(file, { start, end: size - 1 })));
+  const handle = await openRegular(file, 'read');
+  try {
+    const { size } = await handle.stat();
+    // Any other size means that bytes were cut off or added.
+    if (!hasChecksum(size)) return size % SECTOR === 0;
+    const { buffer } = await handle.read(Buffer.alloc(CHECKSUM), 0, CHECKSUM, size - CHECKSUM);
+    const computed = createHash('sha256');
+    for await (const part of handle.createReadStream({
+      start: 0,
+      end: size - CHECKSUM - 1,
+      autoClose: false,
+    })) {
+      signal?.throwIfAborted();
+      computed.update(part as Buffer);
+    }
+    return computed.digest().equals(buffer);
+  } finally {
+    await handle.close();
+  }
 }
 
 async function walk(file: string, signal?: AbortSignal): Promise<void> {

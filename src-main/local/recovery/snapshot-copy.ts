@@ -14,7 +14,7 @@ interface SeenFile {
   readonly fingerprint: string;
 }
 
-/** Changes when the file is written or replaced. Empty when the file cannot be found. */
+/** Changes when the file is replaced, or written other than through a memory mapping. Empty when the file cannot be found. */
 export async function fingerprintOf(file: string): Promise<string> {
   const found = await stat(file).catch(() => null);
   return found ? fingerprintIn(found) : '';
@@ -68,6 +68,7 @@ function naming(file: string, copy: string, failure: Failure): Failure {
   return new Failure(value.code, { ...value.data, path: file }, { cause: failure.cause });
 }
 
-function fingerprintIn({ ino, size, mtimeMs }: Stats): string {
-  return `${ino} ${size} ${mtimeMs}`;
+/** The file's owner can set its modification time back, but not its change time. */
+function fingerprintIn({ ino, size, mtimeMs, ctimeMs }: Stats): string {
+  return `${ino} ${size} ${mtimeMs} ${ctimeMs}`;
 }

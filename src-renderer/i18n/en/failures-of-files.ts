@@ -50,6 +50,10 @@ export default {
     what: '{path} is a snapshot of etcd {written}, which this cluster’s etcd {version} cannot restore.',
     next: 'Create a cluster with etcd {written} and restore the snapshot there. “Change etcd…” can then update that cluster, one minor version at a time.',
   },
+  SNAPSHOT_NEEDS_ROOM: {
+    what: 'Restoring {path} needs {neededMiB} MiB in {folder}, but only {freeMiB} MiB are free. Nothing was changed.',
+    next: 'Free some space, or restore it to a cluster with fewer nodes.',
+  },
   SNAPSHOT_CHANGED: {
     what: '{path} has changed since it was read. Nothing was restored.',
     next: 'Read the file again, and check what it holds now.',

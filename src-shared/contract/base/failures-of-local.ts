@@ -119,6 +119,13 @@ export const localFailures = {
   SNAPSHOT_UNUSABLE: v.object({ path: v.string(), reason: v.nullable(binaryReason) }),
   /** The file is no longer the one that the user confirmed. */
   SNAPSHOT_CHANGED: v.object({ path: v.string() }),
+  /** The disk of the cluster's `folder` has no room for the nodes' new databases. */
+  SNAPSHOT_NEEDS_ROOM: v.object({
+    path: v.string(),
+    folder: v.string(),
+    neededMiB: v.number(),
+    freeMiB: v.number(),
+  }),
   /** The file is from a newer etcd than the cluster's `version`, or from one that is more than a minor version older. */
   SNAPSHOT_OF_OTHER_VERSION: v.object({ path: v.string(), written: v.string(), version: v.string() }),
   /** An etcd still writes to the file. */

@@ -1,3 +1,4 @@
+import { readFile, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
@@ -30,5 +31,14 @@ it.each(etcdFolders().filter(isLast))(
       code: 'SNAPSHOT_CHANGED',
     });
     expect(await etcdctl('get', 'kept', '--print-value-only')).toBe('later\n');
+
+    const file = join(fixture.folder, 'saved.db');
+    await utimes(file, 1000, 1000);
+    const seen = await clusters.lookAtSnapshot(id, file);
+    await writeFile(file, await readFile(file));
+    await utimes(file, 1000, 1000);
+    await expect(clusters.restore(id, file, seen.fingerprint)).rejects.toMatchObject({
+      code: 'SNAPSHOT_CHANGED',
+    });
   },
 );
