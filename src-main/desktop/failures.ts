@@ -17,16 +17,24 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
   let asking: AbortController | null = null;
   let reloading = false;
 
-  /** 'moot' when the question was withdrawn, because another replaced it or it no longer applies. */
+  /** 'moot' when the question was withdrawn, because another replaced it or it no longer applies. Enter and Escape choose `safeId`. */
   const ask = async (
     message: string,
     detail: string,
     buttons: [reload: string, other: string],
-    defaultId = 0,
+    safeId: 0 | 1,
   ): Promise<'reload' | 'other' | 'moot'> => {
     asking?.abort();
     const { signal } = (asking = new AbortController());
-    const options = { type: 'warning', message, detail, buttons, defaultId, cancelId: 1, signal } as const;
+    const options = {
+      type: 'warning',
+      message,
+      detail,
+      buttons,
+      defaultId: safeId,
+      cancelId: safeId,
+      signal,
+    } as const;
     const { response } = await dialog.showMessageBox(window, options);
     if (signal.aborted || window.isDestroyed()) return 'moot';
     return response === 0 ? 'reload' : 'other';
@@ -41,9 +49,9 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
     if (reason === 'clean-exit') return;
     log.error('a window crashed', { reason, exitCode });
     const { message, detail, reload, close } = texts.crashed;
-    void ask(message, detail(reason, exitCode), [reload, close]).then((answer) => {
+    void ask(message, detail(reason, exitCode), [reload, close], 0).then((answer) => {
       if (answer === 'reload') webContents.reload();
-      else if (answer === 'other') window.destroy();
+      else if (answer === 'other') window.close();
     });
   });
 

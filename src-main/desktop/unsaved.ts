@@ -18,7 +18,12 @@ export function askAboutUnsaved(window: BrowserWindow, quit: Quit): void {
     if (closing || quit.isInsisted) return;
     event.preventDefault();
     void quit.allows(window).then(async (isAllowed) => {
-      if (!isAllowed || window.isDestroyed()) return;
+      if (window.isDestroyed()) return;
+      if (!isAllowed) {
+        // A window that stays must not stay blank.
+        if (webContents.isCrashed()) webContents.reload();
+        return;
+      }
       await leaveWhenIdle(window, (isIdle) => {
         closing = true;
         if (isIdle) window.close();

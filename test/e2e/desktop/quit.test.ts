@@ -79,6 +79,22 @@ describe('quitting', () => {
     await expect.poll(() => child.exitCode).toBe(0);
   });
 
+  it('asks, too, when a window is closed after a crash, and reloads the window if it stays', async () => {
+    for (const { log } of nodesIn(home)) await rm(join(dirname(log), 'data', 'member', 'snap', 'db'));
+    await app.page.getByText('Save a snapshot now').waitFor();
+    const answers = await app.electron.evaluate(async ({ BrowserWindow, dialog }) => {
+      const given: unknown[] = [];
+      dialog.showMessageBox = (...args: unknown[]) => {
+        given.push((args.at(-1) as { buttons: string[] }).buttons[1]);
+        return Promise.resolve({ response: 1, checkboxChecked: false });
+      };
+      const page = BrowserWindow.getAllWindows()[0]?.webContents;
+      await new Promise<void>((resolve) => page?.once('did-finish-load', resolve).forcefullyCrashRenderer());
+      return given;
+    });
+    expect(answers).toEqual(['Close Window', 'Cancel']);
+  });
+
   it('asks once before it ends the last copy of deleted data, but not for a window that is not the last', async () => {
     for (const { log } of nodesIn(home)) await rm(join(dirname(log), 'data', 'member', 'snap', 'db'));
     await app.page.getByText('Save a snapshot now').waitFor();
