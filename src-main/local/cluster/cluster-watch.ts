@@ -176,6 +176,8 @@ export class ClusterWatch implements Disposable {
 
   /** Updates each node's health from what is known now. */
   observe(): void {
+    const { leader } = this.observer.state.value;
+    if (leader) this.#story.sawLeader(leader.term);
     const rows = new Map(this.observer.state.value.rows.map((row) => [row.endpoint, row]));
     const served: MemberStatus[] = [];
     for (const node of this.#nodes) {

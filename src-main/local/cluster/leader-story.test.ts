@@ -42,6 +42,16 @@ describe('the story of a leader', () => {
     expect([story.leader()?.name, story.change()]).toEqual(['n2', null]);
   });
 
+  it('does not join a loss to a later election when the logs lack one between them', () => {
+    const story = begun();
+    story.lose({ node: 'n1', how: 'killed', at: `${at(5)}Z` });
+    for (const term of ['2', '4']) story.sawLeader(term);
+    then(story, 20, 'n2', 'b2 became leader at term 4');
+    expect(story.change()).toMatchObject({ leader: 'n2', lost: { node: 'n1' } });
+    story.sawLeader('3');
+    expect(story.change()).toMatchObject({ leader: 'n2', lost: null, afterMs: null });
+  });
+
   it('begins with the first election, at the earliest time that a log has, in whatever order they come', () => {
     expect(begun().change()).toEqual({
       leader: 'n1',

@@ -58,6 +58,8 @@ export class LeaderStory {
   #elections: readonly Election[] = [];
   #losses: readonly TimedLoss[] = [];
   #stepDowns: readonly StepDown[] = [];
+  /** The terms in which the members' status named a leader. */
+  #ledTerms: readonly string[] = [];
   /** The member that forced a leader out, by the leader's term. */
   readonly #forced = new Map<string, string>();
   readonly #names = new Map<string, string>();
@@ -77,6 +79,7 @@ export class LeaderStory {
     this.#elections = [];
     this.#losses = [];
     this.#stepDowns = [];
+    this.#ledTerms = [];
     this.#forced.clear();
     this.#knowsLeader.clear();
     this.#settled.clear();
@@ -100,6 +103,11 @@ export class LeaderStory {
     const until = this.#clocks.steady();
     const isOver = (loss: TimedLoss) => loss.node === node && loss.how === how && loss.until === Infinity;
     this.#losses = this.#losses.map((loss) => (isOver(loss) ? { ...loss, until } : loss));
+  }
+
+  /** The members say that somebody leads in this term. Their logs may lack that election, as on a full disk. */
+  sawLeader(term: string): void {
+    if (!this.#ledTerms.includes(term)) this.#ledTerms = [...this.#ledTerms, term].slice(-KEPT);
   }
 
   /** Whether that node's log says that it knows no leader. */
@@ -182,7 +190,9 @@ export class LeaderStory {
 
   #lossOf(before: Election, latest: Election): Omit<LeaderChange, 'leader' | 'term' | 'electedAt'> | null {
     const node = this.#names.get(before.leader);
-    if (node === undefined) return null;
+    const isUnlogged = (term: string) =>
+      compareTerms(before.term, term) < 0 && compareTerms(term, latest.term) < 0;
+    if (node === undefined || this.#ledTerms.some(isUnlogged)) return null;
     const stepDown = this.#stepDowns.find(
       (each) => each.leader === before.leader && isBetween(each, before, latest),
     );
