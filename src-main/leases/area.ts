@@ -54,7 +54,7 @@ export function leasesRouter(os: Implementer['leases'], leases: Leases) {
     revoke: os.revoke.handler(({ input: { connection, id, confirmed, ...from }, signal }) =>
       leases.revoke(connection, id, confirmed, { signal, ...from }),
     ),
-    mark: os.mark.handler(({ input }) => ({ count: leases.mark(input.list) })),
+    mark: os.mark.handler(({ input }) => leases.mark(input.list)),
     countMarked: os.countMarked.handler(({ input, signal }) => leases.countMarked(input.list, signal)),
     revokeMarked: os.revokeMarked.handler(({ input }) => ({ job: leases.revokeMarked(input.list) })),
   };

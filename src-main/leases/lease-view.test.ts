@@ -30,6 +30,16 @@ const open = (order: Partial<LeaseOrder> = {}) =>
 const ids = (view: LeaseView) => view.rows(0, 100).map(({ id }) => id);
 
 describe('a list of leases', () => {
+  it('counts the leases that a search by TTL has not looked at yet', async () => {
+    const [byTtl, byId] = [open({ search: 'ttl>0' }), open({ search: '0' })];
+    await pass(source.latencyMs);
+    expect(byTtl.listed).toMatchObject({ ids: [], unsearched: 3 });
+    expect(byId.listed.unsearched).toBe(0);
+    await pass(1500);
+    expect(byTtl.listed).toMatchObject({ ids: { length: 3 }, unsearched: 0 });
+    await Promise.all([byTtl.dispose(), byId.dispose()]);
+  });
+
   it.each([
     [{}, ['30', '20', '10']],
     [{ descending: true }, ['10', '20', '30']],

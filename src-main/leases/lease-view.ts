@@ -18,6 +18,12 @@ const KEYS_AGAIN_MS = 2000;
 /** Rows count as in sight once the list has stood still for so long, so that those flying by cost no call. Milliseconds. */
 const STILL_MS = 120;
 
+interface SortBegun {
+  readonly startedAt: number;
+  /** The leases beyond those that are kept track of, and in a search by TTL those whose TTL is not known yet. */
+  readonly unsearched: number;
+}
+
 /** The leases of a connection in an order, as a live list. Rows in sight, as set by `look`, are kept up to date. */
 export class LeaseView implements ListSource<LeaseRow> {
   readonly dropped = 0;
@@ -29,8 +35,10 @@ export class LeaseView implements ListSource<LeaseRow> {
   readonly #ended: () => void;
   readonly #end = new AbortController();
   readonly #ttls: Disposable | null;
+  readonly #isByTtl: boolean;
   #finds: (lease: TrackedLease) => boolean;
   #shown: readonly TrackedLease[] = [];
+  #unsearched = 0;
   #version = 0;
   /** The book's arrangement that was sorted last; null when the search has found other leases since. */
   #arrangement: number | null = null;
@@ -50,17 +58,19 @@ export class LeaseView implements ListSource<LeaseRow> {
     this.#held = leases.hold();
     const search = readLeaseSearch(order.search);
     this.#finds = search.kind === 'key' ? () => false : search.finds;
-    this.#ttls = search.kind === 'ttl' || order.sort === 'granted' ? this.#held.book.readTtls() : null;
+    this.#isByTtl = search.kind === 'ttl';
+    this.#ttls = this.#isByTtl || order.sort === 'granted' ? this.#held.book.readTtls() : null;
     this.#told = leases.onChange(() => this.#tell());
     this.ready = this.#open(search);
   }
 
-  /** The leases that it shows now, and the cluster and history that they belong to. */
-  get listed(): { readonly ids: readonly bigint[]; readonly meant: Meant } {
+  /** The leases that it shows now, the cluster and history that they belong to, and how many others its search could not look at. */
+  get listed(): { readonly ids: readonly bigint[]; readonly meant: Meant; readonly unsearched: number } {
     this.#refresh();
     return {
       ids: this.#shown.flatMap(({ id, isGone }) => (isGone ? [] : id)),
       meant: this.#held.book.listedFrom,
+      unsearched: this.#unsearched,
     };
   }
 
@@ -160,20 +170,23 @@ export class LeaseView implements ListSource<LeaseRow> {
     this.#arrangement = book.arrangement;
     const startedAt = this.#leases.clock();
     const sorted = ordered(book, this.#order, this.#finds, this.#end.signal);
-    if (sorted instanceof Promise) this.#sorting = this.#showLater(sorted, startedAt);
-    else this.#show(sorted, startedAt);
+    const { count, unread } = book.status;
+    const begun = { startedAt, unsearched: count - book.leases.size + (this.#isByTtl ? unread : 0) };
+    if (sorted instanceof Promise) this.#sorting = this.#showLater(sorted, begun);
+    else this.#show(sorted, begun);
   }
 
-  async #showLater(sorted: Promise<readonly TrackedLease[]>, startedAt: number): Promise<void> {
+  async #showLater(sorted: Promise<readonly TrackedLease[]>, begun: SortBegun): Promise<void> {
     // It fails only when the list is closed.
-    this.#show(await sorted.catch(() => []), startedAt);
+    this.#show(await sorted.catch(() => []), begun);
     this.#sorting = null;
     this.#tell();
   }
 
-  #show(sorted: readonly TrackedLease[], startedAt: number): void {
+  #show(sorted: readonly TrackedLease[], { startedAt, unsearched }: SortBegun): void {
     if (this.#end.signal.aborted) return;
     this.#shown = sorted;
+    this.#unsearched = unsearched;
     this.#tellSight();
     const tookMs = this.#leases.clock() - startedAt;
     // A few milliseconds delay nobody.

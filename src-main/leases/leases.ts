@@ -196,11 +196,12 @@ export class Leases implements Disposable {
   }
 
   /** Marks the leases that a list shows now, and counts them. NOT_FOUND. */
-  mark(list: string): number {
+  mark(list: string): { readonly count: number; readonly unsearched: number } {
     const open = this.#views.get(list);
     if (!open) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    open.marked = open.view.listed;
-    return open.marked.ids.length;
+    const { unsearched, ...marked } = open.view.listed;
+    open.marked = marked;
+    return { count: marked.ids.length, unsearched };
   }
 
   /** Counts the keys of the marked leases. NOT_FOUND, OTHER_CLUSTER. */

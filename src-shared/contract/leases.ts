@@ -185,8 +185,11 @@ export const leases = {
   revoke: procedure
     .input(v.object({ ...ofLease, confirmed: v.nullable(count), checksum, ...readFrom.entries }))
     .output(revokeResult),
-  /** Marks the leases that a list shows now, in place of those marked before, and counts them. NOT_FOUND. */
-  mark: procedure.input(v.object(ofList)).output(v.object({ count })),
+  /**
+   * Marks the leases that a list shows now, in place of those marked before, and counts them. The list's search has not looked at
+   * `unsearched` others. NOT_FOUND.
+   */
+  mark: procedure.input(v.object(ofList)).output(v.object({ count, unsearched: count })),
   /**
    * Counts the keys of the marked leases, by one call for each. `isAll` is false when there are too many leases for that,
    * or the user may not read the keys of some. NOT_FOUND when the list has no marks.

@@ -154,6 +154,9 @@ export default {
       'It is not known how many keys this deletes. | This deletes at least 1 key: not all leases were counted. | This deletes at least {n} keys: not all leases were counted.',
     changed:
       'The attached keys have changed, so nothing was revoked. Confirm again to delete them, and any that follow.',
+    unsearched:
+      '1 other lease has not been searched. It is kept, even if it matches. | {n} other leases have not been searched. They are kept, even if they match.',
+    countAgain: 'Count again',
     byId: 'They match by their ID. To search their keys, type key:{search}',
     found:
       'No lease matches “{search}” any more. | 1 lease matches “{search}”. | {n} leases match “{search}”.',

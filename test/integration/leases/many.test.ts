@@ -74,7 +74,7 @@ describe.each(etcdFolders())('thousands of leases on etcd $version', (etcd) => {
     const rest = listAt(cluster.endpoints);
     const end = () => rest.view.rows(0, 1).map(({ at, life }) => life && at + life.remainingMs)[0];
     const before = await until('the first counts down', end);
-    await until('they are marked', () => leases.mark('list') === COUNT / 10);
+    await until('they are marked', () => leases.mark('list').count === COUNT / 10);
     const { id } = await leases.grant(connection, { ttl: 5000, id: null });
     await cluster.etcdctl(['put', '/services/3/later', 'x', `--lease=${id}`]);
     await until('the later one is listed', () => view.length > COUNT / 10);

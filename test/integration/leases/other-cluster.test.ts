@@ -44,7 +44,7 @@ it('the keys of marked leases are not counted in another cluster', async () => {
   const { cluster: other } = await startWithLease();
   const view = leases.view({ connection, list: 'all', sort: 'remaining', descending: false, search: '' });
   onTestFinished(() => view.dispose());
-  await expect.poll(() => leases.mark('all')).toBe(1);
+  await expect.poll(() => leases.mark('all').count).toBe(1);
   client.reconnect({ endpoints: other.endpoints });
   await expect(leases.countMarked('all')).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
 });

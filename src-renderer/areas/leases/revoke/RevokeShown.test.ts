@@ -8,12 +8,12 @@ vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engi
 const { mark, countMarked, revokeMarked } = fakeEngine.leases;
 
 /** The dialog for one lease without keys, ready to be confirmed. */
-async function show() {
-  mark.mockResolvedValue({ count: 1 });
+async function show({ search = '', unsearched = 0 } = {}) {
+  mark.mockResolvedValue({ count: 1, unsearched });
   countMarked.mockResolvedValue({ keys: 0, checksum: 0, isAll: true });
   revokeMarked.mockResolvedValue({ job: 'j' });
   const dialog = mount(RevokeShown, {
-    props: { open: true, connection: { kind: 'local', cluster: 'c1' }, list: 'l', search: '' },
+    props: { open: true, connection: { kind: 'local', cluster: 'c1' }, list: 'l', search },
     global: {
       stubs: {
         UiDialog: { template: '<div><slot /></div>' },
@@ -53,5 +53,15 @@ it('revokes nothing when it cannot count again', async () => {
   await confirm();
   expect(revokeMarked).not.toHaveBeenCalled();
   expect(dialog.text()).toContain('leader');
+  dialog.unmount();
+});
+
+it('says when the search is not complete, and counts again on request', async () => {
+  const { dialog } = await show({ search: 'ttl=60', unsearched: 7 });
+  expect(dialog.text()).toContain('7 other leases have not been searched');
+  mark.mockResolvedValue({ count: 8, unsearched: 0 });
+  await dialog.get('button').trigger('click').then(flushPromises);
+  expect(dialog.text()).toContain('8 leases match');
+  expect(dialog.text()).not.toContain('not been searched');
   dialog.unmount();
 });

@@ -27,6 +27,7 @@ useFirstField();
 
 /** null while counting. */
 const count = ref<number | null>(null);
+const unsearched = ref(0);
 const named = computed(() => ({ n: formatNumber(count.value ?? 0), search }));
 const typed = ref('');
 const ready = computed(() => count.value !== 0 && typed.value.replace(/\D/g, '') === String(count.value));
@@ -57,7 +58,9 @@ async function mark(): Promise<void> {
   count.value = null;
   error.value = null;
   try {
-    count.value = (await engine.leases.mark({ list })).count;
+    const marked = await engine.leases.mark({ list });
+    count.value = marked.count;
+    unsearched.value = marked.unsearched;
   } catch (failure) {
     error.value = failure;
   }
@@ -96,6 +99,14 @@ async function confirm(): Promise<void> {
         <p role="status" class="font-medium break-words">
           {{ t(search === '' ? 'leases.revokeShown.all' : 'leases.revokeShown.found', named, count) }}
         </p>
+        <div v-if="search !== '' && unsearched > 0" class="flex items-start justify-between gap-3">
+          <p class="text-warn">
+            {{ t('leases.revokeShown.unsearched', { n: formatNumber(unsearched) }, unsearched) }}
+          </p>
+          <UiButton size="sm" class="shrink-0" @click="mark">{{
+            t('leases.revokeShown.countAgain')
+          }}</UiButton>
+        </div>
         <p v-if="search !== '' && isIdSearch(search)" class="text-warn">
           {{ t('leases.revokeShown.byId', named) }}
         </p>
