@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { RevisionTimes } from './revision-times';
 
 it('knows recent times exactly, and errs towards earlier revisions for old ones', () => {
@@ -16,4 +16,17 @@ it('forgets a revision that turns out not to be true', () => {
   times.note(999n, 2000);
   times.note(6n, 3000);
   expect(times.around(2500)?.revision).toBe(5n);
+});
+
+it('keeps its past when the clock is set back', () => {
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(100_000);
+  const steady = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => void vi.restoreAllMocks());
+  const times = new RevisionTimes();
+  times.note(5n);
+  clock.mockReturnValue(50_000);
+  steady.mockReturnValue(20_000);
+  times.note(8n);
+  expect(times.around(40_000)).toEqual({ at: 30_000, revision: 5n });
+  expect(times.around(50_000)?.revision).toBe(8n);
 });

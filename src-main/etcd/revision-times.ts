@@ -1,3 +1,5 @@
+import { setBack } from '../base/pace/set-back';
+
 /** The cluster had reached `revision` at the time `at`, in milliseconds since 1970. */
 export interface RevisionTime {
   readonly at: number;
@@ -10,11 +12,13 @@ const MOST = 4096;
 
 /** When the cluster was seen at which revision. etcd itself stores no times. */
 export class RevisionTimes {
+  /** By a clock that is never set back. */
   #times: RevisionTime[] = [];
 
   /** Notes the newest known revision, at most once a second. Forgets what it contradicts. */
-  note(revision: bigint, at = Date.now()): void {
+  note(revision: bigint, now = Date.now()): void {
     if (revision <= 0n) return;
+    const at = now + setBackMs();
     this.#times.length = this.#times.findLastIndex((each) => each.revision <= revision && each.at <= at) + 1;
     if (at - (this.#times.at(-1)?.at ?? -Infinity) < EVERY_MS) return;
     if (this.#times.push({ at, revision }) > MOST)
@@ -23,10 +27,16 @@ export class RevisionTimes {
 
   /** The last entry up to that time, or else the first one; null when there is none. */
   around(at: number): RevisionTime | null {
-    return this.#times.findLast((each) => each.at <= at) ?? this.#times[0] ?? null;
+    const back = setBackMs();
+    const found = this.#times.findLast((each) => each.at <= at + back) ?? this.#times[0];
+    return found ? { at: found.at - back, revision: found.revision } : null;
   }
 
   clear(): void {
     this.#times = [];
   }
+}
+
+function setBackMs(): number {
+  return Math.round(setBack.look() / 1000);
 }

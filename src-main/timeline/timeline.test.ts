@@ -115,11 +115,23 @@ it('a clock that is set back during an election changes neither its story nor wh
   onTestFinished(() => void vi.restoreAllMocks());
   clock.mockReturnValue(61_500);
   const timeline = timelineOf([...wins(60_000, 'a', 'b', 2), [61_000, 'a', killed]]);
-  const atStart = setBack.look();
+  const atStart = setBack.lag();
   timeline.addClients({ samples: [], outages: [{ from: 61e6, to: 61.5e6 }] }, atStart);
   clock.mockReturnValue(1500);
   for (const moment of momentsOf(wins(2200, 'b', 'c', 3))) timeline.add(moment);
   timeline.addClients({ samples: [], outages: [{ from: 61e6, to: 62.3e6 }] }, atStart);
   expect(timeline.stories).toEqual(timelineOf(FAILOVER).stories);
   expect(timeline.clients.outages).toEqual([{ from: 1e6, to: 2.3e6 }]);
+});
+
+it('shows a workload at the present time after the computer has slept', () => {
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(60_000);
+  vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => void vi.restoreAllMocks());
+  const timeline = timelineOf([]);
+  const atStart = setBack.lag();
+  timeline.addClients({ samples: [], outages: [{ from: 58e6, to: 59e6 }] }, atStart);
+  clock.mockReturnValue(160_000);
+  timeline.addClients({ samples: [], outages: [{ from: 61e6, to: 62e6 }] }, atStart);
+  expect(timeline.clients.outages.map(({ from }) => from)).toEqual([58e6, 161e6]);
 });

@@ -60,10 +60,10 @@ export class Timeline {
     this.#changed();
   }
 
-  /** A workload measures time from its start; `setBackThen` is `setBack.total` at that moment. */
-  addClients(news: ClientNews, setBackThen = this.#setBack): void {
+  /** A workload measures time from its start; `lagThen` is `setBack.lag()` at that moment. */
+  addClients(news: ClientNews, lagThen?: number): void {
     this.#followClock();
-    this.clients.add(earlier(news, this.#setBack - setBackThen));
+    this.clients.add(lagThen === undefined ? news : earlier(news, setBack.lag() - lagThen));
     this.#changed();
   }
 

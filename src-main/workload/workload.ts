@@ -114,9 +114,9 @@ export class Workload implements Disposable {
     this.#state.value = {
       run: { id, plan, startedAt, phase: { kind: 'running' }, figures: null, history },
     };
-    const setBackThen = setBack.look();
+    const lagThen = setBack.lag();
     const tell = ({ figures, news }: Progress) => {
-      timeline.addClients(news, setBackThen);
+      timeline.addClients(news, lagThen);
       this.#tell({ figures });
     };
     this.#mark({ kind: 'load-starts' });

@@ -3,23 +3,36 @@ export const CLOCK_STEP = 1e6;
 
 /**
  * How far the time of day was set back while the app ran. Times from before are moved back by as much, so that they keep their order
- * and their distances. A step forward is not counted, because it looks the same as a machine that slept.
+ * and their distances. A step forward moves nothing, because it looks the same as a machine that slept.
  */
 class SetBack {
   /** As of the last `look`. Microseconds. */
   total = 0;
-  /** How far the time of day was ahead of the steady clock at the last look, at least. Milliseconds. */
-  #ahead = -Infinity;
+  /** The steps forward, as of the last `look`. Microseconds. */
+  #forward = 0;
+  /** How far the time of day was ahead of the steady clock at the last look. Milliseconds. */
+  #ahead = { least: -Infinity, most: Infinity };
+
+  /** How far the time of day has fallen behind the steady clock, by steps in both directions. Microseconds. */
+  lag(): number {
+    return this.look() - this.#forward;
+  }
 
   /** Compares the two clocks, and returns `total`. */
   look(): number {
     // The process may be held up between two readings, which must not count as a step.
     const [before, wall, after] = [performance.now(), Date.now(), performance.now()];
-    const step = Math.round((this.#ahead - (wall - before)) * 1000);
-    if (step > CLOCK_STEP) this.total += step;
-    this.#ahead = wall - after;
+    const ahead = { least: wall - after, most: wall - before };
+    this.total += stepOf(this.#ahead.least - ahead.most);
+    this.#forward += stepOf(ahead.least - this.#ahead.most);
+    this.#ahead = ahead;
     return this.total;
   }
+}
+
+/** Takes milliseconds, and returns microseconds: 0 unless that is a step. */
+function stepOf(ms: number): number {
+  return ms * 1000 > CLOCK_STEP ? Math.round(ms * 1000) : 0;
 }
 
 /** All logs and timelines share it, so that they move by the same amount. */
