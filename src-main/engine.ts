@@ -17,6 +17,8 @@ export interface RunningClusters {
   readonly ending: readonly string[];
   /** They keep running. */
   readonly staying: readonly string[];
+  /** Those of `staying` with a node that needs a restart for that. */
+  readonly restarting: readonly string[];
 }
 
 export interface Engine extends Disposable {
@@ -34,6 +36,8 @@ export interface Engine extends Disposable {
 
 /** A host may rely on this limit when it is told to quit. Milliseconds. */
 const DISPOSE_LIMIT_MS = 5000;
+
+const namesOf = (clusters: readonly { readonly name: string }[]) => clusters.map(({ name }) => name);
 
 /** Starts everything that a window talks to. Independent of the host: hosts pass its router to their transports. */
 export async function startEngine(options: EngineOptions): Promise<Engine> {
@@ -54,7 +58,10 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
       running: () => {
         const { ending, state } = ground.clusters;
         const staying = state.value.clusters.filter((each) => isRunning(each) && !ending.includes(each));
-        return { ending: ending.map(({ name }) => name), staying: staying.map(({ name }) => name) };
+        const restarting = staying.filter(
+          ({ nodes }) => nodes.length > 1 && nodes.some(({ isLinked }) => isLinked),
+        );
+        return { ending: namesOf(ending), staying: namesOf(staying), restarting: namesOf(restarting) };
       },
       risks: async () =>
         (await Promise.all(areas.map(async (area) => area.risk?.()))).flatMap((risk) => risk ?? []),

@@ -32,6 +32,7 @@ const clusters = (names: readonly string[]) =>
 interface Running {
   readonly ending: readonly string[];
   readonly staying: readonly string[];
+  readonly restarting: readonly string[];
 }
 
 /** The hosts' texts in English: each other language has the same names (`HostTexts`). */
@@ -55,7 +56,7 @@ export const en = {
   crashed: {
     message: 'This window has crashed.',
     detail: (reason: string, code: number) =>
-      `Your clusters keep running and nothing is lost. (${reason}, code ${code})`,
+      `Its unsaved edits are lost. Your clusters are not affected. (${reason}, code ${code})`,
     reload: 'Reload',
     close: 'Close Window',
   },
@@ -182,9 +183,12 @@ Linux, ~/Library/Application Support/Quorate on macOS, %APPDATA%\\Quorate on Win
     notAnAddress: (host: string) => `--host ${host} is not an IP address`,
     at: (url: string) => `Quorate is at ${url}`,
     howToStop: 'Press Ctrl+C to stop it.',
-    stopping: ({ ending, staying }: Running) =>
+    stopping: ({ ending, staying, restarting }: Running) =>
       (ending.length === 0 ? 'Stopping Quorate…' : `Stopping Quorate and ${clusters(ending)}…`) +
-      (staying.length === 0 ? '' : ` Left running: ${clusters(staying)}.`),
+      (staying.length === 0 ? '' : ` Left running: ${clusters(staying)}.`) +
+      (restarting.length === 0
+        ? ''
+        : ` Nodes of ${clusters(restarting)} have to restart for that. One that cannot start stays down.`),
   },
 
   /** What the headless host answers to a request that gets no page. */

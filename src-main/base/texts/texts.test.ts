@@ -16,7 +16,13 @@ it.each([
   [['a', 'b', 'c'], ['d'], 'Stopping Quorate and the clusters a, b and c… Left running: the cluster d.'],
   [[], ['a', 'b'], 'Stopping Quorate… Left running: the clusters a and b.'],
 ])('the host that ends says which clusters stop, %j, and which keep running, %j', (ending, staying, text) => {
-  expect(en.commandLine.stopping({ ending, staying })).toBe(text);
+  expect(en.commandLine.stopping({ ending, staying, restarting: [] })).toBe(text);
+});
+
+it('the host that ends does not promise that a node survives its restart', () => {
+  expect(en.commandLine.stopping({ ending: [], staying: ['a'], restarting: ['a'] })).toContain(
+    'Nodes of the cluster a have to restart for that. One that cannot start stays down.',
+  );
 });
 
 it('a drill that stops says why in words, and what to do next', () => {
