@@ -56,6 +56,7 @@ watch([count, open], async ([marked, isOpen], _before, onCleanup) => {
 /** Not an attempt, which would lock the dialog: the field that appears could not take the focus. */
 async function mark(): Promise<void> {
   count.value = null;
+  hasChanged.value = false;
   error.value = null;
   try {
     const marked = await engine.leases.mark({ list });
