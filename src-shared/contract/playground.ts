@@ -20,7 +20,7 @@ export const firstClients: Readonly<Record<Pattern, readonly ClientRole[]>> = {
 
 /** The keys of all playgrounds begin with this. */
 export const PLAYGROUND_PREFIX = 'quorate-playground/';
-/** Clients of one playground, at most: each is a process of about 70 MB. */
+/** Clients of one playground, at most: each is a process of about 70 MB when idle. */
 export const MOST_CLIENTS = 8;
 /** The TTL of a client's lease: longer than a failover, and short enough to wait for. Seconds. */
 export const CLIENT_TTL = 5;

@@ -4,6 +4,7 @@ import { revokeLease } from '../../etcd/calls/lease';
 import { type Access, openCredentials } from '../../etcd/links/credentials';
 import { app } from './app';
 import { consumer, instance } from './discovery';
+import { Outbox } from './outbox';
 import type { ClientOrder, ToClient } from './protocol';
 import { candidate, worker } from './queue';
 import { Self } from './self';
@@ -17,7 +18,8 @@ const GOODBYE_MS = 2000;
 process.on('disconnect', () => process.exit());
 process.once('message', (order: ClientOrder) => {
   let isStopping = false;
-  const self = new Self(order, (message) => isStopping || process.send?.(message));
+  const outbox = new Outbox((message) => isStopping || process.send?.(message));
+  const self = new Self(order, (message) => outbox.post(message));
   let { access } = order;
   let isCutOff = false;
   const connect = (next: Access) => {
