@@ -110,7 +110,7 @@ module.exports = {
       from: {
         path: '^src-',
         pathNot:
-          '^src-main/etcd/(links/(wire|detour|bounded-answers|limited-dials|http2/(sessions|metering)|small-frames(\\.test)?)\\.ts|failures(\\.test)?\\.ts)$',
+          '^src-main/etcd/(links/(wire|detour|bounded-answers|dials/limited-dials|http2/(sessions|metering)|small-frames(\\.test)?)\\.ts|failures(\\.test)?\\.ts)$',
       },
       to: { path: npm('@grpc/grpc-js'), dependencyTypesNot: ['type-only'] },
     },

@@ -8,7 +8,7 @@ import { guarded, type GuardOptions } from './guard';
 import type { HeldWrites } from './held-writes';
 import type { Retries } from './retries';
 import { isUnsent, verdictOf } from '../verdict';
-import { REFUSED_REST_MS } from './wire';
+import { REFUSED_REST_MS } from './dials/failed-dials';
 
 /** An endpoint that answered within this time is sent a write without being probed first. Milliseconds. */
 export const FRESH_MS = 1000;

@@ -28,7 +28,7 @@ import { plainSecurity, type Security } from '../tls/security';
 import { failUnsent, showsLife } from '../verdict';
 import { checkedOutput, checkOf } from './answer';
 import type { ChannelCallOptions, OpenOptions } from './call-options';
-import { Leaderless } from './leaderless';
+import { Leaderless } from './dials/leaderless';
 import { Lineage } from './lineage';
 import { EtcdStream, type OpenStream, type StreamListener } from './stream';
 import { Wire } from './wire';

@@ -20,14 +20,13 @@ import {
   status,
 } from '@grpc/grpc-js';
 import { asBuffer } from '../../base/memory/buffer';
-import { Backoff } from '../../base/pace/backoff';
 import { inTurn } from '../../base/pace/turns';
 import { whenIdle } from '../../base/pace/when-idle';
 import { errorText, Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { type DialTarget, dialTarget } from '../endpoint';
-import { isNotPermitted, neverConnected, ranOutOfTime } from '../failures';
+import { isNotPermitted, ranOutOfTime } from '../failures';
 import type { Route } from '../route';
 import { mayDiverge } from '../divergent-txn';
 import { TxnRequestSchema } from '../gen/kv_pb';
@@ -38,15 +37,16 @@ import { answerOf } from './answer';
 import { boundAnswers, MOST_BYTES } from './bounded-answers';
 import { detourTo } from './detour';
 import { grpcOptions, withValidServerName } from './grpc-options';
-import { closeRefusedTunnels, DIAL_MS, freeFailedDials, limitDials } from './limited-dials';
+import { closeRefusedTunnels, DIAL_MS, freeFailedDials, limitDials } from './dials/limited-dials';
 import { joinSmallFrames } from './small-frames';
-import { replacementFor } from './hung';
-import { standingBy } from './leaderless';
+import { FailedDials } from './dials/failed-dials';
+import { replacementFor } from './dials/hung';
+import { standingBy } from './dials/leaderless';
 import { ENDPOINT, meterConnections } from './http2/metering';
 import { CLOSING_MS, ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
 import { type Patience, STRETCHED_MS, type Traffic } from '../patience';
 
-const { CONNECTING, READY, TRANSIENT_FAILURE } = connectivityState;
+const { CONNECTING, IDLE, READY, TRANSIENT_FAILURE } = connectivityState;
 joinSmallFrames();
 boundAnswers();
 prepareSessions();
@@ -76,12 +76,6 @@ export interface CallFields {
   readonly mostBytes?: number | undefined;
 }
 
-/**
- * The longest rest after a refused dial, which takes 0.2 ms on loopback and costs no server anything: a node that came
- * back must be seen at once. Milliseconds.
- */
-export const REFUSED_REST_MS = 200;
-
 /** A longer answer waits for its turn to be decoded: it can have so many fields that it takes milliseconds. Bytes. */
 const AT_ONCE = 8192;
 /** A request that fits into one frame cannot be overtaken on its way to the server. Bytes. */
@@ -99,20 +93,16 @@ export class Wire implements Disposable {
   readonly #dial: DialTarget;
   readonly #options: WireOptions;
   readonly #lost = new Listeners();
-  readonly #failures = new Backoff();
+  readonly #dials = new FailedDials();
   readonly #sessions = new WeakMap<Client, ClientHttp2Session>();
   /** Includes the sessions that a server has sent away, until they close. */
   readonly #unclosed = new Set<ClientHttp2Session>();
   /** After a dial that failed, it only repeats that error: gRPC does not dial again by itself. */
   #client: Client;
-  /** Of the last dial; null when it has not failed. */
-  #failure: ServiceError | null = null;
-  #failedAt = -Infinity;
   #receivedAt = -Infinity;
   #movedBytes = 0;
   /** The send time of the newest answered call. */
   #answeredUpTo = -Infinity;
-  #restMs = 0;
   #closed = false;
 
   constructor(endpoint: string, options: WireOptions) {
@@ -176,7 +166,7 @@ export class Wire implements Disposable {
       if (error && (isLate || ranOutOfTime(error))) late?.();
       if (error && isLate)
         done(Object.assign(error, { code: status.DEADLINE_EXCEEDED, waitedMs: performance.now() - sentAt }));
-      else if (error || !bytes) done(error && this.#reasonOf(error));
+      else if (error || !bytes) done(error && this.#dials.reasonOf(error, this.#hasFailed));
       else if (bytes.length <= AT_ONCE) take(bytes);
       else inTurn(this, () => (isCancelled ? done(null) : take(bytes)));
     };
@@ -216,7 +206,7 @@ export class Wire implements Disposable {
   ): ClientReadableStream<MessageShape<O>> {
     const { path, encode, decode } = this.#admitted(method, request);
     const call = this.#ready.makeServerStreamRequest(path, encode, decode, request, metadata(fields));
-    return call.on('error', (error) => this.#learn(error));
+    return call.on('error', (error) => this.#dials.learn(error));
   }
 
   stream<I extends DescMessage, O extends DescMessage>(
@@ -225,7 +215,7 @@ export class Wire implements Disposable {
   ): ClientDuplexStream<MessageShape<I>, MessageShape<O>> {
     const { path, encode, decode } = this.#admitted(method, null);
     const call = this.#ready.makeBidiStreamRequest(path, encode, decode, metadata(fields));
-    return call.on('error', (error: Error) => this.#learn(error));
+    return call.on('error', (error: Error) => this.#dials.learn(error));
   }
 
   /** Calls `listener` each time an open connection is lost, which reveals a killed process at once. */
@@ -280,14 +270,12 @@ export class Wire implements Disposable {
 
   /** The client for a call: another one when the dial of the last has failed, and it has rested. */
   get #ready(): Client {
-    if (this.#hasFailed && performance.now() - this.#failedAt >= this.#restMs) {
-      this.#use(this.#open());
-    }
+    if (this.#hasFailed && this.#dials.hasRested) this.#use(this.#open());
     return this.#client;
   }
 
   #replace(client: Client): void {
-    this.#failure = null;
+    this.#dials.forget();
     this.#use(client);
     this.#lost.tell();
   }
@@ -336,26 +324,12 @@ export class Wire implements Disposable {
       if (this.#closed || client !== this.#client) return;
       this.#watch(client);
       if (state === READY) {
-        this.#failure = null;
+        this.#dials.forget();
         this.#lost.tell();
       }
-      if (channel.getConnectivityState(false) !== TRANSIENT_FAILURE) return;
-      this.#failedAt = performance.now();
-      this.#restMs = this.#failures.next();
+      if (state === IDLE) this.#dials.begin();
+      if (channel.getConnectivityState(false) === TRANSIENT_FAILURE) this.#dials.fail();
     });
-  }
-
-  /** A call tells how the dial has failed. */
-  #learn({ message }: Error): void {
-    if (message.includes('ECONNREFUSED')) this.#restMs = Math.min(this.#restMs, REFUSED_REST_MS);
-  }
-
-  /** Why a call has failed. When its time ended during a dial, that is why the dial before has failed, if it has. */
-  #reasonOf(error: ServiceError): ServiceError {
-    this.#learn(error);
-    if (this.#hasFailed) this.#failure = error;
-    const isDialling = error.code === status.DEADLINE_EXCEEDED && neverConnected(error.details);
-    return isDialling ? (this.#failure ?? error) : error;
   }
 
   /** Every call's definition for gRPC comes from here, so no call can bypass the guard. */

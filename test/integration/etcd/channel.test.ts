@@ -2,6 +2,8 @@ import type { Server, Socket } from 'node:net';
 import { createServer } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
+import { REFUSED_REST_MS } from '../../../src-main/etcd/links/dials/failed-dials';
+import { pause } from '../../../src-main/base/live';
 import { memberList } from '../../../src-main/etcd/calls/cluster';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
@@ -182,6 +184,17 @@ describe('a channel', () => {
       code: 'ENDPOINT_UNREACHABLE',
       data: { endpoint, reason: { kind: 'refused' } },
     });
+  });
+
+  it('that was refused does not say so any more once the port accepts connections', async () => {
+    const [port = 0] = await freePorts(1);
+    const channel = channelTo(`http://127.0.0.1:${port}`);
+    const ask = () => status(channel, { deadlineMs: 1000 }).catch((error: unknown) => error);
+    expect(await ask()).toMatchObject({ data: { reason: { kind: 'refused' } } });
+    const silent = createServer((socket) => sockets.add(socket)).listen(port, '127.0.0.1');
+    servers.add(silent);
+    await pause(2 * REFUSED_REST_MS);
+    expect(await ask()).toMatchObject({ data: { reason: { kind: 'not-within' } } });
   });
 
   it('to a host that does not exist says so', async () => {

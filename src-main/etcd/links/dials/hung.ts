@@ -1,6 +1,6 @@
 import type { ClientHttp2Session } from 'node:http2';
-import { pause } from '../../base/live';
-import type { Patience } from '../patience';
+import { pause } from '../../../base/live';
+import type { Patience } from '../../patience';
 
 /** A load balancer may send a new connection to the hung member, too. */
 const MOST_DIALS = 3;

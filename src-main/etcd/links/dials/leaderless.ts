@@ -1,6 +1,6 @@
 import { isMessage } from '@bufbuild/protobuf';
-import { isLeaderless, isNotPermitted } from '../failures';
-import { StatusResponseSchema } from '../gen/maintenance_pb';
+import { isLeaderless, isNotPermitted } from '../../failures';
+import { StatusResponseSchema } from '../../gen/maintenance_pb';
 
 /** Most elections are over by then. Also the pause between two tries. Milliseconds. */
 const LASTING_MS = 2000;
