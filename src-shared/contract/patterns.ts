@@ -40,7 +40,7 @@ const meaning = v.object({
   /** The address of an instance, or the name of a holder or a waiter. */
   who: v.string(),
   metadata: v.string(),
-  /** What a Kubernetes Lease says, by its holder's clock. It has no lease in etcd. */
+  /** The term of a Kubernetes Lease, which has no lease in etcd. It goes by its holder's clock until a renewal is seen. */
   term: v.nullable(v.object({ acquiredAt: v.nullable(time), endsAt: time, ttl: v.number() })),
 });
 export type Meaning = v.InferOutput<typeof meaning>;

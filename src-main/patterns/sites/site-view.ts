@@ -12,6 +12,7 @@ import { earlierKeys } from './earlier-keys';
 import { History, type When } from './history';
 import { meaningOf } from './meaning';
 import { rangeOf } from './range';
+import { Terms } from './terms';
 
 /** The state is sent whole, so a large site waits longer between two of them: up to a second. Milliseconds. */
 const restMs = ({ keys, bytes }: Mirror) => 10 + Math.max(keys.size, bytes / 1024);
@@ -27,6 +28,7 @@ export class SiteView implements Disposable {
   readonly #state: LiveValue<SiteState>;
   readonly #histories: Disposable;
   readonly #backlog = new Backlog((key) => this.#entries.has(key));
+  readonly #terms = new Terms();
   #history = new History();
   /** Whether the cluster has another history than at the last listing. */
   #wentBack = false;
@@ -82,7 +84,7 @@ export class SiteView implements Disposable {
     for (const { key, kv, when } of changes) {
       const before = this.#entries.get(key);
       const isSameKey = before?.createRevision === String(kv?.createRevision);
-      const after = kv ? this.#entryOf(key, kv, isSameKey ? before.since : when.at) : undefined;
+      const after = kv ? this.#entryOf(key, kv, isSameKey ? before.since : when.at, when.at) : undefined;
       if (after) this.#entries.set(key, after);
       else this.#entries.delete(key);
       this.#note(when, before, after);
@@ -139,15 +141,17 @@ export class SiteView implements Disposable {
   }
 
   #entriesOf(keys: Keys): Map<string, SiteEntry> {
-    return new Map([...keys].map(([key, kv]) => [key, this.#entryOf(key, kv, null)]));
+    return new Map([...keys].map(([key, kv]) => [key, this.#entryOf(key, kv, null, null)]));
   }
 
-  #entryOf(key: string, kv: KeyValue, since: number | null): SiteEntry {
+  #entryOf(key: string, kv: KeyValue, since: number | null, writtenAt: number | null): SiteEntry {
     const { pattern } = this.#site;
+    const { term, ...meaning } = meaningOf(pattern, key, kv.value);
     return {
       name: toText(kv.key.subarray(this.#prefixBytes)),
       value: pattern === 'config' ? toText(kv.value) : '',
-      ...meaningOf(pattern, key, kv.value),
+      ...meaning,
+      term: term && this.#terms.byOurClock(term, this.#entries.get(key)?.term ?? null, writtenAt),
       createRevision: String(kv.createRevision),
       modRevision: String(kv.modRevision),
       lease: kv.lease === 0n ? null : hexId(kv.lease),

@@ -52,11 +52,12 @@ export default {
   services: '{instances} of {n} services',
   holds: { election: '{who} has led for {time}.', lock: '{who} has held the lock for {time}.' },
   overdue: '{who} led last, but has not renewed its term.',
+  seemsOverdue: '{who} led last. Its term has ended, unless its clock is behind.',
   atLeast: 'at least {time}',
   before: 'before {time}',
   waiting: 'Nobody is waiting. | {n} is waiting. | {n} are waiting.',
   flapping: '{who} is flapping: it left at least {n} times in the last 5 minutes.',
-  place: { election: 'Leader', lock: 'Holder', waits: 'Waits ({n})' },
+  place: { election: 'Leader', lock: 'Holder', waits: 'Waits ({n})', nested: 'Nested' },
   column: {
     service: 'Service',
     address: 'Address',
@@ -72,7 +73,13 @@ export default {
     token: 'The revision at which its key was created. The lowest one holds, so it grows with each holder.',
     since: 'When Quorate saw its key appear. etcd keeps no times.',
   },
-  lease: { none: 'no lease', ended: 'ended', unknown: 'unknown', left: '{left} s' },
+  lease: {
+    none: 'no lease',
+    ended: 'ended',
+    seemsEnded: 'seems ended',
+    unknown: 'unknown',
+    left: '{left} s',
+  },
   history: {
     title: 'Changes',
     empty: 'Changes appear here while you watch.',

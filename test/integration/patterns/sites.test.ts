@@ -326,6 +326,15 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     expect(entries).toMatchObject([{ value: 'good', lease: null }]);
   });
 
+  it('a Kubernetes Lease that is renewed by a clock that is behind has not ended', async () => {
+    await set('skewed', storedLease('a', 1000, 2000));
+    const { shows } = look({ pattern: 'election', prefix: 'skewed' });
+    await shows(({ entries }) => entries[0]?.term?.endsAt === 2_015_000);
+    const renewedAt = Date.now();
+    await set('skewed', storedLease('a', 1000, 2002));
+    await shows(({ entries }) => (entries[0]?.term?.endsAt ?? 0) >= renewedAt + 15_000);
+  });
+
   it('a user who may read a part finds what is there, and is told that keys were left out', async () => {
     await enableAuth(cluster);
     const alice = connect({ name: 'alice', password: 'wonder land' });

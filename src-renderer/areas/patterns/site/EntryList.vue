@@ -2,6 +2,7 @@
 import { KeyRound, Timer } from '@lucide/vue';
 import { isSingleKey, type Site, type SiteEntry, type SiteState } from '@shared/contract/patterns';
 import { leaseText } from '@shared/lease-id';
+import { computed } from 'vue';
 import { useActions } from '../../../actions/use-actions';
 import { t } from '../../../i18n/text';
 import { useColumns } from '../../../lists/columns';
@@ -12,7 +13,7 @@ import { openPlace } from '../../../navigation/open-place';
 import { copyAnnounced } from '../../../words/announce';
 import { shortened } from '../../../words/format';
 import LeaseLeft from './LeaseLeft.vue';
-import { clockOf } from './words';
+import { clockOf, queueOf } from './words';
 
 /** The instances of a service, or the queue of an election or a lock. */
 const { site, state } = defineProps<{ site: Site; state: SiteState }>();
@@ -39,13 +40,15 @@ const columns = useColumns(site.pattern, () =>
 );
 
 const keyOf = ({ name }: SiteEntry) => site.prefix + name;
+const queue = computed(() => queueOf(state.entries));
 const texts: Readonly<Record<Id, (entry: SiteEntry) => string>> = {
   service: ({ service }) => service,
   address: ({ who }) => who,
   who: ({ who }) => who,
   metadata: ({ metadata }) => metadata,
   place: (entry) => {
-    const n = state.entries.indexOf(entry);
+    const n = queue.value.indexOf(entry);
+    if (n < 0) return t('patterns.place.nested');
     return n > 0
       ? t('patterns.place.waits', { n })
       : t(site.pattern === 'lock' ? 'patterns.place.lock' : 'patterns.place.election');
@@ -102,7 +105,7 @@ const actions = useActions<SiteEntry>('patterns', [
           }"
           :data-hint="id === 'metadata' || id === 'address' ? texts[id](row) : undefined"
         >
-          <LeaseLeft v-if="id === 'left'" :lease="row.lease" :term="row.term" />
+          <LeaseLeft v-if="id === 'left'" :listed-at="state.listedAt" :lease="row.lease" :term="row.term" />
           <template v-else>{{ shortened(texts[id](row), 400) }}</template>
         </span>
       </div>

@@ -4,15 +4,20 @@ import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import TimeBar from '../../../values/TimeBar.vue';
 import { useSeconds } from '../state/seconds';
+import { endOf } from './words';
 
 /** The time that a lease has left, or a Kubernetes term. */
-const { lease, term } = defineProps<{ lease: string | null; term?: Meaning['term'] }>();
+const {
+  lease,
+  term,
+  listedAt = 0,
+} = defineProps<{ lease: string | null; term?: Meaning['term']; listedAt?: number }>();
 const { now, left } = useSeconds(() => lease);
 const life = computed(() => {
   if (!term) return lease === null ? 'none' : left.value;
-  return term.endsAt < now.value
-    ? 'ended'
-    : { left: Math.floor((term.endsAt - now.value) / 1000), ttl: term.ttl };
+  return (
+    endOf(term, listedAt, now.value) ?? { left: Math.floor((term.endsAt - now.value) / 1000), ttl: term.ttl }
+  );
 });
 </script>
 

@@ -2,14 +2,43 @@ import { expect, it } from 'vitest';
 import { sampleEntry, sampleSite } from './site.fixture';
 import { flappingIn, summaryOf } from './words';
 
-it('an address that left three times in five minutes is flapping, whatever its keys were', () => {
-  const history = [1000, 2000, 3000].map((at) => ({
+/** In each of three seconds, a key of its own with this value leaves; after it has joined, unless it was there before. */
+function threeLeaving(value: string, joins: boolean) {
+  const change = (at: number, before: string | null, after: string | null) => ({
     revision: '1',
     at,
-    keys: [{ name: String(at), service: 'web', before: 'a:1', after: null }],
-  }));
+    keys: [{ name: String(at), service: 'web', before, after }],
+  });
+  return [3000, 2000, 1000].flatMap((at) => [
+    change(at, value, null),
+    ...(joins ? [change(at, null, value)] : []),
+  ]);
+}
+
+it('an address that left three times in five minutes is flapping, whatever its keys were', () => {
+  const history = threeLeaving('a:1', true);
   expect(flappingIn(history, 4000)).toEqual([{ who: 'web a:1', n: 3 }]);
   expect(flappingIn(history, 301_500)).toEqual([]);
+});
+
+it('three instances that each leave once are not flapping', () => {
+  expect(flappingIn(threeLeaving('a:1', false), 4000)).toEqual([]);
+  expect(flappingIn(threeLeaving('up', true), 4000)).toEqual([]);
+});
+
+it.each([
+  [['1', 'shard/2'], 'Nobody is waiting'],
+  [['shard/1', '2', 'shard/3', 'other/4'], '2 are waiting'],
+])('a key of another lock does not wait in %j', (names, text) => {
+  const state = sampleSite(names.map((name) => sampleEntry({ name })));
+  expect(summaryOf({ pattern: 'lock', prefix: 'l/' }, state, 0)).toContain(text);
+});
+
+it('a term that has ended only by its holder’s clock is in doubt for as long as a term lasts', () => {
+  const state = sampleSite([sampleEntry({ who: 'a', term: { acquiredAt: 0, endsAt: 1000, ttl: 8 } })]);
+  expect(summaryOf({ pattern: 'election', prefix: 'k' }, state, 7000)).toContain(
+    'unless its clock is behind',
+  );
 });
 
 it('a holder is not said to have held for longer than is known, nor beyond its term', () => {

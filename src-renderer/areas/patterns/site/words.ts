@@ -1,10 +1,18 @@
-import { isSingleKey, type Site, type SiteChange, type SiteState } from '@shared/contract/patterns';
+import {
+  isSingleKey,
+  type Site,
+  type SiteChange,
+  type SiteEntry,
+  type SiteState,
+} from '@shared/contract/patterns';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { formatClock, formatMs } from '../../../words/format';
 
 /** An instance flaps when it leaves so often within this time. */
 const FLAPPING = { times: 3, withinMs: 5 * 60_000 };
+/** A port, a host name with dots, or a URL. */
+const ADDRESS = /\w\.\w|:[\d/]/;
 
 /** The time of day, from milliseconds since 1970. */
 export function clockOf(at: number): string {
@@ -22,18 +30,36 @@ export function summaryOf(site: Site, { entries, heldSince, listedAt }: SiteStat
     const n = new Set(entries.map(({ service }) => service)).size;
     return n === 1 ? instances : t('patterns.services', { instances, n });
   }
-  if (first.term && first.term.endsAt < now) return t('patterns.overdue', first);
+  const end = first.term && endOf(first.term, listedAt, now);
+  if (end) return t(end === 'ended' ? 'patterns.overdue' : 'patterns.seemsOverdue', first);
   const left = Math.max(0, Math.round((now - (heldSince ?? listedAt)) / 1000));
   const time = left < 60 ? t('patterns.lease.left', { left }) : formatMs(left * 1000);
   const held = t(`patterns.holds.${pattern}`, {
     who: first.who,
     time: heldSince === null ? t('patterns.atLeast', { time }) : time,
   });
-  return isSingleKey(site) ? held : inTurn([held, t('patterns.waiting', {}, entries.length - 1)]);
+  return isSingleKey(site) ? held : inTurn([held, t('patterns.waiting', {}, queueOf(entries).length - 1)]);
+}
+
+/** null while a term lasts. Only a whole term without a renewal shows that the holder's clock is not just behind. */
+export function endOf(
+  { endsAt, ttl }: NonNullable<SiteEntry['term']>,
+  listedAt: number,
+  now: number,
+): 'ended' | 'seemsEnded' | null {
+  if (endsAt >= now) return null;
+  return now - listedAt < ttl * 1000 ? 'seemsEnded' : 'ended';
+}
+
+/** The first entry, and those that wait for it. A key in another folder belongs to another lock or election. */
+export function queueOf(entries: readonly SiteEntry[]): readonly SiteEntry[] {
+  const first = entries[0]?.name ?? '';
+  return entries.filter(({ name }) => first.startsWith(name.slice(0, name.lastIndexOf('/') + 1)));
 }
 
 /**
- * The instances that keep leaving, the worst first. They count by address, since go-zero and Kratos come back with another key.
+ * The instances that keep leaving and coming back, the worst first. They count by address where they have one, since go-zero and
+ * Kratos come back with another key.
  * The history is bounded, so each count is a minimum.
  */
 export function flappingIn(
@@ -41,10 +67,15 @@ export function flappingIn(
   now: number,
 ): readonly { who: string; n: number }[] {
   const counts = new Map<string, number>();
-  for (const { keys } of history.filter(({ at }) => at !== null && now - at < FLAPPING.withinMs)) {
-    for (const { service, before, after } of keys) {
-      const who = `${service} ${before ?? ''}`;
-      if (after === null) counts.set(who, (counts.get(who) ?? 0) + 1);
+  const away = new Set<string>();
+  const recent = history.filter(({ at }) => at !== null && now - at < FLAPPING.withinMs);
+  for (const { name, service, before, after } of recent.reverse().flatMap(({ keys }) => keys)) {
+    const said = after ?? before ?? '';
+    const who = `${service} ${ADDRESS.test(said) ? said : name.slice(name.lastIndexOf('/') + 1)}`;
+    if (after !== null) away.delete(who);
+    else if (!away.has(who)) {
+      away.add(who);
+      counts.set(who, (counts.get(who) ?? 0) + 1);
     }
   }
   return [...counts]
