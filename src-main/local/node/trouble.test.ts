@@ -16,6 +16,17 @@ describe('the reason why a process ended', () => {
     expect(reasonOf([line])).toEqual({ trouble: 'other', detail: 'not excluded' });
   });
 
+  it.each(['member has been permanently removed from the cluster', 'no space left on device'])(
+    'is not "%s" when a warning quotes that from a request',
+    (quoted) => {
+      const msg = 'failed to parse path into ID';
+      expect(reasonOf([JSON.stringify({ level: 'warn', msg, error: `parsing "${quoted}"` })])).toEqual({
+        trouble: 'other',
+        detail: msg,
+      });
+    },
+  );
+
   it.each(files)('is read off %s', (file) => {
     const lines = readFileSync(join(samples, file), 'utf8').trimEnd().split('\n');
     const { trouble, detail } = reasonOf(lines);
