@@ -38,7 +38,7 @@ import { boundAnswers, MOST_BYTES } from './bounded-answers';
 import { detourTo } from './detour';
 import { grpcOptions, withValidServerName } from './grpc-options';
 import { closeRefusedTunnels, DIAL_MS, freeFailedDials, limitDials } from './dials/limited-dials';
-import { joinSmallFrames } from './small-frames';
+import { joinFrames } from './frames';
 import { FailedDials } from './dials/failed-dials';
 import { replacementFor } from './dials/hung';
 import { standingBy } from './dials/leaderless';
@@ -47,7 +47,7 @@ import { CLOSING_MS, ON_DATA, ON_SESSION, prepareSessions } from './http2/sessio
 import { type Patience, STRETCHED_MS, type Traffic } from '../patience';
 
 const { CONNECTING, IDLE, READY, TRANSIENT_FAILURE } = connectivityState;
-joinSmallFrames();
+joinFrames();
 boundAnswers();
 prepareSessions();
 limitDials();
