@@ -271,7 +271,7 @@ describe('a lease', () => {
     status.value = { ...noNews, phase: { kind: 'live' }, count: 0, keepAlives: [], ranOut };
     await nextTick();
     expect(view.text()).toContain('This lease ran out');
-    expect(view.text()).not.toContain('was revoked');
+    expect(view.text()).not.toContain('or never existed');
   });
 
   it('that ran out names its keys as last seen, because they may have changed since', async () => {
@@ -286,7 +286,7 @@ describe('a lease', () => {
     status.value = { ...noNews, phase: { kind: 'live' }, count: 0, keepAlives: [], ranOut };
     await flushPromises();
     const lines = view.findAll('[aria-label="Leases that ran out"] li');
-    expect(lines.map((line) => line.text().replace(/^.*ran out\. /s, ''))).toEqual([
+    expect(lines.map((line) => line.text().replace(/^.*last second\. /s, ''))).toEqual([
       'When last seen, it had no keys.',
       'When last seen, it had the key /a',
       'When last seen, it had the keys /a and 2 more',

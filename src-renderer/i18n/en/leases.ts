@@ -54,7 +54,7 @@ export default {
   },
   ranOut: {
     label: 'Leases that ran out',
-    keys: 'ran out. When last seen, it had no keys. | ran out. When last seen, it had the key {key} | ran out. When last seen, it had the keys {key} and {more} more',
+    keys: 'ran out, or was revoked in its last second. When last seen, it had no keys. | ran out, or was revoked in its last second. When last seen, it had the key {key} | ran out, or was revoked in its last second. When last seen, it had the keys {key} and {more} more',
   },
   action: {
     once: 'Keep alive once',
@@ -77,7 +77,8 @@ export default {
     gone: 'There is no such lease',
     goneText: 'It expired, was revoked, or never existed in this cluster.',
     ranOut: 'This lease ran out',
-    ranOutText: 'etcd deleted the keys that were attached to it.',
+    ranOutText:
+      'It may also have been revoked in its last second. etcd deleted the keys that were attached to it.',
   },
   keys: {
     label: 'Keys attached to the lease',

@@ -47,7 +47,9 @@ it('the lease of a dead service runs out at the top of the list, and its key goe
   const [, id = ''] = (await cluster.etcdctl(['lease', 'grant', '7'])).split(' ');
   await cluster.etcdctl(['put', '/dead', 'x', `--lease=${id}`]);
   await app.page.getByRole('option').first().filter({ hasText: id }).waitFor();
-  await app.page.getByText(`${id} ran out. When last seen, it had the key /dead`).waitFor();
+  await app.page
+    .getByText(`${id} ran out, or was revoked in its last second. When last seen, it had the key /dead`)
+    .waitFor();
   await leases.row(id).waitFor({ state: 'detached' });
   expect(await cluster.etcdctl(['get', '/dead'])).toBe('');
 });
