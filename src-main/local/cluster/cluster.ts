@@ -27,7 +27,8 @@ import { Recovery } from '../recovery/recovery';
 import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
-import { checkTuning, mostLearners, refuseFewerLearners } from '../record/tuning';
+import { learnersHad, mostLearners, refuseFewerLearners } from '../record/learners';
+import { checkTuning } from '../record/tuning';
 import { joinedCluster } from './lost-data';
 import { Runner } from './runner';
 import { stateOf } from './state';
@@ -284,11 +285,13 @@ export class LocalCluster implements Disposable {
 
   /**
    * Selects another etcd; takes effect at the next start. Flags that its version dropped get their new names. Throws
-   * BUSY, CLUSTER_RUNNING, and as `ChosenEtcd.usable` for data that it must not have.
+   * BUSY, CLUSTER_RUNNING, LEARNER_LIMIT_TOO_LOW, and as `ChosenEtcd.usable` for data that it must not have.
    */
   async setEtcd(etcd: ClusterRecord['etcd']): Promise<void> {
     this.#busy.refuseAny();
-    await this.change(this.#etcd.changeTo(etcd));
+    const change = this.#etcd.changeTo(etcd);
+    refuseFewerLearners(this.#record, change);
+    await this.change(change);
     this.watch.forgetAnswers(this.nodes);
   }
 
@@ -297,8 +300,7 @@ export class LocalCluster implements Disposable {
     this.#busy.refuseAny();
     if (this.nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: this.name });
     checkTuning(tuning, this.nodes.length);
-    const learners = this.record.nodes.filter(({ isLearner, isRemoved }) => isLearner && !isRemoved);
-    refuseFewerLearners(this.record.tuning, tuning, learners.length);
+    refuseFewerLearners(this.#record, { ...this.#record, tuning });
     await this.change({ tuning });
     for (const node of this.nodes) {
       node.forgetTrouble('flag-unknown');
@@ -457,6 +459,7 @@ export class LocalCluster implements Disposable {
   }
 
   #publish(): void {
+    this.#record = { ...this.#record, learnersHad: learnersHad(this.#record, this.record.nodes) };
     const now = this.#snapshot();
     if (!isDeepStrictEqual(now, this.#state.value)) this.#state.value = now;
   }

@@ -3,6 +3,7 @@ import { pause } from '../../base/live';
 import type { ClusterLinks } from '../links/cluster-links';
 import type { Membership } from '../membership/membership';
 import type { LocalNode } from '../node/node';
+import { refuseWithoutLearners } from '../record/learners';
 import type { ClusterRecord } from '../record/record';
 import type { Saver } from '../record/saver';
 import type { ChosenEtcd } from './chosen-etcd';
@@ -56,10 +57,11 @@ export class Runner {
 
   /**
    * Checks that the nodes could start again after a stop, beginning with `first`. Throws ETCD_GONE, ETCD_UNUSABLE,
-   * NODE_DATA_IN_USE, and NODE_PORT_TAKEN, which `first` then shows.
+   * LEARNER_LIMIT_TOO_LOW, NODE_DATA_IN_USE, and NODE_PORT_TAKEN, which `first` then shows.
    */
   async refuseUnstartable(first: LocalNode): Promise<void> {
-    const { etcd, links, nodes, saver } = this.#cluster;
+    const { etcd, links, nodes, record, saver } = this.#cluster;
+    if (nodes.length > 1) refuseWithoutLearners(record());
     await etcd.find();
     await refuseHeldData(nodes, this.#around.table);
     if (first.lives) return;

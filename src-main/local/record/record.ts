@@ -167,6 +167,8 @@ const clusterRecord = v.object({
   dataMinor: v.optional(v.pipe(v.string(), v.check(isVersionOrMinor))),
   /** The highest revision that a restore or a recovery began at. The next one must begin above it, even when all data is lost. */
   raisedTo: v.optional(v.pipe(v.string(), v.digits())),
+  /** The most learners that it has had at a time. */
+  learnersHad: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
   /** What the cluster last ran well with, while another etcd is selected that has not served yet. */
   before: v.optional(v.object({ etcd: selectedEtcd, extraFlags })),
   /** When the user last changed its etcd. */

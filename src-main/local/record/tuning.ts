@@ -105,17 +105,3 @@ export function flagRefusal(flag: string): FailureData<'FLAG_REFUSED'>['reason']
 export function flagName(flag: string): string | null {
   return /^--?([a-z0-9][a-z0-9-]*)(=.*)?$/s.exec(flag)?.[1] ?? null;
 }
-
-/** How many learners etcd allows at a time: one, unless a flag says otherwise. The last flag counts. */
-export function mostLearners({ extraFlags }: ClusterTuning): number {
-  const given = extraFlags.flatMap(
-    (flag) => /^--?(?:experimental-)?max-learners=(\d+)$/.exec(flag)?.[1] ?? [],
-  );
-  return Number(given.at(-1) ?? 1);
-}
-
-/** Throws LEARNER_LIMIT_TOO_LOW when `next` lowers the limit below the number of the cluster's learners. */
-export function refuseFewerLearners(tuning: ClusterTuning, next: ClusterTuning, learners: number): void {
-  if (mostLearners(next) < Math.min(learners, mostLearners(tuning)))
-    throw new Failure('LEARNER_LIMIT_TOO_LOW', { learners });
-}

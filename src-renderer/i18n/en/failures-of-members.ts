@@ -190,8 +190,8 @@ export default {
     next: 'Start {voter} first, or remove it from the cluster. Then start {node}.',
   },
   LEARNER_LIMIT_TOO_LOW: {
-    what: 'The cluster has {learners} learners, and etcd does not start with a lower limit.',
-    next: 'Keep --max-learners={learners}, or first start the cluster and promote or remove a learner.',
+    what: 'This cluster needs a learner limit of at least {learners}. etcd also counts earlier learners that are still in its Raft log, and each node that joins.',
+    next: 'Keep or add the extra flag --max-learners={learners} under “Edit settings…”, while the cluster is stopped.',
   },
   LEARNER_BEHIND: {
     what: 'The learner has not caught up with the leader yet.',

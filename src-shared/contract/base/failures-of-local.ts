@@ -55,7 +55,7 @@ export const localFailures = {
   RECOVERY_STOPPED: v.object({ node: v.string() }),
   /** The node stays a learner, and would take the last place that `voter` needs in order to join. */
   VOTER_JOINS_FIRST: v.object({ node: v.string(), voter: v.string() }),
-  /** The flags allow fewer learners than the cluster has, so etcd would not start. */
+  /** The flags allow fewer learners than the cluster has had or needs, so etcd would not start, or no node could join. */
   LEARNER_LIMIT_TOO_LOW: v.object({ learners: v.number() }),
   /** All other nodes are learners, so this one cannot leave. */
   ONLY_VOTER: v.object({ node: v.string() }),

@@ -38,7 +38,7 @@ describe.each(scenarioEtcds().filter(isLast))('a local cluster with etcd $versio
   }
 
   if (compareMinors(etcd.version, '3.6') >= 0)
-    it('starts again after a refused learner and a higher limit, which cannot be lowered below its learners', async () => {
+    it('starts again after a refused learner and a higher limit, which cannot be lowered below the learners that it has had', async () => {
       await create(1);
       await addLearner();
       await expect(clusters.addNode(id, false)).rejects.toMatchObject({ code: 'TOO_MANY_LEARNERS' });
@@ -48,11 +48,25 @@ describe.each(scenarioEtcds().filter(isLast))('a local cluster with etcd $versio
       await addLearner();
       await clusters.stop(id);
       await start();
-      await clusters.stop(id);
+      clusters.promoteNode(id, 'n2');
+      await until('it votes', () => !nodeOf(clusters, id, 'n2').isLearner);
+      await fixture.close();
+      clusters = await fixture.open();
       await expect(clusters.setTuning(id, defaultTuning)).rejects.toMatchObject({
         code: 'LEARNER_LIMIT_TOO_LOW',
         data: { learners: 2 },
       });
+    });
+
+  if (compareMinors(etcd.version, '3.6') >= 0)
+    it('begins no recovery when no node could join afterwards', async () => {
+      id = await startedCluster(clusters, {
+        ...plan(2),
+        tuning: { ...defaultTuning, extraFlags: ['--max-learners=0'] },
+      });
+      await clusters.stop(id);
+      await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'LEARNER_LIMIT_TOO_LOW' });
+      await start();
     });
 
   it('lets no learner take the place of a voter that is still to join', async () => {

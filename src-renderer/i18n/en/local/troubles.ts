@@ -69,8 +69,8 @@ export default {
     next: 'Go back to etcd 3.5 in the cluster’s menu: “Change etcd…”. To update without the v2 keys, save a snapshot with 3.5 and restore it first: it has only the v3 keys.',
   },
   'members-unreadable': {
-    what: 'etcd cannot replay the membership changes in its log. With 3.6, that can happen after a member took another member’s former peer port.',
-    next: 'Choose “Restore a snapshot…” in the cluster’s menu, and pick the node database with the highest index.',
+    what: 'etcd cannot replay the membership changes in its log. With 3.6, that can happen after a change of --max-learners, or after a member took another member’s former peer port.',
+    next: 'If you changed that flag, change it back. Otherwise choose “Restore a snapshot…” in the cluster’s menu, and pick the node database with the highest index.',
   },
   'downgrade-enabled': {
     what: 'etcd 3.5 does not start while a downgrade to 3.4 is enabled.',
