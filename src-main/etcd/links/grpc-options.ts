@@ -22,6 +22,8 @@ export const grpcOptions: ClientOptions = {
   'grpc.keepalive_time_ms': 10_000,
   // etcd publishes no service config; this saves a TXT query for each host name.
   'grpc.service_config_disable_resolution': 1,
+  // By default gRPC uses the environment's proxy, even for 127.0.0.1.
+  'grpc.enable_http_proxy': 0,
   'grpc.enable_channelz': 0,
 };
 

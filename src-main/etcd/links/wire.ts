@@ -366,7 +366,7 @@ function tried<T>(decode: (bytes: Buffer) => T, bytes: Buffer): T | ServiceError
 
 function wayTo(dial: DialTarget, route: Route): { target: string; options: ClientOptions } {
   if (route.kind === 'detour') return detourTo(dial, route.placeOf);
-  return { target: dial.target, options: { 'grpc.enable_http_proxy': route.proxy === 'system' ? 1 : 0 } };
+  return { target: dial.target, options: route.proxy === 'system' ? { 'grpc.enable_http_proxy': 1 } : {} };
 }
 
 function tlsTo(dial: DialTarget, security: Security) {

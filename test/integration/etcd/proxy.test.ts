@@ -7,6 +7,7 @@ import { getKey } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { MemberObserver } from '../../../src-main/members/observer';
+import { RunningNodes } from '../../../src-main/workload/running-nodes';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { until } from '../../support/until';
 
@@ -47,6 +48,14 @@ describe('while the environment names a proxy that is dead', () => {
 
   it.each([undefined, 'none'] as const)('a client whose proxy is %s reaches etcd', async (proxy) => {
     expect(await getKey(clientOf(proxy), key)).toBeNull();
+  });
+
+  it('a local workload reaches etcd', async () => {
+    const { endpoints } = cluster;
+    const credentials = openCredentials({ user: null, tls: null, route: new RunningNodes(endpoints).route });
+    const client = new EtcdClient({ endpoints, credentials, log: silentLog });
+    open.add(client);
+    expect(await getKey(client, key)).toBeNull();
   });
 
   it('members are watched', async () => {
