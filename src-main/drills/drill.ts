@@ -39,6 +39,8 @@ export interface DrillNeeds {
 /** The check must read the keys, whatever the last step left. */
 const RESTORE: readonly DrillAction[] = [{ heal: 'all' }, { resume: 'all' }, { start: 'all' }];
 const LOOK_EVERY_MS = 50;
+/** How long the workload may take for its first operation. Milliseconds. */
+const CONNECTS_WITHIN_MS = 60_000;
 
 /** One run of a drill: makes a cluster, puts it under load, takes the steps, and checks what etcd promises. */
 export class Drill implements Disposable {
@@ -133,7 +135,11 @@ export class Drill implements Disposable {
     };
     const isConnecting = () => isRunning() && !workload.state.value.run?.figures?.acknowledged;
     try {
-      while (isConnecting() && !signal.aborted) await pause(LOOK_EVERY_MS, signal);
+      const until = performance.now() + CONNECTS_WITHIN_MS;
+      while (isConnecting() && !signal.aborted) {
+        if (performance.now() > until) throw new Failure('DRILL_NOT_READY', { name: subject.cluster.name });
+        await pause(LOOK_EVERY_MS, signal);
+      }
       for (const [index, step] of this.#order.script.steps.entries())
         if (!(await this.#take(index, step, subject))) break;
       this.#tell({ phase: { kind: 'checking' } });

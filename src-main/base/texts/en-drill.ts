@@ -14,7 +14,8 @@ function whyStopped(failure: FailureValue | null): string {
   if (code === 'DRILL_FILL_LIMIT')
     return `it wrote ${data.mib} MiB, and the database is still not full. Use a smaller quota.`;
   if (code === 'DRILL_NO_TARGET') return `no node is “${data.target}” at this step.`;
-  if (code === 'DRILL_NOT_READY') return `its cluster did not become healthy within a minute. ${seeWindow}`;
+  if (code === 'DRILL_NOT_READY')
+    return `its cluster did not become healthy and reachable within a minute. ${seeWindow}`;
   if (code === 'QUORUM_NEEDS_NODE' || code === 'NODE_NOT_JOINED')
     return `the cluster has no quorum without ${data.node}. Start the other nodes in an earlier step.`;
   if (code === 'MEMBERS_NOT_CONNECTED')

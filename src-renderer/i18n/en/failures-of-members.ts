@@ -5,7 +5,7 @@ export default {
     next: 'If nodes were stopped meanwhile, run the drill again. Otherwise change the step, or use more nodes.',
   },
   DRILL_NOT_READY: {
-    what: 'The cluster “{name}” did not become healthy within a minute.',
+    what: 'The cluster “{name}” did not become healthy and reachable within a minute.',
     next: 'Check its logs, then close the drill and run it again.',
   },
   DRILL_FILL_LIMIT: {

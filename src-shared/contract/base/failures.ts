@@ -57,7 +57,7 @@ const single = {
   ...fileFailures,
   /** No node of a drill's cluster is what an action names, such as `n7` or `follower`. */
   DRILL_NO_TARGET: v.object({ target: v.string() }),
-  /** The cluster of a drill did not become healthy within a minute. */
+  /** The cluster of a drill did not become healthy and reachable within a minute. */
   DRILL_NOT_READY: v.object({ name: v.string() }),
   /** A drill has reached its limit for filling, and the database still has room. */
   DRILL_FILL_LIMIT: v.object({ mib: v.number() }),
