@@ -19,6 +19,14 @@ export function boundAnswers(): void {
   limitByRpc();
 }
 
+/** The limit for each answer in this process. Bytes. */
+let mostOfProcess = Infinity;
+
+/** For a child process that needs only small answers. It cannot share the engine's room for answers, and there may be many of it. */
+export function lowerAnswerLimit(mib: number): void {
+  mostOfProcess = mib * MIB;
+}
+
 /** etcd compresses a response only when the client compresses its requests, so a compressed one is refused. */
 function refusePacked(): void {
   const filter = CompressionFilter.prototype;
@@ -56,6 +64,7 @@ function limit(decoder: StreamDecoder, stream: ClientHttp2Stream): void {
   receiving.set(decoder, String(sentHeaders[':authority']));
   stream.once('close', () => receiving.delete(decoder));
   const most = Math.min(
+    mostOfProcess,
     mostAnswerMib(String(sentHeaders[':path'])) * MIB,
     Number(sentHeaders[MOST_BYTES] ?? Infinity),
   );
