@@ -19,6 +19,7 @@ import { isUnused } from '../data/missing-data';
 import { isElsewhere, memberOf, votingNodes } from '../node/member-of';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import { findPortsNear } from '../process/ports';
+import { CatchingUp } from './catching-up';
 import { retireCopies } from './data-faults';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { awayElsewhere, healthOf, portsElsewhere } from './elsewhere';
@@ -42,6 +43,7 @@ export class Membership {
   readonly #cluster: MembersOf;
   readonly #members: MemberCalls;
   readonly #settling = new Set<LocalNode>();
+  readonly #catchingUp = new CatchingUp();
   #underWay: FailureData<'BUSY'> | null = null;
 
   constructor(cluster: MembersOf) {
@@ -214,6 +216,8 @@ export class Membership {
         const member = memberOf(node, await memberList(channel));
         const { joins } = node.record;
         if (member?.isLearner && joins === 'voter') {
+          if (!(await this.#catchingUp.isDone(node.process ?? node, channel, () => this.#statusNow(node))))
+            throw new Failure('LEARNER_BEHIND', { endpoint: channel.endpoint });
           await promoteMember(channel, member.ID);
           this.#cluster.did({ words: ['member', 'promote'], args: [hexId(member.ID)] });
           this.moves.tellAgain(node);
@@ -235,6 +239,12 @@ export class Membership {
     } finally {
       this.#settling.delete(node);
     }
+  }
+
+  async #statusNow(node: LocalNode) {
+    await this.#cluster.observer().refresh(node.name);
+    const row = this.#members.row(node);
+    return row?.failure === null ? row.status : null;
   }
 
   /** Runs one change of the members at a time: each relies on what it has checked before. Throws BUSY. */
