@@ -109,9 +109,12 @@ export function quorumOfNodes(
   cluster?: Pick<Cluster, 'faults' | 'tuning'> | null,
 ): Quorum {
   const voting = nodes.filter(isVoter);
-  const could = voting.filter(
-    ({ role, node }) => serves(role) || role === 'untold' || (role === 'candidate' && !isShutOut(node.state)),
-  );
+  const could = voting
+    .filter(({ node }) => !isStalled(node.state))
+    .filter(
+      ({ role, node }) =>
+        serves(role) || role === 'untold' || (role === 'candidate' && !isShutOut(node.state)),
+    );
   // Nodes that do not reach each other cannot agree.
   const { following: up, all: linked } = reachOf(
     cluster?.faults.map(({ fault }) => fault) ?? [],
@@ -130,6 +133,10 @@ export function quorumOfNodes(
   const leading = ownNode(nodes, leader) ? 0 : 1;
   const helping = Math.min(others, Math.max(leading, quorumOf(voters) - up));
   return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
+}
+
+function isStalled(state: NodeState): boolean {
+  return state.kind === 'unhealthy' && state.reason.trouble === 'stalled';
 }
 
 /** Whether the others cannot reach a node, so that it elects no leader with them. */

@@ -32,6 +32,8 @@ export const trouble = v.picklist([
   'peer-port-taken',
   'no-answer',
   'no-leader',
+  /** It names a leader, but gets no entry of that leader's term. */
+  'stalled',
   'alarm-nospace',
   'alarm-corrupt',
   'other',

@@ -41,7 +41,7 @@ function begun(electionMsAtStart = 1000) {
   electionMs = electionMsAtStart;
   node.adopt(entry, { name: 'n1', dataFolder, path: '/opt/etcd', executable: '/opt/etcd', runs: null });
   const kind = () => {
-    node.observe(undefined, false);
+    node.observe({ row: undefined, lacksLeader: false, shutOut: null });
     return node.snapshot(false).state.kind;
   };
   return { node, kind, setClock: (hours: number) => vi.setSystemTime(Date.now() + hours * 3_600_000) };
@@ -77,7 +77,7 @@ it('a node is up since its process started, also after an alarm was disarmed', (
   const { node } = begun();
   const seen = (errors: string[]) => {
     vi.advanceTimersByTime(60_000);
-    node.observe(answeredRow({ errors }), false);
+    node.observe({ row: answeredRow({ errors }), lacksLeader: false, shutOut: null });
     return node.snapshot(false).state;
   };
   const up = { kind: 'up', since: entry.startedAt };

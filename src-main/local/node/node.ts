@@ -1,8 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { FailureValue } from '@shared/contract/base/failures';
 import { type ClusterNode, isServing, type NodeState } from '@shared/contract/nodes';
-import type { MemberRow } from '@shared/contract/members';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { PRIVATE_FOLDER } from '../../base/private';
 import { refuseGoneCluster } from '../data/folders';
@@ -12,7 +10,7 @@ import { refuseForeign } from '../../base/files/own-folder';
 import { missingData } from '../data/missing-data';
 import { openingOf } from './opening';
 import { DataPresence, isDeleted } from './data-presence';
-import { type Health, nextHealth } from './health';
+import { type Health, nextHealth, type Seen } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
 import type { Ended, Intent } from './node-fate';
@@ -288,13 +286,11 @@ export class LocalNode {
     this.#events.changed();
   }
 
-  /** Updates the health from the member's current answer and its log. `shutOut`: why the others do not reach it. */
-  observe(row: MemberRow | undefined, lacksLeader: boolean, shutOut: FailureValue | null = null): void {
+  /** Updates the health from the member's current answer and its log. */
+  observe(seen: Pick<Seen, 'row' | 'lacksLeader' | 'shutOut' | 'isStalled'>): void {
     if (!this.#process) return;
     const health = nextHealth(this.#health, {
-      row,
-      lacksLeader,
-      shutOut,
+      ...seen,
       dataGone: this.#data.isGone(this.#health.kind === 'up'),
       now: new Date(),
       mayStart: performance.now() < this.#startUntil,
