@@ -41,6 +41,13 @@ describe('the nodes of a cluster', () => {
     expect(quorumOfNodes(nodes, null)).toMatchObject({ kind: 'held', up: 3, spare: 0 });
   });
 
+  it('do not count a node that gets nothing from its leader', () => {
+    const reason = { trouble: 'stalled', detail: '' } as const;
+    const stalled: NodeState = { kind: 'unhealthy', pid: 1, since: '', reason, failure: null };
+    const nodes = viewNodes(sampleCluster([up, up, stalled]), sampleMembers());
+    expect(quorumOfNodes(nodes, null)).toMatchObject({ kind: 'held', up: 2, spare: 0 });
+  });
+
   it('promise no spare node while the disk of one fails', () => {
     const nodes = [sampleNode(0), sampleNode(1), { ...sampleNode(2), diskFails: true as const }];
     const views = viewNodes(sampleCluster([], { nodes }), sampleMembers());

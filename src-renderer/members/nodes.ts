@@ -5,7 +5,7 @@ import { reachOf, worstTrouble } from '@shared/contract/links';
 import type { Named, TextsIn, Words } from '../i18n/text';
 import { lag, leadingRow, type LeaderTrail } from './over-time/leader-trail';
 import { quorumOf } from '@shared/etcd/quorum';
-import { isAlive, isDataGone, isLosingData } from '@shared/local/running';
+import { isAlive, isDataGone, isLosingData, isStalled } from '@shared/local/running';
 import { quorumState, type Quorum } from './quorum';
 import { isVoter, roleOf, rowOf, serves, type Leader, type NodeRole } from './role';
 
@@ -133,10 +133,6 @@ export function quorumOfNodes(
   const leading = ownNode(nodes, leader) ? 0 : 1;
   const helping = Math.min(others, Math.max(leading, quorumOf(voters) - up));
   return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
-}
-
-function isStalled(state: NodeState): boolean {
-  return state.kind === 'unhealthy' && state.reason.trouble === 'stalled';
 }
 
 /** Whether the others cannot reach a node, so that it elects no leader with them. */

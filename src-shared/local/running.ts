@@ -16,6 +16,11 @@ export function holdsData({ state, awaitsData }: ClusterNode): boolean {
   return !awaitsData && !isDataGone(state) && !isDataDamaged(state);
 }
 
+/** Whether the node answers, but gets nothing from its leader. */
+export function isStalled(state: NodeState): boolean {
+  return state.kind === 'unhealthy' && state.reason.trouble === 'stalled';
+}
+
 /** Whether the node still runs on a data folder that was deleted. etcd exits the next time it reads that folder. */
 export function isLosingData(state: NodeState): boolean {
   if (state.kind === 'paused') return state.isLosingData === true;

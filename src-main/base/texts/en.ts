@@ -56,7 +56,7 @@ export const en = {
   crashed: {
     message: 'This window has crashed.',
     detail: (reason: string, code: number) =>
-      `Its unsaved edits are lost. Your clusters are not affected. (${reason}, code ${code})`,
+      `Any unsaved edits in it are lost. Your clusters are not affected. (${reason}, code ${code})`,
     reload: 'Reload',
     close: 'Close Window',
   },

@@ -1,6 +1,6 @@
 import type { MemberStatus } from '@shared/contract/members';
 
-/** A follower applies the first entry of a new term within milliseconds. Milliseconds. */
+/** A healthy follower applies the first entry of a new term almost at once. Milliseconds. */
 const STALLED_MS = 5000;
 
 /** Notices a member that names a leader, but stays at one entry of an earlier term. It answers heartbeats, and helps to commit nothing. */

@@ -54,7 +54,7 @@ export default {
 
   stillLinked: {
     title: 'The links of {nodes} still go through Quorate',
-    text: 'If Quorate crashes, the other nodes lose this node. Closing Quorate restarts it with direct links, even if it is paused; if it cannot start, it stays down. A restart does that now; while another node is down, it can interrupt writes. | If Quorate crashes, these nodes lose each other. Closing Quorate restarts them with direct links, paused ones too; one that cannot start stays down. A restart does that now; while another node is down, it can interrupt writes.',
+    text: 'If Quorate crashes, the other nodes lose this node. Closing Quorate restarts it with direct links, even if it is paused. If it cannot start then, it stays down. You can restart it now; while another node is down, that can interrupt writes. | If Quorate crashes, these nodes lose each other. Closing Quorate restarts them with direct links, paused ones too. One that cannot start then stays down. You can restart them now; while another node is down, that can interrupt writes.',
   },
 
   header: {

@@ -2,7 +2,7 @@
 import { Crown } from '@lucide/vue';
 import { strandedNodes } from '@shared/contract/local';
 import { votersOf } from '@shared/contract/members';
-import { isAlive, isLosingData } from '@shared/local/running';
+import { isAlive, isLosingData, isStalled } from '@shared/local/running';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
@@ -64,7 +64,8 @@ const upTone = computed(() => {
   const { up, total, led } = summary.value ?? { up: 0, total: 0, led: false };
   const isLosing = connection.cluster?.nodes.some(({ state }) => isLosingData(state));
   if (alarms.value || members.divergence || isLosing) return 'text-danger';
-  if (up === total && led && cutOff.value === 0) return 'text-ok';
+  const hasStalled = connection.cluster?.nodes.some(({ state }) => isStalled(state));
+  if (up === total && led && cutOff.value === 0 && !hasStalled) return 'text-ok';
   return up > total / 2 ? 'text-warn' : 'text-danger';
 });
 const running = computed(() => connection.cluster?.nodes.some(isAlive) ?? true);
