@@ -63,7 +63,7 @@ const READING_DATA =
 export function reasonOf(lines: readonly string[]): Reason {
   const said = lines.map((line) => {
     const record = parseLogLine(line);
-    return { line, level: record.level, text: isOwnError(record) ? sentence(record) : record.message };
+    return { line, level: record.level, text: ownWords(record) };
   });
   for (const [trouble, sign] of SIGNS) {
     const found = said.findLast(
@@ -81,9 +81,9 @@ export function reasonOf(lines: readonly string[]): Reason {
   return { trouble: 'other', detail: lastWords(lines) };
 }
 
-/** The error in a warning can quote a request, which anybody can send. "server error" is the one warning with which etcd ends. */
-function isOwnError({ level, message }: LogRecord): boolean {
-  return isBad(level) || message === 'server error';
+/** Leaves out the error of a warning, which can quote anybody's request. "server error" is the only warning that ends etcd. */
+function ownWords(record: LogRecord): string {
+  return isBad(record.level) || record.message === 'server error' ? sentence(record) : record.message;
 }
 
 /** Warnings are about others: a peer that dies is an "unexpected EOF" to its connections, not damage. */
@@ -97,8 +97,7 @@ function lastWords(lines: readonly string[]): string {
   const worst =
     records.findLast(({ level }) => level === 'fatal') ?? records.findLast(({ level }) => level === 'error');
   const last = worst ?? records.at(-1);
-  if (!last) return '';
-  return isOwnError(last) ? sentence(last) : last.message;
+  return last ? ownWords(last) : '';
 }
 
 /** A log line as a sentence: its message, and its `error` if it has one. */
