@@ -81,8 +81,10 @@ it('of a letter with thousands of accents and joiners only the first are drawn, 
   await keys.open();
   await keys.show('piled');
   await expect.poll(() => keys.value.textContent()).toContain('e\u0301');
-  // What is drawn of all 21 lines has less than that. One whole pile has more.
+  // The total depends on how many lines the editor draws, so each line has its own bound.
   expect((await keys.value.textContent())?.length).toBeLessThan(19_000);
+  const drawn = await keys.value.locator('.cm-line').allTextContents();
+  expect(Math.max(...drawn.map(({ length }) => length))).toBeLessThan(2500);
   await keys.value.press('Control+Home');
   await keys.page.keyboard.type('x');
   await keys.save();

@@ -35,7 +35,8 @@ describe.each(scenarioEtcds())('a learner that does not get the log, with etcd $
     await clusters.disturb(id, { kind: 'cut-off', node: 'n2' });
     clusters.promoteNode(id, 'n2');
     await pause(2000);
-    await etcdctl('put', 'still', 'writable');
+    expect(await etcdctl('member', 'list')).toMatch(/, n2, .*, true$/m);
+    expect(await etcdctl('put', 'still', 'writable')).toBe('OK\n');
     await clusters.heal(id, null);
     await until('it votes', () => !nodeOf(clusters, id, 'n2').isLearner);
   });
