@@ -19,7 +19,7 @@ it.each([
   expect(en.commandLine.stopping({ ending, staying, restarting: [] })).toBe(text);
 });
 
-it('the host that ends does not promise that a node survives its restart', () => {
+it('the message at a close does not promise that a restarted node comes back', () => {
   expect(en.commandLine.stopping({ ending: [], staying: ['a'], restarting: ['a'] })).toContain(
     'Nodes of the cluster a have to restart for that. One that cannot start stays down.',
   );

@@ -22,7 +22,7 @@ export function boundAnswers(): void {
 /** The limit for each answer in this process. Bytes. */
 let mostOfProcess = Infinity;
 
-/** For a child process that needs only small answers. It cannot share the engine's room for answers, and there may be many of it. */
+/** For a child process that needs only small answers. Many of them may run, and the engine's shared limit does not cover them. */
 export function lowerAnswerLimit(mib: number): void {
   mostOfProcess = mib * MIB;
 }

@@ -3,7 +3,7 @@ import type { MemberStatus } from '@shared/contract/members';
 /** A healthy follower applies the first entry of a new term almost at once. Milliseconds. */
 const STALLED_MS = 5000;
 
-/** Notices a member that names a leader, but stays at one entry of an earlier term. It answers heartbeats, and helps to commit nothing. */
+/** Notices a member that names a leader, but stays at one entry of an earlier term. It answers heartbeats, but cannot help to commit. */
 export class Stall {
   #at: { readonly index: string | null; readonly since: number } | null = null;
 

@@ -5,8 +5,8 @@ import type { FromClient } from './protocol';
 const PACE = { burst: 100, everyMs: 20 };
 
 /**
- * Paces what a client tells the engine, because others decide how often its keys change and its port is dialled. While it rests,
- * beliefs are merged, and only the latest event of each kind is kept. A call to the resource never waits.
+ * Limits how often a client writes to the engine, because anybody can flood its keys or its port. Above the limit, it merges
+ * beliefs and keeps only the latest event of each kind. A call to the resource never waits.
  */
 export class Outbox {
   readonly #allowance = new Allowance(PACE.burst, PACE.everyMs);

@@ -76,7 +76,7 @@ export default {
   lease: {
     none: 'no lease',
     ended: 'ended',
-    seemsEnded: 'seems ended',
+    seemsEnded: 'may be over',
     unknown: 'unknown',
     left: '{left} s',
   },

@@ -45,7 +45,7 @@ export class FailedDials {
   }
 
   /**
-   * Why a call has failed. When its time ended during a dial, that is why the dial before has failed, if it has. An old refusal
+   * Why a call has failed. If it timed out during a dial, the previous dial's error is the better reason. But an old refusal
    * does not explain a dial that hangs: a starting etcd accepts connections long before it answers.
    */
   reasonOf(error: ServiceError, hasDialFailed: boolean): ServiceError {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { sampleEntry, sampleSite } from './site.fixture';
 import { flappingIn, summaryOf } from './words';
 
-/** In each of three seconds, a key of its own with this value leaves; after it has joined, unless it was there before. */
+/** Three keys with this value leave, one a second. With `joins`, each one joins just before it leaves. */
 function threeLeaving(value: string, joins: boolean) {
   const change = (at: number, before: string | null, after: string | null) => ({
     revision: '1',
