@@ -1,5 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isRunning } from '@shared/local/running';
+import { stillLinked } from '@shared/local/still-linked';
 import { type EngineRouter, openAreas } from './areas';
 import { errorText } from './base/failure';
 import type { Risk } from './base/host';
@@ -58,9 +59,7 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
       running: () => {
         const { ending, state } = ground.clusters;
         const staying = state.value.clusters.filter((each) => isRunning(each) && !ending.includes(each));
-        const restarting = staying.filter(
-          ({ nodes }) => nodes.length > 1 && nodes.some(({ isLinked }) => isLinked),
-        );
+        const restarting = staying.filter((each) => stillLinked(each).length > 0);
         return { ending: namesOf(ending), staying: namesOf(staying), restarting: namesOf(restarting) };
       },
       risks: async () =>

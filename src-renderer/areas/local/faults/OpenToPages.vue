@@ -3,7 +3,7 @@ import type { ClusterNode } from '@shared/contract/nodes';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import RestartNotice from './RestartNotice.vue';
-import { needsDirectLinks } from './still-linked';
+import { needsDirectLinks } from '@shared/local/still-linked';
 import { useClusters } from '../state/clusters';
 
 /** Warns that web pages can write to the shown cluster, unless the user has chosen that with "Keep running". */

@@ -4,7 +4,7 @@ import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import RestartNotice from './RestartNotice.vue';
 import { useClusters } from '../state/clusters';
-import { stillLinked } from './still-linked';
+import { stillLinked } from '@shared/local/still-linked';
 
 /** Tells that the shown cluster is to keep running, but some of its nodes still need Quorate to reach each other. */
 const clusters = useClusters();

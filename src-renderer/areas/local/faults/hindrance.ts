@@ -1,7 +1,7 @@
 import type { Cluster } from '@shared/contract/local';
 import { isRunning } from '@shared/local/running';
 import { t } from '../../../i18n/text';
-import { stillLinked } from './still-linked';
+import { stillLinked } from '@shared/local/still-linked';
 
 /** Why the links between the nodes cannot be disturbed; null when they can. */
 export function linksHindrance(cluster: Cluster): string | null {

@@ -1,4 +1,4 @@
-import type { Cluster } from '@shared/contract/local';
+import type { Cluster } from '../contract/local';
 
 /** Whether its nodes are to reach each other without the app. A single node needs no other. */
 export function needsDirectLinks({ keepRunning, nodes }: Cluster): boolean {
