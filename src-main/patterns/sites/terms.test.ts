@@ -13,6 +13,12 @@ it('a write that renews nothing does not extend the term', () => {
   expect(terms.byOurClock(renewedAt(9e5), seen, 2e6)).toEqual(renewedAt(1e6));
 });
 
+it('a holder that takes over within the second of the last renewal has its own term', () => {
+  const terms = new Terms();
+  const seen = terms.byOurClock(renewedAt(1e6), null, 1e6);
+  expect(terms.byOurClock({ ...renewedAt(1e6), acquiredAt: 1e6 }, seen, 1e6).acquiredAt).toBe(1e6);
+});
+
 it('a renewal that nobody saw keeps its time, unless that lies in the future', () => {
   const terms = new Terms();
   expect(terms.byOurClock(renewedAt(1e6), null, null)).toEqual(renewedAt(1e6));
