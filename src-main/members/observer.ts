@@ -17,6 +17,7 @@ import { MemberProbe } from './probe';
 import type { ObservedEndpoint } from './row';
 import { Silences } from './silences';
 import { SplitBrain } from './split-brain';
+import { Stalls } from './stalls';
 
 export interface MemberObserverOptions {
   /** The interval between two calls to a member while all is well, in milliseconds; read before each call. */
@@ -64,6 +65,7 @@ export class MemberObserver implements Disposable {
   readonly #known: KnownMembers;
   readonly #leaderless: Trouble;
   readonly #silences: Silences;
+  readonly #stalls = new Stalls();
   readonly #hiddenElection = new HiddenElection();
   readonly #divisions: Disposable;
   /** Only for a connection, whose lineage decides where calls go. */
@@ -163,6 +165,10 @@ export class MemberObserver implements Disposable {
     });
   }
 
+  get #rows(): MemberRow[] {
+    return [...this.#probes.values()].map((probe) => probe.row);
+  }
+
   /** As data; the same object until it changes. */
   get #clusters(): MembersState['clusters'] {
     const found = this.lineage.clusters.value;
@@ -197,13 +203,14 @@ export class MemberObserver implements Disposable {
     });
   }
 
-  /** Adds to the rows what the member list tells. */
+  /** Adds to the rows what the member list and the other rows tell. */
   #completeRows(): void {
+    this.#stalls.update(this.#rows, this.#clock());
     for (const { url, name } of this.#endpoints) {
       const probe = this.#probes.get(url);
       const memberId = probe?.memberId ?? '';
       probe?.rename(this.#known.names.get(memberId) ?? name);
-      probe?.markUnlisted(this.#known.unlisted.has(memberId));
+      probe?.mark({ isUnlisted: this.#known.unlisted.has(memberId), isStalled: this.#stalls.has(memberId) });
     }
   }
 
@@ -220,7 +227,7 @@ export class MemberObserver implements Disposable {
   #publish(): void {
     if (this.#holding) return;
     this.#hold(() => this.#completeRows());
-    const rows = [...this.#probes.values()].map((probe) => probe.row);
+    const rows = this.#rows;
     const { value } = this.#state;
     const clusters = this.#clusters;
     const isLost = (row: MemberRow) => this.#silences.isRecent(row);

@@ -13,7 +13,7 @@ import { status } from '../etcd/calls/maintenance';
 import { hiddenAlarmAt, listedAlarm } from './hidden-alarm';
 import type { Clock, LatestCall } from './pace';
 import { delayMs, FAST_CALLS, FAST_ENDPOINTS, FAST_MS, Trouble } from './pace';
-import type { ObservedEndpoint, Outcome } from './row';
+import type { Marks, ObservedEndpoint, Outcome } from './row';
 import { emptyRow, isSettled, marked, named, nextRow } from './row';
 import { memberStatus } from './status';
 
@@ -93,8 +93,8 @@ export class MemberProbe implements Disposable {
     this.#set(named(this.#row, name));
   }
 
-  markUnlisted(isUnlisted: boolean): void {
-    this.#set(marked(this.#row, isUnlisted));
+  mark(marks: Marks): void {
+    this.#set(marked(this.#row, marks));
   }
 
   /** Asks once, now or right after the call under way; concurrent callers share that call. */

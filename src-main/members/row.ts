@@ -41,14 +41,22 @@ export function named(row: MemberRow, name: string): MemberRow {
   return row.name === name ? row : { ...row, name };
 }
 
+/** What the other members show about a member. */
+export interface Marks {
+  readonly isUnlisted: boolean;
+  readonly isStalled: boolean;
+}
+
 /**
- * The row with `isUnlisted` set or removed; the same object when that changes nothing. A voter that answers never has it,
- * because its own member list may be the right one.
+ * The row with these marks; the same object when that changes nothing. A voter that answers is never unlisted, because its
+ * own member list may be the right one.
  */
-export function marked(row: MemberRow, isMissing: boolean): MemberRow {
-  const { isUnlisted = false, ...rest } = row;
-  if (isUnlisted === (isMissing && (row.failure !== null || row.status?.isLearner === true))) return row;
-  return isUnlisted ? rest : { ...rest, isUnlisted: true };
+export function marked(row: MemberRow, marks: Marks): MemberRow {
+  const { isUnlisted: wasUnlisted = false, isStalled: wasStalled = false, ...rest } = row;
+  const isUnlisted = marks.isUnlisted && (row.failure !== null || row.status?.isLearner === true);
+  const isStalled = marks.isStalled && row.failure === null;
+  if (isUnlisted === wasUnlisted && isStalled === wasStalled) return row;
+  return { ...rest, ...(isUnlisted && { isUnlisted }), ...(isStalled && { isStalled }) };
 }
 
 /**

@@ -17,7 +17,6 @@ import { LeaderStory } from './leader-story';
 import { cutLargeLog, runBegin } from '../node/log-file';
 import { nodeOf } from '../node/member-of';
 import type { LocalNode } from '../node/node';
-import { Stall } from '../node/stall';
 import { clientUrl } from '../process/plan';
 import type { ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
@@ -60,7 +59,6 @@ export class ClusterWatch implements Disposable {
   readonly #story = new LeaderStory();
   readonly #logs = new Map<string, NodeLog>();
   readonly #paused = new Set<LocalNode>();
-  readonly #stalls = new WeakMap<LocalNode, Stall>();
   #endpoints: readonly ObservedEndpoint[] = [];
   #afterElection: ReturnType<typeof setTimeout> | undefined;
 
@@ -184,11 +182,8 @@ export class ClusterWatch implements Disposable {
     const served: MemberStatus[] = [];
     for (const node of this.#nodes) {
       const row = rows.get(clientUrl(node.record));
-      const stall = this.#stalls.get(node) ?? new Stall();
-      this.#stalls.set(node, stall);
-      const isStalled = stall.isLasting(row?.failure === null ? row.status : null, leader?.term ?? null);
       const lacksLeader = this.#story.lacksLeader(node.name);
-      node.observe({ row, lacksLeader, shutOut: this.#options.shutOut(node), isStalled });
+      node.observe({ row, lacksLeader, shutOut: this.#options.shutOut(node) });
       if (node.serves && row?.status && row.failure === null) served.push(row.status);
       // The system does not report the end of a process that is not our child, so check one whose member is
       // silent.

@@ -22,8 +22,6 @@ export interface Seen {
   readonly dataGone: boolean;
   /** Why the other nodes do not reach it; null when they do. */
   readonly shutOut: FailureValue | null;
-  /** See `Stall`. */
-  readonly isStalled?: boolean;
   readonly now: Date;
   /** Whether a node that does not serve yet still has time to start. */
   readonly mayStart: boolean;
@@ -44,7 +42,7 @@ export function nextHealth(health: Health, seen: Seen): Health {
 }
 
 /** Null when the member serves: it has its data, answers, is a member, knows and follows a leader, and shows no alarm. */
-function reasonAgainst({ row, lacksLeader, dataGone, shutOut, isStalled }: Seen): Reason | null {
+function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | null {
   if (dataGone) return { trouble: 'data-gone', detail: '' };
   if (shutOut) return { trouble: 'peer-port-taken', detail: '' };
   if (row && keepsStatus(row)) {
@@ -61,7 +59,7 @@ function reasonAgainst({ row, lacksLeader, dataGone, shutOut, isStalled }: Seen)
   if (row.isUnlisted) return { trouble: 'removed-from-cluster', detail: '' };
   const { errors, leader } = row.status;
   if (leader === null) return { trouble: 'no-leader', detail: errors.join('; ') };
-  if (isStalled) return { trouble: 'stalled', detail: '' };
+  if (row.isStalled) return { trouble: 'stalled', detail: '' };
   const alarm = (name: string) => errors.find((error) => error.includes(`alarm:${name}`));
   const [corrupt, noSpace] = [alarm('CORRUPT'), alarm('NOSPACE')];
   if (corrupt !== undefined) return { trouble: 'alarm-corrupt', detail: corrupt };

@@ -287,7 +287,7 @@ export class LocalNode {
   }
 
   /** Updates the health from the member's current answer and its log. */
-  observe(seen: Pick<Seen, 'row' | 'lacksLeader' | 'shutOut' | 'isStalled'>): void {
+  observe(seen: Pick<Seen, 'row' | 'lacksLeader' | 'shutOut'>): void {
     if (!this.#process) return;
     const health = nextHealth(this.#health, {
       ...seen,

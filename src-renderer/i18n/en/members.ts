@@ -240,7 +240,13 @@ export default {
   },
 
   /** Of a member whose process runs elsewhere. */
-  health: { answers: 'answers', silent: 'no answer', asOf: '{word}, last status {at}' },
+  health: {
+    answers: 'answers',
+    stalled: 'stalled',
+    stalledHint: 'It answers, but has received nothing from the leader for several seconds.',
+    silent: 'no answer',
+    asOf: '{word}, last status {at}',
+  },
 
   column: {
     name: 'Name',

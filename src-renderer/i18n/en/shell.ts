@@ -60,6 +60,8 @@ export default {
     cutOff: '{n} cut off',
     cutOffHint:
       'Cut links keep these nodes from the leader, or from a majority. Heal the links under Cluster.',
+    stalled: '{n} stalled',
+    stalledHint: 'These members answer, but have received nothing from the leader for several seconds.',
     leader: 'leader',
     stranger: 'leader unknown: {id}',
     strangerHint: 'The members name a leader by an ID that no member of this cluster is known to have',

@@ -65,6 +65,11 @@ test('a cluster that is well is green, and names its leader', () => {
   expect(bar.find('.text-ok').text()).toBe('3/3 up');
 });
 
+test('a member that gets nothing from its leader is counted, and the bar is not green', () => {
+  const bar = show(sampleMembers([sampleRow(0), sampleRow(1), sampleRow(2, { isStalled: true })]));
+  expect(bar.findAll('.text-warn').map((each) => each.text())).toEqual(['3/3 up', '1 stalled']);
+});
+
 test('a paused node is not up, although its last call was answered', () => {
   connection.remote = null;
   connection.cluster = sampleCluster([up, up, { kind: 'paused', pid: 1, since: '' }]);

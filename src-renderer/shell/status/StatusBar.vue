@@ -2,7 +2,7 @@
 import { Crown } from '@lucide/vue';
 import { strandedNodes } from '@shared/contract/local';
 import { votersOf } from '@shared/contract/members';
-import { isAlive, isLosingData, isStalled } from '@shared/local/running';
+import { isAlive, isLosingData } from '@shared/local/running';
 import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
@@ -61,11 +61,10 @@ const alarms = computed(() => {
  * Green: every member that is asked answers and follows a leader. Red: half of them or fewer answer, an alarm is raised, or their data differs or was deleted.
  */
 const upTone = computed(() => {
-  const { up, total, led } = summary.value ?? { up: 0, total: 0, led: false };
+  const { up, total, led, stalled } = summary.value ?? { up: 0, total: 0, led: false, stalled: 0 };
   const isLosing = connection.cluster?.nodes.some(({ state }) => isLosingData(state));
   if (alarms.value || members.divergence || isLosing) return 'text-danger';
-  const hasStalled = connection.cluster?.nodes.some(({ state }) => isStalled(state));
-  if (up === total && led && cutOff.value === 0 && !hasStalled) return 'text-ok';
+  if (up === total && led && cutOff.value === 0 && stalled === 0) return 'text-ok';
   return up > total / 2 ? 'text-warn' : 'text-danger';
 });
 const running = computed(() => connection.cluster?.nodes.some(isAlive) ?? true);
@@ -127,6 +126,9 @@ const db = computed(() => {
         </StatusFigure>
         <StatusFigure v-if="cutOff > 0" :hint="t('shell.status.cutOffHint')">
           <b class="font-medium text-warn">{{ t('shell.status.cutOff', { n: cutOff }) }}</b>
+        </StatusFigure>
+        <StatusFigure v-else-if="summary.stalled > 0" :hint="t('shell.status.stalledHint')">
+          <b class="font-medium text-warn">{{ t('shell.status.stalled', { n: summary.stalled }) }}</b>
         </StatusFigure>
         <StatusFigure v-if="alarms" :hint="t('shell.status.alarmHint')">
           <b class="font-medium text-danger">{{ t('shell.status.alarm', { alarms }) }}</b>

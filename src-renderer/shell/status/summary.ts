@@ -19,6 +19,8 @@ export interface Summary {
   readonly told: boolean;
   /** Whether the members that answer all know the leader, as far as they show it. */
   readonly led: boolean;
+  /** How many members answer, but get nothing from the leader. */
+  readonly stalled: number;
   /** Decimal, like revisions. */
   readonly term: string | null;
   readonly revision: string | null;
@@ -74,6 +76,7 @@ export function summarise({ total, quota }: Expected, members: MembersState | nu
     vacancy: vacancyOf(members),
     told,
     led: !told || (leader !== null && answering.every(({ status }) => status.leader !== null)),
+    stalled: new Set(answering.flatMap(({ row, status }) => (row.isStalled ? status.memberId : []))).size,
     term: leader?.term ?? largest(ofOne.flatMap(({ status }) => status.raftTerm ?? [])),
     revision: largest(current.flatMap(({ status }) => status.revision ?? [])),
     dbSize: sizes.length > 0 ? Math.max(...sizes) : null,

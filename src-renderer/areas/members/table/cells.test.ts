@@ -75,6 +75,11 @@ describe('the cells of a member', () => {
     expect([shown('role', row, view), shown('health', row, view)]).toEqual(['answers', 'answers']);
   });
 
+  it('say of a remote member that gets nothing from its leader that it is stalled', () => {
+    const row = sampleRow(1, { isStalled: true });
+    expect(shown('health', row, viewRemoteMembers(sampleMembers([row]))[0])).toBe('stalled');
+  });
+
   it('say since when the rest is out of date, once a member hides its status', () => {
     const row = sampleRow(0, { ...asksForUser, status: sampleStatus(0) });
     expect(shown('health', row)).toMatch(/^up, last status \d\d:\d\d:\d\d$/);

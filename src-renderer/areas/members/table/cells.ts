@@ -102,6 +102,7 @@ function healthCell(row: MemberRow, view: MemberView | null): Cell {
     ? stateWord(node)
     : { key: isSilent ? 'members.health.silent' : 'members.health.answers', named: {} };
   const word = t(key, named);
+  if (row.isStalled && !node) return text(t('members.health.stalled'), t('members.health.stalledHint'));
   if (failure === null) return at === null && !node ? unknown : text(word);
   const reason = row.isUnlisted ? t('members.roleHint.unlisted') : failureSentence(failure);
   return at === null || row.status === null

@@ -85,7 +85,7 @@ export default {
     next: 'It may be overloaded or still starting. Check its log, and restart it if this lasts. If the other nodes were rolled back to older data, it cannot catch up. Then choose “Replace…”, which discards the writes that only this node has.',
   },
   stalled: {
-    what: 'It answers, but has applied nothing from the current leader for several seconds. It does not count towards the quorum.',
+    what: 'It answers, but has received nothing from its leader for several seconds. It does not count towards the quorum.',
     next: 'It may be cut off, or still be receiving a snapshot. If the other nodes were rolled back to older data, it cannot catch up. Then choose “Replace…”, which discards the writes that only this node has.',
   },
   'no-leader': {
