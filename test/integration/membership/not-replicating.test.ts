@@ -19,6 +19,8 @@ describe.each(scenarioEtcds())('a learner that does not get the log, with etcd $
   let id: string;
   const etcdctl = (...args: string[]) =>
     fixture.etcdctl({ ...clusterOf(clusters, id), nodes: [nodeOf(clusters, id, 'n1')] }, ...args);
+  const stalled = () =>
+    expect.poll(() => nodeOf(clusters, id, 'n2').state).toMatchObject({ reason: { trouble: 'stalled' } });
 
   beforeEach(async () => {
     fixture = await forTest(LocalFixture.make(etcd));
@@ -41,7 +43,15 @@ describe.each(scenarioEtcds())('a learner that does not get the log, with etcd $
     await until('it votes', () => !nodeOf(clusters, id, 'n2').isLearner);
   });
 
-  it('is not shown as up when the leader went back to older data', async () => {
+  it('is shown as stalled while it is cut off and misses a write', async () => {
+    await clusters.disturb(id, { kind: 'cut-off', node: 'n2' });
+    await etcdctl('put', 'missed', 'yes');
+    await stalled();
+    await clusters.heal(id, null);
+    await nodeState(clusters, id, 'n2', 'up');
+  });
+
+  it('is not shown as up when the leader went back to older data, nor keeps a recovery from starting', async () => {
     await clusters.onData(id, 'n1', 'keepCopy');
     await nodeState(clusters, id, 'n1', 'up');
     for (let count = 0; count < 20; count++) await etcdctl('put', 'lost', String(count));
@@ -52,10 +62,13 @@ describe.each(scenarioEtcds())('a learner that does not get the log, with etcd $
     // Its next election is in a term that the learner has not seen.
     await clusters.restartNode(id, 'n1');
     await nodeState(clusters, id, 'n1', 'up');
-    for (let count = 0; count < 40; count++) await etcdctl('put', 'new', String(count));
+    for (let count = 0; count < 20; count++) await etcdctl('put', 'new', String(count));
     await clusters.resumeNode(id, 'n2');
-    await expect
-      .poll(() => nodeOf(clusters, id, 'n2').state)
-      .toMatchObject({ reason: { trouble: 'stalled' } });
+    await stalled();
+    // As a voter it confirms reads, because those need only heartbeats. No write is committed any more.
+    const [learner = ''] = /^\w+(?=, .*, true$)/m.exec(await etcdctl('member', 'list')) ?? [];
+    await etcdctl('member', 'promote', learner);
+    await clusters.recoverFrom(id, 'n1');
+    expect(await etcdctl('put', 'writable', 'again')).toBe('OK\n');
   });
 });
