@@ -66,6 +66,26 @@ it.each([
   expect(list.get('dialog').text()).toContain(text);
 });
 
+it('a rollback of many keys lists 100, and those with a warning first', async () => {
+  setActivePinia(createPinia());
+  const keys = Array.from({ length: 150 }, (_, at) => ({
+    name: `k${at}`,
+    service: '',
+    before: 'v',
+    after: null,
+    lease: at === 149 ? '1f' : null,
+  }));
+  const state = sampleSite([], [{ revision: '3', at: 0, keys }]);
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
+  const list = mount(ConfigHistory, {
+    props: { editor, history: state.history },
+    global: { stubs: { UiDialog } },
+  });
+  await list.get('button').trigger('click');
+  const rows = list.findAll('dialog li').map((row) => row.text());
+  expect([rows.length, rows[0], rows.at(-1)]).toEqual([101, expect.stringContaining('k149'), 'and 50 more']);
+});
+
 it('an earlier change that added a setting can be rolled back, unless it was the first', () => {
   setActivePinia(createPinia());
   const revisions = ['3', '2'];

@@ -17,6 +17,12 @@ const { editor, title, edits } = defineProps<{
 }>();
 const emit = defineEmits<{ close: [] }>();
 
+const MOST_SHOWN = 100;
+/** The keys with a warning come first, so that a long list does not hide them. */
+const shown = computed(() =>
+  [...edits.filter(leaseWarning), ...edits.filter((edit) => !leaseWarning(edit))].slice(0, MOST_SHOWN),
+);
+
 /** The fewer keys change, the more of each value is shown. Characters. */
 const longest = computed(() => Math.max(60, Math.floor(1000 / edits.length)));
 
@@ -42,7 +48,7 @@ function confirm(): void {
     @update:open="emit('close')"
   >
     <ul class="space-y-2 text-sm wrap-anywhere">
-      <li v-for="edit in edits" :key="edit.name">
+      <li v-for="edit in shown" :key="edit.name">
         <p class="font-mono font-medium"><KeyText :text="shortened(editor.prefix + edit.name)" /></p>
         <p class="text-ink-muted">
           <KeyText :text="editor.briefly(edit.read, longest, edit.value)" /> →
@@ -50,6 +56,9 @@ function confirm(): void {
           <KeyText v-else class="text-ink" :text="editor.briefly(edit.value, longest, edit.read)" />
         </p>
         <p v-if="leaseWarning(edit)" class="text-warn">{{ leaseWarning(edit) }}</p>
+      </li>
+      <li v-if="edits.length > MOST_SHOWN" class="text-ink-muted">
+        {{ t('patterns.history.more', { n: edits.length - MOST_SHOWN }) }}
       </li>
     </ul>
     <template #footer>
