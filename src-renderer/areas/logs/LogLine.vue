@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import type { LogRow } from '@shared/contract/logs';
-import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { formatClockMs } from '../../words/format';
 import type { LogColumn } from './columns';
 import { levelClass } from './level';
-import { fieldsLine, messageLine, pieces } from './line';
+import MarkedText from '../../words/MarkedText.vue';
+import { fieldsLine, messageLine } from './line';
 
 /** One log line in one row, cut off where it does not fit. Undefined while it loads. */
 const { row, columns, search } = defineProps<{
@@ -14,8 +14,6 @@ const { row, columns, search } = defineProps<{
   /** Matches are highlighted. */
   search: string;
 }>();
-const message = computed(() => (row ? pieces(messageLine(row), search) : []));
-const fields = computed(() => (row ? pieces(fieldsLine(row), search) : []));
 </script>
 
 <template>
@@ -36,23 +34,11 @@ const fields = computed(() => (row ? pieces(fieldsLine(row), search) : []));
         }}</span>
         <span v-else class="cell">
           <span :class="row.at === null ? 'font-mono text-xs' : ''"
-            ><component
-              :is="piece.hit ? 'mark' : 'span'"
-              v-for="(piece, index) in message"
-              :key="index"
-              :class="piece.hit ? 'rounded-sm bg-accent/25 text-ink' : ''"
-              >{{ piece.text }}</component
-            ></span
-          >
+            ><MarkedText :text="messageLine(row)" :search="search" ignore-case
+          /></span>
           <span class="ml-2.5 font-mono text-xs text-ink-faint"
-            ><component
-              :is="piece.hit ? 'mark' : 'span'"
-              v-for="(piece, index) in fields"
-              :key="index"
-              :class="piece.hit ? 'rounded-sm bg-accent/25 text-ink' : ''"
-              >{{ piece.text }}</component
-            ></span
-          >
+            ><MarkedText :text="fieldsLine(row)" :search="search" ignore-case
+          /></span>
         </span>
       </template>
     </template>

@@ -1,6 +1,6 @@
 import type { LogRow } from '@shared/contract/logs';
 import { describe, expect, it } from 'vitest';
-import { asJson, fieldsLine, messageLine, pieces, prettyValue } from './line';
+import { asJson, fieldsLine, messageLine, prettyValue } from './line';
 
 const row: LogRow = {
   seq: 7,
@@ -56,15 +56,4 @@ it.each([
   ['not json', 'not json'],
 ])('the value %s reads %j', (json, pretty) => {
   expect(prettyValue(json)).toBe(pretty);
-});
-
-it.each([
-  ['became Leader, leader', 'LEADER', ['became ', '[Leader]', ', ', '[leader]']],
-  ['leader', 'leader', ['[leader]']],
-  ['leader', 'x', ['leader']],
-  ['leader', '', ['leader']],
-  ['', 'x', ['']],
-  ['İx', 'x', ['İx']],
-])('what is searched for is marked: %j, %j', (text, search, expected) => {
-  expect(pieces(text, search).map((piece) => (piece.hit ? `[${piece.text}]` : piece.text))).toEqual(expected);
 });

@@ -50,26 +50,3 @@ export function asJson({ node, level, at, caller, message, fields }: LogRow): st
   for (const { name, value } of fields) members.push([name, value]);
   return `{\n${members.map(([name, value]) => `  ${JSON.stringify(name)}: ${value}`).join(',\n')}\n}`;
 }
-
-/** A piece of a text: `hit` marks a search match. */
-interface Piece {
-  readonly text: string;
-  readonly hit: boolean;
-}
-
-/** Splits a text at every match of `search`, ignoring case. */
-export function pieces(text: string, search: string): readonly Piece[] {
-  const wanted = search.toLowerCase();
-  const lower = text.toLowerCase();
-  // A few letters change length with their case; then positions would not match.
-  if (wanted === '' || lower.length !== text.length) return [{ text, hit: false }];
-  const found: Piece[] = [];
-  let from = 0;
-  for (let at = lower.indexOf(wanted); at >= 0; at = lower.indexOf(wanted, from)) {
-    if (at > from) found.push({ text: text.slice(from, at), hit: false });
-    from = at + wanted.length;
-    found.push({ text: text.slice(at, from), hit: true });
-  }
-  if (from < text.length || found.length === 0) found.push({ text: text.slice(from), hit: false });
-  return found;
-}

@@ -6,9 +6,10 @@ import { endingOf } from '@shared/delimiters';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
+import MarkedText from '../../../words/MarkedText.vue';
 import { formatNumber } from '../../../words/format';
 import { labelOf } from '../state/paths';
-import { labelParts, shownEnding } from './tree-row';
+import { shownEnding } from './tree-row';
 
 /** A row of the tree; undefined while it loads. The tree item around it describes it to assistive technology. */
 const {
@@ -88,14 +89,8 @@ const icon = computed(() => {
       >
         <span v-if="label === ''" :title="t('keys.tree.emptyHint')">{{ ending }}</span>
         <KeyText v-else v-slot="{ text }" :text="label"
-          ><component
-            :is="part.hit ? 'mark' : 'span'"
-            v-for="(part, index) in labelParts(text, search, ignoreCase)"
-            :key="index"
-            :class="part.hit ? 'rounded-sm bg-accent/25 text-ink' : ''"
-            >{{ part.text }}</component
-          ></KeyText
-        >
+          ><MarkedText :text="text" :search="search" :ignore-case="ignoreCase"
+        /></KeyText>
       </span>
       <span v-if="label && ending" class="font-mono text-xs text-ink-faint">{{ ending }}</span>
       <span
