@@ -32,7 +32,7 @@ export const trouble = v.picklist([
   'peer-port-taken',
   'no-answer',
   'no-leader',
-  /** It names a leader, but gets no entry of that leader's term. */
+  /** It names a leader, but gets no entries from it. */
   'stalled',
   'alarm-nospace',
   'alarm-corrupt',

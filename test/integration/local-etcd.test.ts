@@ -5,8 +5,17 @@ import { defaultTuning } from '../../src-shared/contract/local';
 import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders, firstEtcd } from '../support/etcd/etcd';
+import { enableAuth } from '../support/etcd/secured';
 import { until } from '../support/until';
-import { allNodes, clusterOf, LocalFixture, nodeOf, plan, startedCluster } from '../support/local-clusters';
+import {
+  allNodes,
+  clusterOf,
+  LocalFixture,
+  nodeOf,
+  nodeState,
+  plan,
+  startedCluster,
+} from '../support/local-clusters';
 import { forTest } from '../support/for-test';
 
 /** Each etcd that does not report the version of its data, with the next minor version. */
@@ -198,3 +207,27 @@ describe('the etcd of a cluster', () => {
     await allNodes(clusters, id, 'up');
   });
 });
+
+describe.each(steps.filter(([, to]) => compareMinors(to, '3.6') < 0))(
+  'a change from etcd %s to %s',
+  (_from, _to, from, to) => {
+    it('has no way back once a quorum has served, even if authentication hides its status', async () => {
+      const fixture = await forTest(LocalFixture.make(from));
+      const binary = join(to.folder, 'etcd');
+      fixture.versions.set(binary, to.version);
+      const clusters = await fixture.open();
+      const id = await startedCluster(clusters, plan(3));
+      await enableAuth({ etcdctl: (args) => fixture.etcdctl(clusterOf(clusters, id), ...args) });
+      await clusters.stop(id);
+      await clusters.setEtcd(id, binary);
+      await clusters.startNode(id, 'n1');
+      await nodeState(clusters, id, 'n1', 'unhealthy');
+      expect(clusterOf(clusters, id).etcdBefore).toMatchObject({ version: from.version });
+      await clusters.startNode(id, 'n2');
+      await nodeState(clusters, id, 'n2', 'up');
+      await clusters.stop(id);
+      expect(clusterOf(clusters, id).etcdBefore).toBeNull();
+      await expect(clusters.setEtcd(id, fixture.binary)).rejects.toMatchObject({ code: 'ETCD_DOWNGRADE' });
+    });
+  },
+);

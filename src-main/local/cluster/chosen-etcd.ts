@@ -85,6 +85,8 @@ export class ChosenEtcd {
   /** Records the data version that the serving members report. Returns whether the record changed. */
   served(statuses: readonly MemberStatus[]): boolean {
     const record = this.#cluster.record();
+    // Without a status, the version of the nodes is known only after a change, for which all of them were stopped.
+    if (statuses.length === 0 && record.before === undefined) return false;
     const dataVersion = servedVersion(record, statuses);
     const before = dataVersion === record.etcd.version ? undefined : record.before;
     if (dataVersion === record.dataVersion && before === record.before) return false;

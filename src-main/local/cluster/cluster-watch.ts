@@ -36,7 +36,7 @@ export interface ClusterWatchOptions {
   readonly shutOut: (node: LocalNode) => FailureValue | null;
   /** Called when the latest change of leader is a new one. */
   readonly changed: () => void;
-  /** Called with what the members that serve last answered, at each answer. */
+  /** Called with what the members that serve last answered, at each answer. The list is empty when they all hide their status. */
   readonly served: (statuses: readonly MemberStatus[]) => void;
   /** See `MemberObserverOptions`. */
   readonly listed: (members: readonly NamedMember[], by: MemberStatus) => void;
@@ -189,7 +189,7 @@ export class ClusterWatch implements Disposable {
       // silent.
       if (row?.failure && node.process?.adopted) this.#inBackground(node.look());
     }
-    if (served.length > 0) this.#options.served(served);
+    if (this.#nodes.some(({ serves }) => serves)) this.#options.served(served);
   }
 
   get disposed(): boolean {

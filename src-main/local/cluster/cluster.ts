@@ -416,7 +416,7 @@ export class LocalCluster implements Disposable {
   }
 
   #served(statuses: readonly MemberStatus[]): void {
-    this.membership.look();
+    if (statuses.length > 0) this.membership.look();
     if (!this.#etcd.served(statuses)) return;
     this.#publish();
     void this.#saver.keepSaved();

@@ -37,7 +37,7 @@ export function withData(
 }
 
 /**
- * The version to record for the data with which members serve: `statuses` has one for each node that does. etcd 3.6 and
+ * The version to record for the data with which members serve: `statuses` has one for each that shows it. etcd 3.6 and
  * later moves its data up, or down after `etcdctl downgrade`, only after it began to serve, and each member at a time of
  * its own. So the newest counts. A lower one than was known counts only during a downgrade, once every node has it.
  */

@@ -55,6 +55,10 @@ describe('the reason why a process ended', () => {
     expect(reasonOf([line, 'panic: something else']).trouble).toBe('other');
   });
 
+  it('is its version when its log has a request that it does not know', () => {
+    expect(reasonOf(['panic: not implemented']).trouble).toBe('version-mismatch');
+  });
+
   it('is its v2 keys when etcd 3.6 refuses them', () => {
     const detail = 'detected disallowed v2 WAL for stage --v2-deprecation=write-only';
     expect(reasonOf([`{"level":"panic","msg":"${detail}"}`])).toEqual({

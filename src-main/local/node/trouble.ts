@@ -30,10 +30,10 @@ const SIGNS: readonly (readonly [Trouble, RegExp])[] = [
   ['removed-from-cluster', /member has been permanently removed from the cluster|failed to find local ID/],
   ['downgrade-enabled', /not allowed to join when downgrade is enabled/],
   ['members-unreadable', /failed to nodeToMember/],
-  // etcd keeps running when it cannot create a migration plan.
+  // etcd keeps running when it cannot create a migration plan. "not implemented" is about an entry that a newer etcd wrote.
   [
     'version-mismatch',
-    /invalid downgrade|incompatible with current running cluster|(?<!migration plan: )version "?[\d.]+"? is not supported|unmarshal should never fail/,
+    /invalid downgrade|incompatible with current running cluster|(?<!migration plan: )version "?[\d.]+"? is not supported|unmarshal should never fail|^panic: not implemented/,
   ],
   ['v2-keys', /detected disallowed .{0,20}v2/],
   // A follower panics with the first, and a leader whose follower has more entries with the second.
