@@ -91,7 +91,8 @@ function ownNode(nodes: readonly NodeView[], leader: NonNullable<Leader>): NodeV
 
 /** Whether a node is unhealthy for no other reason than that it is cut off from the leader. */
 export function isLeaderlessByCut({ node, isCutOff }: MemberView): boolean {
-  return isCutOff && node?.state.kind === 'unhealthy' && node.state.reason.trouble === 'no-leader';
+  if (!isCutOff || node?.state.kind !== 'unhealthy') return false;
+  return isStalled(node.state) || node.state.reason.trouble === 'no-leader';
 }
 
 /** Whether a node has a problem that its details explain. */

@@ -16,5 +16,6 @@ const roleHint = computed(() =>
 
 <template>
   <UiFailure v-if="view.role === 'silent'" tone="warn" :error="view.row.failure" />
+  <p v-else-if="view.row.isStalled" class="text-warn">{{ t('members.health.stalledHint') }}</p>
   <p v-else class="text-ink-muted">{{ t(`members.roleHint.${roleHint}`) }}</p>
 </template>

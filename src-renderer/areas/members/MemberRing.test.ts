@@ -69,6 +69,13 @@ describe('the ring', () => {
     expect(said()).toEqual(['term', '7', 'leader silent']);
   });
 
+  it('draws no arrow to a member that gets nothing from the leader', async () => {
+    const wrapper = ring();
+    const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { isStalled: true })];
+    await wrapper.setProps({ members: viewRemoteMembers(sampleMembers(rows)) });
+    expect(wrapper.findAll('.link').map((link) => link.find('.arrow').exists())).toEqual([true, false]);
+  });
+
   it('moves a link when its member has applied something, and only then', async () => {
     const wrapper = ring();
     const answer = (applied: string) => {

@@ -35,7 +35,7 @@ const links = computed(() => {
         key: `${leader?.id ?? ''} ${view.id}`,
         path: pathOf(link),
         end: `translate(${link.to.x} ${link.to.y}) rotate(${arrivalOf(link)})`,
-        live: serves(view.role) && trouble?.isCut !== true,
+        live: serves(view.role) && !view.row?.isStalled && trouble?.isCut !== true,
         trouble: trouble && { ...trouble, at: labelOf(link) },
         /** Changes with each message that the member has applied. */
         applied: applied.value.get(view.row?.status?.memberId ?? ''),
