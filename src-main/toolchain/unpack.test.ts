@@ -248,7 +248,11 @@ describe('a .tar.gz with odd entries', () => {
     return { name: 'pax', kind: 'pax', body: Buffer.from(`${length} ${record}\n`) };
   };
 
-  it.each([
+  it.each<[string, ArchiveEntry[]]>([
+    [
+      'a null byte in a name',
+      [{ name: 'name', kind: 'long-name', body: Buffer.from('a\0\nb\0c/etcd') }, etcd],
+    ],
     ['a folder with the name of its etcd', [etcd, { ...etcd, name: 'etcd/etcdctl' }]],
     ['a name that is too long', [pax(`path=${'a'.repeat(9000)}/etcd`), etcd]],
     ['a long name that leads out', [pax(`path=../${'a'.repeat(9000)}/etcd`), etcd]],

@@ -107,6 +107,8 @@ interface ArchiveEntry {
 /** Checks an entry before any of it is written; returns whether to extract it. */
 function judge(entry: ArchiveEntry, wanted: readonly string[], taken: readonly string[]): boolean {
   const parts = entry.path.split(/[/\\]/);
+  // Node throws on a null byte in a path, and the tar library would then never end.
+  if (entry.path.includes('\0')) throw new ArchiveError({ kind: 'no-file', name: shown(entry.path) });
   if (parts.includes('..') || parts[0] === '' || /^[a-z]:/i.test(entry.path))
     throw new ArchiveError({ kind: 'leads-out', name: shown(entry.path) });
   const name = basename(entry.path);

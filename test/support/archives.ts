@@ -4,8 +4,8 @@ import { crc32, deflateRawSync, gzipSync } from 'node:zlib';
 export interface ArchiveEntry {
   readonly name: string;
   readonly body: Buffer;
-  /** `pax` is for a tar only: its body has attributes of the next entry. */
-  readonly kind?: 'file' | 'link' | 'pax';
+  /** `pax` and `long-name` are for a tar only: their body describes the next entry. */
+  readonly kind?: 'file' | 'link' | 'pax' | 'long-name';
 }
 
 const BLOCK = 512;
@@ -31,7 +31,7 @@ export function tarHeader({ name, body, kind = 'file' }: ArchiveEntry, size: num
   header.write(`${size.toString(8).padStart(11, '0')}\0`, 124, 'latin1');
   header.write('00000000000\0', 136, 'latin1');
   header.write(' '.repeat(8), 148, 'latin1');
-  header.write({ file: '0', link: '2', pax: 'x' }[kind], 156, 'latin1');
+  header.write({ file: '0', link: '2', pax: 'x', 'long-name': 'L' }[kind], 156, 'latin1');
   if (kind === 'link') header.write(body.toString('utf8'), 157, 100, 'utf8');
   header.write('ustar\x0000', 257, 'latin1');
   const sum = header.reduce((total, byte) => total + byte, 0);
