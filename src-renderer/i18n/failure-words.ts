@@ -1,6 +1,6 @@
 import { bytesEqual, fromText, prefixEnd } from '@shared/bytes';
 import type { FailureValue } from '@shared/contract/base/failures';
-import { formatList } from './list';
+import { formatList, inTurn } from './list';
 import { permittedText } from './range-text';
 import { reasonText } from './reason-text';
 import { type Named, t, type TextKey } from './text';
@@ -19,8 +19,14 @@ function inWords(failure: FailureValue): Named {
     return { action: onKeys(action, key), permitted: permittedText(permitted ?? []) };
   }
   if (failure.code === 'DATA_FOLDER_LOCKED') return { host: t(`failures.hosts.${failure.data.host}`) };
-  if (failure.code === 'DIFFERENT_CLUSTERS')
-    return { clusters: formatList(failure.data.clusters.map(({ endpoints }) => endpoints.join(' + '))) };
+  if (failure.code === 'DIFFERENT_CLUSTERS') {
+    const sentences = failure.data.clusters.map(({ endpoints }, index) =>
+      t(index === 0 ? 'failures.cluster.one' : 'failures.cluster.another', {
+        endpoints: formatList(endpoints),
+      }),
+    );
+    return { clusters: inTurn(sentences) };
+  }
   if (failure.code === 'NOT_ETCD') {
     const { found } = failure.data;
     return { found: t(`reasons.otherServer.${found.kind}`, { ...found }) };

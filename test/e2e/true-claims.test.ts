@@ -57,7 +57,8 @@ describe('the window', () => {
     await app.page.getByRole('contentinfo').getByText('different clusters').waitFor();
     await keys.open();
     const keysMain = app.page.getByRole('main', { name: 'Keys' });
-    await keysMain.getByText('The endpoints of this connection lead to different clusters').first().waitFor();
+    const where = `One is at ${some.endpoints.join()}. Another is at ${other.endpoints.join()}.`;
+    await keysMain.getByText(`lead to different clusters. ${where}`).first().waitFor();
 
     await openArea(app.page, 'Cluster');
     const choice = main.getByRole('listitem').filter({ hasText: other.endpoints[0] ?? '' });

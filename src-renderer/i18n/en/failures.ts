@@ -169,7 +169,7 @@ export default {
     next: 'Wait for the election, or check the other members. More than half of them must run and reach each other.',
   },
   DIFFERENT_CLUSTERS: {
-    what: 'The endpoints of this connection lead to different clusters: {clusters}.',
+    what: 'The endpoints of this connection lead to different clusters. {clusters}',
     next: 'Choose one of them. Until then, Quorate neither reads nor writes.',
     mixed: 'One address of this connection leads to more than one cluster.',
     nextMixed: 'Check its load balancer or proxy. Quorate neither reads nor writes until you reconnect.',
@@ -377,6 +377,8 @@ export default {
     what: 'Cancelled: {action}.',
     next: 'You can start it again at any time.',
   },
+  /** Which endpoints lead to one of several clusters. */
+  cluster: { one: 'One is at {endpoints}.', another: 'Another is at {endpoints}.' },
   /** How a Quorate runs. */
   hosts: { desktop: 'the desktop app', serve: 'served to a browser' },
   linkLost: {
