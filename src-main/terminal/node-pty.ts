@@ -2,7 +2,6 @@ import { closeSync, constants, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import type * as NodePtyModule from '@lydell/node-pty';
 import { errorText, Failure } from '../base/failure';
-import { inheritable } from '../base/programs/inherited';
 import type { Pty, PtyEvents, PtyStart, Size, SpawnPty } from './pty';
 import { PtyInput } from './pty-input';
 
@@ -52,14 +51,12 @@ class NodePty implements Pty {
     const descriptor = descriptorOf(pty);
     this.#input =
       descriptor === null ? null : new PtyInput(Reflect.get(pty, '_socket') as Socket, descriptor);
-    if (descriptor !== null) inheritable.set(this, descriptor);
     pty.onData((data: string | Uint8Array) =>
       events.data(typeof data === 'string' ? Buffer.from(data) : data),
     );
     pty.onExit(({ exitCode, signal }) => {
       this.#ended = true;
       this.#look(false);
-      inheritable.delete(this);
       if (this.#otherEnd !== null) closeSync(this.#otherEnd);
       events.end({ code: exitCode, signal: signal ?? 0 });
     });

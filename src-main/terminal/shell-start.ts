@@ -54,7 +54,7 @@ export function shellStart(
         args: ['--rcfile', join(folder, 'bashrc'), '-i'],
         env: keptAll(setting),
         files: {
-          bashrc: `${login ? bashProfile : '[ -r ~/.bashrc ] && . ~/.bashrc'}\n${posix(setting)}${bashPrompt(setting.prompt)}`,
+          bashrc: `${bashCloses}\n${login ? bashProfile : '[ -r ~/.bashrc ] && . ~/.bashrc'}\n${posix(setting)}${bashPrompt(setting.prompt)}`,
         },
       };
     case 'zsh':
@@ -81,6 +81,12 @@ export function shellStart(
       return { args: [], env: {}, files: {} };
   }
 }
+
+/** On Linux a shell inherits the app's descriptors, and so does a command that outlives the app. 255 is bash's own. */
+const bashCloses = `for each in /proc/$$/fd/*; do
+  case \${each##*/} in 0|1|2|255|'*') ;; *) eval "exec \${each##*/}>&-" ;; esac
+done
+unset each`;
 
 /** The files that a login bash reads; see bash(1), INVOCATION. */
 const bashProfile = `[ -r /etc/profile ] && . /etc/profile

@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, readlink, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -14,6 +14,7 @@ import { allNodes, LocalFixture, plan } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
 import { until } from '../support/until';
+import { filesOpenIn } from '../support/app/open-files';
 import { forTest } from '../support/for-test';
 
 const connection = { kind: 'local', cluster: 'demo' } as const;
@@ -63,10 +64,12 @@ describe('a shell on a real terminal', () => {
     const clusters = await fixture.open();
     await allNodes(clusters, await clusters.create(plan(1)), 'up');
     const [node] = await fixture.processes();
-    const descriptors = `/proc/${node?.pid}/fd`;
-    const names = await readdir(descriptors);
-    const files = await Promise.all(names.map((name) => readlink(join(descriptors, name)).catch(() => '')));
-    expect(files.filter((file) => file.endsWith('ptmx'))).toEqual([]);
+    expect(await filesOpenIn(node?.pid ?? 0)).not.toContainEqual(expect.stringMatching(/ptmx$/));
+  });
+
+  it('is not held open by a later bash', async () => {
+    await pidOf(await open());
+    expect(await filesOpenIn(await pidOf(await open()))).not.toContainEqual(expect.stringMatching(/ptmx$/));
   });
 
   it('takes what its program does not read yet, while everything else goes on', async () => {

@@ -74,7 +74,7 @@ export class NodeProcess {
       env: plan.environment,
       detached: true,
       windowsHide: true,
-      // A node that held a terminal open would keep its shell alive after a crash of the app.
+      // A node that held the app's descriptors would keep shells and Electron's processes alive after a crash.
       stdio: stdioApart(plan.logDescriptor),
     });
     const { pid } = child;

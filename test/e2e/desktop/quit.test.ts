@@ -4,6 +4,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nodesIn } from '../../support/app/cluster-record';
 import { DesktopApp } from '../../support/app/desktop-app';
 import { TestHome } from '../../support/app/home';
+import { processOf } from '../../support/app/node-processes';
+import { filesOpenIn } from '../../support/app/open-files';
 import { putNumbered } from '../../support/etcd/put-all';
 import { ClusterView } from '../../support/views/cluster-view';
 import { KeysView } from '../../support/views/keys-view';
@@ -39,6 +41,13 @@ describe('quitting', () => {
   }
   const closeWindow = () =>
     app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+
+  it('does not depend on the nodes: they hold none of Electron’s files', async () => {
+    const { pid = 0 } = app.electron.process();
+    const isElectrons = (file: string) => /\.pak$|leveldb/.test(file);
+    expect((await filesOpenIn(pid)).filter(isElectrons)).not.toEqual([]);
+    expect((await filesOpenIn(processOf(home, 'n1'))).filter(isElectrons)).toEqual([]);
+  });
 
   it('asks before it cuts a deletion short, and the deletion goes on by default', async () => {
     const { page } = app;
