@@ -18,6 +18,7 @@ import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
 import { isCrash } from '../node/node-fate';
 import { isGone } from '../data/folders';
+import { eraseLeftovers } from '../data/leftovers';
 import { writerOf } from '../process/folder-holder';
 import type { ProcessEntry } from '../process/process-entry';
 import { startAll } from '../membership/join-in-turn';
@@ -208,6 +209,10 @@ export class LocalCluster implements Disposable {
       this.#around.log.info('adopted a node', { cluster: this.id, node: node.name, pid: entry.pid });
     }
     for (const node of this.nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
+    eraseLeftovers(
+      this.#around.folder,
+      this.nodes.map(({ dataFolder }) => dataFolder),
+    );
     this.lookAtData();
     void this.#saver.keepSaved();
     // As during any stop, no start comes between: it would leave out the nodes that have not ended yet.

@@ -26,6 +26,16 @@ export async function erase(folder: string): Promise<void> {
   }
 }
 
+/** Where a node keeps the copy of its data folder. */
+export function copyOf(dataFolder: string): string {
+  return `${dataFolder}-copy`;
+}
+
+/** Where a folder is made until it is whole. */
+export function unfinishedOf(folder: string): string {
+  return `${folder}.unfinished`;
+}
+
 /** Renames a folder. */
 export async function move(from: string, to: string): Promise<void> {
   try {
@@ -40,7 +50,7 @@ export async function move(from: string, to: string): Promise<void> {
  * copy of a link would change the original.
  */
 export async function copy(from: string, to: string): Promise<void> {
-  const unfinished = `${to}.new`;
+  const unfinished = unfinishedOf(to);
   await erase(unfinished);
   try {
     await cp(from, unfinished, { recursive: true, dereference: true });

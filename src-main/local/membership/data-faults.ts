@@ -1,7 +1,7 @@
 import { access } from 'node:fs/promises';
 import { Failure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
-import { copy, erase } from '../data/folders';
+import { copy, copyOf, erase } from '../data/folders';
 import { isUnused } from '../data/missing-data';
 import type { LocalNode } from '../node/node';
 
@@ -41,7 +41,7 @@ export class DataFaults {
   keepCopy(node: LocalNode): Promise<void> {
     return this.#cluster.during(node.name, async () => {
       if (isUnused(node.dataFolder)) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
-      const work = () => copy(node.dataFolder, copyOf(node));
+      const work = () => copy(node.dataFolder, copyOf(node.dataFolder));
       await (node.process?.pausedSince === null ? this.#whilePaused(node, work) : work());
       node.noteCopy(new Date().toISOString());
     });
@@ -59,10 +59,10 @@ export class DataFaults {
   useCopy(node: LocalNode): Promise<void> {
     return this.#cluster.during(node.name, async () => {
       if (!node.record.copiedAt) throw new Failure('NOT_FOUND', { what: 'copy', name: node.name });
-      await onDisk(copyOf(node), 'read', () => access(copyOf(node)));
-      await this.#cluster.refuseCopy(node, copyOf(node));
+      await onDisk(copyOf(node.dataFolder), 'read', () => access(copyOf(node.dataFolder)));
+      await this.#cluster.refuseCopy(node, copyOf(node.dataFolder));
       await this.#cluster.kill(node);
-      await copy(copyOf(node), node.dataFolder);
+      await copy(copyOf(node.dataFolder), node.dataFolder);
       this.#cluster.forgetAnswers(node);
       await this.#cluster.start(node);
     });
@@ -83,8 +83,4 @@ export class DataFaults {
 /** A copy of a node's data has the old member list. A node started on it could wait for members that are gone, or elect itself alone. */
 export function retireCopies(nodes: readonly LocalNode[]): void {
   for (const node of nodes) if (node.record.copiedAt) node.noteCopy(undefined);
-}
-
-function copyOf({ dataFolder }: LocalNode): string {
-  return `${dataFolder}-copy`;
 }

@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { stat } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import type { SnapshotFile } from '@shared/contract/local';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import { databaseOf, goesDownTo, minorIn } from '../data/data-says';
-import { copy, erase, move, refuseGoneCluster } from '../data/folders';
+import { copy, erase, move, refuseGoneCluster, unfinishedOf } from '../data/folders';
+import { snapshotCopyIn } from '../data/leftovers';
 import { joinInTurn } from '../membership/join-in-turn';
 import type { LocalNode } from '../node/node';
 import { refuseWithoutData } from '../node/without-data';
@@ -134,7 +135,7 @@ export class Recovery {
       await this.#refuseAtOnce(file);
       refuseGoneCluster(dirname(first.folder));
       const seen = { file, fingerprint: fingerprint ?? (await fingerprintOf(file)) };
-      const own = join(dirname(first.folder), 'restoring.db');
+      const own = snapshotCopyIn(dirname(first.folder));
       const made = await withCopy(seen, own, signal, async () => {
         const { revision } = await this.#checked(own, signal);
         return this.#make(own, revision, first, new SnapshotTool(record().etcd, signal));
@@ -210,7 +211,7 @@ export class Recovery {
   ): Promise<string> {
     refuseGoneCluster(dirname(folder));
     const behind = this.#raisedTo > revision ? this.#raisedTo - revision : 0n;
-    const made = `${dataFolder}.new`;
+    const made = unfinishedOf(dataFolder);
     await erase(made);
     try {
       const token = `quorate-${this.#cluster.record().id}-${randomUUID()}`;

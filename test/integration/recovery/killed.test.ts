@@ -176,6 +176,7 @@ it.each([
     const folders = await Promise.all(clusterOf(clusters, id).nodes.map(({ folder }) => readdir(folder)));
     // What the nodes had before is back, or kept.
     const aside = folders.flat().filter((name) => /^data-\d+$/.test(name));
+    expect(folders.flat()).not.toContain('data.unfinished');
     expect(aside).toHaveLength(when === 'while the others join' ? 3 : 0);
     // A copy is offered only while its cluster is the one that runs.
     const hasCopy = task === 'restore a snapshot' && when !== 'while the others join';
@@ -185,7 +186,7 @@ it.each([
 );
 
 it.skipIf(process.platform === 'win32')(
-  'the tool that restores a snapshot ends with a killed app',
+  'the tool that restores a snapshot ends with a killed app, and its files are deleted',
   async () => {
     const { folder, etcd } = fixture;
     const script = (name: string, text: string) =>
@@ -193,17 +194,22 @@ it.skipIf(process.platform === 'win32')(
     await script('etcd', `exec '${fixture.binary}' "$@"`);
     // As with a file of gigabytes.
     for (const tool of ['etcdctl', 'etcdutl'])
-      await script(tool, 'case "$*" in *--help*) exit;; esac; while sleep 1; do :; done');
+      await script(
+        tool,
+        'case "$*" in *--help*) exit;; esac; mkdir "$(echo "$*" | grep -o "/[^ ]*data.unfinished")"; while sleep 1; do :; done',
+      );
     const restores = async () =>
-      (await fixture.processes()).some(({ command }) => JSON.stringify(command).includes('data.new'));
+      (await fixture.processes()).some(({ command }) => JSON.stringify(command).includes('data.unfinished'));
     const engine = EngineProcess.start(
       bundle.file,
       { folder, etcd, binary: join(folder, 'etcd') },
       'restore a snapshot',
     );
     await until('the tool runs', restores).finally(() => engine.crash());
-    await fixture.open();
+    const [cluster] = (await fixture.open()).state.value.clusters;
     await until('the tool has ended', async () => !(await restores()));
+    const left = await readdir(cluster?.folder ?? '', { recursive: true });
+    expect(left.filter((path) => /(?:restoring\.db|data\.unfinished)$/.test(path))).toEqual([]);
   },
 );
 

@@ -107,7 +107,7 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
     expect(nodeOf(clusters, id, 'n3').state).toMatchObject({ isDataGone: true });
     await rename(`${dataOf('n3')}.away`, dataOf('n3'));
     expect((await readFile(join(log, file))).equals(whole)).toBe(true);
-    expect(existsSync(`${dataOf('n2')}.new`)).toBe(false);
+    expect(existsSync(`${dataOf('n2')}.unfinished`)).toBe(false);
     await clusters.startNode(id, 'n1');
     await clusters.startNode(id, 'n3');
     await nodeState(clusters, id, 'n1', 'up');
