@@ -182,6 +182,13 @@ describe('the story of a leader', () => {
     expect(story.change()).toMatchObject({ leader: 'n2', forcedBy: null });
   });
 
+  it('does not blame a follower whose answer told the old leader of the election', () => {
+    const story = begun();
+    then(story, 5, 'n2', 'b2 became leader at term 3');
+    then(story, 9, 'n1', 'a1 [term: 2] received a MsgAppResp message with higher term from b2 [term: 3]');
+    expect(story.change()).toMatchObject({ leader: 'n2', forcedBy: null });
+  });
+
   it('leaves out what was written before the cluster was started', () => {
     const story = begun();
     story.begin(`${at(9)}Z`);

@@ -60,8 +60,8 @@ export class LeaderStory {
   #stepDowns: readonly StepDown[] = [];
   /** The terms in which the members' status named a leader. */
   #ledTerms: readonly string[] = [];
-  /** The member that forced a leader out, by the leader's term. */
-  readonly #forced = new Map<string, string>();
+  /** The member whose higher term a leader met, by the leader's term. */
+  readonly #forced = new Map<string, { readonly by: string; readonly at: string }>();
   readonly #names = new Map<string, string>();
   /** By node. A node is missing here when its log, as far as it was read, does not say. */
   readonly #knowsLeader = new Map<string, boolean>();
@@ -134,7 +134,7 @@ export class LeaderStory {
       this.#stepDowns = [...this.#stepDowns, stepDown].slice(-KEPT);
     }
     if (event.kind === 'lost') this.#knowsLeader.set(node, false);
-    else if (event.kind === 'forced') this.#forced.set(event.term, event.peer);
+    else if (event.kind === 'forced') this.#forced.set(event.term, { by: event.peer, at });
     // Its first words: it takes part in Raft, and knows no leader before it says so.
     else if (event.kind === 'became' && !this.#knowsLeader.has(node)) this.#knowsLeader.set(node, false);
     return event.kind === 'lost' || event.kind === 'forced';
@@ -205,7 +205,9 @@ export class LeaderStory {
       losses.find(({ until }) => until > latest.tick) ??
       losses.findLast(({ until }) => until > latest.tick - LAG_MS);
     if (!known) {
-      const forcedBy = this.#names.get(this.#forced.get(before.term) ?? '') ?? null;
+      // A leader that was away meets the higher term after the election, in any follower's answer.
+      const forced = this.#forced.get(before.term);
+      const forcedBy = forced && forced.at <= latest.at ? (this.#names.get(forced.by) ?? null) : null;
       return { lost: { node, how: 'unknown', at: milliseconds(end.at) }, forcedBy, afterMs: null };
     }
     const { how, at } = known;
