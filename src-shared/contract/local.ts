@@ -203,6 +203,8 @@ const savedEntry = v.object({
   node: v.string(),
   /** The last Raft entry that its database has saved. etcd 3.4 counts only writes. */
   index: v.string(),
+  /** The last revision that its database has saved; null when it cannot be read. */
+  revision: v.nullable(v.string()),
   /** In hex; null when its log does not say. */
   clusterId: v.nullable(v.string()),
 });

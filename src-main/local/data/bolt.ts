@@ -97,6 +97,24 @@ export function* allBoltEntries(path: string): Generator<Entry> {
   }
 }
 
+/** The last key of such a bucket; null when it is empty. Throws as `readBolt`. */
+export function lastBoltKey(path: string, bucket: string): Buffer | null {
+  const descriptor = openRegularSync(path, 'read');
+  try {
+    const pageAt = pagesOf(descriptor, MOST_AT_ONCE);
+    let page = bucketPage(pageAt, bucket);
+    for (let level = 0; level < DEEPEST; level++) {
+      const last = (page?.readUInt16LE(10) ?? 0) - 1;
+      if (!page || last < 0) return null;
+      if (page.readUInt16LE(8) & LEAF) return entryAt(page, last)[0];
+      page = pageAt(childAt(page, last)[1]);
+    }
+    throw new BoltDamaged();
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 /** Whether such a bucket has more than `most` entries. Throws as `readBolt`. */
 export function hasMoreEntries(path: string, bucket: string, most: number): boolean {
   const entries = boltEntries(path, bucket);

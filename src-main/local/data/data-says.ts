@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareMinors, minorOf } from '@shared/etcd/versions';
 import { parseJson } from '@shared/values/json';
-import { boltEntries, boltSize, readBolt } from './bolt';
+import { boltEntries, boltSize, lastBoltKey, readBolt } from './bolt';
 
 /** What the data folders of a cluster tell about the version that wrote them. */
 export type DataSays =
@@ -67,6 +67,18 @@ export function minorIn(file: string): string | null {
 export function appliedIndexIn(file: string): bigint | null {
   try {
     return readBolt(file, 'meta', 'consistent_index')?.readBigUInt64BE(0) ?? null;
+  } catch {
+    return null;
+  }
+}
+
+/** The last revision that a database has saved; null when it cannot be read. */
+export function revisionIn(file: string): bigint | null {
+  try {
+    const last = lastBoltKey(file, 'key')?.readBigUInt64BE(0) ?? 1n;
+    // A compaction may have removed the last entries.
+    const compacted = readBolt(file, 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 1n;
+    return last > compacted ? last : compacted;
   } catch {
     return null;
   }

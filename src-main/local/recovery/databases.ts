@@ -1,7 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { NodeDatabase, SavedEntry } from '@shared/contract/local';
-import { appliedIndexIn, databaseOf, sizeOf } from '../data/data-says';
+import { appliedIndexIn, databaseOf, revisionIn, sizeOf } from '../data/data-says';
 import { clusterIdIn } from '../data/whose-data';
 import type { LocalNode } from '../node/node';
 import { isAside } from './aside';
@@ -29,7 +29,9 @@ export function savedEntriesOf(nodes: readonly LocalNode[]): SavedEntry[] {
     const file = databaseOf(dataFolder);
     // etcd 3.4 saves no index before its first write.
     const index = appliedIndexIn(file) ?? (sizeOf(file) === null ? null : 0n);
-    return index === null ? [] : { node: name, index: String(index), clusterId: clusterIdIn(dataFolder) };
+    if (index === null) return [];
+    const revision = revisionIn(file)?.toString() ?? null;
+    return { node: name, index: String(index), revision, clusterId: clusterIdIn(dataFolder) };
   });
 }
 

@@ -6,6 +6,7 @@ import { defaultTuning } from '@shared/contract/local';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { scenarioEtcds } from '../../support/etcd/etcd';
+import { putNumbered } from '../../support/etcd/put-all';
 import {
   allNodes,
   clusterOf,
@@ -67,6 +68,20 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     const [n1 = 0, n2 = 0, n3 = 0] = saved.map(({ index }) => Number(index));
     expect(Math.max(n1, n2)).toBeGreaterThan(n3);
     expect(new Set(saved.map(({ clusterId }) => clusterId))).toEqual(new Set([expect.any(String)]));
+  });
+
+  it('tells its revision, also when a compaction has removed the last change', async () => {
+    await create(1);
+    await putNumbered(nodeOf(clusters, id, 'n1').clientUrl, 'many/', 5000);
+    await etcdctl('put', 'last', 'yes');
+    const { header } = JSON.parse(await etcdctl('del', 'last', '-w', 'json')) as {
+      header: { revision: number };
+    };
+    const revision = String(header.revision);
+    await expect.poll(() => clusters.savedEntries(id)).toMatchObject([{ revision }]);
+    await etcdctl('compact', '--physical', revision);
+    await clusters.stop(id);
+    expect(clusters.savedEntries(id)).toMatchObject([{ revision }]);
   });
 
   it('is not blamed when a recovery fails on a full disk', async () => {

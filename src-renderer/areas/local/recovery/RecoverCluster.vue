@@ -17,6 +17,7 @@ import { formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
 import { asBefore } from './as-before';
+import { haveForked } from './histories';
 import RecoverySteps from './RecoverySteps.vue';
 
 /** Brings a cluster without a majority back from one of its nodes, and explains first what that costs. */
@@ -42,10 +43,9 @@ watch(
   },
   { immediate: true },
 );
+const savedBy = ({ name }: NodeView) => saved.value?.find(({ node }) => node === name);
 /** The last entry that a node has saved; -1 when that is not known. */
-function indexOf({ name }: NodeView): bigint {
-  return BigInt(saved.value?.find(({ node }) => node === name)?.index ?? -1);
-}
+const indexOf = (view: NodeView) => BigInt(savedBy(view)?.index ?? -1);
 const alarms = computed(() => raisedAlarms(nodes.flatMap(({ row }) => row?.status ?? [])));
 /** etcd may name a healthy member, so the alarm casts doubt on all. */
 const isDisputed = computed(() => alarms.value.some(({ kind }) => kind === 'corrupt'));
@@ -58,6 +58,12 @@ const isMixed = computed(
 const isCorrupt = ({ row }: NodeView) =>
   alarms.value.some(({ kind, memberId }) => kind === 'corrupt' && memberId === row?.status?.memberId);
 const candidates = computed(() => nodes.filter(({ node }) => holdsData(node)));
+/** Why the entries of the nodes do not show which has the most writes. */
+const doubt = computed(() => {
+  if (isDisputed.value) return 'disputed';
+  if (isMixed.value) return 'mixed';
+  return haveForked(candidates.value.flatMap((view) => savedBy(view) ?? [])) ? 'forked' : null;
+});
 /** Authentication is off again once a node reports its status. */
 const hasAuth = computed(
   () =>
@@ -69,7 +75,7 @@ const unsavedBy = (view: NodeView) =>
   Math.max(0, Number(BigInt(view.row?.status?.raftIndex ?? 0) - indexOf(view)));
 /** The node with the most entries. Undefined when any choice would be a guess. */
 const best = computed(() => {
-  if (isDisputed.value || isMixed.value) return undefined;
+  if (doubt.value) return undefined;
   if (candidates.value.length === 1) return candidates.value[0];
   const counted = candidates.value.filter((view) => indexOf(view) >= 0n);
   // A killed node has its last entries only in its log, so the last answers break a tie.
@@ -97,7 +103,11 @@ function hintOf(view: NodeView): string {
   if (saved.value === null) return t('local.recovery.node.reading');
   if (indexOf(view) < 0n) return t('local.recovery.node.unknown');
   const index = formatNumber(indexOf(view));
-  return t(isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex', { index });
+  const hint = t(isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex', {
+    index,
+  });
+  const revision = savedBy(view)?.revision;
+  return revision ? t('local.recovery.node.revision', { hint, revision: formatNumber(revision) }) : hint;
 }
 /** Adds what keeps a node from the others, or from starting. */
 function withObstacle({ isCutOff, node: { state } }: NodeView, hint: string): string {
@@ -159,7 +169,7 @@ async function confirm(): Promise<void> {
     <div v-else class="flex flex-col gap-3">
       <UiRadios v-model="survivor" :label="t('local.recovery.node.from')" :options="options" />
       <p v-if="isDisputed" class="text-warn">{{ t('local.recovery.node.disputed') }}</p>
-      <p v-else-if="isMixed && !isBusy && !isDone" class="text-warn">{{ t('local.recovery.node.mixed') }}</p>
+      <p v-else-if="doubt && !isBusy && !isDone" class="text-warn">{{ t(`local.recovery.node.${doubt}`) }}</p>
       <RecoverySteps
         v-if="survivor"
         :cluster="cluster"
@@ -175,7 +185,7 @@ async function confirm(): Promise<void> {
           {{ t('local.recovery.node.hasAuth') }}
         </p></RecoverySteps
       >
-      <p v-else-if="saved && candidates.length > 0 && !isDisputed && !isMixed" class="text-warn">
+      <p v-else-if="saved && candidates.length > 0 && !doubt" class="text-warn">
         {{ t('local.recovery.node.choose') }}
       </p>
       <UnfinishedJobs :keys="{ kind: 'local', cluster: cluster.id }" />

@@ -33,7 +33,7 @@ const UiDialog = { template: '<div><slot /><slot name="footer" /></div>' };
 /** The last entries in the databases of n1, n2 and so on. */
 const onDisk = (...indexes: string[]) =>
   fakeEngine.local.savedEntries.mockResolvedValue(
-    indexes.map((index, at) => ({ node: `n${at + 1}`, index, clusterId: 'c1' })),
+    indexes.map((index, at) => ({ node: `n${at + 1}`, index, revision: null, clusterId: 'c1' })),
   );
 beforeEach(() => void onDisk('1204', '1204', '1204'));
 
@@ -153,14 +153,28 @@ it('goes by the disks when no node has answered since the app started', async ()
 
 it('does not compare the disks of different clusters', async () => {
   fakeEngine.local.savedEntries.mockResolvedValue([
-    { node: 'n1', index: '220', clusterId: 'c1' },
-    { node: 'n2', index: '9', clusterId: 'c2' },
+    { node: 'n1', index: '220', revision: '9', clusterId: 'c1' },
+    { node: 'n2', index: '9', revision: '2', clusterId: 'c2' },
   ]);
   const cluster = sampleCluster([killed, killed]);
   const dialog = await recoverDialog(cluster, sampleMembers([]));
   expect(dialog.text()).toContain('cannot be compared');
   expect(dialog.text()).not.toContain('Recover from n');
 });
+
+it.each([
+  ['7', /n2not running; has saved entries up to 31, at revision 5.*different histories.*Recover$/s],
+  ['5', /Recover from n2$/],
+])(
+  'compares the revisions too, when the node with fewer entries is at revision %s',
+  async (revision, text) => {
+    fakeEngine.local.savedEntries.mockResolvedValue([
+      { node: 'n1', index: '26', revision, clusterId: 'c1' },
+      { node: 'n2', index: '31', revision: '5', clusterId: 'c1' },
+    ]);
+    expect((await recoverDialog(sampleCluster([killed, killed]), sampleMembers([]))).text()).toMatch(text);
+  },
+);
 
 it('suggests no node when no disk can be read', async () => {
   onDisk();

@@ -26,13 +26,14 @@ export default {
   node: {
     title: 'Recover {name} from one node',
     first:
-      'Use this only if the other nodes are gone for good. If you can start a majority again, the cluster continues and nothing is lost.',
+      'Use this only if the other nodes are gone for good. If you can start a majority again with its latest data, the cluster continues and nothing is lost.',
     from: 'Keep the data of',
     reading: 'reading its data…',
     index: 'has saved entries up to {index}',
     removed: 'removed from the cluster; has none of the later writes',
     notJoined: 'has not finished joining; may lack some or all keys',
     lastIndex: 'not running; has saved entries up to {index}',
+    revision: '{hint}, at revision {revision}',
     portTaken: 'port {port} was in use at its last start; {hint}',
     damaged: 'data damaged',
     corrupt: 'named by the CORRUPT alarm',
@@ -40,6 +41,8 @@ export default {
       'The nodes disagree about the data, and the alarm may name a healthy one. Choose one that you trust. While the nodes run, “Compare data” shows which of them agree.',
     mixed:
       'The nodes have data from different clusters, so their entries cannot be compared. Choose the one whose keys you want.',
+    forked:
+      'The nodes have different histories, as when some of them went back to older data. Each may have writes that another lacks. Choose the one whose keys you want.',
     quorumBack: 'The cluster has a quorum again',
     quorumBackText: 'It does not need a recovery, which could lose acknowledged writes.',
     unknown: 'last entry unknown',
