@@ -1,7 +1,7 @@
 import { prefixEnd } from '@shared/bytes';
 import type { DrillAction, DrillScript } from '@shared/contract/drill-script';
 import { WORKLOAD_PREFIX } from '@shared/contract/workload';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { perform } from '../../../src-main/drills/actions';
 import { Drill } from '../../../src-main/drills/drill';
 import { Subject, succeeds } from '../../../src-main/drills/subject';
@@ -14,6 +14,7 @@ import { Timeline } from '../../../src-main/timeline/timeline';
 import { contradictionsIn } from '../../../src-main/workload/check';
 import type { HistoryLine } from '../../../src-main/workload/history';
 import { isLinearizable } from '../../../src-main/workload/search';
+import { openWorkloads } from '../../../src-main/workload/workloads';
 import { runDrill, scriptOf, withGround } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, leader, nodeOf, plan } from '../../support/local-clusters';
@@ -93,6 +94,32 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       );
       expect(report).toMatchObject({ outcome: 'broken', promises: { script: { wrong: 1 } } });
       expect(notes).toEqual([{ kind: 'expected', what: 'no-writes', isMet: false }]);
+    }));
+
+  it('a drill fails after a minute in which its workload reaches nobody', () =>
+    withGround(etcd, async (ground) => {
+      const workloads = openWorkloads({
+        ...ground,
+        connections: {
+          client: (to) => ground.connections.client(to),
+          accessToAll: () => Promise.resolve({ endpoints: ['http://127.0.0.1:1'], user: null, tls: null }),
+        },
+      });
+      onTestFinished(() => workloads.dispose());
+      const order = { script: await doing({ heal: 'all' }), nodes: 1, etcdPath: null, isStepwise: false };
+      const drill = new Drill(order, { ...ground, workloads });
+      const { id } = await until('it has a cluster', () => drill.state.value.cluster);
+      const { state } = workloads.get({ kind: 'local', cluster: id });
+      await until('the workload has begun', () => state.value.run?.figures);
+      expect(drill.state.value.phase.kind).toBe('preparing');
+
+      const now = performance.now.bind(performance);
+      const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 60_000);
+      onTestFinished(() => clock.mockRestore());
+      await expect
+        .poll(() => drill.state.value.phase)
+        .toMatchObject({ failure: { code: 'DRILL_NOT_READY' } });
+      await until('the workload has ended', () => state.value.run?.phase.kind === 'ended');
     }));
 
   it('a report has no character that controls a terminal or reorders text', () =>
