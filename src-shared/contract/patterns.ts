@@ -92,6 +92,8 @@ const siteState = v.object({
   heldSince: v.nullable(time),
   /** The latest changes, the newest first. */
   history: v.array(change),
+  /** Whether the change from before the first listing is still being read. */
+  isRecalling: v.boolean(),
 });
 export type SiteState = v.InferOutput<typeof siteState>;
 

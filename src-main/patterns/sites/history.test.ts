@@ -46,3 +46,15 @@ it.each([
     Array.from({ length: kept }, (_, back) => 150 - back),
   );
 });
+
+it.each([
+  [1, true],
+  [2 ** 18, false],
+])('after a value of %i characters and another change, an earlier change is added: %s', (length, isAdded) => {
+  const [history, earlier] = [new History(), new History()];
+  earlier.add({ revision: '2', at: null }, key('a'));
+  history.add({ revision: '3', at: 1 }, key('a', 'x'.repeat(length)));
+  history.add({ revision: '4', at: 2 }, key('b'));
+  history.addEarlier(earlier);
+  expect(history.changes.map(({ revision }) => revision)).toEqual(isAdded ? ['4', '3', '2'] : ['4']);
+});

@@ -15,6 +15,7 @@ export class History {
   /** The newest first. */
   readonly #changes: { when: When; keys: Map<string, ChangedKey>; size: number }[] = [];
   #size = 0;
+  #hasDropped = false;
 
   get changes(): SiteChange[] {
     return this.#changes.flatMap(({ when, keys }) =>
@@ -39,7 +40,21 @@ export class History {
     else change.keys.set(key.name, merged);
     change.size += size;
     this.#size += size;
-    while (this.#changes.length > (this.#size > MOST_TEXT ? 1 : MOST_CHANGES))
+    this.#dropOldest();
+  }
+
+  /** Adds changes from before its own. Does nothing once it has dropped some, because there would be a gap. */
+  addEarlier(earlier: History): void {
+    if (this.#hasDropped) return;
+    this.#changes.push(...earlier.#changes);
+    this.#size += earlier.#size;
+    this.#dropOldest();
+  }
+
+  #dropOldest(): void {
+    while (this.#changes.length > (this.#size > MOST_TEXT ? 1 : MOST_CHANGES)) {
       this.#size -= this.#changes.pop()?.size ?? 0;
+      this.#hasDropped = true;
+    }
   }
 }

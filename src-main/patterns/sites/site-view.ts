@@ -30,6 +30,8 @@ export class SiteView implements Disposable {
   readonly #backlog = new Backlog((key) => this.#entries.has(key));
   readonly #terms = new Terms();
   #history = new History();
+  /** Ends the reading of the change from before the listing; null when it is not being read. */
+  #recall: AbortController | null = null;
   /** Whether the cluster has another history than at the last listing. */
   #wentBack = false;
   #entries = new Map<string, SiteEntry>();
@@ -58,6 +60,7 @@ export class SiteView implements Disposable {
 
   dispose(): void {
     this.mirror.dispose();
+    this.#endRecall();
     void this.#histories.dispose();
     clearTimeout(this.#publishing);
   }
@@ -71,12 +74,16 @@ export class SiteView implements Disposable {
     this.#entries = this.#entriesOf(keys);
     this.#held = { by: this.#holderOf(this.#inOrder()), since: null };
     if (isSameHistory) {
-      this.#noteAll({ revision: String(this.mirror.revision), at: null, isSum: true }, before, this.#entries);
+      this.#noteAll(this.#history, this.#upToNow(), before, this.#entries);
       return;
     }
     this.#history = new History();
-    // After a compaction there is no earlier revision, and so no change to tell.
-    if (this.#site.pattern === 'config') this.#recallLatestChange(keys).catch(() => undefined);
+    this.#endRecall();
+    if (this.#site.pattern === 'config') void this.#recallLatestChange(keys);
+  }
+
+  #upToNow(): When {
+    return { revision: String(this.mirror.revision), at: null, isSum: true };
   }
 
   #catchUp(): void {
@@ -87,7 +94,7 @@ export class SiteView implements Disposable {
       const after = kv ? this.#entryOf(key, kv, isSameKey ? before.since : when.at, when.at) : undefined;
       if (after) this.#entries.set(key, after);
       else this.#entries.delete(key);
-      this.#note(when, before, after);
+      this.#note(this.#history, when, before, after);
       // The key may go to another holder and back before the next state is sent.
       if (isSingleKey(this.#site)) this.#noteHolder(this.#inOrder(), when.at);
     }
@@ -104,34 +111,48 @@ export class SiteView implements Disposable {
 
   /** Whoever opens a configuration after a bad change wants to roll that one back. */
   async #recallLatestChange(keys: Keys): Promise<void> {
-    const history = this.#history;
+    const { signal } = (this.#recall = new AbortController());
+    // After a compaction there is no earlier revision, and so no change to tell.
+    const earlier = await this.#latestChange(keys, signal).catch(() => new History());
+    if (signal.aborted) return;
+    this.#recall = null;
+    this.#history.addEarlier(earlier);
+    this.#publish();
+  }
+
+  #endRecall(): void {
+    this.#recall?.abort();
+    this.#recall = null;
+  }
+
+  /** The latest write to the keys that were just listed, and the deletions since. */
+  async #latestChange(keys: Keys, signal: AbortSignal): Promise<History> {
+    const [history, listed, upToListing] = [new History(), new Map(this.#entries), this.#upToNow()];
     const latest = [...keys.values()].reduce(
       (most, { modRevision }) => (modRevision > most ? modRevision : most),
       0n,
     );
-    if (latest < 2n) return;
+    if (latest < 2n) return history;
     const range = rangeOf(this.#site);
-    const atLatest = await earlierKeys(this.#client, range, latest, keys);
-    const before = this.#entriesOf(await earlierKeys(this.#client, range, latest - 1n, atLatest));
+    const atLatest = await earlierKeys(this.#client, range, latest, keys, signal);
+    const before = this.#entriesOf(await earlierKeys(this.#client, range, latest - 1n, atLatest, signal));
     const after = this.#entriesOf(atLatest);
-    this.#catchUp();
-    if (history !== this.#history || history.changes.length > 0) return;
-    this.#noteAll({ revision: String(latest), at: null }, before, after);
+    this.#noteAll(history, { revision: String(latest), at: null }, before, after);
     // Keys that were deleted since have no revision to go by.
-    this.#noteAll({ revision: String(this.mirror.revision), at: null, isSum: true }, after, this.#entries);
-    this.#publish();
+    this.#noteAll(history, upToListing, after, listed);
+    return history;
   }
 
-  #noteAll(when: When, before: Entries, after: Entries): void {
+  #noteAll(history: History, when: When, before: Entries, after: Entries): void {
     for (const key of new Set([...before.keys(), ...after.keys()]))
-      this.#note(when, before.get(key), after.get(key));
+      this.#note(history, when, before.get(key), after.get(key));
   }
 
-  #note(when: When, before?: SiteEntry, after?: SiteEntry): void {
+  #note(history: History, when: When, before?: SiteEntry, after?: SiteEntry): void {
     const { name = '', service = '' } = after ?? before ?? {};
     const isConfig = this.#site.pattern === 'config';
     const part = isConfig ? 'value' : 'who';
-    this.#history.add(when, {
+    history.add(when, {
       name,
       service,
       before: before?.[part] ?? null,
@@ -185,6 +206,7 @@ export class SiteView implements Disposable {
       entries,
       heldSince: entries[0]?.term?.acquiredAt ?? this.#held.since,
       history: this.#history.changes,
+      isRecalling: this.#recall !== null,
     };
   }
 

@@ -108,7 +108,12 @@ watch(
       <UiTabs v-model="tab" :tabs="tabs" :label="t('playground.journal')">
         <template #journal><TimedLines :lines="journal" :label="t('playground.journal')" /></template>
         <template #changes>
-          <ConfigHistory v-if="editor" :editor="editor" :history="state.history" />
+          <ConfigHistory
+            v-if="editor"
+            :editor="editor"
+            :history="state.history"
+            :is-recalling="state.isRecalling"
+          />
           <TimedLines v-else :lines="changes" :label="t('patterns.history.title')" />
         </template>
       </UiTabs>

@@ -83,6 +83,7 @@ export default {
   history: {
     title: 'Changes',
     empty: 'Changes appear here while you watch.',
+    recalling: 'Looking for the last change from before you opened this…',
     earlier: 'earlier',
     came: '{after} joined',
     went: '{before} left',

@@ -2,7 +2,7 @@ import { cpSync, rmSync } from 'node:fs';
 import type { Edit, Site, SiteState } from '@shared/contract/patterns';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
+import { compact, deleteRange, getKey, put, txn } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
 import type { RangeResponse } from '../../../src-main/etcd/gen/kv_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -222,6 +222,30 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     const answers = call.mock.settledResults.map(({ value }) => value as Partial<RangeResponse>);
     const values = answers.flatMap(({ kvs = [] }) => kvs.map(({ value }) => Buffer.from(value).toString()));
     expect(values.filter(Boolean).sort()).toEqual(['first a', 'first b', 'first c', 'second b']);
+  });
+
+  it('on a slow link the last change is read several keys at a time, and a new change does not displace it', async () => {
+    const names = Array.from({ length: 64 }, (_, index) => `slow/${100 + index}`);
+    await Promise.all(names.map((name) => set(name, 'good')));
+    await txn(client, {
+      success: names
+        .filter((_, index) => index % 2 === 0)
+        .map((name) => ({
+          request: { case: 'requestPut', value: { key: Buffer.from(name), value: Buffer.from('bad') } },
+        })),
+    });
+    const proxy = await TcpProxy.open(Number(new URL(cluster.endpoints[0] ?? '').port));
+    onTestFinished(() => proxy.dispose());
+    proxy.slow({ delayMs: 100, bytesPerSecond: 1e6 });
+    const call = vi.spyOn(EtcdClient.prototype, 'call');
+    onTestFinished(() => call.mockRestore());
+    const underWay = () => call.mock.settledResults.filter(({ type }) => type === 'incomplete').length;
+    const { shows } = look({ pattern: 'config', prefix: 'slow/' }, connect(null, [proxy.url]));
+    await shows(({ status, isRecalling }) => status === 'live' && isRecalling);
+    await set('slow/new', 'later');
+    await until('eight calls are under way', () => underWay() >= 8);
+    const { history } = await shows(({ isRecalling }) => !isRecalling);
+    expect(history.map(({ keys }) => keys.length)).toEqual([1, 32]);
   });
 
   it('a prefix that outgrows the view says so', async () => {

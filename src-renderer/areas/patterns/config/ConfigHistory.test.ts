@@ -26,6 +26,15 @@ it.each([
   expect(list.text().includes('without a lease')).toBe(isSaid);
 });
 
+it('the history does not look empty while its last change is being read', async () => {
+  setActivePinia(createPinia());
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => sampleSite([]));
+  const list = mount(ConfigHistory, { props: { editor, history: [], isRecalling: true } });
+  expect(list.text()).toBe('Looking for the last change from before you opened this…');
+  await list.setProps({ isRecalling: false });
+  expect(list.text()).toBe('Changes appear here while you watch.');
+});
+
 it('a rollback first shows what it writes, and stays with that when the history moves', async () => {
   setActivePinia(createPinia());
   const keys = [{ name: 'a', service: '', before: 'good', after: 'bad' }];

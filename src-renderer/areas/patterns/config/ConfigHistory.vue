@@ -13,7 +13,11 @@ import type { ConfigEditor, Draft } from './editor';
 import RollBack from './RollBack.vue';
 
 /** The latest changes of a configuration. A rollback is a change, too, so it can be rolled back. */
-const { editor, history } = defineProps<{ editor: ConfigEditor; history: readonly SiteChange[] }>();
+const { editor, history } = defineProps<{
+  editor: ConfigEditor;
+  history: readonly SiteChange[];
+  isRecalling?: boolean;
+}>();
 
 const asked = shallowRef<{ readonly title: string; readonly edits: readonly Draft[] } | null>(null);
 
@@ -97,7 +101,8 @@ const changes = computed(() =>
         {{ t('patterns.history.partial') }}
       </p>
     </li>
-    <li v-if="changes.length === 0" class="text-ink-muted">{{ t('patterns.history.empty') }}</li>
+    <li v-if="isRecalling" class="text-ink-muted">{{ t('patterns.history.recalling') }}</li>
+    <li v-else-if="changes.length === 0" class="text-ink-muted">{{ t('patterns.history.empty') }}</li>
     <RollBack v-if="asked" v-bind="asked" :editor="editor" @close="asked = null" />
   </ol>
 </template>

@@ -16,5 +16,14 @@ export function sampleEntry(changes: Partial<SiteEntry>): SiteEntry {
 
 /** A live prefix. */
 export function sampleSite(entries: SiteState['entries'], history: SiteState['history'] = []): SiteState {
-  return { status: 'live', failure: null, clusterId: '1', listedAt: 0, heldSince: null, entries, history };
+  return {
+    status: 'live',
+    failure: null,
+    clusterId: '1',
+    listedAt: 0,
+    heldSince: null,
+    entries,
+    history,
+    isRecalling: false,
+  };
 }
