@@ -248,7 +248,7 @@ export class LocalClusters implements Disposable {
   }
 
   /** See `savedEntriesOf`. Throws NOT_FOUND. */
-  savedEntries(cluster: string): SavedEntry[] {
+  savedEntries(cluster: string): Promise<SavedEntry[]> {
     return savedEntriesOf(this.#cluster(cluster).nodes);
   }
 

@@ -198,11 +198,13 @@ const nodeDatabase = v.object({
 });
 export type NodeDatabase = v.InferOutput<typeof nodeDatabase>;
 
-/** How far a node has come, by its data on disk. Its log may have later entries. */
+/** How far a node has come, by its data on disk. */
 const savedEntry = v.object({
   node: v.string(),
-  /** The last Raft entry that its database has saved. etcd 3.4 counts only writes. */
+  /** The last Raft entry that a recovery from it keeps: `applied`, or a later one that its log says is committed. */
   index: v.string(),
+  /** The last Raft entry that its database has saved. etcd 3.4 counts only writes. */
+  applied: v.string(),
   /** The last revision that its database has saved; null when it cannot be read. */
   revision: v.nullable(v.string()),
   /** In hex; null when its log does not say. */

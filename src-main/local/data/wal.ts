@@ -1,6 +1,7 @@
 import { closeSync, readdirSync, readSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { openRegularSync } from '../../base/files/regular-file';
+import { openRegular, openRegularSync } from '../../base/files/regular-file';
 import { Fields } from '../../etcd/fields';
 
 /** Each file of the write-ahead log begins with two short records: a checksum, and who the member is. Bytes. */
@@ -47,6 +48,64 @@ export function idIn(log: string, of: keyof typeof ID_FIELDS): string | null {
     const metadata = record.inside();
     while (metadata.next())
       if (metadata.no === ID_FIELDS[of]) return BigInt.asUintN(64, metadata.int64).toString(16);
+  }
+  return null;
+}
+
+/** The type of a record that holds Raft's hard state, and the field of its commit index. */
+const [STATE, COMMIT] = [3, 3];
+/** A log is read in pieces of this size. Bytes. */
+const PIECE = 2 ** 18;
+/** etcd begins a new file after 64 MB and one more batch of entries. Bytes. */
+const MOST_READ = 2 ** 28;
+
+/**
+ * The last entry that a log says is committed; null when it does not say. Reads its newest file, which begins with the state so
+ * far, up to the first record that cannot be read. Checksums are not checked.
+ */
+export async function commitIn(log: string): Promise<bigint | null> {
+  let commit: bigint | null = null;
+  try {
+    const names = (await readdir(log)).filter((name) => name.endsWith('.wal')).sort();
+    await eachRecord(
+      join(log, names.at(-1) ?? FIRST_FILE),
+      (record) => (commit = commitOf(record) ?? commit),
+    );
+  } catch {
+    // etcd says what is wrong with a damaged log when it starts.
+  }
+  return commit;
+}
+
+/** Skips records that are longer than a piece. */
+async function eachRecord(file: string, take: (record: Fields) => void): Promise<void> {
+  const [handle, piece] = [await openRegular(file, 'read'), Buffer.alloc(PIECE)];
+  try {
+    for (let position = 0; position < MOST_READ;) {
+      const bytes = piece.subarray(0, (await handle.read(piece, 0, PIECE, position)).bytesRead);
+      let at = 0;
+      while (at + LENGTH <= bytes.length) {
+        const { end, next } = recordAt(bytes, at);
+        if (end === at + LENGTH) return;
+        if (end <= bytes.length) take(new Fields(bytes, at + LENGTH, end));
+        else if (at > 0) break;
+        at = next;
+      }
+      if (at === 0) return;
+      position += at;
+    }
+  } finally {
+    await handle.close();
+  }
+}
+
+/** A record has its type in field 1, and its data in field 3. */
+function commitOf(record: Fields): bigint | null {
+  while (record.next()) {
+    if (record.no === 1 && record.value !== STATE) return null;
+    if (record.no !== 3) continue;
+    const state = record.inside();
+    while (state.next()) if (state.no === COMMIT) return state.int64;
   }
   return null;
 }

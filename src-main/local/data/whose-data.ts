@@ -60,6 +60,7 @@ function readId(dataFolder: string, of: 'cluster' | 'member'): string | null {
   }
 }
 
-function logOf(dataFolder: string): string {
+/** The folder of the write-ahead log in a data folder. */
+export function logOf(dataFolder: string): string {
   return join(dataFolder, 'member', 'wal');
 }

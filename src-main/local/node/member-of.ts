@@ -31,7 +31,12 @@ export function nodeOf(
   return nodes.find((node) => memberOf(node, [member]) && !(node.isRemoved && hasStarted))?.name ?? null;
 }
 
-/** The nodes that have a vote, as far as their records know. */
+/** Whether a node has a vote, as far as its record knows. */
+export function hasVote({ record, isRemoved }: LocalNode): boolean {
+  return !isRemoved && !record.isLearner && !record.joins;
+}
+
+/** The nodes that have a vote; see `hasVote`. */
 export function votingNodes(all: readonly LocalNode[]): readonly LocalNode[] {
   return withoutRemoved(all).filter(({ record }) => !record.isLearner && !record.joins);
 }

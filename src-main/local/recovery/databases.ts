@@ -2,7 +2,9 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { NodeDatabase, SavedEntry } from '@shared/contract/local';
 import { appliedIndexIn, databaseOf, revisionIn, sizeOf } from '../data/data-says';
-import { clusterIdIn } from '../data/whose-data';
+import { commitIn } from '../data/wal';
+import { clusterIdIn, logOf } from '../data/whose-data';
+import { hasVote } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { isAside } from './aside';
 
@@ -23,16 +25,31 @@ export async function databasesOf(nodes: readonly LocalNode[]): Promise<NodeData
   );
 }
 
-/** How far each node has come, by its data. Reads a few pages of each database; one that is being written may be left out. */
-export function savedEntriesOf(nodes: readonly LocalNode[]): SavedEntry[] {
-  return nodes.flatMap(({ name, dataFolder }) => {
-    const file = databaseOf(dataFolder);
-    // etcd 3.4 saves no index before its first write.
-    const index = appliedIndexIn(file) ?? (sizeOf(file) === null ? null : 0n);
-    if (index === null) return [];
-    const revision = revisionIn(file)?.toString() ?? null;
-    return { node: name, index: String(index), revision, clusterId: clusterIdIn(dataFolder) };
-  });
+/**
+ * How far each node has come, by its data. Reads a few pages of each database and the newest file of each log. A database that is
+ * being written may be left out.
+ */
+export async function savedEntriesOf(nodes: readonly LocalNode[]): Promise<SavedEntry[]> {
+  return (await Promise.all(nodes.map(savedBy))).flat();
+}
+
+async function savedBy(node: LocalNode): Promise<SavedEntry[]> {
+  const { name, dataFolder } = node;
+  // A recovery uses the log only if the node can start alone.
+  const commit = (hasVote(node) ? await commitIn(logOf(dataFolder)) : null) ?? 0n;
+  const file = databaseOf(dataFolder);
+  // etcd 3.4 saves no index before its first write.
+  const applied = appliedIndexIn(file) ?? (sizeOf(file) === null ? null : 0n);
+  if (applied === null) return [];
+  return [
+    {
+      node: name,
+      index: String(commit > applied ? commit : applied),
+      applied: String(applied),
+      revision: revisionIn(file)?.toString() ?? null,
+      clusterId: clusterIdIn(dataFolder),
+    },
+  ];
 }
 
 async function ofNode(node: LocalNode): Promise<NodeDatabase[]> {

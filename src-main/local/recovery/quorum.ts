@@ -1,9 +1,9 @@
-import { withoutRemoved } from '@shared/contract/nodes';
 import { quorumOf } from '@shared/etcd/quorum';
 import { alarms } from '../../etcd/calls/maintenance';
 import { asFailure } from '../../etcd/failures';
 import { KV } from '../../etcd/gen/kv_pb';
 import { EtcdChannel } from '../../etcd/links/channel';
+import { votingNodes } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { clientUrl } from '../process/plan';
 
@@ -15,7 +15,7 @@ const DEADLINE_MS = 1000;
  * nothing, because nodes that were just cut off still name their leader. Takes two seconds at most.
  */
 export async function hasQuorum(nodes: readonly LocalNode[]): Promise<boolean> {
-  const voters = withoutRemoved(nodes).filter(({ record }) => !record.isLearner && !record.joins);
+  const voters = votingNodes(nodes);
   const serving = voters.filter(({ serves }) => serves);
   if (serving.length < quorumOf(voters.length)) return false;
   return (await Promise.all(serving.map(reachesQuorum))).includes(true);

@@ -8,6 +8,7 @@ import { databaseOf, goesDownTo, minorIn } from '../data/data-says';
 import { copy, erase, move, refuseGoneCluster, unfinishedOf } from '../data/folders';
 import { snapshotCopyIn } from '../data/leftovers';
 import { joinInTurn } from '../membership/join-in-turn';
+import { hasVote } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { refuseWithoutData } from '../node/without-data';
 import { untilServing } from '../node/until-serving';
@@ -86,7 +87,7 @@ export class Recovery {
           throw new Failure('NODE_NO_DATA_YET', { node: node.name });
         // Its latest writes may stand in its log alone, which etcd adds to the database when it starts. A learner or a removed
         // member cannot start alone, because etcd panics without a voter. A node that is still joining may be a learner.
-        if (!node.record.isLearner && !node.record.joins && !node.isRemoved) {
+        if (hasVote(node)) {
           forgetAnswers([node]);
           await startAlone(node);
           await served(node);

@@ -63,11 +63,23 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     await clusters.close();
     clusters = await fixture.open();
     await clusters.startNode(id, 'n3');
-    const saved = clusters.savedEntries(id);
+    const saved = await clusters.savedEntries(id);
     expect(saved.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3']);
     const [n1 = 0, n2 = 0, n3 = 0] = saved.map(({ index }) => Number(index));
     expect(Math.max(n1, n2)).toBeGreaterThan(n3);
     expect(new Set(saved.map(({ clusterId }) => clusterId))).toEqual(new Set([expect.any(String)]));
+  });
+
+  it('counts the entries that a killed node has only in its log', async () => {
+    const tuning = { ...defaultTuning, extraFlags: ['--backend-batch-interval=10m'] };
+    id = await startedCluster(clusters, { ...plan(3), tuning });
+    await etcdctl('put', 'key', 'old');
+    await clusters.stopNode(id, 'n1');
+    for (let count = 0; count < 21; count++) await etcdctl('put', `more/${count}`, 'x'.repeat(100_000));
+    for (const node of ['n2', 'n3']) await clusters.killNode(id, node);
+    const [stopped, killed] = await clusters.savedEntries(id);
+    expect(Number(killed?.applied)).toBeLessThanOrEqual(Number(stopped?.applied));
+    expect(Number(killed?.index) - Number(stopped?.index)).toBeGreaterThanOrEqual(19);
   });
 
   it('tells its revision, also when a compaction has removed the last change', async () => {
@@ -81,7 +93,7 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     await expect.poll(() => clusters.savedEntries(id)).toMatchObject([{ revision }]);
     await etcdctl('compact', '--physical', revision);
     await clusters.stop(id);
-    expect(clusters.savedEntries(id)).toMatchObject([{ revision }]);
+    expect(await clusters.savedEntries(id)).toMatchObject([{ revision }]);
   });
 
   it('is not blamed when a recovery fails on a full disk', async () => {

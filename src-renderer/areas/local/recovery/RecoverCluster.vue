@@ -78,7 +78,7 @@ const best = computed(() => {
   if (doubt.value) return undefined;
   if (candidates.value.length === 1) return candidates.value[0];
   const counted = candidates.value.filter((view) => indexOf(view) >= 0n);
-  // A killed node has its last entries only in its log, so the last answers break a tie.
+  // A log may not say yet that its last entry is committed, so the last answers break a tie.
   return counted.toSorted(
     (a, b) =>
       Number(indexOf(b) - indexOf(a)) ||
@@ -106,8 +106,10 @@ function hintOf(view: NodeView): string {
   const hint = t(isAlive(view.node) ? 'local.recovery.node.index' : 'local.recovery.node.lastIndex', {
     index,
   });
-  const revision = savedBy(view)?.revision;
-  return revision ? t('local.recovery.node.revision', { hint, revision: formatNumber(revision) }) : hint;
+  const own = savedBy(view);
+  if (!own?.revision) return hint;
+  const key = own.applied === own.index ? 'revision' : 'leastRevision';
+  return t(`local.recovery.node.${key}`, { hint, revision: formatNumber(own.revision) });
 }
 /** Adds what keeps a node from the others, or from starting. */
 function withObstacle({ isCutOff, node: { state } }: NodeView, hint: string): string {

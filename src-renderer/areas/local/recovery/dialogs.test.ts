@@ -33,7 +33,13 @@ const UiDialog = { template: '<div><slot /><slot name="footer" /></div>' };
 /** The last entries in the databases of n1, n2 and so on. */
 const onDisk = (...indexes: string[]) =>
   fakeEngine.local.savedEntries.mockResolvedValue(
-    indexes.map((index, at) => ({ node: `n${at + 1}`, index, revision: null, clusterId: 'c1' })),
+    indexes.map((index, at) => ({
+      node: `n${at + 1}`,
+      index,
+      applied: index,
+      revision: null,
+      clusterId: 'c1',
+    })),
   );
 beforeEach(() => void onDisk('1204', '1204', '1204'));
 
@@ -153,8 +159,8 @@ it('goes by the disks when no node has answered since the app started', async ()
 
 it('does not compare the disks of different clusters', async () => {
   fakeEngine.local.savedEntries.mockResolvedValue([
-    { node: 'n1', index: '220', revision: '9', clusterId: 'c1' },
-    { node: 'n2', index: '9', revision: '2', clusterId: 'c2' },
+    { node: 'n1', index: '220', applied: '220', revision: '9', clusterId: 'c1' },
+    { node: 'n2', index: '9', applied: '9', revision: '2', clusterId: 'c2' },
   ]);
   const cluster = sampleCluster([killed, killed]);
   const dialog = await recoverDialog(cluster, sampleMembers([]));
@@ -169,12 +175,21 @@ it.each([
   'compares the revisions too, when the node with fewer entries is at revision %s',
   async (revision, text) => {
     fakeEngine.local.savedEntries.mockResolvedValue([
-      { node: 'n1', index: '26', revision, clusterId: 'c1' },
-      { node: 'n2', index: '31', revision: '5', clusterId: 'c1' },
+      { node: 'n1', index: '26', applied: '26', revision, clusterId: 'c1' },
+      { node: 'n2', index: '31', applied: '31', revision: '5', clusterId: 'c1' },
     ]);
     expect((await recoverDialog(sampleCluster([killed, killed]), sampleMembers([]))).text()).toMatch(text);
   },
 );
+
+it('counts the entries that a killed node has only in its log', async () => {
+  fakeEngine.local.savedEntries.mockResolvedValue([
+    { node: 'n1', index: '31', applied: '31', revision: '6', clusterId: 'c1' },
+    { node: 'n2', index: '50', applied: '25', revision: '5', clusterId: 'c1' },
+  ]);
+  const dialog = await recoverDialog(sampleCluster([killed, killed]), sampleMembers([]));
+  expect(dialog.text()).toMatch(/up to 50, at revision 5 or later.*Recover from n2$/s);
+});
 
 it('suggests no node when no disk can be read', async () => {
   onDisk();

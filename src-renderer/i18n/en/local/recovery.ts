@@ -34,6 +34,7 @@ export default {
     notJoined: 'has not finished joining; may lack some or all keys',
     lastIndex: 'not running; has saved entries up to {index}',
     revision: '{hint}, at revision {revision}',
+    leastRevision: '{hint}, at revision {revision} or later',
     portTaken: 'port {port} was in use at its last start; {hint}',
     damaged: 'data damaged',
     corrupt: 'named by the CORRUPT alarm',
