@@ -269,7 +269,7 @@ export default {
         itself: 'It exited on its own at {at} with code {code}.',
         unseen:
           'It exited (noticed at {at}). Its exit code is not known: an earlier run of Quorate started it.',
-        missed: 'It exited while Quorate was not watching.',
+        missed: 'It has exited, and Quorate has no record of when.',
         'given-up': 'Quorate stopped it at {at}: it would have waited forever.',
       },
       dataGone: 'It ended at {at} ({signal}). Its data is missing, so it cannot start.',

@@ -51,7 +51,7 @@ describe('the account of a node', () => {
       { kind: 'exited', how: 'missed', code: null, at, reason: null, tail: ['a'] },
       3,
     );
-    expect(t(account.what.key)).toBe('It exited while Quorate was not watching.');
+    expect(t(account.what.key)).toBe('It has exited, and Quorate has no record of when.');
     expect(account.trouble).toBeNull();
     expect(account.next?.key).toBe('local.detail.next.exited');
     const watched = accountOf({ kind: 'exited', how: 'unseen', code: null, at, reason: null, tail: [] }, 3);
