@@ -161,6 +161,11 @@ export const useTerminals = defineStore('terminals', () => {
     }
   }
 
+  /** As `open`, for a caller that shows the panel next. The panel then chooses no other terminal. */
+  async function openToSee(connection: ConnectionRef, member: string | null): Promise<string | null> {
+    return (wishes.see = await open(connection, member));
+  }
+
   async function restart(terminal: string): Promise<void> {
     await engine.terminal.restart({ terminal, ...size }).catch(announceFailure);
   }
@@ -174,9 +179,8 @@ export const useTerminals = defineStore('terminals', () => {
    * in vi's command mode or inside an open quote, where a key could act as a command.
    */
   async function type(connection: ConnectionRef, text: string): Promise<boolean> {
-    const terminal = await open(connection, null);
+    const terminal = await openToSee(connection, null);
     if (terminal === null) return false;
-    wishes.see = terminal;
     const info = await known(terminal);
     if (!readsAsMeant(text, info.shell)) {
       showToast({ tone: 'warn', title: t('terminal.otherQuotes', { shell: info.shell }) });
@@ -209,6 +213,7 @@ export const useTerminals = defineStore('terminals', () => {
     readable,
     view,
     open,
+    openToSee,
     restart,
     close,
     type,

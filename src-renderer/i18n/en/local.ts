@@ -182,6 +182,7 @@ export default {
     resume: 'Resume',
     restart: 'Restart',
     log: 'Open log',
+    terminal: 'Open terminal',
     folder: 'Open folder',
   },
 

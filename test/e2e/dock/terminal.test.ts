@@ -147,4 +147,14 @@ describe('the terminal in the dock', () => {
     await terminal.shows(/[|│]\shttp:\/\/127\.0\.0\.1:/);
     expect(await app.page.getByText('It got <etcdctl').count()).toBe(0);
   });
+
+  it('is opened from the menu of a node, and saves a snapshot of it', async () => {
+    await app.page.getByRole('button', { name: 'etcdctl log', exact: true }).click();
+    await app.page.getByRole('option', { name: /^n3, / }).click({ button: 'right' });
+    await app.page.getByRole('menuitem', { name: /^Open terminal/ }).click();
+    await terminal.shows('/n3 ');
+    await expect.poll(() => terminal.input.evaluate((input) => input === document.activeElement)).toBe(true);
+    await terminal.type('file=$(mktemp); etcdctl snapshot save "$file" 2>/dev/null; rm "$file"');
+    await terminal.shows('Snapshot saved at');
+  });
 });

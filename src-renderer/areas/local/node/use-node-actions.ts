@@ -8,6 +8,7 @@ import {
   PlugZap,
   Replace,
   ScrollText,
+  SquareTerminal,
   Unplug,
   UserMinus,
   Vote,
@@ -21,6 +22,7 @@ import type { Action } from '../../../actions/action';
 import { type Actions, useActions } from '../../../actions/use-actions';
 import type { NodeView } from '../../../members/nodes';
 import { useDock } from '../../../navigation/dock';
+import { openTerminal } from '../../../navigation/terminal-input';
 import { engineInfo } from '../../../rpc/engine';
 import { announceFailure, copyAnnounced } from '../../../words/announce';
 import type { NodeAction } from '../state/actions';
@@ -67,6 +69,14 @@ export function useNodeActions(): NodeActions {
     if (!clusters.current) return;
     const outcome = await clusters.disturb(clusters.current.id, fault);
     if (!outcome.ok && outcome.error !== null) announceFailure(outcome.error, t('local.failed.disturb'));
+  }
+
+  /** When the terminal is off, its panel says how to turn it on. */
+  async function showTerminal({ node }: NodeView): Promise<void> {
+    if (!clusters.current) return;
+    const connection = { kind: 'local', cluster: clusters.current.id } as const;
+    if (engineInfo.value?.terminal === false || (await openTerminal(connection, node.name)))
+      dock.show('terminal');
   }
 
   const asks = (
@@ -178,6 +188,13 @@ export function useNodeActions(): NodeActions {
       title: () => t('local.action.log'),
       icon: ScrollText,
       run: ({ node }) => dock.showLogs(node.name),
+    },
+    {
+      id: 'terminal',
+      section: 'look',
+      title: () => t('local.action.terminal'),
+      icon: SquareTerminal,
+      run: (view) => void showTerminal(view),
     },
     {
       id: 'folder',
