@@ -97,8 +97,13 @@ export async function checkLandmarks(
   return failures.find(gotNoAnswer) ?? null;
 }
 
+/** Whether at most one endpoint of a client may answer. */
+export function hasSoleMember({ health }: EtcdClient): boolean {
+  return health.value.filter(({ state }) => state !== 'fails').length <= 1;
+}
+
 /**
- * Waits until the only endpoint of a client has caught up with its cluster. With several endpoints, the others report the
+ * Waits until the only endpoint that answers has caught up with its cluster. With several endpoints, the others report the
  * cluster's revision. Costs a linearizable read of one key. Returns its failure when it got no answer, and null otherwise.
  */
 export async function untilCaughtUp(
@@ -106,7 +111,7 @@ export async function untilCaughtUp(
   key: Uint8Array,
   signal: AbortSignal,
 ): Promise<Failure | null> {
-  if (client.endpoints.length > 1) return null;
+  if (!hasSoleMember(client)) return null;
   const failure = await range(client, { key, keysOnly: true }, { signal }).then(() => null, asFailure);
   return failure && gotNoAnswer(failure) ? failure : null;
 }

@@ -18,6 +18,7 @@ import { Lag } from './lag';
 import type { ProxyGuard } from './proxy-guard';
 import { Silence, type Stalls } from './silence';
 import { SkipGuard } from './skip-guard';
+import { untilStalled } from './sole-member';
 import { UnfinishedRevision } from './unfinished-revision';
 import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
@@ -43,6 +44,8 @@ export interface Stay {
   readonly covered: () => bigint;
   /** Makes a linearizable read. */
   readonly confirm: (signal: AbortSignal) => Promise<unknown>;
+  /** See `SoleMember`. */
+  readonly isSole: () => boolean;
   /** Whether the watch was behind when its last stay ended. */
   readonly wasBehind: boolean;
   /** The watch is behind that revision, or no longer (null). */
@@ -123,6 +126,7 @@ export async function watchAt({
     const lag = store.add(
       new Lag({ lineage, patience: link.patience, covered, ask, confirm, wasBehind, tell }),
     );
+    void untilStalled(stay, signal).then(end);
     stream.send({ requestUnion: { case: 'createRequest', value: request } });
     const failure = await ended;
     await stream.dispose();

@@ -21,7 +21,7 @@ import { range } from '../calls/kv';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
 import { ProxyGuard } from './proxy-guard';
-import { checkAhead, checkLandmarks, startIsCertain, untilCaughtUp } from './watch-start';
+import { checkAhead, checkLandmarks, hasSoleMember, startIsCertain, untilCaughtUp } from './watch-start';
 import type { WatchAnswer } from './watch-response';
 import { isSurePromise, watchAt } from './watch-stay';
 
@@ -246,6 +246,7 @@ export class WatchSession implements Disposable {
         lineage,
         covered: () => this.#assembler.next - 1n,
         confirm: (confirming) => range(this.#client, { key, keysOnly: true }, { signal: confirming }),
+        isSole: () => hasSoleMember(this.#client),
         wasBehind: this.#behind !== null,
         behind: (revision) => this.#tellBehind(revision),
         signal,
