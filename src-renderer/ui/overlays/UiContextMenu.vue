@@ -22,7 +22,7 @@ const { choose, onOutside, onClosed } = useMenuClosing(() => opener);
     <ContextMenuTrigger as-child><slot /></ContextMenuTrigger>
     <ContextMenuPortal>
       <ContextMenuContent
-        class="popup max-w-80 min-w-44 animate-[pop-in_100ms] overflow-y-auto empty:opacity-0"
+        class="popup max-h-[calc(var(--reka-context-menu-content-available-height)/var(--scale))] max-w-80 min-w-44 animate-[pop-in_100ms] overflow-y-auto empty:opacity-0"
         :collision-padding="8"
         :aria-label="label"
         @interact-outside="onOutside"
