@@ -121,6 +121,12 @@ describe('the nodes of a cluster', () => {
     });
   });
 
+  it('get no help from a member that has not started, although their leader has not stepped down yet', () => {
+    const members = { ...sampleMembers(), list: sampleList('n1', 'n2', 'n3', '') };
+    const nodes = viewNodes(sampleCluster([up, up, killed]), members);
+    expect(quorumOfNodes(nodes, members)).toMatchObject({ kind: 'lost', up: 2, untold: 1 });
+  });
+
   it('count as up when they ask for a user, and have the term of the leader that their logs name', () => {
     const members = sampleMembers([0, 1, 2].map((index) => sampleRow(index, asksForUser)));
     const nodes = viewNodes(sampleCluster(), members);

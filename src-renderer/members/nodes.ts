@@ -127,12 +127,15 @@ export function quorumOfNodes(
   const listed = votersOf(members);
   // Nodes that are still to join are no members yet, also where nobody lists those.
   const voters = Math.max((listed ?? voting.filter(({ node }) => node.joins === null)).length, up);
-  const others = listed?.filter(({ node }) => node === null).length ?? 0;
+  const outside = listed?.filter(({ node }) => node === null) ?? [];
+  const others = outside.length;
   const leader = leaderNamed(nodes, members);
   const assumed = members?.rows.some(keepsStatus) && ({ isAssumed: true } as const);
   if (!leader) return { ...quorumState(voters, up, others, all), ...assumed };
   const leading = ownNode(nodes, leader) ? 0 : 1;
-  const helping = Math.min(others, Math.max(leading, quorumOf(voters) - up));
+  // A member gets its name when it first starts.
+  const started = Math.max(leading, outside.filter(({ name }) => name !== '').length);
+  const helping = Math.min(others, started, Math.max(leading, quorumOf(voters) - up));
   return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
 }
 

@@ -19,7 +19,7 @@ import NodeLogButton from './node/NodeLogButton.vue';
 import NodeToolbar from './node/NodeToolbar.vue';
 import { useJustElected } from './just-elected';
 import { settled, type Story, tellStory } from './story';
-import { movedLines, notJoinedLines, outsideLines, useStoryLines } from './story-lines';
+import { movedLines, notJoinedLines, outsideLines, stalledLines, useStoryLines } from './story-lines';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
 
@@ -68,6 +68,7 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
         ? [
             ...linesOf(told.value, quorum.value, isApart(shown)),
             ...notJoinedLines(shown, told.value),
+            ...(isApart(shown) ? [] : stalledLines(shown)),
             ...movedLines(shown, quorum.value),
             ...outsideLines(shown, members.state),
           ]

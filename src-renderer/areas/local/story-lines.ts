@@ -1,7 +1,7 @@
 import { CircleAlert, Crown, Hourglass, Moon, ShieldAlert, ShieldCheck, ShieldX, Vote } from '@lucide/vue';
 import type { Cluster, LeaderChange } from '@shared/contract/local';
 import { type MembersState, outsideOf } from '@shared/contract/members';
-import { isAlive, isRunning } from '@shared/local/running';
+import { isAlive, isRunning, isStalled } from '@shared/local/running';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { StoryLine } from '../../members/cluster-kind';
@@ -146,6 +146,18 @@ export function notJoinedLines(cluster: Cluster, story: Story): readonly StoryLi
   return [
     { icon: CircleAlert, tone: 'text-warn', text: t('local.quorum.notJoined', { nodes }, waiting.length) },
   ];
+}
+
+/** Names the nodes that answer, and that the quorum leaves out all the same. */
+export function stalledLines({ nodes }: Cluster): readonly StoryLine[] {
+  const stalled = nodes.filter(({ state, isLearner }) => isStalled(state) && !isLearner);
+  if (stalled.length === 0) return [];
+  const text = t(
+    'local.quorum.stalled',
+    { nodes: formatList(stalled.map(({ name }) => name)) },
+    stalled.length,
+  );
+  return [{ icon: null, tone: 'text-ink-muted', text }];
 }
 
 /** Names the way back for a node that runs at ports which the members do not know. Only a quorum can learn them. */

@@ -16,7 +16,7 @@ import {
 } from '../../members/sample';
 import { quorumState } from '../../members/quorum';
 import { settled, tellStory } from './story';
-import { movedLines, notJoinedLines, outsideLines, useStoryLines } from './story-lines';
+import { movedLines, notJoinedLines, stalledLines, outsideLines, useStoryLines } from './story-lines';
 
 const change: LeaderChange = {
   leader: 'n1',
@@ -68,6 +68,13 @@ describe('the story of a cluster', () => {
     });
     expect(notJoinedLines(cluster, { kind: 'no-leader', cause: null })).toEqual([]);
     expect(notJoinedLines(cluster, { kind: 'leads', leader: 'n1', term: '2' })).toHaveLength(1);
+  });
+
+  it('says why a node that answers is not counted as up', () => {
+    const reason = { trouble: 'stalled', detail: '' } as const;
+    const cluster = sampleCluster([up, up, { kind: 'unhealthy', pid: 1, since: '', reason, failure: null }]);
+    expect(stalledLines(cluster)).toMatchObject([{ text: 'n3 is stalled and does not count' }]);
+    expect(stalledLines(sampleCluster())).toEqual([]);
   });
 
   it('does not claim that nobody leads while enough nodes for a quorum run and do not answer', () => {

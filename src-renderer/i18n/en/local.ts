@@ -156,6 +156,7 @@ export default {
     tooFew: '{up} of {voters} up, {needed} needed: the nodes in Quorate are too few for a quorum',
     none: 'No voting member is up',
     leaderless: '{up} of {voters} up, enough to elect a leader once they reach each other in time',
+    stalled: '{nodes} is stalled and does not count | {nodes} are stalled and do not count',
     notJoined:
       '{nodes} has not finished joining; start it to continue | {nodes} have not finished joining; start them to continue',
     moved:
