@@ -23,6 +23,9 @@ it.each([
   ['joined emoji', '\u{1f469}\u200d\u{1f692} \u2764\ufe0f 1\ufe0f\u20e3'],
   ['flags', '\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}'],
   ['Persian words', '\u0645\u06cc\u200c\u0631\u0648\u0645'],
+  ['Korean words in separate jamo', '한국어'.repeat(20).normalize('NFD')],
+  ['Sanskrit words', 'कार्त्स्न्य'.repeat(20)],
+  ['rows of joined emoji', '\u{1f468}\u200d\u{1f469}\u200d\u{1f467}'.repeat(20)],
   ['ten accents', `e${'\u0301'.repeat(10)}`],
 ])('%s get no sign', (_what, text) => {
   expect(text.match(SIGNS)).toBeNull();
@@ -49,6 +52,20 @@ it('a run of characters that join the next one is cut, in editors and in labels'
     .map((each) => each.repeat(11));
   expect(runs).toContain('\u070f'.repeat(11));
   expect(runs.filter((run) => run.search(SIGNS) < 0 || shown(run) === run)).toEqual([]);
+});
+
+it('no character forms an endless grapheme with itself, nor as a link between letters or emoji', () => {
+  const segmenter = new Intl.Segmenter();
+  const isOne = (text: string) => segmenter.segment(text).containing(0)?.segment === text;
+  const all = Array.from({ length: 0x20000 }, (_, point) => String.fromCodePoint(point));
+  const marks = all.filter((each) => /\p{M}|\u200d/u.test(each));
+  const links = ['\u0915', '\u{1f469}'].flatMap((base) =>
+    marks.flatMap((mark) => [base + mark, `${base}\u0301${mark}`, `${base}${mark}\u0301`]),
+  );
+  const runs = [...all, ...links].filter((each) => isOne(each.repeat(3))).map((each) => each.repeat(200));
+  expect(runs).toEqual(expect.arrayContaining(['\u1100'.repeat(200), '\u{1f469}\u200d'.repeat(200)]));
+  const isDrawnShort = (run: string) => run.replace(SIGNS, '').length < 100;
+  expect(runs.filter((run) => !isDrawnShort(run))).toEqual([]);
 });
 
 it.each(['jos\u00e9\u200d', '\u043c\u200c\u0438', '\u00e9\u{e0141}', '\u{1f3f4}\u{e0065}'])(

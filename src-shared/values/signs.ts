@@ -21,7 +21,30 @@ const MOST_ACCENTS = 10;
  * The pattern of a letter's accents after the first ten. Accents have no width, so all of them would be on the screen at once:
  * 30 letters with 20,000 accents each take 5 s to draw.
  */
-export const PILE = `${JOINING}(?<=${JOINING}{${MOST_ACCENTS + 1}})${JOINING}{0,65535}`;
+const ACCENTS = afterTen(JOINING);
+
+/** Hangul's leading consonants, vowels and trailing consonants, and the vowels of Kirat Rai. Each joins the next of its class. */
+const JAMO = [
+  String.raw`[\u1100-\u115f\ua960-\ua97c]`,
+  String.raw`[\u1160-\u11a7\ud7b0-\ud7c6\u{16d63}\u{16d67}-\u{16d6a}]`,
+  String.raw`[\u11a8-\u11ff\ud7cb-\ud7fb]`,
+];
+/** The viramas that join two consonants ("Linker" in UAX 29), for a character class. */
+const VIRAMAS = String.raw`\u094d\u09cd\u0acd\u0b4d\u0c4d\u0d4d\u1039\u17d2\u1a60\u1b44\u1bab\ua9c0\uaaf6\u{10a3f}\u{11133}\u{113d0}\u{1193e}\u{11a47}\u{11a99}\u{11f42}`;
+/** A consonant or an emoji, with the marks that join it to the next one. */
+const LINK = String.raw`(?=\p{L}${JOINING}{0,9}[${VIRAMAS}]|\p{Extended_Pictographic}${JOINING}{0,9}\u200d)(?!${JOINING}).${JOINING}{1,10}`;
+/** Such a chain after its first ten links. The cheap checks come first, which keeps the search fast. */
+const CHAIN = String.raw`(?=\P{ASCII}${JOINING})(?=${LINK})(?<=(?:${LINK}){10})(?:${LINK}){1,16383}`;
+
+/**
+ * The pattern of what makes one grapheme endless, after its first ten parts. A grapheme cannot wrap: in one of 400,000 jamo, a
+ * cursor key takes 10 s.
+ */
+export const PILE = [ACCENTS, ...JAMO.map(afterTen), CHAIN].join('|');
+
+function afterTen(character: string): string {
+  return `${character}(?<=${character}{${MOST_ACCENTS + 1}})${character}{0,65535}`;
+}
 
 /** What an editor draws as a sign each (`ui/editor/signs.ts`). A pile is the first group. */
 export const SIGNS = new RegExp(`${UNSEEN}|(${PILE})`, 'gu');

@@ -96,7 +96,7 @@ export default {
   },
   editor: {
     unixTime: 'As a Unix time: {time} UTC',
-    moreAccents: 'More accents, which are not drawn',
+    moreAccents: 'More accents or joined characters, which are not drawn',
     loading: 'Loading the editor…',
     close: 'Close',
     tooLongToDuplicate: 'You can duplicate at most {n} characters at a time.',

@@ -14,6 +14,9 @@ const RETURN = 0x0d;
 /** Unicode has a picture for each character below the space, from here on. */
 const PICTURES = 0x2400;
 
+/** Stands for a pile in place of a character's code. */
+const MORE = Infinity;
+
 const names: Readonly<Record<number, TextKey>> = {
   0x00: 'ui.editor.signs.null',
   0x07: 'ui.editor.signs.bell',
@@ -38,7 +41,7 @@ const names: Readonly<Record<number, TextKey>> = {
 };
 
 function titleOf(code: number): string {
-  if (/\p{M}/u.test(String.fromCodePoint(code))) return t('ui.editor.moreAccents');
+  if (code === MORE) return t('ui.editor.moreAccents');
   const key = names[code];
   return t('ui.editor.controlCharacter', { name: key ? t(key) : `0x${code.toString(16)}` });
 }
@@ -70,16 +73,17 @@ class Sign extends WidgetType {
   }
 }
 
-const signFor = (found: string) => Decoration.replace({ widget: new Sign(found.codePointAt(0) ?? 0) });
+const signFor = ([found, pile]: RegExpExecArray) =>
+  Decoration.replace({ widget: new Sign(pile ? MORE : (found.codePointAt(0) ?? 0)) });
 
-const asSigns = new MatchDecorator({ regexp: new RegExp(SIGNS), decoration: ([found]) => signFor(found) });
+const asSigns = new MatchDecorator({ regexp: new RegExp(SIGNS), decoration: signFor });
 
 const asDots = new MatchDecorator({
   regexp: new RegExp(`(?:${UNSEEN})+|(${PILE})`, 'gu'),
   // A pile would be a single dot, but the browser would lay out all its accents.
-  decoration: ([, pile]) =>
-    pile
-      ? signFor(pile)
+  decoration: (match) =>
+    match[1]
+      ? signFor(match)
       : Decoration.mark({ class: 'cm-specialChar cm-dots', attributes: { title: t('ui.editor.manySigns') } }),
 });
 
