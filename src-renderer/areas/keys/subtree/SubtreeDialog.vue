@@ -7,7 +7,7 @@ import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { isShortcut, shortcutText } from '../../../actions/shortcut';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { formatList } from '../../../i18n/list';
-import { t } from '../../../i18n/text';
+import { t, type TextKey } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../actions/attempt';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -56,11 +56,13 @@ const hasSecrets = computed(() =>
   [...(base.value?.texts.values() ?? [])].some((each) => maskSecrets(each) !== each),
 );
 
-const leasedTitle = computed(() => {
-  const leased = review.value?.leased ?? [];
-  const keys = shortened(formatList(leased.map((path) => toText(prefix) + path)), 200);
-  return leased.length > 0 ? t('subtree.leased', { keys }, leased.length) : null;
-});
+/** A text that names these keys; null when there are none. */
+function warningOf(text: TextKey, paths: readonly string[] = []): string | null {
+  const keys = shortened(formatList(paths.map((path) => toText(prefix) + path)), 200);
+  return paths.length > 0 ? t(text, { keys }, paths.length) : null;
+}
+const leasedTitle = computed(() => warningOf('subtree.leased', review.value?.leased));
+const brokenTitle = computed(() => warningOf('subtree.broken', review.value?.broken));
 
 const canGoOn = computed(() => isEdited.value && !isSaving.value && review.value?.changes.size !== 0);
 
@@ -97,6 +99,7 @@ async function goOn(): Promise<void> {
       <KubernetesWarning :connection="connection" />
       <UiBanner v-if="notice" tone="warn" :title="notice" />
       <UiBanner v-if="leasedTitle" tone="warn" :title="leasedTitle" :text="t('subtree.leasedText')" />
+      <UiBanner v-if="brokenTitle" tone="warn" :title="brokenTitle" />
       <UiBanner v-if="isSaving && !busy" tone="info" :title="t('subtree.stillSaving')" />
       <UiFailure v-if="error" :error="error" />
       <UiBanner v-if="hasSecrets && !isRevealed" tone="info" :title="t('subtree.secrets')">

@@ -182,3 +182,11 @@ it('a refused save is reported when the folder has become too large for YAML', a
   if (edit.review.value) await edit.save(edit.review.value, { context: {} });
   expect(edit.notice.value).toMatch(/^Nothing was saved.* Choose a smaller one\.$/);
 });
+
+it('the review names the keys whose JSON the edit breaks', async () => {
+  readSubtree.mockResolvedValue(
+    folder({ broken: '{}', valid: '{}', number: '1', never: '{', deleted: '[]' }),
+  );
+  const { review } = await reviewed("broken: '{'\nvalid: '[]'\nnumber: one\nnever: '{{'");
+  expect(review.value?.broken).toEqual(['broken']);
+});

@@ -6,6 +6,7 @@ import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { isOtherCluster } from '../../../rpc/failure';
 import type { Sender } from '../../../rpc/wire';
+import { jsonMistake } from '../../../values/json-text';
 import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
 import { wordToOverwrite } from '../state/kubernetes';
@@ -35,6 +36,13 @@ function isSame(one: Subtree, other: Subtree): boolean {
   return one.yaml === other.yaml && marks(one) === marks(other);
 }
 
+/** A number or a word may be JSON by chance, so only objects and arrays count. */
+function breaksJson(before = '', after: string | null): boolean {
+  return (
+    after !== null && /^\s*[[{]/.test(before) && jsonMistake(before) === null && jsonMistake(after) !== null
+  );
+}
+
 function reviewOf(base: Subtree, after: Texts, delimiter: string) {
   const changes = changesOf(base.texts, after);
   const created = [...changes.keys()].filter((path) => !base.texts.has(path)).length;
@@ -48,6 +56,8 @@ function reviewOf(base: Subtree, after: Texts, delimiter: string) {
     guarded: guardedBy(base.texts, after, delimiter),
     /** A lease stays with its key, not with a value that moves to another key. */
     leased: [...base.keys].flatMap(([path, { lease }]) => (lease && isAffected(path) ? path : [])),
+    /** The keys that were valid JSON, and no longer are. */
+    broken: [...changes].flatMap(([path, value]) => (breaksJson(base.texts.get(path), value) ? path : [])),
     yaml: toYaml(after, delimiter),
     counts: { created, deleted, changed: changes.size - created - deleted },
   };

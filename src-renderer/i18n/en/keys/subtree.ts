@@ -26,6 +26,7 @@ export default {
   leasedGone:
     'A leased key is gone, and saving creates it again without a lease. | {n} leased keys are gone, and saving creates them again without a lease.',
   leased: '{keys} has a lease | {keys} have leases',
+  broken: '{keys} will no longer be valid JSON.',
   leasedText:
     'Whatever you save in a leased key is deleted when the lease ends. A lease does not follow a value that you rename or move in a list.',
   stillSaving: 'Your earlier save has not finished. “Discard edits” takes it back if it was not sent yet.',
