@@ -45,7 +45,9 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     setKeepRunning: os.setKeepRunning.handler(({ input }) =>
       clusters.setKeepRunning(input.cluster, input.keep),
     ),
-    setEtcd: os.setEtcd.handler(({ input }) => clusters.setEtcd(input.cluster, input.etcdPath)),
+    setEtcd: os.setEtcd.handler(({ input }) =>
+      clusters.setEtcd(input.cluster, input.etcdPath, input.version),
+    ),
     setTuning: os.setTuning.handler(({ input }) => clusters.setTuning(input.cluster, input.tuning)),
     lookAtData: os.lookAtData.handler(({ input }) => clusters.lookAtData(input.cluster)),
     startNode: os.startNode.handler(({ input }) => clusters.startNode(input.cluster, input.node)),

@@ -20,6 +20,7 @@ import { restartInTurn } from './cluster/restart-in-turn';
 import { linkedFolders } from './data/linked-folders';
 import type { DataFaults } from './membership/data-faults';
 import { checkTuning, refuseSharedPort } from './record/tuning';
+import { asChosen } from './cluster/own-etcd';
 import { databasesOf, savedEntriesOf } from './recovery/databases';
 import { Registry, type RegistryOptions } from './registry';
 
@@ -135,12 +136,13 @@ export class LocalClusters implements Disposable {
   }
 
   /**
-   * Selects another etcd for a stopped cluster. Throws BUSY, CLUSTER_RUNNING, ETCD_DOWNGRADE, and as `create` for
-   * the path.
+   * Selects another etcd for a stopped cluster. `version` is the one that the user saw at that path. Throws BUSY, CLUSTER_RUNNING,
+   * ETCD_DOWNGRADE, ETCD_REPLACED, and as `create` for the path.
    */
-  async setEtcd(id: string, etcdPath: string): Promise<void> {
+  async setEtcd(id: string, etcdPath: string, version?: string): Promise<void> {
     const cluster = this.#cluster(id);
-    await cluster.setEtcd(await this.#registry.resolve(etcdPath));
+    const etcd = await this.#registry.resolve(etcdPath);
+    await cluster.setEtcd(asChosen(etcd, version ?? etcd.version));
   }
 
   /** Replaces the tuning of a stopped cluster. Throws BUSY, CLUSTER_RUNNING, and as `checkTuning`. */

@@ -249,9 +249,12 @@ export const local = {
   /**
    * Selects another installed etcd; takes effect at the cluster's next start. Refused while a node has a process, for
    * an older minor version than the one that wrote the data, and for one that is more than one minor version newer.
-   * Extra flags that its version does not know are renamed or removed.
+   * Extra flags that its version does not know are renamed or removed. `version` is the one that the user saw at that path;
+   * ETCD_REPLACED when another minor version is there now.
    */
-  setEtcd: procedure.input(v.object({ cluster: v.string(), etcdPath: v.string() })).output(done),
+  setEtcd: procedure
+    .input(v.object({ cluster: v.string(), etcdPath: v.string(), version: v.string() }))
+    .output(done),
   /** Replaces the tuning of a stopped cluster, for its next start. Checks it as `create` does. BUSY, CLUSTER_RUNNING. */
   setTuning: procedure.input(v.object({ cluster: v.string(), tuning: clusterTuning })).output(done),
   /** Reads a stopped cluster's `dataVersion` again, because the user may have replaced its data with a backup. */

@@ -6,6 +6,7 @@ import { defaultTuning } from '../../src-shared/contract/local';
 import { databaseOf } from '../../src-main/local/data/data-says';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders, firstEtcd } from '../support/etcd/etcd';
+import { droppedAfter } from '../support/etcd/other-version';
 import {
   allNodes,
   clusterOf,
@@ -402,19 +403,8 @@ describe('a change of etcd', () => {
     return { path, version };
   }
 
-  /** A flag that the next minor version drops, where there is one. */
-  function droppedNext(): string {
-    const [minor = ''] = /^3\.\d+/.exec(etcd.version) ?? [];
-    const flags: Readonly<Record<string, string>> = {
-      '3.4': '--debug=false',
-      '3.5': '--enable-v2=true',
-      '3.6': '--experimental-compact-hash-check-enabled=true',
-    };
-    return flags[minor] ?? '--max-txn-ops=200';
-  }
-
   it('to one that fails with the data is undone, with the flags that it did not know', async () => {
-    const flag = droppedNext();
+    const flag = droppedAfter(etcd.version);
     const id = await made(etcd, 1, [flag]);
     await clusters.stop(id);
     const { path, version } = await failing();

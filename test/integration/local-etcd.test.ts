@@ -7,6 +7,7 @@ import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import { enableAuth } from '../support/etcd/secured';
 import { until } from '../support/until';
+import { droppedAfter } from '../support/etcd/other-version';
 import {
   allNodes,
   clusterOf,
@@ -54,7 +55,7 @@ describe('the etcd of a cluster', () => {
   const setFlags = (extraFlags: string[]) => clusters.setTuning(id, { ...defaultTuning, extraFlags });
 
   it.for(steps)(
-    'keeps data of %s at its version while only one node runs the %s that replaced it on disk',
+    'keeps data of %s at its version until the user confirms the %s that replaced it on disk',
     async ([, , from, to]) => {
       await clusters.remove(id, 'local');
       const path = join(fixture.folder, '.etcd');
@@ -73,7 +74,8 @@ describe('the etcd of a cluster', () => {
       await fixture.etcdctl(clusterOf(clusters, id), 'put', 'kept', 'yes');
 
       await install(to);
-      await clusters.restartNode(id, 'n2');
+      await expect(clusters.setKeepRunning(id, true)).rejects.toMatchObject({ code: 'ETCD_REPLACED' });
+      await clusters.setKeepRunning(id, false);
       await allNodes(clusters, id, 'up');
       expect(clusterOf(clusters, id).dataVersion).toBe(from.version);
 
@@ -86,6 +88,7 @@ describe('the etcd of a cluster', () => {
       // Once all nodes have run it, the way back is closed, also for the next app.
       await clusters.stop(id);
       await install(to);
+      await clusters.setEtcd(id, path, to.version);
       await clusters.start(id);
       await until('the data has moved', () => clusterOf(clusters, id).dataVersion === to.version);
       await fixture.close();
@@ -192,6 +195,32 @@ describe('the etcd of a cluster', () => {
     await clusters.stop(id);
     expect(clusterOf(clusters, id).dataVersion).toBe(fixture.etcd.version);
     await clusters.setEtcd(id, fixture.binary);
+  });
+
+  it('that the system has updated waits for the user, and its flags are kept for the way back', async () => {
+    const [{ etcd }, next] = [fixture, newerBy(1)];
+    const flag = droppedAfter(etcd.version);
+    await clusters.stop(id);
+    await setFlags([flag]);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
+    fixture.versions.set(fixture.binary, next);
+    const refusal = { code: 'ETCD_REPLACED', data: { chosen: etcd.version, version: next } };
+    await expect(clusters.restartNode(id, 'n1')).rejects.toMatchObject(refusal);
+    await allNodes(clusters, id, 'up');
+    await clusters.stop(id);
+    await expect(clusters.start(id)).rejects.toMatchObject(refusal);
+    await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject(refusal);
+    await expect(clusters.setEtcd(id, fixture.binary, etcd.version)).rejects.toMatchObject(refusal);
+    expect(clusterOf(clusters, id)).toMatchObject({ version: etcd.version, tuning: { extraFlags: [flag] } });
+
+    await clusters.setEtcd(id, fixture.binary, next);
+    expect(clusterOf(clusters, id)).toMatchObject({ version: next, etcdBefore: null });
+    fixture.versions.set(fixture.binary, etcd.version);
+    await clusters.setEtcd(id, fixture.binary, etcd.version);
+    expect(clusterOf(clusters, id).tuning.extraFlags).toEqual([flag]);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'up');
   });
 
   it('that is gone is replaced by another', async () => {

@@ -6,7 +6,7 @@ import { databaseOf, dataSays, hasUnsavedMembers, minorIn } from '../data/data-s
 import type { LocalNode } from '../node/node';
 import type { ClusterRecord } from '../record/record';
 import { refuseFor, servedVersion, withData, withEtcd, withOther, writtenBy } from './data-version';
-import { ownEtcd } from './own-etcd';
+import { asChosen, ownEtcd } from './own-etcd';
 import type { ClusterSurroundings } from './surroundings';
 
 /** What it needs of its cluster. */
@@ -50,17 +50,19 @@ export class ChosenEtcd {
     return { ...withEtcd(record(), etcd, this.#written), etcdChangedAt: new Date().toISOString() };
   }
 
-  /** The etcd that is at the selected path now. Throws as `ownEtcd`. */
-  find(): Promise<ClusterRecord['etcd']> {
+  /** The etcd that is at the selected path now. Throws as `ownEtcd` and `asChosen`. */
+  async find(): Promise<ClusterRecord['etcd']> {
     const { record, resolve } = this.#cluster;
-    return ownEtcd(record().etcd, resolve);
+    return asChosen(await ownEtcd(record().etcd, resolve), record().etcd.version);
   }
 
   /** As `find`, and throws ETCD_DOWNGRADE, ETCD_STEPWISE, ETCD_UPDATE_TOO_EARLY or ETCD_UPDATE_UNFINISHED when that etcd cannot read the data. */
   async usable(): Promise<ClusterRecord['etcd']> {
-    const etcd = await this.find();
+    const { record, resolve } = this.#cluster;
+    const etcd = await ownEtcd(record().etcd, resolve);
+    // These reasons come first, because confirming the etcd would not help.
     this.#refuse(etcd.version);
-    return etcd;
+    return asChosen(etcd, record().etcd.version);
   }
 
   /** Throws COPY_OTHER_VERSION, and as `usable`, when a node could not start with the data in `folder` in place of its own. */
@@ -78,7 +80,7 @@ export class ChosenEtcd {
   async check(): Promise<void> {
     const { note, record } = this.#cluster;
     const etcd = await this.usable();
-    // The system may have put another version at the selected path.
+    // The system may have put another patch version at the selected path.
     note(withOther(record(), etcd, this.#written));
   }
 

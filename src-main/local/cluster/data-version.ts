@@ -86,7 +86,7 @@ export function withEtcd(
   written: string | null,
 ): Pick<ClusterRecord, 'etcd' | 'dataVersion' | 'tuning' | 'before'> {
   const dataVersion = written ?? undefined;
-  if (before?.etcd.path === etcd.path) {
+  if (before?.etcd.path === etcd.path && compareMinors(before.etcd.version, etcd.version) === 0) {
     return { etcd, dataVersion, tuning: { ...tuning, extraFlags: before.extraFlags }, before: undefined };
   }
   const ranWell = written !== null && updateOf(written, own.version).kind === 'free';
@@ -111,7 +111,7 @@ function originalFlags(
 }
 
 /**
- * The fields of the record when another version stands at the path of its etcd: its flags are in that version's words.
+ * The fields of the record when another patch version is at the path of its etcd: its flags are in that version's words.
  * `written` is what `writtenBy` said until then.
  */
 export function withOther(

@@ -1,5 +1,6 @@
 import { realpath } from 'node:fs/promises';
 import type { Cluster } from '@shared/contract/local';
+import { compareMinors } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import type { ClusterRecord } from '../record/record';
 import type { ClusterSurroundings } from './surroundings';
@@ -15,6 +16,13 @@ export async function ownEtcd(
     if (!isFailure(error) || error.code !== 'NOT_FOUND') throw error;
     throw new Failure('ETCD_GONE', { version, path }, { cause: error });
   }
+}
+
+/** Returns the etcd, or throws ETCD_REPLACED when it is of another minor version than the one that the user has `chosen`. */
+export function asChosen(etcd: ClusterRecord['etcd'], chosen: string): ClusterRecord['etcd'] {
+  const { path, version } = etcd;
+  if (compareMinors(version, chosen) !== 0) throw new Failure('ETCD_REPLACED', { path, version, chosen });
+  return etcd;
 }
 
 /** The names of the clusters that use an etcd, or can still go back to it, by its path. */

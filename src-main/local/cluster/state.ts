@@ -13,7 +13,9 @@ interface Known extends Pick<
 /** A cluster as the windows see it. */
 export function stateOf(record: ClusterRecord, { written, ...known }: Known): Cluster {
   const { id, name, createdAt, etcd, tuning, keepRunning, before } = record;
-  const canGoBack = before && updateOf(written, before.etcd.version).kind !== 'older';
+  // An etcd that was replaced at its path is no longer there to go back to.
+  const canGoBack =
+    before && before.etcd.path !== etcd.path && updateOf(written, before.etcd.version).kind !== 'older';
   return {
     id,
     name,

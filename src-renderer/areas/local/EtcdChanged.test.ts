@@ -96,6 +96,10 @@ describe('a cluster whose etcd was changed', () => {
     expect(wrapper.text()).toContain('The etcd “/opt/etcd-3.5/etcd” no longer exists');
     await wrapper.get('button').trigger('click');
     await flushPromises();
-    expect(calls.setEtcd).toHaveBeenLastCalledWith({ cluster: 'c1', etcdPath: etcdBefore.path });
+    expect(calls.setEtcd).toHaveBeenLastCalledWith({
+      cluster: 'c1',
+      etcdPath: etcdBefore.path,
+      version: etcdBefore.version,
+    });
   });
 });

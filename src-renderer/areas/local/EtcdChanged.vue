@@ -48,7 +48,7 @@ watch(before, () => (failure.value = null));
 async function goBack(): Promise<void> {
   if (!cluster.value || !before.value) return;
   const done = t('local.etcd.backDone', named.value);
-  const outcome = await clusters.setEtcd(cluster.value.id, before.value.path);
+  const outcome = await clusters.setEtcd(cluster.value.id, before.value.path, before.value.version);
   if (outcome.ok) showToast({ tone: 'ok', title: done });
   else failure.value = outcome.error;
 }

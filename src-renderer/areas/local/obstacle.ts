@@ -40,6 +40,7 @@ const OF_SETUP: ReadonlySet<Trouble | FailureCode | undefined> = new Set<Trouble
   'NODE_PORT_TAKEN',
   'CLUSTER_COPY_RUNS',
   'ETCD_GONE',
+  'ETCD_REPLACED',
   'ETCD_UNUSABLE',
 ]);
 

@@ -72,6 +72,10 @@ export default {
     versioned: 'etcd {version} is not on this machine.',
     next: 'Download it under Settings > etcd, or set the path of one you have.',
   },
+  ETCD_REPLACED: {
+    what: 'The etcd at {path} is now {version}, not {chosen}. Another version can change the data for good.',
+    next: 'While the cluster is stopped, choose “Change etcd…” in its menu. Confirm this version there, or pick another one.',
+  },
   ETCD_GONE: {
     what: 'etcd {version} is no longer at {path}.',
     next: 'Put it back, or choose another etcd in the cluster’s menu: “Change etcd…”.',

@@ -94,6 +94,8 @@ export const localFailures = {
   ETCD_MISSING: v.object({ version: v.nullable(v.string()) }),
   /** The binary that a cluster runs with is gone. */
   ETCD_GONE: v.object({ version: v.string(), path: v.string() }),
+  /** Another minor version is at the path of the etcd that the user chose, as after an update of the system. */
+  ETCD_REPLACED: v.object({ version: v.string(), chosen: v.string(), path: v.string() }),
   /** The cluster's data was written by a newer minor version (`written`) than the one that should read it. */
   ETCD_DOWNGRADE: v.object({ version: v.string(), written: v.string() }),
   /**

@@ -25,3 +25,14 @@ export async function versionBefore(
   }
   return { version: before, folder };
 }
+
+/** A flag that the next minor version drops, where there is one. */
+export function droppedAfter(version: string): string {
+  const [minor = ''] = /^3\.\d+/.exec(version) ?? [];
+  const flags: Readonly<Record<string, string>> = {
+    '3.4': '--debug=false',
+    '3.5': '--enable-v2=true',
+    '3.6': '--experimental-compact-hash-check-enabled=true',
+  };
+  return flags[minor] ?? '--max-txn-ops=200';
+}

@@ -44,6 +44,7 @@ beforeEach(() => {
   localStorage.clear();
   setActivePinia(createPinia());
   calls.setEtcd.mockResolvedValue();
+  fakeEngine.toolchain.rescan.mockResolvedValue();
   calls.lookAtData.mockReset().mockResolvedValue();
 });
 
@@ -94,7 +95,11 @@ describe('the dialog that changes the etcd of a cluster', () => {
     await choice.setValue(newer.path);
     await wrapper.get('form').trigger('submit');
     await flushPromises();
-    expect(calls.setEtcd).toHaveBeenCalledWith({ cluster: 'c1', etcdPath: newer.path });
+    expect(calls.setEtcd).toHaveBeenCalledWith({
+      cluster: 'c1',
+      etcdPath: newer.path,
+      version: newer.version,
+    });
     expect(wrapper.emitted('update:open')).toEqual([[false]]);
   });
 
@@ -140,6 +145,17 @@ describe('the dialog that changes the etcd of a cluster', () => {
       expect(calls.setEtcd).not.toHaveBeenCalled();
     },
   );
+
+  it('confirms another minor version at the same path, with the same warnings', async () => {
+    const wrapper = dialogOf({ version: '3.6.5', dataVersion: '3.6.5' }, own.path, {
+      ...own,
+      version: '3.7.0',
+    });
+    expect(fakeEngine.toolchain.rescan).toHaveBeenCalled();
+    expect(wrapper.text()).toContain('3.6.11');
+    await wrapper.get('form').trigger('submit');
+    expect(calls.setEtcd).toHaveBeenCalledWith({ cluster: 'c1', etcdPath: own.path, version: '3.7.0' });
+  });
 
   it('advises a step that etcd advises, and does without it when asked', async () => {
     const wrapper = dialogOf({ dataVersion: '3.6.10' }, own.path, own, newer);
@@ -194,5 +210,9 @@ it('offers the previous etcd even when the settings no longer name it', async ()
   const wrapper = dialogOf({ etcdBefore, dataVersion: '3.5.30' }, own.path, own);
   await wrapper.get('select').setValue(etcdBefore.path);
   await wrapper.get('form').trigger('submit');
-  expect(calls.setEtcd).toHaveBeenCalledWith({ cluster: 'c1', etcdPath: etcdBefore.path });
+  expect(calls.setEtcd).toHaveBeenCalledWith({
+    cluster: 'c1',
+    etcdPath: etcdBefore.path,
+    version: etcdBefore.version,
+  });
 });

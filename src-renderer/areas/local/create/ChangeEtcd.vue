@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, useId, watch } from 'vue';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { Cluster } from '@shared/contract/local';
 import { enablesV2, flagsFor } from '@shared/etcd/flags';
-import { needsSnapshot, updateOf } from '@shared/etcd/versions';
+import { compareMinors, needsSnapshot, updateOf } from '@shared/etcd/versions';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
@@ -44,8 +44,10 @@ watch(
   (isOpen) => {
     chosen.value = '';
     failed.value = null;
-    // The user may have replaced the data with a backup.
-    if (isOpen) void clusters.lookAtData(cluster.id);
+    if (!isOpen) return;
+    // The user may have replaced the data with a backup, and the system may have updated an etcd.
+    void clusters.lookAtData(cluster.id);
+    toolchain.rescan().catch(() => undefined);
   },
   { immediate: true },
 );
@@ -56,7 +58,11 @@ const path = computed(
 );
 const failure = computed(() => (failed.value?.path === path.value ? failed.value.error : null));
 const version = computed(() => options.value.find(({ value }) => value === path.value)?.label ?? '');
-const isNew = computed(() => path.value !== '' && path.value !== cluster.etcdPath);
+const isNew = computed(
+  () =>
+    path.value !== '' &&
+    (path.value !== cluster.etcdPath || compareMinors(version.value, cluster.version) !== 0),
+);
 /** Whether the data may go to the chosen version, as the engine decides it. */
 const update = computed(() => (isNew.value ? updateOf(cluster.dataVersion, version.value) : null));
 const refusal = computed((): FailureValue | null => {
@@ -65,7 +71,10 @@ const refusal = computed((): FailureValue | null => {
   if (update.value?.kind !== 'stepwise') return null;
   return { code: 'ETCD_STEPWISE', data: { ...told, first: [...update.value.first] } };
 });
-const isBack = computed(() => path.value === cluster.etcdBefore?.path);
+const isBack = computed(
+  () =>
+    path.value === cluster.etcdBefore?.path && compareMinors(version.value, cluster.etcdBefore.version) === 0,
+);
 const flagChanges = computed(() =>
   isNew.value && !isBack.value ? flagsFor(cluster.tuning.extraFlags, version.value).changes : [],
 );
@@ -75,7 +84,7 @@ async function confirm(): Promise<void> {
   if (!isNew.value || refusal.value) return;
   const sent = path.value;
   const changedTo = version.value;
-  const outcome = await clusters.setEtcd(cluster.id, sent);
+  const outcome = await clusters.setEtcd(cluster.id, sent, changedTo);
   if (outcome.ok) {
     open.value = false;
     showToast({

@@ -151,8 +151,8 @@ export function actions({ busy, act, run, select }: Runner) {
     rename: (cluster: string, name: string) =>
       act(`rename ${cluster}`, () => engine.local.rename({ cluster, name })),
     /** Gives a stopped cluster another etcd, by its path. */
-    setEtcd: (cluster: string, etcdPath: string) =>
-      act(`etcd ${cluster}`, () => engine.local.setEtcd({ cluster, etcdPath })),
+    setEtcd: (cluster: string, etcdPath: string, version: string) =>
+      act(`etcd ${cluster}`, () => engine.local.setEtcd({ cluster, etcdPath, version })),
     /** Reads the data version again. A failure keeps the last known version. */
     lookAtData: (cluster: string) => act(`data ${cluster}`, () => engine.local.lookAtData({ cluster })),
     duplicate: async (cluster: string, name: string) => {
