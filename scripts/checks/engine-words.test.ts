@@ -27,6 +27,7 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['public, max-age=', 'a header of HTTP'],
   ['worker-src blob:', 'a header of HTTP'],
   ['[ -r /etc/profile ]', 'a shell’s start-up file'],
+  ['for each in /proc/', 'a shell’s start-up file'],
   ['#!/bin/sh', 'a shell’s script'],
   ['# The endpoints follow the cluster', 'a shell’s script'],
   ['# A snapshot comes from one member', 'a shell’s script'],
