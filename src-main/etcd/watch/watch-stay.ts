@@ -18,7 +18,7 @@ import { Lag } from './lag';
 import type { ProxyGuard } from './proxy-guard';
 import { Silence, type Stalls } from './silence';
 import { SkipGuard } from './skip-guard';
-import { untilStalled } from './sole-member';
+import { type SoleMember, untilStalled } from './sole-member';
 import { UnfinishedRevision } from './unfinished-revision';
 import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
@@ -29,7 +29,7 @@ import { readResponse, type WatchAnswer, watchCall } from './watch-response';
  */
 const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
 
-export interface Stay {
+export interface Stay extends SoleMember {
   readonly link: EndpointLink;
   /** Null unless the endpoint is etcd's gRPC proxy. */
   readonly proxy: ProxyGuard | null;
@@ -40,12 +40,6 @@ export interface Stay {
   readonly take: (response: WatchAnswer) => Generator<unknown, boolean>;
   /** What the cluster is known to have reached. */
   readonly lineage: Lineage;
-  /** The revision up to which everything has arrived. */
-  readonly covered: () => bigint;
-  /** Makes a linearizable read. */
-  readonly confirm: (signal: AbortSignal) => Promise<unknown>;
-  /** See `SoleMember`. */
-  readonly isSole: () => boolean;
   /** Whether the watch was behind when its last stay ended. */
   readonly wasBehind: boolean;
   /** The watch is behind that revision, or no longer (null). */
