@@ -11,7 +11,7 @@ interface Lag {
   readonly isStalled: boolean;
 }
 
-/** Notices members that name a leader, but stay at one entry behind it. They may answer heartbeats, but cannot help to commit. */
+/** Notices members that name a leader, but are behind it and make no progress. They may answer heartbeats, but cannot help to commit. */
 export class Stalls {
   /** By member ID. */
   #lags: ReadonlyMap<string, Lag> = new Map();

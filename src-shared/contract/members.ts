@@ -82,7 +82,7 @@ export const memberRow = v.object({
   ),
   /** Set when the member list lacks the member of `status`, if that is silent or a learner. Such a learner goes on naming its last leader. */
   isUnlisted: v.optional(v.literal(true)),
-  /** Set while the member answers, but has stayed at one entry behind its leader for 5 s. */
+  /** Set while the member answers, but is behind its leader and has made no progress for 5 s. */
   isStalled: v.optional(v.literal(true)),
 });
 export type MemberRow = v.InferOutput<typeof memberRow>;

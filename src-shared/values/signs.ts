@@ -37,7 +37,7 @@ const LINK = String.raw`(?=\p{L}${JOINING}{0,9}[${VIRAMAS}]|\p{Extended_Pictogra
 const CHAIN = String.raw`(?=\P{ASCII}${JOINING})(?=${LINK})(?<=(?:${LINK}){10})(?:${LINK}){1,16383}`;
 
 /**
- * The pattern of what makes one grapheme endless, after its first ten parts. A grapheme cannot wrap: in one of 400,000 jamo, a
+ * The pattern of a very long grapheme after its first ten parts. A grapheme cannot wrap, and in one of 400,000 jamo each
  * cursor key takes 10 s.
  */
 export const PILE = [ACCENTS, ...JAMO.map(afterTen), CHAIN].join('|');

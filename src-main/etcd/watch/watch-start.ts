@@ -97,7 +97,7 @@ export async function checkLandmarks(
   return failures.find(gotNoAnswer) ?? null;
 }
 
-/** Whether at most one endpoint of a client may answer. */
+/** Whether all endpoints of a client, or all but one, are known to fail. */
 export function hasSoleMember({ health }: EtcdClient): boolean {
   return health.value.filter(({ state }) => state !== 'fails').length <= 1;
 }

@@ -36,7 +36,7 @@ export function hasVote({ record, isRemoved }: LocalNode): boolean {
   return !isRemoved && !record.isLearner && !record.joins;
 }
 
-/** The nodes that have a vote; see `hasVote`. */
+/** The nodes that have a vote, as far as their records know. Removed nodes count when no others are left. */
 export function votingNodes(all: readonly LocalNode[]): readonly LocalNode[] {
   return withoutRemoved(all).filter(({ record }) => !record.isLearner && !record.joins);
 }

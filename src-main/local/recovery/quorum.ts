@@ -24,7 +24,7 @@ export async function hasQuorum(nodes: readonly LocalNode[]): Promise<boolean> {
 async function reachesQuorum({ record }: LocalNode): Promise<boolean> {
   const channel = new EtcdChannel(clientUrl(record), { deadlineMs: DEADLINE_MS });
   try {
-    // With authentication on, only the read tells something: etcd checks its user after it has asked the quorum.
+    // With authentication on, only the read is proof, because etcd asks the quorum before it checks the user.
     await channel.unary(KV.method.range, { key: Uint8Array.of(0), countOnly: true });
     // A read needs only heartbeats, which a member with another history answers too.
     await alarms(channel);

@@ -30,7 +30,7 @@ export class SiteView implements Disposable {
   readonly #backlog = new Backlog((key) => this.#entries.has(key));
   readonly #terms = new Terms();
   #history = new History();
-  /** Ends the reading of the change from before the listing; null when it is not being read. */
+  /** Cancels the search for the last change before the listing; null when none is running. */
   #recall: AbortController | null = null;
   /** Whether the cluster has another history than at the last listing. */
   #wentBack = false;

@@ -148,7 +148,7 @@ export function notJoinedLines(cluster: Cluster, story: Story): readonly StoryLi
   ];
 }
 
-/** Names the nodes that answer, and that the quorum leaves out all the same. */
+/** Names the stalled nodes. They answer, but do not count towards the quorum. */
 export function stalledLines({ nodes }: Cluster): readonly StoryLine[] {
   const stalled = nodes.filter(({ state, isLearner }) => isStalled(state) && !isLearner);
   if (stalled.length === 0) return [];

@@ -14,7 +14,7 @@ const RETURN = 0x0d;
 /** Unicode has a picture for each character below the space, from here on. */
 const PICTURES = 0x2400;
 
-/** Stands for a pile in place of a character's code. */
+/** The code of a pile's sign. No character has it. */
 const MORE = Infinity;
 
 const names: Readonly<Record<number, TextKey>> = {
