@@ -111,15 +111,13 @@ function originalFlags(
 }
 
 /**
- * The fields of the record when another patch version is at the path of its etcd: its flags are in that version's words.
+ * The fields of the record when another patch version is at the path of its etcd.
  * `written` is what `writtenBy` said until then.
  */
 export function withOther(
-  { etcd: own, tuning }: ClusterRecord,
+  { etcd: own }: ClusterRecord,
   etcd: ClusterRecord['etcd'],
   written: string | null,
 ): Partial<ClusterRecord> {
-  if (etcd.version === own.version) return { etcd };
-  const extraFlags = [...flagsFor(tuning.extraFlags, etcd.version).flags];
-  return { etcd, dataVersion: written ?? undefined, tuning: { ...tuning, extraFlags } };
+  return etcd.version === own.version ? { etcd } : { etcd, dataVersion: written ?? undefined };
 }
