@@ -11,8 +11,10 @@ import type { LocalFixture } from './local-clusters';
 import type { LocalTask } from './local-tasks';
 import { until } from './until';
 
-/** `local-engine.ts`, bundled, so that a process needs only Node to run it. */
-export async function bundleEngine(): Promise<{ file: string; dispose: () => Promise<void> }> {
+/** Bundles a script of this folder, so that a process needs only Node to run it. */
+export async function bundleEngine(
+  script = './local-engine.ts',
+): Promise<{ file: string; dispose: () => Promise<void> }> {
   const cache = resolve('node_modules/.cache');
   await mkdir(cache, { recursive: true });
   const folder = await mkdtemp(join(cache, 'quorate-test-engine-'));
@@ -22,7 +24,7 @@ export async function bundleEngine(): Promise<{ file: string; dispose: () => Pro
     resolve: { alias: { '@shared': resolve('src-shared') } },
     ssr: { noExternal: true },
     build: {
-      ssr: fileURLToPath(new URL('./local-engine.ts', import.meta.url)),
+      ssr: fileURLToPath(new URL(script, import.meta.url)),
       outDir: folder,
       target: 'node20',
       rolldownOptions: { output: { format: 'cjs', entryFileNames: 'engine.cjs' } },

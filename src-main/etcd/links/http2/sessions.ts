@@ -3,6 +3,7 @@ import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import { refuseRenegotiation } from '../../tls/renegotiation';
+import { deferDestroy, deferResets } from './deferred-ends';
 import { copySmallPieces, dropUnreadHeaders } from './received';
 import { whileUndelivered } from './undelivered';
 import { whileUploading } from './uploads';
@@ -15,6 +16,7 @@ export const ON_SESSION = 'quorate.on_session';
 /** Prepares each HTTP/2 session that gRPC opens, before its first call. */
 export function prepareSessions(): void {
   closeEndedStreams();
+  deferResets();
   const connector = Http2SubchannelConnector.prototype;
   const connect = Reflect.get(connector, 'connect');
   const create = Reflect.get(connector, 'createSession') as (...from: unknown[]) => Promise<object>;
@@ -25,7 +27,9 @@ export function prepareSessions(): void {
       refuseRenegotiation(made.socket);
       closeAfterEnd(made.socket);
       const transport = await create.call(this, made, ...to);
-      closeWith(Reflect.get(transport, 'session') as ClientHttp2Session, made.socket);
+      const session = Reflect.get(transport, 'session') as ClientHttp2Session;
+      closeWith(session, made.socket);
+      deferDestroy(session);
       return transport;
     },
   );
