@@ -52,7 +52,7 @@ it('a waiting write says that it was not sent when all members go down', async (
   expect(send).not.toHaveBeenCalled();
 });
 
-it('a read that keeps failing at once says why, long before its deadline', async () => {
+it('a read that keeps failing at once backs off, and says why long before its deadline', async () => {
   const endpoint = 'http://127.0.0.1:1';
   const clock = () => performance.now();
   const link = new EndpointLink(new EtcdChannel(endpoint), clock, () => undefined);
@@ -64,7 +64,8 @@ it('a read that keeps failing at once says why, long before its deadline', async
     send,
   );
   await expect(read).rejects.toMatchObject({ code: 'NO_LEADER' });
-  expect(send).toHaveBeenCalledTimes(50);
+  expect(send.mock.calls.length).toBeGreaterThan(5);
+  expect(send.mock.calls.length).toBeLessThan(20);
   link.dispose();
 });
 

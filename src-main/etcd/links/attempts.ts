@@ -32,7 +32,7 @@ const REDIAL_MS = REFUSED_REST_MS + 60;
 /** How a probe fails when no endpoint answers. */
 const NO_ANSWER: ReadonlySet<string> = new Set(['ENDPOINT_UNREACHABLE', 'DEADLINE_EXCEEDED', 'NO_ENDPOINT']);
 /** Failures of a member that answers probes but not the call. Unlike an election, they may last, so the pauses grow. */
-const BACKS_OFF: ReadonlySet<string> = new Set(['ETCD_ERROR', 'ENDPOINT_UNREACHABLE']);
+const BACKS_OFF: ReadonlySet<string> = new Set(['ETCD_ERROR', 'ENDPOINT_UNREACHABLE', 'NO_LEADER']);
 
 /** A call in progress: its purpose and its limits. */
 export interface Task {
