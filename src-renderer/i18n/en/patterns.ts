@@ -100,6 +100,7 @@ export default {
     rollBackUpTo: 'Roll back these changes up to revision {revision}',
     rollBackOf: 'Roll back revision {revision}',
     rollBackText: 'These keys change in one transaction.',
+    overtaken: 'One of these keys has changed since you opened this. Cancel, and look at the changes again.',
     deleted: 'deleted',
     keepsLease: 'The key keeps its lease, and is deleted when that ends.',
     regainsLease:

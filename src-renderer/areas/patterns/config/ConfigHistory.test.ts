@@ -3,6 +3,7 @@ import { CANARY, SCHEMA } from '@shared/patterns/config';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
+import { nextTick, shallowRef } from 'vue';
 import { sampleEntry, sampleSite } from '../site/site.fixture';
 import ConfigHistory from './ConfigHistory.vue';
 import { useConfigEditor } from './editor';
@@ -54,6 +55,31 @@ it('a rollback first shows what it writes, and stays with that when the history 
   expect(list.get('dialog').text()).toMatch(/bad → good.*keeps its lease/);
   await list.get('dialog button:last-child').trigger('click');
   expect(send.mock.calls).toMatchObject([[[{ name: 'a', value: 'good' }]]]);
+});
+
+it.each([
+  ['is written', { value: 'other', modRevision: '4' }],
+  ['has another value at the same revision, after a restore', { value: 'other', modRevision: '3' }],
+])('an open rollback says so when its key %s', async (_what, now) => {
+  setActivePinia(createPinia());
+  const keys = [{ name: 'a', service: '', before: 'good', after: 'bad' }];
+  const state = shallowRef(
+    sampleSite(
+      [sampleEntry({ name: 'a', value: 'bad', modRevision: '3' })],
+      [{ revision: '3', at: 0, keys }],
+    ),
+  );
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state.value);
+  const list = mount(ConfigHistory, {
+    props: { editor, history: state.value.history },
+    global: { stubs: { UiDialog } },
+  });
+  await list.get('button').trigger('click');
+  expect(list.find('[role="alert"]').exists()).toBe(false);
+  state.value = sampleSite([sampleEntry({ name: 'a', ...now })]);
+  await nextTick();
+  expect(list.get('[role="alert"]').text()).toContain('has changed since you opened this');
+  expect(list.get('dialog button:last-child').attributes()).toHaveProperty('disabled');
 });
 
 it.each([

@@ -9,7 +9,7 @@ import KeyText from '../../../values/KeyText.vue';
 import { shortened } from '../../../words/format';
 import type { ConfigEditor, Draft } from './editor';
 
-/** Shows what a rollback writes, because the history can move under the pointer. A key that changes meanwhile is a conflict. */
+/** Shows what a rollback writes, because the history can move under the pointer. A key that changes meanwhile prevents it. */
 const { editor, title, edits } = defineProps<{
   editor: ConfigEditor;
   title: string;
@@ -22,6 +22,8 @@ const MOST_SHOWN = 100;
 const shown = computed(() =>
   [...edits.filter(leaseWarning), ...edits.filter((edit) => !leaseWarning(edit))].slice(0, MOST_SHOWN),
 );
+
+const isOvertaken = computed(() => edits.some(editor.isOvertaken));
 
 /** The fewer keys change, the more of each value is shown. Characters. */
 const longest = computed(() => Math.max(60, Math.floor(1000 / edits.length)));
@@ -47,6 +49,7 @@ function confirm(): void {
     :description="t('patterns.history.rollBackText')"
     @update:open="emit('close')"
   >
+    <p v-if="isOvertaken" class="mb-3 text-warn" role="alert">{{ t('patterns.history.overtaken') }}</p>
     <ul class="space-y-2 text-sm wrap-anywhere">
       <li v-for="edit in shown" :key="edit.name">
         <p class="font-mono font-medium"><KeyText :text="shortened(editor.prefix + edit.name)" /></p>
@@ -63,7 +66,9 @@ function confirm(): void {
     </ul>
     <template #footer>
       <UiButton @click="emit('close')">{{ t('ui.cancel') }}</UiButton>
-      <UiButton variant="primary" @click="confirm">{{ t('patterns.history.rollBack') }}</UiButton>
+      <UiButton variant="primary" :disabled="isOvertaken" @click="confirm">{{
+        t('patterns.history.rollBack')
+      }}</UiButton>
     </template>
   </UiDialog>
 </template>
