@@ -36,6 +36,7 @@ async function show(count: number, filtered = false) {
       connection,
       prefix,
       filtered,
+      edited: [],
       onRemoved: removed,
       'onUpdate:open': (open: boolean) => void wrapper.setProps({ open }),
     },
@@ -63,6 +64,14 @@ describe('the deletion of a folder', () => {
     expect(removed).toHaveBeenCalledExactlyOnceWith(prefix);
     expect(wrapper.find('[role="dialog"]').exists()).toBe(false);
     expect(toasts.value.at(-1)?.title).toBe('Deleted 42 keys');
+  });
+
+  it('says what becomes of unsaved edits, if the folder has any', async () => {
+    const { wrapper } = await show(2);
+    await wrapper.setProps({ edited: [new TextEncoder().encode('/apple')] });
+    expect(wrapper.text()).not.toContain('unsaved');
+    await wrapper.setProps({ edited: [new TextEncoder().encode('/app/a')] });
+    expect(wrapper.text()).toContain('You have unsaved edits in this folder. They are kept');
   });
 
   it('above a hundred keys, requires typing the exact path', async () => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { toText } from '@shared/bytes';
+import { startsWith, toText } from '@shared/bytes';
 import { type Counted, type KeyRange, MAX_CHECKED_KEYS, prefixRemovalScope } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
@@ -34,11 +34,13 @@ import { useRemovalJob } from './removal-job';
  * path. Many keys are deleted by a job, and so are those of a folder in which others keep creating keys. Where the user may
  * not delete all of it, the permitted ranges can be chosen. Remounted for each question.
  */
-const { connection, prefix, filtered } = defineProps<{
+const { connection, prefix, filtered, edited } = defineProps<{
   connection: ConnectionRef;
   prefix: Uint8Array;
   /** Whether the tree hides some of them. */
   filtered: boolean;
+  /** The keys of this connection that have unsaved edits. */
+  edited: readonly Uint8Array[];
 }>();
 const emit = defineEmits<{ removed: [path: Uint8Array] }>();
 const open = defineModel<boolean>('open', { required: true });
@@ -64,6 +66,8 @@ engine.keys.isAt({ connection, key: prefix, modRevision: '0' }).then(
   (isAbsent) => (isKey.value = !isAbsent),
   () => undefined,
 );
+
+const hasEdits = computed(() => edited.some((key) => startsWith(key, prefix)));
 
 const typed = ref('');
 const changed = ref(false);
@@ -248,6 +252,7 @@ watch(
       </template>
       <p v-if="isKey && !gone && !within" class="text-warn">{{ t('keys.removeFolder.ownKey') }}</p>
       <p v-if="filtered && !gone" class="text-warn">{{ t('keys.removeFolder.filtered') }}</p>
+      <p v-if="hasEdits && !gone">{{ t('keys.removeFolder.drafts') }}</p>
       <UiField
         v-if="mustType && counted"
         v-slot="field"

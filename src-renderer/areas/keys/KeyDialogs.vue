@@ -2,6 +2,7 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, defineAsyncComponent } from 'vue';
+import { nameOf } from '../../connection/choice';
 import ChangeLease from './ChangeLease.vue';
 import CopyValue from './copy/CopyValue.vue';
 import DuplicateFolder from './copy/DuplicateFolder.vue';
@@ -22,6 +23,9 @@ const SubtreeDialog = defineAsyncComponent(() => import('./subtree/SubtreeDialog
 const asking = computed(() => keys.asking);
 const NOTHING = { prefix: new Uint8Array(0), copied: null, withLease: '' };
 const creating = computed(() => (asking.value?.about === 'create' ? asking.value : NOTHING));
+const edited = computed(() =>
+  keys.drafts.filter((each) => nameOf(each.connection) === nameOf(connection)).map(({ draft }) => draft.key),
+);
 
 function opened(now: boolean): void {
   if (!now) keys.asking = null;
@@ -94,6 +98,7 @@ function opened(now: boolean): void {
     :connection="connection"
     :prefix="asking.prefix"
     :filtered="view.filter.value.length > 0"
+    :edited="edited"
     @update:open="opened"
     @removed="(path) => emit('removed', path)"
   />

@@ -320,6 +320,7 @@ export default {
     noneInParts: 'No keys are in these ranges.',
     ownKey: 'The folder is also a key with a value of its own. That key is deleted, too.',
     filtered: 'Your search does not limit this: the keys that it hides are deleted, too.',
+    drafts: 'You have unsaved edits in this folder. They are kept until you save or discard them.',
     everywhere: 'Counted by the cluster at revision {revision}.',
     changed: 'Keys were created since you confirmed. Nothing was deleted.',
     changedText: 'If others keep writing here, choose what to delete.',

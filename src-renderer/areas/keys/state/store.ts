@@ -108,5 +108,5 @@ export const useKeys = defineStore('keys', () => {
   const created = useCreateForms();
   askBeforeLeaving(() => drafts.value.length > 0 || created.some(hasInput));
 
-  return { connection, id, view, ...edits, unopened, openKey, openSubtree, asking };
+  return { connection, id, view, ...edits, drafts, unopened, openKey, openSubtree, asking };
 });
