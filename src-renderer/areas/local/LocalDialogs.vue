@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { isServing } from '@shared/contract/nodes';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { isVoter } from '../../members/role';
@@ -38,6 +39,13 @@ const ofNode = computed(() => {
 const votes = computed(() => !nodes.value.some((view) => view.name === ofNode.value?.name && !isVoter(view)));
 /** Whether a voter is not known to be up. */
 const isShort = computed(() => quorum.value.kind === 'none-up' || quorum.value.up < quorum.value.voters);
+/** The voting nodes that are known not to be healthy, besides the one that is asked about. */
+const unwell = computed(() =>
+  nodes.value
+    .filter((view) => isVoter(view) && !view.node.joins && view.name !== ofNode.value?.name)
+    .filter(({ node }) => !isServing(node.state) || node.diskFails)
+    .map(({ name }) => name),
+);
 /** The last one that a member is known to have had; null for none. */
 const revision = computed(() => {
   const known = nodes.value.flatMap(({ row }) => row?.status?.revision ?? []);
@@ -100,6 +108,7 @@ function endLastCopy(): void {
         :node="ofNode"
         :voters="votes ? voters : null"
         :is-short="isShort"
+        :unwell="unwell"
       />
     </template>
     <SplitCluster v-bind="isOpen('split')" :cluster="asked" :voters="voters" />

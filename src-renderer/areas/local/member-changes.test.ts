@@ -132,11 +132,28 @@ it.each([
 ] as const)('removing a node that is to join as %s changes the quorum: %s', async (joins, changes) => {
   const [cluster, node] = [await shown([up, up, up]), { ...sampleNode(2), joins }];
   const dialog = mount(LeaveCluster, {
-    props: { open: true, cluster, node, about: 'removeNode', voters: 3, isShort: false },
+    props: { open: true, cluster, node, about: 'removeNode', voters: 3, isShort: false, unwell: [] },
     global: { stubs: { UiDialog: { template: '<div><slot /></div>' } } },
   });
   expect(dialog.text().includes('Quorum 2 of 2')).toBe(changes);
 });
+
+it.each([
+  ['removeNode', 3, true],
+  ['replaceNode', 3, true],
+  ['removeNode', 4, false],
+] as const)(
+  '%s among %i voters, of which another is down, warns of the quorum: %s',
+  async (about, voters, warns) => {
+    const cluster = await shown([killed, up, up]);
+    const dialog = mount(LeaveCluster, {
+      props: { open: true, cluster, node: sampleNode(2), about, voters, isShort: true, unwell: ['n1'] },
+      global: { stubs: { UiDialog: { template: '<div><slot /></div>' } } },
+    });
+    expect(dialog.text().includes('n1 is not healthy, so the others would have no quorum')).toBe(warns);
+    expect(dialog.text().includes('Survives')).toBe(!warns);
+  },
+);
 
 it('no node can take the lead from a member that runs outside Quorate', async () => {
   const cluster = await shown([up, up, up]);

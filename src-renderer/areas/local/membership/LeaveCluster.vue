@@ -2,7 +2,9 @@
 import type { Cluster } from '@shared/contract/local';
 import type { ClusterNode } from '@shared/contract/nodes';
 import { computed, shallowRef, watch } from 'vue';
+import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
+import { survives } from '../../../members/quorum';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -12,7 +14,7 @@ import { useClusters } from '../state/clusters';
 import { quorumWords } from './quorum-words';
 
 /** Asks before a node is removed from its cluster, for good or to join it again; either deletes its data. */
-const { cluster, node, about, voters, isShort } = defineProps<{
+const { cluster, node, about, voters, isShort, unwell } = defineProps<{
   cluster: Cluster;
   node: ClusterNode;
   about: 'replaceNode' | 'removeNode';
@@ -20,6 +22,8 @@ const { cluster, node, about, voters, isShort } = defineProps<{
   voters: number | null;
   /** Whether one of them is not known to be up. */
   isShort: boolean;
+  /** The other voting nodes that are known not to be healthy. */
+  unwell: readonly string[];
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
@@ -41,6 +45,11 @@ const said = computed(() =>
         after: null,
       },
 );
+/** Whether too few healthy voters would be left. The engine has the last word. */
+const isNeeded = computed(
+  () =>
+    voters !== null && !node.joins && !node.isRemoved && unwell.length > Math.max(0, survives(voters - 1)),
+);
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
 const isDone = computed(() => failureOf(failed.value)?.code === 'REPLACED_IN_PART');
 
@@ -59,7 +68,10 @@ async function confirm(): Promise<void> {
       <p class="rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text">
         {{ node.folder }}
       </p>
-      <p v-if="said.after">{{ said.after }}</p>
+      <p v-if="isNeeded" class="text-warn">
+        {{ t('local.members.needed', { node: node.name, nodes: formatList(unwell) }, unwell.length) }}
+      </p>
+      <p v-else-if="said.after">{{ said.after }}</p>
       <p v-if="isBusy" class="text-xs text-ink-faint" role="status">{{ t('local.members.waits') }}</p>
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>

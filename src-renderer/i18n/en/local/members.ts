@@ -12,6 +12,8 @@ export default {
   most: 'A cluster has at most {n} nodes',
   down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
   whenAllUp: 'That assumes that all members are up, and one may be down now.',
+  needed:
+    '{nodes} is not healthy, so the others would have no quorum without {node}. Repair or remove {nodes} first. | {nodes} are not healthy, so the others would have no quorum without {node}. Repair them first.',
   unwell:
     '{nodes} is not healthy: etcd takes in a new member only while all others are | {nodes} are not healthy: etcd takes in a new member only while all others are',
   move: {
@@ -43,7 +45,7 @@ export default {
   },
   remove: {
     title: 'Remove {node} from {name}?',
-    text: 'Its process ends, and its folder is deleted: its data, its log, and any old data that a recovery or restore has kept there. The other nodes continue without it.',
+    text: 'Its process ends, and its folder is deleted: its data, its log, and any old data that a recovery or restore has kept there.',
     submit: 'Remove node and data',
   },
   catchingUp:
