@@ -11,9 +11,9 @@ import type { LocalFixture } from './local-clusters';
 import type { LocalTask } from './local-tasks';
 import { until } from './until';
 
-/** Bundles a script of this folder, so that a process needs only Node to run it. */
+/** Bundles a script, so that a process needs only Node to run it. */
 export async function bundleEngine(
-  script = './local-engine.ts',
+  script = new URL('./local-engine.ts', import.meta.url),
 ): Promise<{ file: string; dispose: () => Promise<void> }> {
   const cache = resolve('node_modules/.cache');
   await mkdir(cache, { recursive: true });
@@ -24,7 +24,7 @@ export async function bundleEngine(
     resolve: { alias: { '@shared': resolve('src-shared') } },
     ssr: { noExternal: true },
     build: {
-      ssr: fileURLToPath(new URL(script, import.meta.url)),
+      ssr: fileURLToPath(script),
       outDir: folder,
       target: 'node20',
       rolldownOptions: { output: { format: 'cjs', entryFileNames: 'engine.cjs' } },

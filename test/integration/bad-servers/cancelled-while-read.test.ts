@@ -14,7 +14,7 @@ const SCRIBBLE = {
 };
 
 it('the process survives cancels while a server resets calls that are still being sent', async () => {
-  const client = await bundleEngine('./etcd/cancelling-client.ts');
+  const client = await bundleEngine(new URL('../../support/etcd/cancelling-client.ts', import.meta.url));
   onTestFinished(client.dispose);
   const server = await LyingServer.start([[KV.method.range, () => undefined]], (session) => {
     session.on('stream', (stream: ServerHttp2Stream) => stream.close(constants.NGHTTP2_CANCEL));

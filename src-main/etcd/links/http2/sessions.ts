@@ -3,7 +3,6 @@ import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport';
 import type { ClientHttp2Session, ClientHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import { refuseRenegotiation } from '../../tls/renegotiation';
-import { deferDestroy, deferResets } from './deferred-ends';
 import { copySmallPieces, dropUnreadHeaders } from './received';
 import { whileUndelivered } from './undelivered';
 import { whileUploading } from './uploads';
@@ -103,6 +102,30 @@ function closeEndedStreams(): void {
     const timer = closeSoon(stream);
     stream.once('close', () => clearTimeout(timer));
   });
+}
+
+/**
+ * Resets the stream of a cancelled call in an immediate; the caller still gets the status at once. Node runs events, ticks and promises
+ * while nghttp2 is reading. A reset at that moment makes nghttp2 send, which can free the stream that it is reading. The process then
+ * crashes or fills the memory (nodejs/node#64113).
+ */
+function deferResets(): void {
+  const call = Http2SubchannelCall.prototype;
+  const end = Reflect.get(call, 'destroyHttp2Stream') as () => void;
+  Reflect.set(call, 'destroyHttp2Stream', function (this: object) {
+    // A call that the server has ended needs no reset.
+    if (Reflect.get(this, 'serverEndedCall') === true) end.call(this);
+    else setImmediate(() => end.call(this));
+  });
+}
+
+/** Destroying a session resets its streams, so it waits for an immediate, too. Only the first reason counts. */
+function deferDestroy(session: ClientHttp2Session): void {
+  const destroy = session.destroy.bind(session);
+  let due: NodeJS.Immediate | undefined;
+  session.destroy = (...why) => {
+    due ??= setImmediate(() => destroy(...why));
+  };
 }
 
 /** A proxy may name the origins that it serves (RFC 8336), in a frame or a few. Node keeps all of them. */
