@@ -43,7 +43,7 @@ export function leasesRouter(os: Implementer['leases'], leases: Leases) {
       ttl: await leases.keepAliveOnce(connection, id),
     })),
     keepAlive: os.keepAlive.handler(({ input: { connection, id } }) => leases.keepAlive(connection, id)),
-    endedRenewals: os.endedRenewals.handler(({ signal }) => serveLive(leases.endedRenewals, signal)),
+    failedRenewals: os.failedRenewals.handler(({ signal }) => serveLive(leases.failedRenewals, signal)),
     stopKeepAlive: os.stopKeepAlive.handler(({ input: { connection, id } }) =>
       leases.stopKeepAlive(connection, id),
     ),

@@ -66,14 +66,15 @@ export class ConnectionLeases implements Disposable {
     this.#book.value?.book.hearEnd(id);
   }
 
-  /** Keeps renewing a lease that was just renewed for `ttl` seconds. Calls `ended` when that is no longer possible. */
+  /** Keeps renewing a lease that was just renewed for `ttl` seconds. Calls `failed` when renewals begin to fail, and when they end. */
   keepAlive(
     id: bigint,
     { ttl, askedAt }: Pick<KeepAliveOptions, 'ttl' | 'askedAt'>,
-    ended?: (failure: FailureValue) => void,
+    failed?: (state: Exclude<KeepAliveState, { kind: 'kept' }>) => void,
   ): void {
     this.#keepAlives.get(id)?.dispose();
     const { source, clock, log } = this;
+    let kind: KeepAliveState['kind'] = 'kept';
     const keepAlive = new KeepAlive({
       source,
       id,
@@ -82,7 +83,9 @@ export class ConnectionLeases implements Disposable {
       clock,
       renewed: (seconds, asked) => this.renewed(id, seconds, asked),
       changed: () => {
-        if (keepAlive.state.kind === 'ended') ended?.(keepAlive.state.failure);
+        const { state } = keepAlive;
+        if (state.kind !== 'kept' && state.kind !== kind) failed?.(state);
+        kind = state.kind;
         this.#changed();
       },
       log,

@@ -1,6 +1,6 @@
 import type {
   AttachedQuery,
-  EndedRenewals,
+  FailedRenewals,
   LeasesQuery,
   LeasesStatus,
   LeaseState,
@@ -65,7 +65,10 @@ export class Leases implements Disposable {
   readonly #clock: () => number;
   readonly #leases: PerConnection<ConnectionLeases>;
   readonly #views = new Map<string, OpenList>();
-  readonly #ended = new LiveValue<EndedRenewals>({ count: 0, latest: null });
+  readonly #failed = new LiveValue<FailedRenewals>({
+    trying: { count: 0, latest: null },
+    ended: { count: 0, latest: null },
+  });
 
   constructor(options: LeasesOptions) {
     this.#options = options;
@@ -136,13 +139,14 @@ export class Leases implements Disposable {
     const renew = () => this.#renew(connection, id, signal);
     const askedAt = this.#clock();
     const ttl = await this.#recorded(connection, keepAliveCommand(id), renew);
-    this.#of(connection).keepAlive(idOf(id), { ttl, askedAt }, (failure) => {
-      this.#ended.value = { count: this.#ended.value.count + 1, latest: { id, failure } };
+    this.#of(connection).keepAlive(idOf(id), { ttl, askedAt }, ({ kind, failure }) => {
+      const count = this.#failed.value[kind].count + 1;
+      this.#failed.value = { ...this.#failed.value, [kind]: { count, latest: { connection, id, failure } } };
     });
   }
 
-  get endedRenewals(): Live<EndedRenewals> {
-    return this.#ended;
+  get failedRenewals(): Live<FailedRenewals> {
+    return this.#failed;
   }
 
   stopKeepAlive(connection: ConnectionRef, id: string): void {

@@ -29,12 +29,13 @@ export const keepAliveState = v.variant('kind', [
 ]);
 export type KeepAliveState = v.InferOutput<typeof keepAliveState>;
 
-/** How many leases could no longer be kept alive since the engine started, and the latest of them. */
-const endedRenewals = v.object({
+const renewalTally = v.object({
   count,
-  latest: v.nullable(v.object({ id: leaseId, failure: failureValue })),
+  latest: v.nullable(v.object({ connection: connectionRef, id: leaseId, failure: failureValue })),
 });
-export type EndedRenewals = v.InferOutput<typeof endedRenewals>;
+/** How often renewals began to fail since the engine started, and how often they ended, with the latest lease of each. */
+const failedRenewals = v.object({ trying: renewalTally, ended: renewalTally });
+export type FailedRenewals = v.InferOutput<typeof failedRenewals>;
 
 /** Maximum bytes of a key in a row of attached keys. */
 export const LEASE_KEY_BYTES = 1024;
@@ -170,8 +171,8 @@ export const leases = {
   keepAliveOnce: procedure.input(v.object(ofLease)).output(v.object({ ttl: v.number() })),
   /** Renews a lease now and keeps renewing it, with or without a window, until told to stop. LEASE_NOT_FOUND. */
   keepAlive: procedure.input(v.object(ofLease)).output(v.void()),
-  /** Reports the leases of any connection that can no longer be kept alive. It does not ask etcd. */
-  endedRenewals: live(v.object({}), endedRenewals),
+  /** Reports the leases of any connection whose renewals fail or have ended. It does not ask etcd. */
+  failedRenewals: live(v.object({}), failedRenewals),
   /** Stops keeping a lease alive, or acknowledges that this has ended. The lease lives on for its remaining time. */
   stopKeepAlive: procedure.input(v.object(ofLease)).output(v.void()),
   /** How many keys are attached now; null when the user may not read them all. LEASE_NOT_FOUND. */

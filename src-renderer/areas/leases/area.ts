@@ -1,14 +1,14 @@
 import { Timer } from '@lucide/vue';
 import type { Area } from '../../navigation/area';
 import { renderless } from '../../navigation/renderless';
-import { announceEndedRenewals } from './ended-renewals';
+import { announceFailedRenewals } from './failed-renewals';
 import LeaseField from './LeaseField.vue';
 import LeasesArea from './LeasesArea.vue';
 import LeaseTime from './LeaseTime.vue';
 
 export const leasesArea: Area = {
   id: 'leases',
-  always: renderless(announceEndedRenewals),
+  always: renderless(announceFailedRenewals),
   view: { place: 'rail', title: 'leases.title', icon: Timer, component: LeasesArea },
   leaseField: LeaseField,
   leaseTime: LeaseTime,

@@ -43,10 +43,14 @@ export default {
   keepAlive: { kept: 'kept alive', trying: 'trying…', ended: 'ended' },
   ended: {
     title: 'A lease is no longer kept alive | {count} leases are no longer kept alive',
-    toast: 'Quorate stopped renewing lease {id} | Quorate stopped renewing {n} leases',
     at: 'since {at}: {reason}',
     more: 'and {n} more',
     dismiss: 'Dismiss',
+  },
+  renewals: {
+    trying:
+      'Quorate cannot renew lease {id} ({connection}), and keeps trying | Quorate cannot renew {n} leases, and keeps trying',
+    ended: 'Quorate stopped renewing lease {id} ({connection}) | Quorate stopped renewing {n} leases',
   },
   newLeader: {
     title: 'Leases gained time, because a leader was elected (noticed at {at}).',

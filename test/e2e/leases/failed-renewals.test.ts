@@ -45,3 +45,15 @@ it('a lease that can no longer be kept alive is announced in another area', asyn
   await cluster.etcdctl(['lease', 'revoke', id]);
   await expect.poll(() => page.getByText(`Quorate stopped renewing lease ${id}`).count()).toBeGreaterThan(0);
 });
+
+it('a failed renewal is announced in another area while the lease can still be saved', async () => {
+  const { page, cluster, leases } = await openLeases();
+  const id = await leases.grant(15);
+  await page.getByRole('button', { name: 'Keep alive', exact: true }).click();
+  await page.getByRole('button', { name: 'Stop keeping alive' }).waitFor();
+
+  await openArea(page, 'Cluster');
+  await cluster.dispose();
+  await page.getByText(`Quorate cannot renew lease ${id} (one)`).first().waitFor();
+  expect(await page.getByText('Quorate stopped renewing').count()).toBe(0);
+});
