@@ -135,3 +135,8 @@ function pushPoint(bytes: number[], point: number): void {
   else if (point < 0x10000) bytes.push(0xe0 | (point >> 12), tail(6), tail(0));
   else bytes.push(0xf0 | (point >> 18), tail(12), tail(6), tail(0));
 }
+
+/** Whether the text in these bytes has a capital letter. A search for such a text matches case. */
+export function hasCapital(sought: Uint8Array): boolean {
+  return /[\p{Lu}\p{Lt}]/u.test(toText(sought));
+}

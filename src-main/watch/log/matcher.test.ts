@@ -138,6 +138,18 @@ it.each<[string, Partial<EventFilter>]>([
   for (const search of searches) expect(search.mock.calls.flat()).not.toContainEqual(Buffer.from(almost));
 });
 
+it.each([
+  ['running', true],
+  ['état', true],
+  ['Running', true],
+  ['RUNNING', false],
+])('a search ignores case unless it has a capital, so %s is found: %s', (search, isFound) => {
+  const log = new EventLog();
+  log.add([create(EventSchema, { kv: { key: Buffer.from('État'), value: Buffer.from('Running') } })], 0);
+  const matches = matcherOf({ search: Buffer.from(search) });
+  expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([isFound]);
+});
+
 it('a change whose previous value is unknown does not count as unchanged', () => {
   const log = new EventLog();
   log.add([create(EventSchema, { kv: event(2n).kv })], 0);

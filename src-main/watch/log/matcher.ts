@@ -1,9 +1,11 @@
+import { hasCapital } from '@shared/bytes';
 import type { EventFilter } from '@shared/contract/watch';
 import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-rules';
 import { signedLeaseId } from '@shared/lease-id';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
 import { fieldOf } from '../../base/json-field';
+import { caselessNeedle, exactNeedle } from '../../base/search/needle';
 import { bytesOf, containing, patternOf } from './pattern';
 
 export type Matcher = (entry: Entry) => boolean;
@@ -54,7 +56,7 @@ function byKey({ key }: Condition): Matcher | null {
 
 function bySearch({ search, within }: Partial<EventFilter>): Matcher | null {
   if (!search || search.length === 0) return null;
-  const contains = containing(search);
+  const contains = containing(search, hasCapital(search) ? exactNeedle : caselessNeedle);
   return (entry) => {
     if (within !== 'value' && contains(entry.chunk.key(entry.index))) return true;
     const value = within === 'key' ? null : valueOf(entry);

@@ -10,8 +10,8 @@ export function bytesOf(text: string): Buffer {
 }
 
 /** Tests whether keys or values contain these bytes, in linear time. */
-export function containing(sought: Uint8Array): (bytes: Buffer) => boolean {
-  const needle = exactNeedle(sought);
+export function containing(sought: Uint8Array, needleOf = exactNeedle): (bytes: Buffer) => boolean {
+  const needle = needleOf(sought);
   return (bytes) => needle.search(bytes)(0) !== null;
 }
 

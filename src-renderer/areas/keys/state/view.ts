@@ -1,4 +1,4 @@
-import { fromText, type ParsedText } from '@shared/bytes';
+import { fromText, type ParsedText, hasCapital } from '@shared/bytes';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
 import { useSearchText } from '../../../ui/form/search-text';
@@ -114,11 +114,6 @@ export function createView(id: string): KeysView {
       typed.value = text;
     },
   };
-}
-
-/** Escapes count as the bytes that they stand for. */
-function hasCapital(sought: Uint8Array): boolean {
-  return /[\p{Lu}\p{Lt}]/u.test(new TextDecoder().decode(sought));
 }
 
 function readDelimiter(text: string | null): string {
