@@ -156,6 +156,19 @@ describe('a logged watch', () => {
     expect(watch.info.revision).toBe('30');
   });
 
+  it('lists a resume with no earlier time than the gap above it', () => {
+    const [feed, clock] = [playedFeed(), { ms: 1000 }];
+    const watch = watchOf(feed, clock);
+    feed.listener.following(endpoint, 5n);
+    feed.listener.lost(null);
+    feed.listener.following(endpoint, 5n);
+    clock.ms = 1100;
+    feed.listener.missed(5n, 30n);
+    feed.listener.events(puts(31, 31));
+    const last = watch.log.entry(2);
+    expect([last?.marker?.kind, last?.chunk.at(last.index)]).toEqual(['resumed', 1100]);
+  });
+
   it('leaves events at etcd when a pause lasts, and fetches them from where it stopped', () => {
     const feed = playedFeed();
     const watch = watchOf(feed);

@@ -296,6 +296,8 @@ export class LoggedWatch implements Disposable {
 
   #mark(marker: WatchMarker, at = this.#now()): void {
     this.log.mark(marker, at);
+    // A resume is listed after what was found out meanwhile, so its time cannot be earlier.
+    if (this.#resumed) this.#resumed.at = at;
   }
 
   #set(phase: WatchPhase): void {
