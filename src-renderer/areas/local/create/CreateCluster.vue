@@ -18,6 +18,7 @@ import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import { useToolchain } from '../../../toolchain/toolchain';
 import { useClusters } from '../state/clusters';
 import { useFirstField } from '../../../ui/form/first-field';
+import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import CreateSize from './CreateSize.vue';
 import TuningFields from './TuningFields.vue';
 import NoEtcd from '../../../toolchain/NoEtcd.vue';
@@ -42,6 +43,7 @@ const open = defineModel<boolean>('open', { required: true });
 useFirstField();
 
 const draft = ref<Draft>(emptyDraft);
+askBeforeLeaving(() => open.value && draft.value.extraFlags !== '');
 const advanced = ref(false);
 /** Whether the user has tried to submit; mistakes in untouched fields are not shown before. */
 const tried = ref(false);

@@ -29,6 +29,15 @@ function open(databases: NodeDatabase[] = []) {
   return { dialog, quota, submit: () => dialog.get('form').trigger('submit').then(flushPromises) };
 }
 
+it('a reload asks first while the open dialog has input', async () => {
+  const asks = () => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  const { dialog } = open();
+  expect(asks()).toBe(false);
+  await dialog.get('textarea').setValue('--b=2');
+  expect(asks()).toBe(true);
+  dialog.unmount();
+});
+
 it('refused flags stay in the field, and saved ones close the dialog', async () => {
   const { dialog, submit } = open();
   setTuning.mockRejectedValueOnce({ code: 'CLUSTER_RUNNING', data: { name: 'local' } });

@@ -6,6 +6,7 @@ import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiKeptInput from '../../../ui/form/UiKeptInput.vue';
+import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
@@ -27,6 +28,7 @@ const draft = computed(() => forms.of(name.value).typed ?? draftOf(cluster.tunin
 function change(part: Partial<TuningDraft>): void {
   forms.of(name.value).typed = { ...draft.value, ...part };
 }
+askBeforeLeaving(() => open.value && forms.of(name.value).typed !== null);
 
 const isBack = ref(false);
 watch(open, (isOpen) => (isBack.value = isOpen && forms.of(name.value).typed !== null), { immediate: true });

@@ -27,6 +27,7 @@ import { formatNumber } from '../../../words/format';
 import { conditionOf, lengthMistake } from '../filter/condition-form';
 import ConditionFields from '../filter/ConditionFields.vue';
 import { changeChoiceNames, changeChoices } from '../filter/filter';
+import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { alertFormOf, useAlertForms } from './alert-form';
 import { mayNotify } from './signals';
 
@@ -47,6 +48,8 @@ const forms = useAlertForms();
 /** A new alert starts from the filter, so another filter gets another form. */
 const name = JSON.stringify([watch, alert, rule]);
 const form = (forms.of(name).typed ??= alertFormOf(rule));
+const untouched = JSON.stringify(alertFormOf(rule));
+askBeforeLeaving(() => JSON.stringify(form) !== untouched);
 function finish(): void {
   forms.clear(name);
   emit('done');
