@@ -205,6 +205,7 @@ export default {
       skipped:
         'command skipped once, as it was still running | command skipped {n} times, as it was still running',
     },
+    titleIn: '{name} ({connection})',
     gap: 'This alert may have missed changes, because its watch has a gap. The log shows where.',
     failed: 'The command failed: {reason}',
     ended: 'This alert cannot fire, because its watch has ended. {reason}',

@@ -30,7 +30,7 @@ const durations = { info: 4000, ok: 3000, warn: 8000, danger: 12000 } as const;
     <ToastRoot
       v-for="toast in toasts"
       :key="toast.id"
-      :duration="durations[toast.tone]"
+      :duration="toast.stays ? Infinity : durations[toast.tone]"
       :type="toast.tone === 'danger' || toast.tone === 'warn' ? 'foreground' : 'background'"
       class="flex w-[340px] animate-[slide-in_140ms] gap-2.5 rounded-lg border border-line-strong bg-raised py-2.5 pr-2 pl-3 shadow-lift"
       @update:open="(open) => open || dismissToast(toast.id)"

@@ -11,6 +11,11 @@ test('at most four toasts are shown, the latest ones', () => {
   expect(titles()).toEqual(['b', 'c', 'd', 'e']);
 });
 
+test('a toast that stays is not pushed out by passing ones', () => {
+  for (const title of ['a', 'b', 'c', 'd', 'e']) showToast({ tone: 'warn', title, stays: title === 'a' });
+  expect(titles()).toEqual(['a', 'c', 'd', 'e']);
+});
+
 test('what is said already is said anew, not twice', () => {
   for (const title of ['a', 'b', 'a']) showToast({ tone: 'info', title });
   expect(titles()).toEqual(['b', 'a']);

@@ -6,8 +6,11 @@ export interface Toast {
   readonly text?: string | undefined;
   /** Details of an unexpected error, for its copy button. */
   readonly details?: string | undefined;
+  /** Whether it stays until it is closed, for news that somebody who is away must not miss. */
+  readonly stays?: boolean;
 }
 
+const MOST = 4;
 const shown = shallowRef<readonly (Toast & { readonly id: number })[]>([]);
 let next = 0;
 
@@ -16,11 +19,19 @@ export const toasts = readonly(shown);
 
 /**
  * Shows a message that needs no answer in the corner for a few seconds, at most four at a time. A message
- * that is already visible is refreshed, not repeated.
+ * that is already visible is refreshed, not repeated. Those that stay are the last to make room.
  */
 export function showToast(toast: Toast): void {
   const others = shown.value.filter(({ title, text }) => title !== toast.title || text !== toast.text);
-  shown.value = [...others.slice(-3), { ...toast, id: next++ }];
+  if (others.length >= MOST)
+    others.splice(
+      Math.max(
+        0,
+        others.findIndex(({ stays }) => !stays),
+      ),
+      1,
+    );
+  shown.value = [...others, { ...toast, id: next++ }];
 }
 
 export function dismissToast(id: number): void {

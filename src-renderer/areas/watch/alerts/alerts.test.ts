@@ -14,6 +14,7 @@ import { useAlerts } from './alerts';
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../../ui/overlays/toast', () => ({ showToast: vi.fn() }));
+vi.mock('../../../connection/current', () => ({ useConnection: () => ({ nameOf: () => 'staging' }) }));
 const live = fakeLive(fakeEngine.watch.alerts);
 
 beforeEach(() => {
@@ -53,6 +54,7 @@ it('an alert whose watch ends is announced once, and says why it cannot fire', a
   }
   const why = /^This alert cannot fire, because its watch has ended\..*alice/;
   expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([expect.stringMatching(why)]);
+  expect(vi.mocked(showToast).mock.lastCall).toMatchObject([{ title: 'deploys (staging)', stays: true }]);
   const item = mount(AlertItem, { props: { alert: ended }, shallow: true });
   expect(item.findAll('p').at(-1)?.text()).toMatch(why);
 });

@@ -2,6 +2,7 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import type { AlertInfo } from '@shared/contract/watch-rules';
 import { defineStore } from 'pinia';
 import { watch } from 'vue';
+import { useConnection } from '../../../connection/current';
 import { failureSentence } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import { openPlace } from '../../../navigation/open-place';
@@ -22,16 +23,24 @@ export const useAlerts = defineStore('watch-alerts', () => {
     const known = new Map(before.alerts.map((alert) => [alert.id, alert]));
     const fresh = now.alerts.filter(({ id, fired }) => fired > (known.get(id)?.fired ?? 0));
     for (const alert of fresh) if (alert.last) announce(alert, firedBy(alert.last), alert.fired);
+    const announced = [...fresh];
     for (const alert of now.alerts) {
-      if (alert.watchFailure && !known.get(alert.id)?.watchFailure)
-        announce(alert, endedBy(alert.watchFailure), 'ended');
-      if (alert.gaps > (known.get(alert.id)?.gaps ?? 0))
-        announce(alert, t('watch.alert.gap'), `gap ${alert.gaps}`);
+      const { id, watchFailure, gaps } = alert;
+      const hasEnded = watchFailure !== null && !known.get(id)?.watchFailure;
+      const hasGap = gaps > (known.get(id)?.gaps ?? 0);
+      if (hasEnded) announce(alert, endedBy(watchFailure), 'ended');
+      if (hasGap) announce(alert, t('watch.alert.gap'), `gap ${gaps}`);
+      if (hasEnded || hasGap) announced.push(alert);
     }
-    if (fresh.some(({ rule }) => rule.sounds)) chime();
+    if (announced.some(({ rule }) => rule.sounds)) chime();
     for (const { path, failure } of now.failedFiles) {
       if (!before.failedFiles.some((each) => each.path === path))
-        showToast({ tone: 'warn', title: t('watch.file.failed'), text: failureSentence(failure) });
+        showToast({
+          tone: 'warn',
+          title: t('watch.file.failed'),
+          text: failureSentence(failure),
+          stays: true,
+        });
     }
   });
   return { of: (id: string) => state.value?.alerts.filter((alert) => alert.watch === id) ?? [] };
@@ -47,12 +56,13 @@ export function endedBy(failure: FailureValue): string {
   return t('watch.alert.ended', { reason: failureSentence(failure) });
 }
 
-/** Windows that announce the same `occasion` of an alert show one notification. */
+/** Windows that announce the same `occasion` of an alert show one notification. A trouble, unlike a firing, stays on screen. */
 function announce(alert: AlertInfo, text: string, occasion: number | string): void {
   const { id, connection, rule } = alert;
-  showToast({ tone: 'warn', title: rule.name, text });
+  const title = t('watch.alert.titleIn', { name: rule.name, connection: useConnection().nameOf(connection) });
+  showToast({ tone: 'warn', title, text, stays: typeof occasion === 'string' });
   if (!rule.notifies) return;
-  notify(rule.name, { body: text, tag: `${id} ${occasion}` }, () => {
+  notify(title, { body: text, tag: `${id} ${occasion}` }, () => {
     window.focus();
     openPlace({ area: 'watch', connection, parts: { watch: alert.watch } });
   });
