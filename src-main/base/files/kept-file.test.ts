@@ -67,6 +67,18 @@ it('a damaged file is set aside with all that was in it, and the log says what i
   expect(open().content).toEqual({ counts: [3] });
 });
 
+it('an edit by hand is set aside once, and not overwritten', () => {
+  const file = open();
+  file.write({ counts: [1] });
+  writeFileSync(path, 'by hand');
+  file.write({ counts: [2] });
+  file.write({ counts: [3] });
+  const aside = 'counts.edited-2026-11-23T10-00-00.000Z.json';
+  expect(readdirSync(folder).sort()).toEqual([aside, 'counts.json']);
+  expect(readFileSync(join(folder, aside), 'utf8')).toBe('by hand');
+  expect(said).toHaveLength(1);
+});
+
 it('a newer file is never written or renamed, and whoever tries is told why', () => {
   const text = '{"version":3,"counts":{"a":1}}';
   writeFileSync(path, text);

@@ -18,6 +18,8 @@ export interface KeptFileOptions<T extends object> {
 /** A small file in the data folder, read once when opened and replaced as a whole. */
 export class KeptFile<T extends object> {
   readonly #options: KeptFileOptions<T>;
+  /** The file's text as it was last read or written. */
+  #text: string | null;
   /** The content when the file was opened; null when the file was missing, damaged, or newer. */
   readonly content: T | null;
   /** FILE_NEWER when a newer app wrote the file, else null. Such a file stays unchanged, byte for byte. */
@@ -34,6 +36,7 @@ export class KeptFile<T extends object> {
     this.#options = options;
     removeUnfinished(options.path);
     const read = readKept(options);
+    this.#text = textAt(options.path);
     this.problem = read instanceof Failure ? read : null;
     this.newer = isNewer(this.problem) ? this.problem : null;
     this.content = read instanceof Failure ? null : read;
@@ -45,12 +48,24 @@ export class KeptFile<T extends object> {
     if (this.newer) throw new Failure('FILE_NEWER', this.newer.data);
   }
 
-  /** Replaces the content and writes it in today's format. Throws FILE_NEWER, and as `fileFailure`. */
+  /**
+   * Replaces the content and writes it in today's format. A file that somebody else has edited meanwhile is first copied to
+   * `NAME.edited-DATE.json`. Throws FILE_NEWER, and as `fileFailure`.
+   */
   write(content: T): void {
     this.refuseNewer();
-    const { path, format, what } = this.#options;
+    const { path, format, what, log } = this.#options;
     try {
-      writeAtomically(path, format.text(content));
+      const text = textAt(path);
+      if (text !== null && text !== this.#text) {
+        const aside = asideOf(this.#options, 'edited');
+        writeAtomically(aside, text);
+        log.warn(`the ${what} were edited by another program; that version was set aside`, { aside });
+        this.#text = text;
+      }
+      const written = format.text(content);
+      writeAtomically(path, written);
+      this.#text = written;
     } catch (error) {
       throw fileFailure(error, path, `write-${what}`);
     }
@@ -91,12 +106,23 @@ function reading<T extends object>({ path, format }: KeptFileOptions<T>): Readin
   }
 }
 
-function setAside(
-  { path, what, log, now }: KeptFileOptions<object>,
-  detail: string,
-): Failure<'FILE_SET_ASIDE'> {
+/** null for a file that is missing or cannot be read. */
+function textAt(path: string): string | null {
+  try {
+    return readRegularSync(path);
+  } catch {
+    return null;
+  }
+}
+
+function asideOf({ path, now }: KeptFileOptions<object>, why: 'broken' | 'edited'): string {
   const date = (now?.() ?? new Date()).toISOString().replaceAll(':', '-');
-  const aside = path.replace(/\.json$/, `.broken-${date}.json`);
+  return path.replace(/\.json$/, `.${why}-${date}.json`);
+}
+
+function setAside(options: KeptFileOptions<object>, detail: string): Failure<'FILE_SET_ASIDE'> {
+  const { path, what, log } = options;
+  const aside = asideOf(options, 'broken');
   try {
     renameSync(path, aside);
   } catch (error) {
