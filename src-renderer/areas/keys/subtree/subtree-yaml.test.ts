@@ -36,6 +36,14 @@ it.each([
   expect(fromYaml(text, '/')).toMatchObject({ why, line });
 });
 
+it('a value that begins with a blank line is quoted, and the others are not', () => {
+  const texts = new Map([
+    ['a', ' \t\n\t\n'],
+    ['b', 'x'],
+  ]);
+  expect(toYaml(texts, '/')).toBe('a: " \\t\\n\\t\\n"\nb: x\n');
+});
+
 it('a deep key takes nine lines at most', () => {
   expect(
     toYaml(new Map([[`${'a/'.repeat(32)}k`, 'v']]), '/')

@@ -32,8 +32,13 @@ function isTooLong(text: string): boolean {
   return false;
 }
 
-/** An empty text is valid without quotes, but looks like a mistake. */
-const scalarOf = (text = '') => text || Object.assign(new Scalar(''), { type: Scalar.QUOTE_DOUBLE });
+/**
+ * An empty text is valid without quotes, but looks like a mistake. For a text that begins with a blank, the library can write
+ * a block with an error in each line.
+ */
+function scalarOf(text = ''): string | Scalar {
+  return /^\S/.test(text) ? text : Object.assign(new Scalar(text), { type: Scalar.QUOTE_DOUBLE });
+}
 
 /** Whether the names in a folder are 0, 1, 2 and so on. */
 export function isList(names: ReadonlySet<string>): boolean {
