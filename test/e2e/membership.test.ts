@@ -90,6 +90,7 @@ describe('the members of a cluster', () => {
       ring.some(({ name, role }) => name === 'n2' && role === 'down'),
     );
     await fromMenu('n3', 'Remove from the cluster…');
+    await dialog().getByText('n2 is not healthy, so the others would have no quorum without n3').waitFor();
     await dialog().getByRole('button', { name: 'Remove node and data' }).click();
     await dialog().getByText('The cluster needs n3: without it, only 1 of the 2 voting members').waitFor();
     await dialog().getByRole('button', { name: 'Cancel' }).click();
