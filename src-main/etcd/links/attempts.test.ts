@@ -54,7 +54,8 @@ it('a waiting write says that it was not sent when all members go down', async (
 
 it('a read that keeps failing at once backs off, and says why long before its deadline', async () => {
   const endpoint = 'http://127.0.0.1:1';
-  const clock = () => performance.now();
+  // With a real clock, a stalled machine would restart the backoff.
+  const clock = () => 0;
   const link = new EndpointLink(new EtcdChannel(endpoint), clock, () => undefined);
   const pick = () => Promise.resolve(link);
   const send = vi.fn(() => Promise.reject(new Failure('NO_LEADER', { endpoint })));
@@ -64,8 +65,7 @@ it('a read that keeps failing at once backs off, and says why long before its de
     send,
   );
   await expect(read).rejects.toMatchObject({ code: 'NO_LEADER' });
-  expect(send.mock.calls.length).toBeGreaterThan(5);
-  expect(send.mock.calls.length).toBeLessThan(20);
+  expect(send).toHaveBeenCalledTimes(10);
   link.dispose();
 });
 
