@@ -23,15 +23,8 @@ export const toasts = readonly(shown);
  */
 export function showToast(toast: Toast): void {
   const others = shown.value.filter(({ title, text }) => title !== toast.title || text !== toast.text);
-  if (others.length >= MOST)
-    others.splice(
-      Math.max(
-        0,
-        others.findIndex(({ stays }) => !stays),
-      ),
-      1,
-    );
-  shown.value = [...others, { ...toast, id: next++ }];
+  const dropped = others.length < MOST ? null : (others.find(({ stays }) => !stays) ?? others[0]);
+  shown.value = [...others.filter((each) => each !== dropped), { ...toast, id: next++ }];
 }
 
 export function dismissToast(id: number): void {

@@ -22,14 +22,14 @@ export const useAlerts = defineStore('watch-alerts', () => {
     if (!now || !before) return;
     const known = new Map(before.alerts.map((alert) => [alert.id, alert]));
     const fresh = now.alerts.filter(({ id, fired }) => fired > (known.get(id)?.fired ?? 0));
-    for (const alert of fresh) if (alert.last) announce(alert, firedBy(alert.last), alert.fired);
+    for (const alert of fresh) if (alert.last) announce(alert, firedBy(alert.last), `fired ${alert.fired}`);
     const announced = [...fresh];
     for (const alert of now.alerts) {
       const { id, watchFailure, gaps } = alert;
       const hasEnded = watchFailure !== null && !known.get(id)?.watchFailure;
       const hasGap = gaps > (known.get(id)?.gaps ?? 0);
-      if (hasEnded) announce(alert, endedBy(watchFailure), 'ended');
-      if (hasGap) announce(alert, t('watch.alert.gap'), `gap ${gaps}`);
+      if (hasEnded) announce(alert, endedBy(watchFailure), 'ended', { stays: true });
+      if (hasGap) announce(alert, t('watch.alert.gap'), `gap ${gaps}`, { stays: true });
       if (hasEnded || hasGap) announced.push(alert);
     }
     if (announced.some(({ rule }) => rule.sounds)) chime();
@@ -56,11 +56,11 @@ export function endedBy(failure: FailureValue): string {
   return t('watch.alert.ended', { reason: failureSentence(failure) });
 }
 
-/** Windows that announce the same `occasion` of an alert show one notification. A trouble, unlike a firing, stays on screen. */
-function announce(alert: AlertInfo, text: string, occasion: number | string): void {
+/** Windows that announce the same `occasion` of an alert show one notification. */
+function announce(alert: AlertInfo, text: string, occasion: string, { stays = false } = {}): void {
   const { id, connection, rule } = alert;
   const title = t('watch.alert.titleIn', { name: rule.name, connection: useConnection().nameOf(connection) });
-  showToast({ tone: 'warn', title, text, stays: typeof occasion === 'string' });
+  showToast({ tone: 'warn', title, text, stays });
   if (!rule.notifies) return;
   notify(title, { body: text, tag: `${id} ${occasion}` }, () => {
     window.focus();
