@@ -20,6 +20,16 @@ async function openLeases() {
   return { page, cluster, leases };
 }
 
+/** Keeps a lease alive, and then opens another area. */
+async function keepLeaseAndLeave() {
+  const { page, cluster, leases } = await openLeases();
+  const id = await leases.grant(15);
+  await page.getByRole('button', { name: 'Keep alive', exact: true }).click();
+  await page.getByRole('button', { name: 'Stop keeping alive' }).waitFor();
+  await openArea(page, 'Cluster');
+  return { page, cluster, id };
+}
+
 it('the last lease stays selected when it ends', async () => {
   const { page, cluster, leases } = await openLeases();
   await cluster.etcdctl(['lease', 'grant', '600']);
@@ -36,23 +46,13 @@ it('the last lease stays selected when it ends', async () => {
 });
 
 it('a lease that can no longer be kept alive is announced in another area', async () => {
-  const { page, cluster, leases } = await openLeases();
-  const id = await leases.grant(15);
-  await page.getByRole('button', { name: 'Keep alive', exact: true }).click();
-  await page.getByRole('button', { name: 'Stop keeping alive' }).waitFor();
-
-  await openArea(page, 'Cluster');
+  const { page, cluster, id } = await keepLeaseAndLeave();
   await cluster.etcdctl(['lease', 'revoke', id]);
   await expect.poll(() => page.getByText(`Quorate stopped renewing lease ${id}`).count()).toBeGreaterThan(0);
 });
 
 it('a failed renewal is announced in another area while the lease can still be saved', async () => {
-  const { page, cluster, leases } = await openLeases();
-  const id = await leases.grant(15);
-  await page.getByRole('button', { name: 'Keep alive', exact: true }).click();
-  await page.getByRole('button', { name: 'Stop keeping alive' }).waitFor();
-
-  await openArea(page, 'Cluster');
+  const { page, cluster, id } = await keepLeaseAndLeave();
   await cluster.dispose();
   await page.getByText(`Quorate cannot renew lease ${id} (one)`).first().waitFor();
   expect(await page.getByText('Quorate stopped renewing').count()).toBe(0);
