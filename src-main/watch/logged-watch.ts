@@ -296,7 +296,7 @@ export class LoggedWatch implements Disposable {
 
   #mark(marker: WatchMarker, at = this.#now()): void {
     this.log.mark(marker, at);
-    // A resume is listed after what was found out meanwhile, so its time cannot be earlier.
+    // A pending resume is listed after this marker, so it must not have an earlier time.
     if (this.#resumed) this.#resumed.at = at;
   }
 

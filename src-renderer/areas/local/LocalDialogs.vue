@@ -39,7 +39,7 @@ const ofNode = computed(() => {
 const votes = computed(() => !nodes.value.some((view) => view.name === ofNode.value?.name && !isVoter(view)));
 /** Whether a voter is not known to be up. */
 const isShort = computed(() => quorum.value.kind === 'none-up' || quorum.value.up < quorum.value.voters);
-/** The voting nodes that are known not to be healthy, besides the one that is asked about. */
+/** The unhealthy voting nodes, except the one that the dialog is about. */
 const unwell = computed(() =>
   nodes.value
     .filter((view) => isVoter(view) && !view.node.joins && view.name !== ofNode.value?.name)

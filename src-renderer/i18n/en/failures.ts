@@ -220,7 +220,7 @@ export default {
     next: 'Read it with etcdctl, and write it to a file.',
   },
   VALUE_TOO_COMPLEX: {
-    what: 'Decoding a value was cut short, probably because it takes too much time or memory.',
+    what: 'A value could not be decoded. It probably needs too much time or memory.',
     next: 'Look at it as text or hex, or save it to a file.',
   },
   VALUE_READ_ONLY: {

@@ -6,7 +6,7 @@ export interface Toast {
   readonly text?: string | undefined;
   /** Details of an unexpected error, for its copy button. */
   readonly details?: string | undefined;
-  /** Whether it stays until it is closed, for news that somebody who is away must not miss. */
+  /** Whether it stays until it is closed, so that a user who is away does not miss it. */
   readonly stays?: boolean;
 }
 
@@ -19,7 +19,7 @@ export const toasts = readonly(shown);
 
 /**
  * Shows a message that needs no answer in the corner for a few seconds, at most four at a time. A message
- * that is already visible is refreshed, not repeated. Those that stay are the last to make room.
+ * that is already visible is refreshed, not repeated. Those that stay are dropped last.
  */
 export function showToast(toast: Toast): void {
   const others = shown.value.filter(({ title, text }) => title !== toast.title || text !== toast.text);

@@ -9,7 +9,7 @@ import KeyText from '../../../values/KeyText.vue';
 import { shortened } from '../../../words/format';
 import type { ConfigEditor, Draft } from './editor';
 
-/** Shows what a rollback writes, because the history can move under the pointer. A key that changes meanwhile prevents it. */
+/** Shows what a rollback writes, because the history can move under the pointer. It is disabled once one of its keys changes. */
 const { editor, title, edits } = defineProps<{
   editor: ConfigEditor;
   title: string;
