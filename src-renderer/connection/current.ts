@@ -103,9 +103,8 @@ export const useConnection = defineStore('connection', () => {
     /** Whether all connections are known. */
     ready: computed(() => feed.state !== null && remotes.told),
     connections,
-    /** The name of any connection; empty for one that is not known. */
-    nameOf: (ref: ConnectionRef) =>
-      connections.value.find((each) => isSameConnection(each.ref, ref))?.name ?? '',
+    /** Looks up any connection; undefined for one that is not known. */
+    find: (ref: ConnectionRef) => connections.value.find((each) => isSameConnection(each.ref, ref)),
     isRemoved,
     select,
   };

@@ -10,8 +10,7 @@ import { withMarks } from '../values/key-text';
 /** The connection that a job works on, and where a copy comes from. */
 const { job, connection } = defineProps<{ job: Job; connection: ConnectionRef }>();
 const all = useConnection();
-const nameOf = (wanted: ConnectionRef) =>
-  all.connections.find(({ ref }) => isSameConnection(ref, wanted))?.name ?? t('jobs.place.deleted');
+const nameOf = (wanted: ConnectionRef) => all.find(wanted)?.name ?? t('jobs.place.deleted');
 const text = computed(() => {
   const name = nameOf(connection);
   if (job.kind !== 'duplicateFolder') return t('jobs.place.in', { name });

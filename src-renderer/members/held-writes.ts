@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { useUnderWay } from '../actions/under-way';
-import { isSameConnection, nameOf } from '../connection/choice';
+import { nameOf } from '../connection/choice';
 import { useConnection } from '../connection/current';
 import { engine } from '../rpc/engine';
 import { useLive } from '../rpc/live';
@@ -32,7 +32,7 @@ export const useHeldWrites = defineStore('heldWrites', () => {
       all.value.map(({ connection: at, writes }) => ({
         at,
         ids: writes.map(({ id }) => id),
-        name: connection.connections.find(({ ref }) => isSameConnection(ref, at))?.name ?? '',
+        name: connection.find(at)?.name ?? '',
         isCancelling: busy(cancelling(at)),
       })),
     ),

@@ -10,7 +10,7 @@ import HeldWrites from './HeldWrites.vue';
 vi.mock('../rpc/engine', async () => (await import('../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../rpc/live', async () => (await import('../rpc/fake-live.fixture')).liveModule);
 const ref = { kind: 'local', cluster: 'c1' } as const;
-const connection: StorePart<typeof useConnection, 'ref' | 'connections'> = { ref: null, connections: [] };
+const connection: StorePart<typeof useConnection, 'ref' | 'find'> = { ref: null, find: () => undefined };
 vi.mock('../connection/current', () => ({ useConnection: () => connection }));
 
 const held = fakeLive(fakeEngine.members.held);

@@ -17,7 +17,7 @@ export function announceFailedRenewals(): void {
       const { count, latest } = now[kind];
       const n = count - before[kind].count;
       if (!latest || n <= 0) continue;
-      const named = { id: leaseText(latest.id), connection: current.nameOf(latest.connection), n };
+      const named = { id: leaseText(latest.id), connection: current.find(latest.connection)?.name ?? '', n };
       // While Quorate is still trying, the next step can save the lease.
       const text = kind === 'trying' ? failureSentence(latest.failure) : failureText(latest.failure).what;
       showToast({ tone: 'warn', title: t(`leases.renewals.${kind}`, named, n), text });

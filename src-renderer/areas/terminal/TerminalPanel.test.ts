@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { nextTick, reactive } from 'vue';
 import { runCommand } from '../../actions/commands';
 import { toasts } from '../../ui/overlays/toast';
+import { isSameConnection } from '../../connection/choice';
 import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import { sampleCluster } from '../../members/sample';
@@ -15,10 +16,11 @@ import TerminalPanel from './TerminalPanel.vue';
 const connection = { kind: 'local', cluster: 'c1' } as const;
 const copied = vi.hoisted(() => vi.fn(() => Promise.resolve(true)));
 const cluster = sampleCluster();
-const shown: StorePart<typeof useConnection, 'ref' | 'connections' | 'ready'> = {
+const shown: StorePart<typeof useConnection, 'ref' | 'connections' | 'find' | 'ready'> = {
   ready: true,
   ref: connection,
   connections: [{ kind: 'local', ref: connection, name: 'demo', colour: 'red', cluster }],
+  find: (ref) => shown.connections.find((each) => isSameConnection(each.ref, ref)),
 };
 const terminals = reactive({
   ready: true,

@@ -49,7 +49,7 @@ const found = computed(() => terminals.states.get(terminals.active)?.found ?? { 
 
 /** The connection of a terminal; undefined when it was deleted. A terminal outlives the choice of another one. */
 function targetOf({ connection: to }: TerminalInfo) {
-  return connection.connections.find((each) => isSameConnection(each.ref, to));
+  return connection.find(to);
 }
 function nameOf(terminal: TerminalInfo): string {
   const outdated = outdatedOf(terminal);

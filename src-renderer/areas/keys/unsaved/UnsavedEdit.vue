@@ -24,9 +24,7 @@ const current = useConnection();
 const { connection } = edit;
 const key = toText(edit.draft.key);
 
-const listed = computed(() =>
-  current.connections.find(({ ref: each }) => isSameConnection(each, connection)),
-);
+const listed = computed(() => current.find(connection));
 const isShown = computed(() => isSameConnection(connection, current.ref));
 /** What became of the key since the edit started; null while unknown, or when it is unchanged. */
 const since = ref<'deleted' | 'changed' | null>(null);

@@ -14,7 +14,9 @@ import { useAlerts } from './alerts';
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../../ui/overlays/toast', () => ({ showToast: vi.fn() }));
-vi.mock('../../../connection/current', () => ({ useConnection: () => ({ nameOf: () => 'staging' }) }));
+vi.mock('../../../connection/current', () => ({
+  useConnection: () => ({ find: () => ({ name: 'staging' }) }),
+}));
 const live = fakeLive(fakeEngine.watch.alerts);
 
 beforeEach(() => {

@@ -59,7 +59,10 @@ export function endedBy(failure: FailureValue): string {
 /** Windows that announce the same `occasion` of an alert show one notification. */
 function announce(alert: AlertInfo, text: string, occasion: string, { stays = false } = {}): void {
   const { id, connection, rule } = alert;
-  const title = t('watch.alert.titleIn', { name: rule.name, connection: useConnection().nameOf(connection) });
+  const title = t('watch.alert.titleIn', {
+    name: rule.name,
+    connection: useConnection().find(connection)?.name ?? '',
+  });
   showToast({ tone: 'warn', title, text, stays });
   if (!rule.notifies) return;
   notify(title, { body: text, tag: `${id} ${occasion}` }, () => {
