@@ -14,10 +14,16 @@ import { meaningOf } from './meaning';
 import { rangeOf } from './range';
 import { Terms } from './terms';
 
-/** The state is sent whole, so a large site waits longer between two of them: up to a second. Milliseconds. */
-const restMs = ({ keys, bytes }: Mirror) => 10 + Math.max(keys.size, bytes / 1024);
-
 type Entries = ReadonlyMap<string, SiteEntry>;
+
+/**
+ * The state is sent whole, so a large site waits longer between two of them: up to a second, or four for binary values, whose
+ * text is longer. Milliseconds.
+ */
+function restMs({ keys, bytes }: Mirror, entries: Entries): number {
+  const characters = [...entries.values()].reduce((sum, { value }) => sum + value.length, 0);
+  return 10 + Math.max(keys.size, bytes / 1024, characters / 1024);
+}
 
 /** The keys of a site as its pattern reads them, and what has happened to them since somebody began to look. */
 export class SiteView implements Disposable {
@@ -51,7 +57,9 @@ export class SiteView implements Disposable {
         this.#backlog.add({ key, kv, when: { revision: String(revision), at: isLate ? null : Date.now() } }),
     });
     this.#state = new LiveValue(this.#now());
-    this.mirror.onChange(() => (this.#publishing ??= setTimeout(() => this.#publish(), restMs(this.mirror))));
+    this.mirror.onChange(() => {
+      this.#publishing ??= setTimeout(() => this.#publish(), restMs(this.mirror, this.#entries));
+    });
   }
 
   get state(): Live<SiteState> {

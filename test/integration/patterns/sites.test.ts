@@ -121,6 +121,17 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
     );
   });
 
+  it('the pause between two states follows the length of the text that is sent', async () => {
+    await set('/binary/blob', Buffer.alloc(256 * 1024, 1));
+    const timers = vi.spyOn(globalThis, 'setTimeout');
+    onTestFinished(() => timers.mockRestore());
+    const { shows } = look({ pattern: 'config', prefix: '/binary/' });
+    await shows(({ status }) => status === 'live');
+    await set('/binary/count', '1');
+    await shows(({ entries }) => entries.length === 2);
+    expect(timers).toHaveBeenCalledWith(expect.any(Function), 10 + 1024);
+  });
+
   it('a compaction during the search loses nothing, and large values are read one at a time', async () => {
     for (let n = 0; n < 12; n++) await set(`/large${n}/host:80`, Buffer.alloc(40_000));
     await set('/service/late/leader', 'pg1', id);
