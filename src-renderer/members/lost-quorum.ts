@@ -3,6 +3,7 @@ import { keepsStatus, mayHideLeader, type MembersState } from '@shared/contract/
 import { computed, type ComputedRef } from 'vue';
 import { useMembers } from './members';
 import { quorumState } from './quorum';
+import { conditionOf } from './remote-members';
 
 /**
  * Why no member can answer a read now: NO_LEADER when those that answer are too few to elect a leader. null otherwise,
@@ -19,8 +20,18 @@ export function lostQuorum(members: MembersState | null): FailureValue | null {
   return { code: 'NO_LEADER', data: { endpoint: first.endpoint } };
 }
 
-/** The same for the connection on show, live: a list that is still read says it instead of only that it loads. */
+/** The same for the connection on show, live. */
 export function useLostQuorum(): ComputedRef<FailureValue | null> {
   const members = useMembers();
   return computed(() => lostQuorum(members.state));
+}
+
+/** Why a first read has to wait: the quorum is lost, or no endpoint answers. A list says this instead of only that it loads. */
+export function useReadDelay(): ComputedRef<FailureValue | null> {
+  const members = useMembers();
+  return computed(() => {
+    const condition = conditionOf(members.state);
+    const isSilent = condition.kind === 'dead' && !condition.answers && !condition.signIn;
+    return isSilent ? (condition.endpoints[0]?.failure ?? null) : lostQuorum(members.state);
+  });
 }

@@ -131,6 +131,26 @@ describe('the window', () => {
     await held.waitFor({ state: 'detached' });
   });
 
+  it('says why keys and leases do not load when the only member hangs, and loads them when it answers', async () => {
+    const hung = await cluster({ size: 1 });
+    const { page } = app;
+    await hung.etcdctl(['put', 'after-the-pause', 'x']);
+    await openArea(page, 'Cluster');
+    await connect('hung', hung.endpoints);
+    await page.getByRole('contentinfo').getByText('1/1 up').waitFor();
+    hung.node('n1').pause();
+    await page.getByRole('contentinfo').getByText('unreachable').waitFor();
+    for (const area of ['Keys', 'Leases'] as const) {
+      await openArea(page, area);
+      const reason = page.getByRole('main', { name: area }).getByRole('alert');
+      await reason.getByText(hung.endpoints.join()).first().waitFor({ timeout: 3000 });
+    }
+    hung.node('n1').resume();
+    await keys.open();
+    await page.getByRole('treeitem', { name: /after-the-pause/ }).waitFor();
+    await page.getByRole('main', { name: 'Keys' }).getByRole('alert').waitFor({ state: 'detached' });
+  });
+
   it('shows an alarm with its steps, and ends it by them', async () => {
     const full = await cluster({ size: 1, flags: [`--quota-backend-bytes=${4 * MIB}`] });
     const big = 'x'.repeat(100_000);

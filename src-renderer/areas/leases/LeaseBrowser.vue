@@ -5,7 +5,7 @@ import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { LeaseRow } from '@shared/contract/leases';
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import StoppedCluster from '../../members/StoppedCluster.vue';
-import { useLostQuorum } from '../../members/lost-quorum';
+import { useReadDelay } from '../../members/lost-quorum';
 import { useLastingFailure } from '../../members/lasting-failure';
 import { useStoppedCluster } from '../../members/stopped';
 import { recogniseStore } from '../../connection/store-kind';
@@ -79,10 +79,10 @@ registerCommands(() => {
   ];
 });
 const phase = computed(() => leases.state?.phase ?? null);
-const lostQuorum = useLostQuorum();
+const readDelay = useReadDelay();
 const refused = computed(() => {
   if (phase.value?.kind === 'failing') return phase.value.failure;
-  return phase.value?.kind === 'loading' ? lostQuorum.value : null;
+  return phase.value?.kind === 'loading' ? readDelay.value : null;
 });
 const lasting = useLastingFailure(() => (stale.value ? null : refused.value));
 /** Leaves out temporary trouble: the toolbar reports that as long as there are rows to show. */

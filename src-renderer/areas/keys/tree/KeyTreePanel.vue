@@ -3,7 +3,7 @@ import { KeyRound, SearchX } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed, onScopeDispose, useTemplateRef, watch } from 'vue';
-import { useLostQuorum } from '../../../members/lost-quorum';
+import { useReadDelay } from '../../../members/lost-quorum';
 import { useMembers } from '../../../members/members';
 import { useLastingFailure } from '../../../members/lasting-failure';
 import { conditionOf } from '../../../members/remote-members';
@@ -56,12 +56,12 @@ const rows = useTemplateRef<{
 }>('rows');
 
 const sample = useSampleKeys(connection);
-const lostQuorum = useLostQuorum();
+const readDelay = useReadDelay();
 const broken = computed(() => {
   const phase = status.value?.phase;
   if (phase?.kind === 'failed') return phase.failure;
   const isUnread = phase?.kind === 'loading' && phase.total === null && phase.loaded === 0;
-  return error.value ?? tree.error.value ?? (isUnread ? lostQuorum.value : null);
+  return error.value ?? tree.error.value ?? (isUnread ? readDelay.value : null);
 });
 const stopped = useStoppedCluster();
 const interruption = useLastingFailure(() => {
@@ -244,7 +244,7 @@ defineExpose({
       :status="status"
       :stale="stale"
       :stopped="stopped !== null || isSilent"
-      :held="lostQuorum !== null"
+      :held="readDelay !== null"
     />
     <footer v-else class="shrink-0 border-t border-line px-3 py-1 text-xs text-ink-faint" role="status">
       {{ t('keys.status.loading') }}

@@ -15,7 +15,7 @@ const { status, stale, stopped, held } = defineProps<{
   stale: boolean;
   /** Whether the cluster is known to be stopped, or no member answers. */
   stopped: boolean;
-  /** Whether keys wait for a quorum. */
+  /** Whether keys wait for a quorum, or for any member to answer. */
   held: boolean;
 }>();
 

@@ -5,7 +5,7 @@ import { formatNumber } from '../../../words/format';
 
 /**
  * How the list stands, in one line; `n` chooses the plural. `stale`: the engine does not tell it now. `stopped`: the
- * cluster is stopped, so that nothing answers. `held`: nothing is read until the cluster has a quorum.
+ * cluster is stopped, so that nothing answers. `held`: nothing is read until the cluster has a quorum and answers.
  */
 export function statusWords(
   status: KeysStatus,
