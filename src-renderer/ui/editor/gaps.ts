@@ -1,12 +1,33 @@
-import { type EditorView, ViewPlugin } from '@codemirror/view';
+import { type BlockInfo, type EditorView, ViewPlugin } from '@codemirror/view';
 
-/** CodeMirror draws a part of a long line, and a gap for the rest. This makes it work out the gaps again. They are not a public API. */
+interface Span {
+  readonly from: number;
+}
+
+/** CodeMirror draws a part of a long line, and a gap for the rest. This is what it keeps for that, which is not a public API. */
+interface ViewState {
+  readonly viewport: Span;
+  /** The viewport, and the lines outside it in which the selection begins or ends. */
+  readonly viewports: readonly Span[];
+  readonly visibleTop: number;
+  readonly visibleBottom: number;
+  viewportLines: readonly BlockInfo[];
+  lineGaps: readonly Span[];
+  lineBlockAt(position: number): BlockInfo;
+  updateLineGaps(gaps: readonly Span[]): void;
+  ensureLineGaps: (current: readonly Span[], view?: EditorView) => readonly Span[];
+  computeVisibleRanges: (changes?: unknown) => number;
+}
+
+const viewStateOf = (view: EditorView) => Reflect.get(view, 'viewState') as ViewState;
+
+/** Makes CodeMirror work out its gaps again. */
 export function forgetGaps(view: EditorView): void {
-  Reflect.set(Object(Reflect.get(view, 'viewState')), 'lineGaps', []);
+  viewStateOf(view).lineGaps = [];
 }
 
 /** After a jump from one end of a long line to the other, CodeMirror reuses the old gap, which then hides the text. */
-export const gapsAfterJumps = ViewPlugin.define(() => ({ top: 0 }), {
+const afterJumps = ViewPlugin.define(() => ({ top: 0 }), {
   eventObservers: {
     scroll(_, view) {
       const { scrollTop, clientHeight } = view.scrollDOM;
@@ -15,3 +36,37 @@ export const gapsAfterJumps = ViewPlugin.define(() => ({ top: 0 }), {
     },
   },
 });
+
+/** CodeMirror always draws the lines at both ends of the selection. Outside the viewport it gives them no gaps, which can take minutes. */
+const atSelection = ViewPlugin.define((view) => {
+  const state = viewStateOf(view);
+  const { ensureLineGaps, computeVisibleRanges } = state;
+  state.ensureLineGaps = (...args) => {
+    const shown = state.viewportLines;
+    const lines = state.viewports.flatMap((each) =>
+      each === state.viewport ? shown : asIfShown(state, each),
+    );
+    state.viewportLines = lines;
+    const gaps = ensureLineGaps.apply(state, args);
+    state.viewportLines = shown;
+    return gaps;
+  };
+  // CodeMirror does not look for gaps while it has none and its viewport is short. This is its next step in any case.
+  state.computeVisibleRanges = (changes) => {
+    if (state.lineGaps.length === 0) state.updateLineGaps(state.ensureLineGaps([]));
+    return computeVisibleRanges.call(state, changes);
+  };
+  return {};
+});
+
+/** A line outside the viewport, moved so that its nearer end is in sight. CodeMirror needs some drawn text to work out a gap's height. */
+function asIfShown(state: ViewState, { from }: Span): BlockInfo[] {
+  const line = state.lineBlockAt(from);
+  return (typeof line.type === 'object' ? line.type : [line]).map((block) => {
+    const top = from < state.viewport.from ? state.visibleBottom - block.height : state.visibleTop;
+    return Object.create(block, { top: { value: top } }) as BlockInfo;
+  });
+}
+
+/** Keeps the gaps in long lines where they belong. */
+export const gaps = [afterJumps, atSelection];

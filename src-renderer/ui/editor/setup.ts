@@ -9,7 +9,7 @@ import { drawSelection, EditorView, highlightActiveLineGutter, keymap, lineNumbe
 import type { Language } from '@shared/contract/values';
 import { forAnyDepth } from './any-depth';
 import { find } from './find/find';
-import { gapsAfterJumps } from './gaps';
+import { gaps } from './gaps';
 import { hexFrame } from './hex';
 import { limitedKeymap } from './keymap';
 import { insertCrlf, withLineEndsOf } from './line-ends';
@@ -30,7 +30,7 @@ export function basics(phrases: Readonly<Record<string, string>>): Extension {
     EditorState.lineSeparator.of('\n'),
     EditorState.phrases.of(phrases),
     signs,
-    gapsAfterJumps,
+    gaps,
     drawSelection(),
     highlightSelectionMatches(),
     find,
