@@ -6,6 +6,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import type { NodeView } from '../../../members/nodes';
+import { isLearner } from '../../../members/role';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
@@ -73,6 +74,8 @@ const hasAuth = computed(
 /** How many entries a node has reported beyond those that it has saved. */
 const unsavedBy = (view: NodeView) =>
   Math.max(0, Number(BigInt(view.row?.status?.raftIndex ?? 0) - indexOf(view)));
+/** A node that joins as a voter is a learner only until it has caught up. */
+const staysLearner = (view: NodeView) => (view.node.joins ? view.node.joins === 'learner' : isLearner(view));
 /** The node with the most entries. Undefined when any choice would be a guess. */
 const best = computed(() => {
   if (doubt.value) return undefined;
@@ -83,6 +86,7 @@ const best = computed(() => {
     (a, b) =>
       Number(indexOf(b) - indexOf(a)) ||
       unsavedBy(b) - unsavedBy(a) ||
+      Number(staysLearner(a)) - Number(staysLearner(b)) ||
       Number(isAlive(b.node)) - Number(isAlive(a.node)),
   )[0];
 });
@@ -117,10 +121,21 @@ function withObstacle({ isCutOff, node: { state } }: NodeView, hint: string): st
     return t('local.recovery.node.portTaken', { port: state.failure.data.port, hint });
   return isCutOff ? t('local.recovery.node.cutOff', { hint }) : hint;
 }
-const options = asBefore(
-  () => nodes.map((view) => ({ value: view.name, label: view.name, hint: withObstacle(view, hintOf(view)) })),
-  isBusy,
-);
+function optionOf(view: NodeView) {
+  const hint = withObstacle(view, hintOf(view));
+  return {
+    value: view.name,
+    label: view.name,
+    hint: staysLearner(view) ? t('local.recovery.node.learner', { hint }) : hint,
+  };
+}
+const options = asBefore(() => nodes.map(optionOf), isBusy);
+/** Warns when the chosen node is a learner, because the first member of a cluster must vote. */
+const promotion = asBefore(() => {
+  if (!chosen.value || !staysLearner(chosen.value)) return null;
+  const n = nodes.filter((view) => !staysLearner(view)).length + 1;
+  return t('local.recovery.node.becomesVoter', { node: chosen.value.name, n }, n);
+}, isBusy);
 const isDowngrading = computed(() => {
   const status = chosen.value?.row?.status;
   return status ? awaitsDowngrade(status) : false;
@@ -179,6 +194,7 @@ async function confirm(): Promise<void> {
         :lost="t('local.recovery.node.lost', { node: survivor })"
         :busy="isBusy"
         ><p v-if="behind" class="text-warn">{{ behind }}</p>
+        <p v-if="promotion" class="text-warn">{{ promotion }}</p>
         <p v-if="alarms.length > 0" class="text-warn">{{ t('local.recovery.node.hasAlarm') }}</p>
         <p v-if="isDowngrading && nodes.length > 1" class="text-warn">
           {{ t('local.recovery.node.isDowngrading') }}

@@ -77,6 +77,19 @@ it('suggests no node that has not joined, and says that it may lack keys', async
   expect(text).toContain('Recover from n1');
 });
 
+it('prefers a voter to a learner with the same entries, and says that a learner gets a vote', async () => {
+  const { nodes, ...rest } = sampleCluster([killed, killed, up]);
+  const cluster = { ...rest, nodes: nodes.map((node) => ({ ...node, isLearner: node.name === 'n3' })) };
+  const dialog = await recoverDialog(cluster, null);
+  expect(dialog.text()).toContain('Recover from n1');
+  expect(dialog.text()).toContain('n3learner; ');
+  expect(dialog.text()).not.toContain('is a learner');
+  await dialog.findAll('[role=radio]').at(-1)?.trigger('click');
+  expect(dialog.text()).toContain(
+    'n3 is a learner. The recovery makes it a voter, so the cluster will have 3 voters.',
+  );
+});
+
 it('warns of a node whose last entry is unknown', async () => {
   onDisk('1204');
   const dialog = await recoverDialog(sampleCluster([up, killed]));

@@ -50,6 +50,9 @@ export default {
     maybeBehind: '{node} may be behind {ahead}. Any writes that it lacks would be lost.',
     behind: '{node} has saved fewer entries than {ahead}. Choose {ahead} to keep more writes.',
     cutOff: 'cut off; {hint}',
+    learner: 'learner; {hint}',
+    becomesVoter:
+      '{node} is a learner. The recovery makes it the only voter. | {node} is a learner. The recovery makes it a voter, so the cluster will have {n} voters.',
     choose:
       'Quorate does not know which node has the most entries. Choose one that was up when the cluster last had a leader.',
     hasAuth:
