@@ -179,6 +179,7 @@ export default {
     isEdited: 'Save or discard your edit first.',
     removeFolder: 'Delete folder…',
     loading: 'Loading the key…',
+    delayed: 'Waiting for the cluster to answer…',
     retry: 'Retry',
   },
   value: {

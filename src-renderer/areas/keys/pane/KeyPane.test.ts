@@ -30,7 +30,11 @@ vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
 vi.mock('../../../members/members', () => ({ useMembers: () => ({ state: null }) }));
 
 const lostQuorum = shallowRef<FailureValue | null>(null);
-vi.mock('../../../members/lost-quorum', () => ({ useLostQuorum: () => lostQuorum }));
+const readDelay = shallowRef<FailureValue | null>(null);
+vi.mock('../../../members/lost-quorum', () => ({
+  useLostQuorum: () => lostQuorum,
+  useReadDelay: () => readDelay,
+}));
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const calls = fakeEngine.keys;
@@ -53,7 +57,7 @@ enableAutoUnmount(afterEach);
 beforeEach(() => {
   setActivePinia(createPinia());
   shown.cluster = null;
-  lostQuorum.value = null;
+  lostQuorum.value = readDelay.value = null;
   calls.isAt.mockResolvedValue(true);
 });
 
@@ -170,6 +174,17 @@ it('without a quorum leaves it to the tree of keys to say why nothing can be rea
   await flushPromises();
   expect(wrapper.text()).toContain(`As ${endpoint} has it, at revision 7.`);
   expect(wrapper.get('textarea').element.value).toBe('old');
+});
+
+it('says that it waits for the cluster once the members are known not to answer', async () => {
+  calls.get.mockReturnValue(new Promise(() => undefined));
+  const wrapper = show();
+  await flushPromises();
+  expect(wrapper.get('[role="status"]').text()).toBe('Loading the key…');
+
+  readDelay.value = { code: 'NO_LEADER', data: { endpoint: 'http://127.0.0.1:2379' } };
+  await flushPromises();
+  expect(wrapper.get('[role="status"]').text()).toBe('Waiting for the cluster to answer…');
 });
 
 it('of a stopped cluster whose key was never read says that, and nothing of its endpoints', async () => {

@@ -10,7 +10,7 @@ import KeyText from '../../../values/KeyText.vue';
 import { registerCommands } from '../../../actions/commands';
 import { shortcutText } from '../../../actions/shortcut';
 import { useConnection } from '../../../connection/current';
-import { useLostQuorum } from '../../../members/lost-quorum';
+import { useLostQuorum, useReadDelay } from '../../../members/lost-quorum';
 import { useStoppedCluster } from '../../../members/stopped';
 import { failureOf } from '../../../rpc/failure';
 import { formatNumber } from '../../../words/format';
@@ -77,6 +77,7 @@ const stoppedLine = computed(() => {
 
 /** The tree beside it says why nothing can be read. */
 const lostQuorum = useLostQuorum();
+const readDelay = useReadDelay();
 const isWaiting = computed(
   () => lostQuorum.value !== null && failureOf(open.readError.value)?.code === 'NO_LEADER',
 );
@@ -179,7 +180,7 @@ defineExpose({ focus });
       </template>
     </UiFailure>
     <p v-else-if="state.kind === 'unread'" class="text-sm text-ink-faint" role="status">
-      {{ t('keys.key.loading') }}
+      {{ t(readDelay ? 'keys.key.delayed' : 'keys.key.loading') }}
     </p>
     <!-- An unsaved edit is there to read even while its key cannot be read. -->
     <template v-if="state.kind !== 'unread' || draft">
