@@ -105,13 +105,17 @@ const happening = v.variant('kind', [
 ]);
 export type Happening = v.InferOutput<typeof happening>;
 
+/** Characters of a log line that a timeline keeps, at most. No line about Raft is longer. */
+export const LONGEST_TEXT = 2048;
+export const logText = v.pipe(v.string(), v.maxLength(LONGEST_TEXT));
+
 export const moment = v.object({
   /** etcd 3.4 tells only milliseconds. */
   at: micros,
   node,
   what: happening,
   /** The line of etcd's log that says so; null for what the app did or saw. */
-  line: v.nullable(v.string()),
+  line: v.nullable(logText),
 });
 export type Moment = v.InferOutput<typeof moment>;
 

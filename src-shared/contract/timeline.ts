@@ -3,7 +3,7 @@ import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { logLevel } from './logs';
-import { clientSample, count, duration, micros, moment, node, period, term } from './moments';
+import { clientSample, count, duration, logText, micros, moment, node, period, term } from './moments';
 import { story } from './stories';
 
 /** Lanes of a timeline, at most. Members that were replaced have their own. */
@@ -104,7 +104,7 @@ const momentRow = v.object({ ...moment.entries, after: v.nullable(duration) });
 export type MomentRow = v.InferOutput<typeof momentRow>;
 
 /** A line of a node's log; `text` is its message and its fields. */
-export const logLine = v.object({ at: micros, node, level: logLevel, text: v.string() });
+export const logLine = v.object({ at: micros, node, level: logLevel, text: logText });
 export type LogLine = v.InferOutput<typeof logLine>;
 
 const view = v.string();

@@ -19,6 +19,9 @@ const withClock = (ahead: number) =>
       clusters: 1,
     }),
   );
+const quoting = (length: number) => moment(2).replace('null', `"${'x'.repeat(length)}"`);
+const logged = (length: number) =>
+  JSON.stringify(['lines', { at: 2, node: 'n1', level: 'info', text: 'x'.repeat(length) }]);
 const END = '["end"]';
 const parse = (...lines: readonly string[]) => parseRecording([Buffer.from(lines.join('\n'))], 'file');
 
@@ -40,6 +43,8 @@ it.each([
   ['has more failures than can be added up', [HEAD, sample(9e15), END], 2],
   ['has a fault of a name that no node has', [HEAD, split([['n1'], ['n'.repeat(101)]]), END], 2],
   ['has a fault of more nodes than a cluster has', [HEAD, split(Array<string[]>(100).fill(['n1'])), END], 2],
+  ['quotes a longer line of Raft than the app keeps', [HEAD, quoting(2048), quoting(2049), END], 3],
+  ['has a longer log line than the app keeps', [HEAD, logged(2048), logged(2049), END], 3],
   ['has a line that is no JSON', [HEAD, '[', END], 2],
 ])('a file that %s is damaged', async (_what, lines, line) => {
   await expect(parse(...lines)).rejects.toMatchObject({ code: 'RECORDING_DAMAGED', data: { line } });

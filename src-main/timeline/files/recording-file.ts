@@ -1,5 +1,12 @@
 import { rename, rm } from 'node:fs/promises';
-import { type ClientNews, clientSample, type Moment, moment, period } from '@shared/contract/moments';
+import {
+  type ClientNews,
+  clientSample,
+  LONGEST_TEXT,
+  type Moment,
+  moment,
+  period,
+} from '@shared/contract/moments';
 import { type LogLine, logLine, type RecordingHead, recordingHead } from '@shared/contract/timeline';
 import { LATEST } from '@shared/micros';
 import { parseJson } from '@shared/values/json';
@@ -35,8 +42,6 @@ const KINDS = ['moments', 'samples', 'outages', 'lines'] as const satisfies read
 const MOST_ITEMS = { moments: 310_000, samples: 100_000, outages: 100_000, lines: 700_000 };
 const item = v.tuple([v.picklist(KINDS), v.unknown()]);
 const END = '["end"]';
-/** Characters of a log line that are kept. */
-const LONGEST_TEXT = 2000;
 const WRITTEN_AT_ONCE = 1000;
 
 export function lineOf(record: LogRecord, node: string, at: number): LogLine {
