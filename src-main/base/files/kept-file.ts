@@ -115,7 +115,11 @@ function textAt(path: string): string | null {
   }
 }
 
-function asideOf({ path, now }: KeptFileOptions<object>, why: 'broken' | 'edited'): string {
+/** Where the file's present text is kept when it has to give way. */
+export function asideOf(
+  { path, now }: Pick<KeptFileOptions<object>, 'path' | 'now'>,
+  why: 'broken' | 'edited',
+): string {
   const date = (now?.() ?? new Date()).toISOString().replaceAll(':', '-');
   return path.replace(/\.json$/, `.${why}-${date}.json`);
 }

@@ -143,6 +143,23 @@ describe('the records', () => {
     expect(await readdir(store.folderOf('ab'))).toEqual(['cluster.json']);
   });
 
+  it('that somebody has edited meanwhile are set aside once, and no others', async () => {
+    const own = store.folderOf('ab');
+    await store.write(record('ab'));
+    const reopened = await RecordStore.open(store.folder);
+    await reopened.readAll();
+    await reopened.write({ ...record('ab'), name: 'again' });
+    expect(await readdir(own)).toEqual(['cluster.json']);
+
+    const edited = changed({ name: 'by hand' });
+    await writeFile(join(own, 'cluster.json'), edited);
+    await reopened.readAll();
+    await reopened.write(record('ab'));
+    await reopened.write(record('ab'));
+    const copies = (await readdir(own)).filter((name) => name.startsWith('cluster.edited-'));
+    expect(await Promise.all(copies.map((name) => readFile(join(own, name), 'utf8')))).toEqual([edited]);
+  });
+
   it('are for their user alone', async () => {
     await store.write(record('ab'));
     const folder = store.folderOf('ab');

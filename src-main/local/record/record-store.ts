@@ -3,6 +3,8 @@ import { mkdir, readdir, readlink, realpath, rename, rm, rmdir, stat } from 'nod
 import { basename, dirname, join } from 'node:path';
 import type { RecordProblem } from '@shared/contract/local';
 import { errorText, systemErrorCode } from '../../base/failure';
+import { writeAtomically } from '../../base/files/atomic-file';
+import { asideOf } from '../../base/files/kept-file';
 import { refuseForeign } from '../../base/files/own-folder';
 import { openRegular, readRegular } from '../../base/files/regular-file';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/private';
@@ -39,8 +41,8 @@ export interface ReadRecords {
 
 /** The records of all clusters, one folder each. */
 export class RecordStore {
-  /** The clusters that have had a folder. */
-  readonly #known = new Set<string>();
+  /** The clusters that have had a folder, each with the text of its record as it was first read or last written. */
+  readonly #known = new Map<string, string | null>();
 
   private constructor(readonly folder: string) {}
 
@@ -73,16 +75,18 @@ export class RecordStore {
       if (entry.name.startsWith('.')) continue;
       const read = entry.isSymbolicLink() ? await readLinked(folder) : await readOwn(entry, folder);
       if (read === null) continue;
-      if ('record' in read) records.push(read.record);
-      else unreadable.push({ folder, ...read });
+      if ('record' in read) {
+        records.push(read.record);
+        if (!this.#known.has(read.record.id)) this.#known.set(read.record.id, read.text);
+      } else unreadable.push({ folder, ...read });
     }
-    for (const { id } of records) this.#known.add(id);
     records.sort((a, b) => a.createdAt.localeCompare(b.createdAt));
     return { records, unreadable };
   }
 
   /**
    * Writes a record so that a crash at any moment leaves the old or the new one. Creates the folder only for a new cluster.
+   * A record that somebody else has edited meanwhile is first copied to `cluster.edited-DATE.json`.
    * Throws CLUSTER_FOLDER_GONE, DISK_FULL, NOT_PERMITTED, PATH_TAKEN.
    */
   async write(record: ClusterRecord): Promise<void> {
@@ -93,15 +97,20 @@ export class RecordStore {
       refuseForeign(file);
       if (this.#known.has(record.id)) refuseGoneCluster(folder);
       else await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
-      this.#known.add(record.id);
+      const known = this.#known.get(record.id) ?? null;
+      const found = await readRegular(file).catch(() => known);
+      if (found !== null && found !== known) writeAtomically(asideOf({ path: file }, 'edited'), found);
+      this.#known.set(record.id, found);
+      const text = recordFormat.text(record);
       const handle = await openRegular(temporary, 'replace', PRIVATE_FILE);
       try {
-        await handle.writeFile(recordFormat.text(record));
+        await handle.writeFile(text);
         await handle.sync();
       } finally {
         await handle.close();
       }
       await rename(temporary, file);
+      this.#known.set(record.id, text);
     } catch (error) {
       throw fileFailure(error, file, 'write');
     }
@@ -125,7 +134,8 @@ export class RecordStore {
   }
 }
 
-type ReadRecord = { readonly record: ClusterRecord } | Omit<UnreadableRecord, 'folder'>;
+type ReadRecord =
+  { readonly record: ClusterRecord; readonly text: string } | Omit<UnreadableRecord, 'folder'>;
 
 /** Reads the record of a folder in the store; null when it is not that of a cluster. */
 async function readOwn(entry: Dirent, folder: string): Promise<ReadRecord | null> {
@@ -176,7 +186,7 @@ async function readRecord(folder: string): Promise<ReadRecord> {
     return { problem, keepRunning: false };
   }
   const read = recordFormat.parse(text);
-  if (read.kind === 'read' && read.content.id === basename(folder)) return { record: read.content };
+  if (read.kind === 'read' && read.content.id === basename(folder)) return { record: read.content, text };
   // Text that is no JSON may still have these lines.
   const keepRunning = /"keepRunning":\s*true\b/.test(text);
   return {
