@@ -143,6 +143,11 @@ export function raisedAlarms(statuses: readonly MemberStatus[]): readonly Alarm[
   return [...new Map(alarms.map((each) => [`${each.kind} ${each.memberId}`, each])).values()];
 }
 
+/** The first answer of each member: several endpoints can lead to one. */
+export function onePerMember<T extends Pick<MemberStatus, 'memberId'>>(answers: readonly T[]): T[] {
+  return answers.filter(({ memberId }, at) => answers.findIndex((each) => each.memberId === memberId) === at);
+}
+
 const listedMember = v.object({
   memberId: hexId,
   /** Empty until the member first starts. Several members can have the same name. */

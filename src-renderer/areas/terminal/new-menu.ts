@@ -29,7 +29,7 @@ export function useNewMenu(): () => MenuItem[] {
     });
     return [
       item(null),
-      ...names().map(item),
+      ...[...new Set(names())].map(item),
       { kind: 'separator' },
       {
         kind: 'check',

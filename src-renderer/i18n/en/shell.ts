@@ -103,7 +103,7 @@ export default {
     revisionHint: 'Revision of the store: grows with every change',
     db: 'db',
     dbOf: '{size} of {quota}',
-    dbHint: 'Largest database among the members, out of the quota at which etcd refuses writes',
+    dbHint: 'The fullest database among the members, out of its quota. Above that, etcd refuses writes',
     roundTrip: 'rtt',
     slow: 'slow link, rtt {rtt}',
     slowHint: 'The latest status call took that long. Quorate waits longer for answers on such a link.',

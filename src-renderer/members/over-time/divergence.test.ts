@@ -28,3 +28,8 @@ it.each([
 ])('after %s, the data is known to differ: %s', (_, isKnown, polls) => {
   expect(polls.reduce<Divergence | null>(nextDivergence, null)?.isConfirmed ?? false).toBe(isKnown);
 });
+
+it('a member with two endpoints is named once', () => {
+  const twiceListed = { ...once, rows: [...once.rows, ...once.rows] };
+  expect(nextDivergence(null, twiceListed)?.members.map(({ name }) => name)).toEqual(['n1', 'n2']);
+});

@@ -1,4 +1,4 @@
-import type { MembersState } from '@shared/contract/members';
+import { type MembersState, onePerMember } from '@shared/contract/members';
 
 /** Members that have applied the same Raft entries but are at different revisions, so their data differs. */
 export interface Divergence {
@@ -28,7 +28,7 @@ export function nextDivergence(before: Divergence | null, state: MembersState | 
   if (!index || answers.some((each) => each.raftIndex !== index || each.raftAppliedIndex !== index))
     return before && at - before.at < HOLDS_MS ? before : null;
 
-  const members = answers.map(({ name, revision }) => ({ name, revision }));
+  const members = onePerMember(answers).map(({ name, revision }) => ({ name, revision }));
   const isSame = before?.index === index && JSON.stringify(before.members) === JSON.stringify(members);
   if (isSame && answers.some((each) => each.at <= before.at)) return before;
   return { index, members, at, isConfirmed: isSame || before?.isConfirmed === true };

@@ -141,6 +141,19 @@ test('a server too old to say its quota has the one the cluster was made with, o
   expect(summarise(expectedOf(tuned), members).quota).toBe(777);
 });
 
+test('the size and the quota are those of one member, the fullest', () => {
+  const of = (...spaces: (readonly [dbSize: number, dbSizeQuota: number])[]) => {
+    const rows = spaces.map(([dbSize, dbSizeQuota], at) =>
+      sampleRow(at, { status: sampleStatus(at, { dbSize, dbSizeQuota }) }),
+    );
+    const { dbSize, quota } = summarise(expected(['up', 'up']), sampleMembers(rows));
+    return [dbSize, quota];
+  };
+  expect(of([900, 8000], [700, 800])).toEqual([700, 800]);
+  expect(of([900, -1], [700, 800])).toEqual([700, 800]);
+  expect(of([700, -1], [900, -1])).toEqual([900, null]);
+});
+
 test('endpoints of one member are one member', () => {
   const rows = [row('n1'), row('balancer', { status: status({ memberId: 'n1' }) })];
   expect(

@@ -2,6 +2,7 @@ import { type Cluster, quotaOf } from '@shared/contract/local';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { keepsStatus, mayHideLeader, type MemberRow, type MembersState } from '@shared/contract/members';
 import { viewRemoteMembers } from '../../members/remote-members';
+import { fullestOf, isLimit, quotaAt } from '../../members/space';
 import { isStranger } from '../../members/stranger';
 import { type Vacancy, vacancyOf } from '../../members/vacancy';
 
@@ -24,7 +25,7 @@ export interface Summary {
   /** Decimal, like revisions. */
   readonly term: string | null;
   readonly revision: string | null;
-  /** Bytes: the largest database among the members that answer. */
+  /** Bytes: the database that is fullest among the members that answer, and its quota. */
   readonly dbSize: number | null;
   readonly quota: number | null;
   /** Milliseconds: of the leader's endpoint, or the slowest while there is no leader. */
@@ -64,9 +65,8 @@ export function summarise({ total, quota }: Expected, members: MembersState | nu
   // A member that is left in another term may have writes that the cluster has lost.
   const inTerm = ofOne.filter(({ status }) => status.raftTerm === leader?.term && status.leader !== null);
   const current = inTerm.length > 0 ? inTerm : ofOne;
-  const sizes = ofOne.flatMap(({ status }) => status.dbSize ?? []);
-  const quotas = answering.flatMap(({ status: { dbSizeQuota } }) =>
-    dbSizeQuota !== null && dbSizeQuota > 0 ? [dbSizeQuota] : [],
+  const fullest = fullestOf(
+    ofOne.map(({ status }) => ({ dbSize: status.dbSize, quota: quotaAt(status, quota) })),
   );
   return {
     up: new Set(answering.map(({ status }) => status.memberId)).size + untold,
@@ -79,8 +79,8 @@ export function summarise({ total, quota }: Expected, members: MembersState | nu
     stalled: new Set(answering.flatMap(({ row, status }) => (row.isStalled ? status.memberId : []))).size,
     term: leader?.term ?? largest(ofOne.flatMap(({ status }) => status.raftTerm ?? [])),
     revision: largest(current.flatMap(({ status }) => status.revision ?? [])),
-    dbSize: sizes.length > 0 ? Math.max(...sizes) : null,
-    quota: quotas[0] ?? quota,
+    dbSize: fullest?.dbSize ?? null,
+    quota: isLimit(fullest?.quota) ? fullest.quota : null,
     roundTripMs: roundTrip(
       answering.map(({ row }) => row),
       leader?.memberId ?? null,

@@ -1,11 +1,18 @@
-import type { MemberRow } from '@shared/contract/members';
+import type { MemberRow, MemberStatus } from '@shared/contract/members';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { shallowReactive } from 'vue';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
-import { memberIds, sampleList, sampleMembers, sampleRow, sampleStatus } from '../../../members/sample';
+import {
+  memberIds,
+  sampleCluster,
+  sampleList,
+  sampleMembers,
+  sampleRow,
+  sampleStatus,
+} from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import AlarmBanner from './AlarmBanner.vue';
@@ -14,7 +21,10 @@ import StageAlarms from './StageAlarms.vue';
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 const { clusterId } = sampleStatus(0);
 const ref = { kind: 'local', cluster: 'c1' } as const;
-const connection: StorePart<typeof useConnection, 'ref'> = shallowReactive({ ref });
+const connection: StorePart<typeof useConnection, 'ref' | 'cluster'> = shallowReactive({
+  ref,
+  cluster: null,
+});
 vi.mock('../../../connection/current', () => ({ useConnection: () => connection }));
 const members = shallowReactive({ state: sampleMembers() });
 vi.mock('../../../members/members', () => ({ useMembers: () => members }));
@@ -264,6 +274,56 @@ test('after the quota was raised, only disarming is offered', async () => {
   expect(wrapper.findAll('button').map((each) => each.text())).toEqual(['Disarm alarms']);
   await wrapper.setProps({ state: { ...sampleMembers(rows.slice(1)), list: sampleList('n1', 'n2', 'n3') } });
   expect(wrapper.get('button').text()).toBe('Compact');
+});
+
+/** n2 has raised NOSPACE. Each member has 3 MB, and the quota at its place. */
+function withQuotas(...quotas: MemberStatus['dbSizeQuota'][]) {
+  const used = { errors: [raised('NOSPACE')], dbSize: 3 * MB, dbSizeInUse: 3 * MB };
+  const rows = quotas.map((dbSizeQuota, at) =>
+    sampleRow(at, { status: sampleStatus(at, { ...used, dbSizeQuota }) }),
+  );
+  return { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') };
+}
+
+test('each member is measured by its own quota', async () => {
+  const wrapper = show();
+  const textWith = async (...quotas: MemberStatus['dbSizeQuota'][]) => {
+    await wrapper.setProps({ state: withQuotas(...quotas) });
+    return wrapper.text();
+  };
+  expect(await textWith(100 * MB, 2 * MB, 100 * MB)).toMatch(/n2 has reached.*3\.0 MB of 2\.0 MB in use/);
+  expect(await textWith(100 * MB, null, 100 * MB)).toContain('n2 has reached');
+  expect(await textWith(-1, -1, -1)).toMatch(/has room again.*3\.0 MB in use/);
+  // n2 does not answer, and the quota of n1 says nothing about it.
+  expect(await textWith(100 * MB)).toMatch(/n2 has reached.*stay\.\s*3\.0 MB in use/);
+});
+
+test('a member with two endpoints is defragmented once', async () => {
+  const wrapper = show();
+  const state = stateWith(raised('NOSPACE'));
+  const again = state.rows.map((row) => ({
+    ...row,
+    endpoint: row.endpoint.replace('127.0.0.1', 'localhost'),
+  }));
+  await wrapper.setProps({ state: { ...state, rows: [...state.rows, ...again] } });
+  expect(wrapper.findAll('button').filter((each) => each.text() === 'Defragment')).toHaveLength(3);
+});
+
+test('while Quorate joins nodes to the cluster, as in a restore, the steps wait', async () => {
+  const wrapper = show(raised('NOSPACE'));
+  onTestFinished(() => void Object.assign(connection, { cluster: null }));
+  const textWhile = async (busy: boolean) => {
+    const cluster = sampleCluster();
+    const nodes = cluster.nodes.map((node) =>
+      node.name === 'n3' ? { ...node, joins: 'voter', busy } : node,
+    );
+    Object.assign(connection, { cluster: { ...cluster, nodes } });
+    await flushPromises();
+    return wrapper.text();
+  };
+  expect(await textWhile(true)).toContain('The next steps appear once n3 has joined.');
+  expect(wrapper.find('button').exists()).toBe(false);
+  expect(await textWhile(false)).toContain('Free space in this order');
 });
 
 test('the only member is not told to delete its data', async () => {

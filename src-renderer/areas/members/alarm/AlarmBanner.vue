@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { quotaOf } from '@shared/contract/local';
-import { type MembersState, NO_MEMBER, votersOf } from '@shared/contract/members';
+import { type MembersState, NO_MEMBER, onePerMember, votersOf } from '@shared/contract/members';
 import { refusesDeletionsWhenFull } from '@shared/etcd/known-bugs';
 import { computed, ref, watch } from 'vue';
 import { useUnderWay } from '../../../actions/under-way';
@@ -9,12 +9,13 @@ import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf, namesOf } from '../../../members/alarms';
 import { bytesText } from '../../../members/figures';
+import { fullestOf, isLimit, quotaAt } from '../../../members/space';
 import { engine } from '../../../rpc/engine';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
-import { formatBytes, formatQuota, formatUsed } from '../../../words/format';
+import { formatQuota, formatUsed } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
 import { upToDate, verdictOf } from './hashes';
 import { useTakenSteps } from './taken-steps';
@@ -35,23 +36,25 @@ const noSpace = computed(() => alarms.value.filter(({ alarm }) => alarm.kind ===
 const corrupt = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'corrupt'));
 
 /** The members that answer, with the space that they have taken. */
-const members = computed(() =>
-  (state?.rows ?? []).flatMap(({ endpoint, name, status, failure }) =>
-    status && failure === null ? [{ endpoint, name, ...status }] : [],
-  ),
-);
+const members = computed(() => {
+  const configured = connection.cluster ? quotaOf(connection.cluster.tuning) : null;
+  return onePerMember(
+    (state?.rows ?? []).flatMap(({ endpoint, name, status, failure }) =>
+      status && failure === null ? [{ endpoint, name, ...status, quota: quotaAt(status, configured) }] : [],
+    ),
+  );
+});
 
 const voters = computed(() => members.value.filter(({ isLearner }) => !isLearner));
 /** Includes the members that no endpoint leads to. One that never started has no name, and no database. */
 const started = computed(() => (state?.list ?? members.value).filter(({ name }) => name !== ''));
 const learners = computed(() => started.value.filter(({ isLearner }) => isLearner));
 
-/** The voters that do not answer, or that no endpoint leads to. */
-const unreached = computed(() =>
-  started.value.filter(
-    ({ memberId, isLearner }) => !isLearner && members.value.every((each) => each.memberId !== memberId),
-  ),
+/** The members that do not answer, or that no endpoint leads to. */
+const silent = computed(() =>
+  started.value.filter(({ memberId }) => members.value.every((each) => each.memberId !== memberId)),
 );
+const unreached = computed(() => silent.value.filter(({ isLearner }) => !isLearner));
 /** Whether all members that a CORRUPT alarm names have left the cluster. */
 const hasLeft = computed(() =>
   state?.list?.every(({ memberId }) => corrupt.value.every(({ alarm }) => alarm.memberId !== memberId)),
@@ -79,28 +82,28 @@ const noSpaceText = computed(() => {
   const version = members.value.map((each) => each.version).find(refusesDeletionsWhenFull);
   return version ? t('members.alarm.noSpaceTextOfOld', { version }) : t('members.alarm.noSpaceText');
 });
-/** Bytes; null for a remote cluster before etcd 3.6. */
-const quota = computed(() => {
-  const told = members.value.map(({ dbSizeQuota }) => dbSizeQuota ?? 0).find((bytes) => bytes > 0);
-  return told ?? (connection.cluster ? quotaOf(connection.cluster.tuning) : null);
-});
-const space = computed(() => {
-  const inUse = Math.max(0, ...members.value.flatMap(({ dbSizeInUse }) => dbSizeInUse ?? []));
-  return quota.value === null
-    ? t('members.alarm.inUse', { inUse: formatBytes(inUse) })
-    : t('members.alarm.inUseOf', { inUse: formatUsed(inUse, quota.value), quota: formatQuota(quota.value) });
-});
-/** In the unit that `space` has for the same figure. */
-const sizeText = (bytes: number | null) =>
-  bytes === null || quota.value === null ? bytesText(bytes) : formatUsed(bytes, quota.value);
 /** Whether every database is at most half full before any step, as after the quota was raised. An alarm outlasts its cause. */
 const hasRoom = computed(() => {
   const isHalfEmpty = ({ memberId }: { readonly memberId: string }) =>
     members.value.some(
-      (each) => each.memberId === memberId && 2 * (each.dbSize ?? Infinity) <= (quota.value ?? 0),
+      (each) => each.memberId === memberId && 2 * (each.dbSize ?? Infinity) <= (each.quota ?? 0),
     );
   return taken.size === 0 && corrupt.value.length === 0 && state?.list?.every(isHalfEmpty) === true;
 });
+const sizeText = (bytes: number | null, quota: number | null) =>
+  bytes !== null && isLimit(quota) ? formatUsed(bytes, quota) : bytesText(bytes);
+const space = computed(() => {
+  const { dbSizeInUse = null, quota = null } = fullestOf(members.value) ?? {};
+  // The quota of another member would contradict the alarm.
+  const isOfSilent = noSpace.value.some(({ alarm }) =>
+    silent.value.some((each) => each.memberId === alarm.memberId),
+  );
+  return isLimit(quota) && !isOfSilent
+    ? t('members.alarm.inUseOf', { inUse: sizeText(dbSizeInUse, quota), quota: formatQuota(quota) })
+    : t('members.alarm.inUse', { inUse: bytesText(dbSizeInUse) });
+});
+/** The nodes that Quorate is joining to the cluster. It promotes them itself, and their sizes are not known yet. */
+const joining = computed(() => connection.cluster?.nodes.filter(({ joins, busy }) => joins && busy) ?? []);
 
 type Target = Parameters<typeof engine.members.compact>[0];
 function step(id: string, action: (to: Target) => Promise<unknown>): void {
@@ -136,11 +139,11 @@ const verdict = ref<string | null>(null);
 watch(compared, () => (verdict.value = null));
 function compare(): void {
   const [about, count] = [compared.value, votersOf(state)?.length ?? 0];
-  const asked = new Map(upToDate(voters.value).map((each) => [each.memberId, each]));
+  const asked = upToDate(voters.value);
   verdict.value = null;
   step('compare', async (to) => {
     const hashes = await Promise.all(
-      [...asked.values()].map(async ({ name, endpoint }) => ({
+      asked.map(async ({ name, endpoint }) => ({
         name,
         ...(await engine.members.hash({ ...to, endpoint })),
       })),
@@ -180,7 +183,13 @@ function disarm(): void {
       </template>
     </UiBanner>
     <UiBanner
-      v-if="noSpace.length > 0 && hasRoom"
+      v-if="noSpace.length > 0 && joining.length > 0"
+      tone="danger"
+      :title="t('members.alarm.joining')"
+      :text="t('members.alarm.joiningText', { members: namesOf(joining) }, joining.length)"
+    />
+    <UiBanner
+      v-else-if="noSpace.length > 0 && hasRoom"
       tone="danger"
       :title="t('members.alarm.hasRoom')"
       :text="t('members.alarm.hasRoomText', { space })"
@@ -204,10 +213,12 @@ function disarm(): void {
           </UiButton>
         </AlarmStep>
         <AlarmStep
-          v-for="{ endpoint, name, dbSize, dbSizeInUse } in voters"
+          v-for="{ endpoint, name, dbSize, dbSizeInUse, quota } in voters"
           :key="endpoint"
           :text="t('members.alarm.defragmentStep', { member: namesOf([{ name }]) })"
-          :detail="t('members.alarm.size', { size: sizeText(dbSize), inUse: sizeText(dbSizeInUse) })"
+          :detail="
+            t('members.alarm.size', { size: sizeText(dbSize, quota), inUse: sizeText(dbSizeInUse, quota) })
+          "
           :is-taken="taken.has(`defragment ${endpoint}`)"
         >
           <UiButton size="sm" :busy="busy(`defragment ${endpoint}`)" @click="defragment(endpoint)">
