@@ -22,9 +22,6 @@ export default {
       'The cluster refuses writes. Above its quota, etcd {version} also refuses Quorate’s guarded deletions, but “etcdctl del” works. Free space in this order:',
     hasRoom: 'The database has room again, but writes are still refused (alarm NOSPACE)',
     hasRoomText: '{space} Disarm the alarm to accept writes again.',
-    joining: 'The cluster refuses writes (alarm NOSPACE)',
-    joiningText:
-      'The next steps appear once {members} has joined. | The next steps appear once {members} have joined.',
     compactStep: 'Discard the history of all keys. Their current values stay.',
     compact: 'Compact',
     moreSpace: {

@@ -309,21 +309,20 @@ test('a member with two endpoints is defragmented once', async () => {
   expect(wrapper.findAll('button').filter((each) => each.text() === 'Defragment')).toHaveLength(3);
 });
 
-test('while Quorate joins nodes to the cluster, as in a restore, the steps wait', async () => {
-  const wrapper = show(raised('NOSPACE'));
+test('a node that is joining, as in a restore, needs no step', async () => {
+  const wrapper = show();
   onTestFinished(() => void Object.assign(connection, { cluster: null }));
-  const textWhile = async (busy: boolean) => {
+  const list = sampleList('n1', 'n2', 'n3').map((member, at) => ({ ...member, isLearner: at === 2 }));
+  const textWith = async (quota: number, joins: 'voter' | null) => {
     const cluster = sampleCluster();
-    const nodes = cluster.nodes.map((node) =>
-      node.name === 'n3' ? { ...node, joins: 'voter', busy } : node,
-    );
+    const nodes = cluster.nodes.map((node) => (node.name === 'n3' ? { ...node, joins } : node));
     Object.assign(connection, { cluster: { ...cluster, nodes } });
-    await flushPromises();
+    await wrapper.setProps({ state: { ...withQuotas(quota, quota), list } });
     return wrapper.text();
   };
-  expect(await textWhile(true)).toContain('The next steps appear once n3 has joined.');
-  expect(wrapper.find('button').exists()).toBe(false);
-  expect(await textWhile(false)).toContain('Free space in this order');
+  expect(await textWith(100 * MB, 'voter')).toContain('has room again');
+  expect(await textWith(2 * MB, 'voter')).not.toContain('n3');
+  expect(await textWith(2 * MB, null)).toContain('Promote and defragment n3');
 });
 
 test('the only member is not told to delete its data', async () => {

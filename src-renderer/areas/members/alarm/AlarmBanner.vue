@@ -46,8 +46,18 @@ const members = computed(() => {
 });
 
 const voters = computed(() => members.value.filter(({ isLearner }) => !isLearner));
-/** Includes the members that no endpoint leads to. One that never started has no name, and no database. */
-const started = computed(() => (state?.list ?? members.value).filter(({ name }) => name !== ''));
+/**
+ * Includes the members that no endpoint leads to. One that never started has no name, and no database. One that is joining gets
+ * the leader's database, and Quorate promotes it.
+ */
+const started = computed(() => {
+  const joining =
+    connection.cluster?.nodes.filter(({ joins }) => joins === 'voter').map(({ name }) => name) ?? [];
+  return (
+    state?.list?.filter(({ name, node }) => name !== '' && !joining.some((each) => each === node)) ??
+    members.value
+  );
+});
 const learners = computed(() => started.value.filter(({ isLearner }) => isLearner));
 
 /** The members that do not answer, or that no endpoint leads to. */
@@ -88,7 +98,9 @@ const hasRoom = computed(() => {
     members.value.some(
       (each) => each.memberId === memberId && 2 * (each.dbSize ?? Infinity) <= (each.quota ?? 0),
     );
-  return taken.size === 0 && corrupt.value.length === 0 && state?.list?.every(isHalfEmpty) === true;
+  return (
+    taken.size === 0 && corrupt.value.length === 0 && Boolean(state?.list) && started.value.every(isHalfEmpty)
+  );
 });
 const sizeText = (bytes: number | null, quota: number | null) =>
   bytes !== null && isLimit(quota) ? formatUsed(bytes, quota) : bytesText(bytes);
@@ -102,8 +114,6 @@ const space = computed(() => {
     ? t('members.alarm.inUseOf', { inUse: sizeText(dbSizeInUse, quota), quota: formatQuota(quota) })
     : t('members.alarm.inUse', { inUse: bytesText(dbSizeInUse) });
 });
-/** The nodes that Quorate is joining to the cluster. It promotes them itself, and their sizes are not known yet. */
-const joining = computed(() => connection.cluster?.nodes.filter(({ joins, busy }) => joins && busy) ?? []);
 
 type Target = Parameters<typeof engine.members.compact>[0];
 function step(id: string, action: (to: Target) => Promise<unknown>): void {
@@ -183,13 +193,7 @@ function disarm(): void {
       </template>
     </UiBanner>
     <UiBanner
-      v-if="noSpace.length > 0 && joining.length > 0"
-      tone="danger"
-      :title="t('members.alarm.joining')"
-      :text="t('members.alarm.joiningText', { members: namesOf(joining) }, joining.length)"
-    />
-    <UiBanner
-      v-else-if="noSpace.length > 0 && hasRoom"
+      v-if="noSpace.length > 0 && hasRoom"
       tone="danger"
       :title="t('members.alarm.hasRoom')"
       :text="t('members.alarm.hasRoomText', { space })"
