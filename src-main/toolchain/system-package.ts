@@ -4,6 +4,7 @@ import type { PackageReason } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
 import type { Environment } from '../base/programs/user-environment';
 import { programOnPath } from './find';
+import { stdioApart } from '../base/programs/inherited';
 
 /** Debian's package of etcd and how to install it. */
 export interface SystemPackage {
@@ -79,7 +80,7 @@ function runApt(
   return new Promise((resolve) => {
     const child: ChildProcess = spawn(aptGet, [...args], {
       env: { ...environment, DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' },
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: stdioApart('ignore', 'pipe', 'pipe'),
     });
     let output = '';
     const collect = (text: string) => {

@@ -1,4 +1,4 @@
-import { LazyThread } from '../base/pace/lazy-thread';
+import { LazyThread } from '../base/programs/lazy-thread';
 import type { TaskInput, TaskName, TaskOutput } from './decoding/tasks';
 
 /** Viewing a value gets less time than saving one, since anybody may have stored it. Milliseconds. */

@@ -12,7 +12,7 @@ export async function threadsWith(script: string): Promise<string> {
     configFile: false,
     logLevel: 'error',
     build: {
-      ssr: resolve('src-main/base/pace/thread-process.ts'),
+      ssr: resolve('src-main/base/programs/thread-process.ts'),
       outDir: folder,
       rolldownOptions: { output: { format: 'cjs', entryFileNames: 'apart.js' } },
     },

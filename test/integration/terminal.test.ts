@@ -2,6 +2,7 @@ import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { runProgram } from '../../src-main/base/programs/run';
 import { silentLog } from '../../src-main/base/log';
 import type { ConnectionShell } from '../../src-main/connections/remote-shell';
 import { loadNodePty } from '../../src-main/terminal/node-pty';
@@ -66,6 +67,17 @@ describe('a shell on a real terminal', () => {
     const [node] = await fixture.processes();
     expect(await filesOpenIn(node?.pid ?? 0)).not.toContainEqual(expect.stringMatching(/ptmx$/));
   });
+
+  it.runIf(process.platform === 'linux').each([false, true])(
+    'is out of reach for a program that the app runs, tied: %s',
+    async (isTied) => {
+      await pidOf(await open());
+      const options = { environment: {}, timeoutMs: 10_000, signal: new AbortController().signal, isTied };
+      const listed = JSON.stringify(await runProgram('/bin/ls', ['-l', '/proc/self/fd'], options));
+      expect(listed).toContain('/dev/null');
+      expect(listed).not.toContain('ptmx');
+    },
+  );
 
   it('is not held open by a later bash', async () => {
     await pidOf(await open());

@@ -1,15 +1,25 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import type { IOType, StdioOptions } from 'node:child_process';
+import { openSync, readdirSync, readFileSync } from 'node:fs';
+import { devNull } from 'node:os';
 
 /** In the `flags` of a descriptor; see open(2). */
 const O_CLOEXEC = 0o2000000;
 
+/** Opened when it is first needed, and then kept. */
+let nullDevice: number | undefined;
+
 /**
- * `stdio` for a child that may outlive the app: `output` is its stdout and stderr, and replaces every other descriptor that it would
- * inherit. Chromium and node-pty open theirs without close-on-exec, and Node cannot set that flag later.
+ * `stdio` for a child, extended so that the null device replaces every other descriptor that it would inherit. Chromium and node-pty
+ * open theirs without close-on-exec, and Node cannot set that flag later. A child that held one could type into a terminal, and
+ * would keep shells and Electron's processes alive after a crash.
  */
-export function stdioApart(output: number): ('ignore' | number)[] {
-  const covered = new Set([1, 2, ...inheritable().filter((descriptor) => descriptor > 2)]);
-  return Array.from({ length: Math.max(...covered) + 1 }, (_, at) => (covered.has(at) ? output : 'ignore'));
+export function stdioApart(...own: (IOType | 'ipc' | number)[]): StdioOptions {
+  const stdio = [...own];
+  for (const descriptor of inheritable().filter((each) => each >= own.length)) {
+    while (stdio.length < descriptor) stdio.push('ignore');
+    stdio[descriptor] = nullDevice ??= openSync(devNull, 'r+');
+  }
+  return stdio;
 }
 
 /** Only Linux has this list. On macOS, libuv closes all other descriptors by itself. */

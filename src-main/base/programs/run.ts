@@ -4,6 +4,7 @@ import type { Readable } from 'node:stream';
 import type { BinaryReason } from '@shared/contract/base/reasons';
 import { shown } from '../large-parts';
 import { signalGroup } from './process-group';
+import { stdioApart } from './inherited';
 
 export interface RunOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -49,14 +50,14 @@ function start(
 ): ChildProcess {
   const options = { env: { ...environment }, cwd: folder, detached: ownGroup, windowsHide: true };
   const stdio = [input ? 'pipe' : 'ignore', 'pipe', 'pipe'] as const;
-  if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: [...stdio] });
+  if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: stdioApart(...stdio) });
   const limit =
     memoryBytes && process.platform === 'linux'
       ? `ulimit -d ${Math.ceil(memoryBytes / 1024)} 2>/dev/null; `
       : '';
   const child = spawn('/bin/sh', ['-c', limit + TIE, 'sh', file, ...args], {
     ...options,
-    stdio: [...stdio, 'pipe'],
+    stdio: stdioApart(...stdio, 'pipe'),
   });
   const release = () => child.stdio[3]?.destroy();
   return child.once('exit', () => (child.stdout?.closed ? release() : child.stdout?.once('close', release)));

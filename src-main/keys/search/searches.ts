@@ -5,7 +5,7 @@ import type { SearchQuery } from '@shared/contract/search';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { Log } from '../../base/log';
-import { LazyThread } from '../../base/pace/lazy-thread';
+import { LazyThread } from '../../base/programs/lazy-thread';
 import type { Lent } from '../../base/shared';
 import type { EtcdClient } from '../../etcd/links/client';
 import type { Jobs } from '../../jobs/jobs';

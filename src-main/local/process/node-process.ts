@@ -74,8 +74,7 @@ export class NodeProcess {
       env: plan.environment,
       detached: true,
       windowsHide: true,
-      // A node that held the app's descriptors would keep shells and Electron's processes alive after a crash.
-      stdio: stdioApart(plan.logDescriptor),
+      stdio: stdioApart('ignore', plan.logDescriptor, plan.logDescriptor),
     });
     const { pid } = child;
     if (pid === undefined) return new Promise((resolve) => child.once('error', resolve));

@@ -2,6 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import type { Belief, ClientAction, PlayClient } from '@shared/contract/playground';
 import { errorText } from '../../base/failure';
 import type { Log } from '../../base/log';
+import { stdioApart } from '../../base/programs/inherited';
 import type { ClientOrder, FromClient, ToClient } from '../client/protocol';
 
 const AT_FIRST: Belief = {
@@ -55,7 +56,7 @@ export class ClientProcess {
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       execArgv: [],
       serialization: 'advanced',
-      stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
+      stdio: stdioApart('pipe', 'ignore', 'pipe', 'ipc'),
     });
     this.#child = child;
     this.pid = child.pid ?? null;

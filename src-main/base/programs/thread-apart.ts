@@ -2,6 +2,7 @@ import { type ChildProcess, type Serializable, spawn } from 'node:child_process'
 import { EventEmitter } from 'node:events';
 import { dirname, join } from 'node:path';
 import type { ResourceLimits } from 'node:worker_threads';
+import { stdioApart } from './inherited';
 
 /** What the process says: a message of its thread, or the bug that ended it. */
 export type Told =
@@ -22,7 +23,7 @@ export class ThreadApart extends EventEmitter {
     const child = spawn(process.execPath, [program, file, JSON.stringify(resourceLimits)], {
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       serialization: 'advanced',
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+      stdio: stdioApart('ignore', 'ignore', 'ignore', 'ipc'),
       windowsHide: true,
     });
     this.#child = child;
