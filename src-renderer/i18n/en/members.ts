@@ -301,6 +301,7 @@ export default {
     copiedNear: 'Link copied. It works on this machine. For other devices, start Quorate with --host.',
     audience: 'Quorate presentation',
     viewOnly: 'View only',
+    loading: 'Loading the presentation…',
     waiting: 'Waiting for the presenter',
     waitingText: 'The cluster appears here as soon as it is presented.',
     lost: 'The presenter’s Quorate does not answer',

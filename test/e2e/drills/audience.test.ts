@@ -53,6 +53,14 @@ it('the engine refuses the audience everything but a look at local clusters', as
   expect((await fetch(link.replace('/?', '/ticket?'))).status).toBe(401);
 });
 
+it('the audience is not told that nothing is presented before the engine has answered', async () => {
+  const audience = await app.page.context().newPage();
+  await audience.routeWebSocket(/rpc/, () => undefined);
+  await audience.goto(await audienceLink());
+  await audience.getByText('Loading the presentation…').waitFor();
+  expect(await audience.getByText('Waiting for the presenter').count()).toBe(0);
+});
+
 it('the audience sees what is presented, also in the presenter’s own browser', async () => {
   const { page } = app;
   const audience = await page.context().newPage();
