@@ -92,6 +92,8 @@ export const cluster = v.object({
   /** Whether its nodes keep running when the app closes. */
   keepRunning: v.boolean(),
   folder: v.string(),
+  /** Whether its folder was removed or renamed while the app ran. */
+  isFolderGone: v.optional(v.boolean()),
   nodes: v.array(clusterNode),
   /** The action under way on the whole cluster, or null. */
   busy: v.nullable(v.picklist(['starting', 'stopping', 'deleting'])),

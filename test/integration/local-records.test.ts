@@ -336,6 +336,21 @@ describe('the record of a cluster', () => {
     expect((await lstat(join(fixture.folder, id, 'cluster.json'))).isFile()).toBe(true);
   });
 
+  it.skipIf(process.platform === 'win32')('says that its folder is gone, until that is back', async () => {
+    const clusters = await fixture.open();
+    const id = await startedCluster(clusters, plan(1));
+    const isGone = () => clusters.state.value.clusters[0]?.isFolderGone;
+    const [folder, moved] = [join(fixture.folder, id), join(fixture.folder, 'moved')];
+    await rename(folder, moved);
+    await clusters.stop(id);
+    await expect.poll(isGone, { timeout: 15_000 }).toBe(true);
+    await expect(clusters.lookAtSnapshot(id, join(moved, 'any.db'))).rejects.toMatchObject({
+      code: 'CLUSTER_FOLDER_GONE',
+    });
+    await rename(moved, folder);
+    await expect.poll(isGone, { timeout: 15_000 }).toBe(false);
+  });
+
   it.skipIf(process.platform === 'win32')(
     'is not written again after its folder was renamed, and its nodes stop when the app closes',
     async () => {

@@ -91,8 +91,10 @@ export class LocalCluster implements Disposable {
     this.#saver = new Saver({
       write: () => around.write(this.record),
       isClosed: () => this.disposed,
-      failed: (error) =>
-        around.log.warn('a record was not saved', { cluster: this.id, reason: errorText(error) }),
+      changed: (error) => {
+        if (error) around.log.warn('a record was not saved', { cluster: this.id, reason: errorText(error) });
+        this.#publish();
+      },
     });
     this.#nodes = record.nodes.map((node) => this.#make(node));
     const { links, log } = around;
@@ -454,6 +456,7 @@ export class LocalCluster implements Disposable {
       this.#busy.has(name) || (this.#busy.cluster === 'starting' && !lives && record.joins !== undefined);
     return stateOf(this.#record, {
       folder: this.#around.folder,
+      isFolderGone: !this.disposed && isGone(this.#around.folder),
       written: this.#etcd.written,
       nodes: this.nodes.map((node) => node.snapshot(isBusy(node), this.recovery.isUnfinished)),
       busy: this.#busy.cluster,

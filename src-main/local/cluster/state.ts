@@ -5,7 +5,7 @@ import type { ClusterRecord } from '../record/record';
 /** What is known of a cluster besides its record. `written`: see `writtenBy`. */
 interface Known extends Pick<
   Cluster,
-  'folder' | 'nodes' | 'busy' | 'faults' | 'leaderChange' | 'recoveryUndone'
+  'folder' | 'isFolderGone' | 'nodes' | 'busy' | 'faults' | 'leaderChange' | 'recoveryUndone'
 > {
   readonly written: string | null;
 }

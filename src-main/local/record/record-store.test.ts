@@ -322,7 +322,7 @@ it('a saver writes what is true at the call, never twice at once, and goes on af
     if (seen === 2) throw new Error('full');
     written.push(seen);
   };
-  const saver = new Saver({ write, isClosed: () => false, failed: () => undefined });
+  const saver = new Saver({ write, isClosed: () => false, changed: () => undefined });
   const save = (next: number) => {
     value = next;
     return saver.save();
@@ -340,3 +340,15 @@ it('a saver writes what is true at the call, never twice at once, and goes on af
 function byFolder(a: { folder: string }, b: { folder: string }): number {
   return a.folder.localeCompare(b.folder);
 }
+
+it('a saver tells of a lasting failure once, and of its end', async () => {
+  const told: unknown[] = [];
+  let isFull = true;
+  const write = () => (isFull ? Promise.reject(new Error('full')) : Promise.resolve());
+  const saver = new Saver({ write, isClosed: () => false, changed: (error) => told.push(error) });
+  await saver.keepSaved();
+  await saver.keepSaved();
+  isFull = false;
+  await saver.keepSaved();
+  expect(told).toEqual([new Error('full'), null]);
+});

@@ -111,6 +111,7 @@ export class Recovery {
 
   /** What a snapshot file holds. Throws as `fromSnapshot`. */
   async look(file: string, signal?: AbortSignal): Promise<SnapshotFile> {
+    for (const { folder } of this.#cluster.nodes()) refuseGoneCluster(dirname(folder));
     const fingerprint = await fingerprintOf(file);
     await this.#refuseAtOnce(file);
     const { revision, minor, ...contents } = await this.#checked(file, signal);

@@ -3,6 +3,7 @@ import { holdsData } from '@shared/local/running';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { isVoter } from '../../members/role';
+import UiFailure from '../../ui/UiFailure.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { useClusterActions } from './cluster-actions';
 import FaultBar from './faults/FaultBar.vue';
@@ -35,8 +36,14 @@ const lacksData = computed(
 
 <template>
   <FaultBar />
+  <!-- Neither a restore nor a recovery works without the folder. -->
+  <UiFailure
+    v-if="cluster?.isFolderGone"
+    class="mx-3 mb-2 shrink-0"
+    :error="{ code: 'CLUSTER_FOLDER_GONE', data: { path: cluster.folder } }"
+  />
   <section
-    v-if="ways.length > 0"
+    v-else-if="ways.length > 0"
     class="flex shrink-0 flex-wrap items-center gap-2 px-3 pb-2 text-ink-muted"
     :aria-label="t('local.recovery.lost.label')"
   >

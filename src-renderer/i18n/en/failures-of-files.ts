@@ -115,7 +115,7 @@ export default {
   },
   CLUSTER_FOLDER_GONE: {
     what: 'The cluster’s folder was removed or renamed: {path}.',
-    next: 'Put it back and try again. If you no longer need the cluster, delete it.',
+    next: 'Put it back and try again. If it is lost, delete the cluster; you can restore a snapshot into a new one.',
   },
   DATA_FOLDER_NOT_YOURS: {
     what: '{path} belongs to another user.',
