@@ -345,7 +345,7 @@ export default {
     next: 'Check what this cluster holds before you try again.',
   },
   WENT_BACK: {
-    what: 'The cluster went back to a state before revision {revision}, such as that of a snapshot. Nothing was changed in it.',
+    what: 'The cluster is at a state before revision {revision}: a snapshot was restored, or another cluster answers. Nothing was changed in it.',
     next: 'Look at what it has now, then decide again.',
   },
   COUNT_OUTDATED: {

@@ -84,7 +84,7 @@ export default {
     relisted: 'Reloaded at {at} after a compaction',
     relistedHint:
       'Revisions before {revision} were compacted before they reached this list, so all keys were loaded again. The list is complete; what happened in between is not known.',
-    otherHistory: 'Reloaded at {at}: the cluster went back to an earlier state',
+    otherHistory: 'Reloaded at {at}: the cluster was restored, or another one answers',
     changeGoneHint:
       'It no longer has the change of revision {from}: a snapshot was restored, or another cluster answers. All keys were loaded again. What happened in between is not known.',
     otherHistoryHint:
