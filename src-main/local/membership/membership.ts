@@ -187,10 +187,11 @@ export class Membership {
     if (!runs(node)) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
     if (row && keepsStatus(row)) throw new Failure('MEMBERS_NEED_USER', { endpoint });
     if (!node.serves || target === undefined) throw new Failure('NO_LEADER', { endpoint });
+    const serving = this.#cluster.nodes.filter(({ serves }) => serves);
     await this.#members.ask(null, (channel) => moveLeader(channel, BigInt(`0x${target}`)));
     this.#cluster.did({ words: ['move-leader'], args: [target] });
-    // The next hand-over must be asked of the new leader.
-    await this.#members.untilFollowing([node], node);
+    // The next hand-over goes by the members' last answers: it is asked of the new leader, and its target must know that one.
+    await this.#members.untilFollowing(serving, node);
   }
 
   /**

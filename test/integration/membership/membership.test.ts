@@ -199,7 +199,12 @@ describe.each(scenarioEtcds())('the members of a local cluster with etcd $versio
   });
 
   it('hand over several times in a row', async () => {
-    for (const node of ['n1', 'n2', 'n3', 'n1', 'n3', 'n2']) await clusters.moveLeader(id, node);
+    for (const node of ['n1', 'n2', 'n3', 'n1', 'n3', 'n2']) {
+      await clusters.moveLeader(id, node);
+      const { rows, leader: known } = clusters.observer(id).state.value;
+      expect(known?.name).toBe(node);
+      expect(rows.map(({ status }) => status?.leader)).toEqual(rows.map(() => known?.memberId));
+    }
     expect(await leader(clusters, id)).toBe('n2');
   });
 
